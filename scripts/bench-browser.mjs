@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
+import { galleryBlocks, hardBlocks, undoMemory, whileComputing, whileDragging } from './bench-blocks.mjs';
 import { whilePlaying } from './bench-playing.mjs';
 import { whileTyping } from './bench-typing.mjs';
 
@@ -13,13 +14,39 @@ const PORT = 4318;
 const HOME = `http://localhost:${PORT}/`;
 const MEASURED_MS = 4000;
 
+/** Those that are named on the command line, else all but `undo`, which takes ten minutes. */
+const PARTS = new Map([
+  ['load', firstLoad],
+  ['link', sharedLink],
+  ['frames', usualFrames],
+  ['playing', whilePlaying],
+  ['typing', whileTyping],
+  ['edit', amend],
+  ['drag', whileDragging],
+  ['logs', importLogs],
+  ['computing', whileComputing],
+  ['gallery', galleryBlocks],
+  ['hard', hardBlocks],
+  ['undo', undoMemory],
+]);
+const asked = process.argv.length > 2 ? process.argv.slice(2) : [...PARTS.keys()].filter((name) => name !== 'undo');
+if (!asked.every((name) => PARTS.has(name))) {
+  process.stderr.write(`The parts of the benchmark are: ${[...PARTS.keys()].join(', ')}.\n`);
+  process.exit(2);
+}
+
 const launch = JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8'));
 const server = spawn('node', ['scripts/serve.mjs', `--port=${PORT}`], { stdio: ['ignore', 'pipe', 'inherit'] });
 await new Promise((ready) => server.stdout.once('data', ready));
 const browser = await chromium.launch(launch);
 try {
-  await firstLoad();
-  await sharedLink();
+  for (const name of asked) await PARTS.get(name)(browser, HOME, say);
+} finally {
+  await browser.close();
+  server.kill();
+}
+
+async function usualFrames() {
   await frames(
     'playing at 1×, whole workbench',
     '#v1/raft_duration=20s;@200ms..20s_every=100ms_C1_write_x~t=1000',
@@ -31,13 +58,6 @@ try {
     play,
   );
   await frames('panning, 3 s in view', '#v1/raft_duration=20s;@200ms..20s_every=100ms_C1_write_x~t=5000', pan);
-  await whilePlaying(browser, HOME, say);
-  await whileTyping(browser, HOME, say);
-  await amend();
-  await importLogs();
-} finally {
-  await browser.close();
-  server.kill();
 }
 
 async function firstLoad() {

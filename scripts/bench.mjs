@@ -1,4 +1,5 @@
 // The figures of the core, then those of the page in a real browser; `--beside COMMIT`: the core beside an earlier one.
+// `--page PART…`: those figures of the page alone.
 import { spawnSync } from 'node:child_process';
 import { benchBeside } from './bench-beside.mjs';
 
@@ -8,12 +9,13 @@ if (option === '--beside' && commit !== undefined) {
   process.exit(0);
 }
 
-for (const args of [
+const CORE = [
   ['scripts/run.mjs', 'src/cli/bench.ts'],
   ['scripts/run.mjs', 'scripts/longest-blocks.ts'],
-  ['scripts/find-browser.mjs'],
-  ['scripts/bench-browser.mjs'],
-]) {
+];
+const PAGE = [['scripts/find-browser.mjs'], ['scripts/bench-browser.mjs', ...process.argv.slice(3)]];
+
+for (const args of option === '--page' ? PAGE : [...CORE, ...PAGE]) {
   const { status } = spawnSync('node', args, { stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);
 }

@@ -5,6 +5,7 @@ import { readingScenario } from '../src/scenario/text.ts';
 import type { Scenario } from '../src/sim/scenario.ts';
 import { worldAt } from '../src/sim/simulation.ts';
 import { createSession, isHeading, type SessionStore } from '../src/store/session.ts';
+import { HARD } from './hard-runs.ts';
 
 const LIMIT_MS = 50;
 /** As playback does it. */
@@ -13,29 +14,6 @@ const HEADING_MS = 12;
 const LOOKS = 20;
 /** Frames that a hard run is followed for: a whole one can take minutes. */
 const MOST_FRAMES = 500;
-
-const pauses = Array.from({ length: 499 }, (_, index) => `@${index * 10}ms..${index * 10 + 10}ms pause S1`);
-const HARD: Readonly<Record<string, string>> = {
-  'everybody paused, 100,000 requests': `raft clients=1 duration=600s
-${['S1', 'S2', 'S3', 'S4', 'S5', 'C1'].map((id) => `@0s pause ${id}`).join('\n')}
-@0s..600s every=6.001ms C1 write x`,
-  'no majority, 100,000 requests': `raft clients=1 duration=600s
-@0s crash S1
-@0s crash S2
-@0s crash S3
-@0s..600s every=6.001ms C1 write x`,
-  'requests wait for a paused client, then come at once': `raft clients=1 duration=600s
-@0s..300s pause C1
-@0s..600s every=6.001ms C1 write x`,
-  'reliable links that lose everything': `udp-game processes=9 duration=600s
-network loss=100% transport=reliable
-set tick=1ms`,
-  '499 touching pauses': `raft duration=600s\n${pauses.join('\n')}`,
-  '499 touching pauses, synchronous': `raft duration=600s\nnetwork delay=1ms..5s\nmodel timing=synchronous\n${pauses.join('\n')}`,
-  '16 processes': `raft processes=16 clients=8 duration=600s\n@100ms..600s every=50ms C1 write x`,
-  '2,000 rows of requests': `raft clients=8 duration=600s
-${Array.from({ length: 2000 }, (_, index) => `@${index}ms..600s every=13s C${(index % 8) + 1} write x`).join('\n')}`,
-};
 
 interface Block {
   readonly ms: number;

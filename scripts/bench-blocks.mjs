@@ -1,0 +1,150 @@
+// What holds up the page in a real browser, drawing included: long tasks, frames while a long run is computed, memory of undo.
+import { execFileSync } from 'node:child_process';
+import { runnerImport } from 'vite';
+
+const TEN_MINUTES = '#v1/raft_processes=9_duration=600s;@100ms..600s_every=100ms_C1_write_x';
+const ONE_MINUTE = '#v1/raft_duration=60s;@100ms..60s_every=100ms_C1_write_x;@30s..30.5s_partition_S1,S2/S3,S4,S5';
+const EDITS = 60;
+/** Two frames of a screen of 60 Hz, and what its clock is off by, ms. */
+const TWO_FRAMES_MS = 34;
+
+/** Every run of the gallery is opened and played, one after the other. */
+export async function galleryBlocks(browser, home, say) {
+  const protocols = JSON.parse(execFileSync('node', ['scripts/run.mjs', 'src/cli/list.ts'], { encoding: 'utf8' }));
+  const page = await watched(browser, home);
+  await page.waitForTimeout(3000);
+  sayBlocks(say, 'first visit', await blocks(page));
+  await page.goto(`${home}#/gallery`);
+  await page.waitForTimeout(3000);
+  sayBlocks(say, 'opening the gallery', await blocks(page));
+  const paths = protocols.flatMap(({ id, runs }) => runs.map((run) => `${id}/${run}`));
+  const all = [];
+  for (const path of paths) {
+    await page.goto(`${home}#/${path}`);
+    await page.waitForTimeout(500);
+    await press(page, 'Play');
+    await page.waitForTimeout(700);
+    const found = await blocks(page);
+    if (found.length > 0) sayBlocks(say, path, found);
+    all.push(...found);
+  }
+  sayBlocks(say, `all ${paths.length} runs of the gallery`, all);
+  await page.close();
+}
+
+/** Each is applied as text while the first run plays, sent to its end, seen whole, edited and brought back. */
+export async function hardBlocks(browser, home, say) {
+  const { module } = await runnerImport(new URL('hard-runs.ts', import.meta.url).pathname);
+  for (const [name, text] of Object.entries(module.HARD)) {
+    const page = await watched(browser, home);
+    await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+    await page.getByLabel('Scenario as text').evaluate(paste, text);
+    await page.waitForTimeout(1000);
+    await blocks(page);
+    for (const button of ['Apply', 'To the end', 'Zoom out', 'Another seed', 'Undo']) {
+      if (!(await press(page, button))) throw new Error(`${name}: no button "${button}"`);
+      await page.waitForTimeout(2500);
+    }
+    sayBlocks(say, name, await blocks(page));
+    await page.close();
+  }
+}
+
+export async function whileComputing(browser, home, say) {
+  const page = await watched(browser, home + TEN_MINUTES);
+  await page.getByTestId('time').waitFor();
+  await page.waitForTimeout(500);
+  const times = await page.evaluate(framesUntilKnown);
+  say('frames while 10 minutes of 9 processes are computed', times.length, '');
+  say('of them longer than 33 ms', times.filter((ms) => ms > TWO_FRAMES_MS).length, '0');
+  say('the longest, ms', Math.round(Math.max(...times)), '≤ 33');
+  await page.close();
+}
+
+export async function undoMemory(browser, home, say) {
+  const page = await watched(browser, home + TEN_MINUTES);
+  await page.getByTestId('time').waitFor();
+  await press(page, 'To the end');
+  for (let edit = 0; edit < EDITS; edit += 1) {
+    await press(page, 'Another seed');
+    await page.evaluate(framesUntilKnown);
+  }
+  const cdp = await page.context().newCDPSession(page);
+  await cdp.send('HeapProfiler.collectGarbage');
+  const { usedSize, backingStorageSize } = await cdp.send('Runtime.getHeapUsage');
+  const megabytes = Math.round((usedSize + backingStorageSize) / 1e6);
+  say(`memory after ${EDITS} seeds for 10 minutes of 9 processes, MB`, megabytes, '≤ 300');
+  await page.close();
+}
+
+export async function whileDragging(browser, home, say) {
+  const page = await watched(browser, `${home}${ONE_MINUTE}~t=30200`);
+  const box = await page.locator('[data-fault="0"]').boundingBox();
+  await page.evaluate(framesUntilKnown);
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  const times = [];
+  for (let step = 1; step <= 240; step += 1) {
+    const start = performance.now();
+    // The browser hands a move to the page with its next frame.
+    await page.mouse.move(x + 150 * Math.sin(step / 15), y);
+    times.push(performance.now() - start);
+  }
+  await page.mouse.up();
+  times.sort((a, b) => a - b);
+  say('frame, dragging a fault over 60 s, ms (median)', times[times.length / 2].toFixed(1), '≤ 16.7');
+  say('frame, dragging a fault over 60 s, ms (p95)', times[times.length * 0.95].toFixed(1), '≤ 33');
+  await page.close();
+}
+
+/** A page that notes its tasks of more than 50 ms: of shorter ones the browser does not tell. */
+async function watched(browser, address) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
+  await page.addInitScript(() => {
+    window.blocks = [];
+    new PerformanceObserver((list) => {
+      for (const { duration } of list.getEntries()) window.blocks.push(duration);
+    }).observe({ type: 'longtask' });
+  });
+  await page.goto(address);
+  return page;
+}
+
+/** Those since it was last asked, ms. */
+function blocks(page) {
+  return page.evaluate(() => window.blocks.splice(0));
+}
+
+function sayBlocks(say, what, found) {
+  say(`long tasks, ${what}`, found.length, found.length === 0 ? '0' : `0; the longest ${Math.max(...found)} ms`);
+}
+
+/** Whether there was such a button. Found by the page itself: the driver's search by role is a long task of its own. */
+function press(page, name) {
+  return page.evaluate((name) => {
+    const button = [...document.querySelectorAll('button')].find((one) => (one.ariaLabel ?? one.textContent) === name);
+    return new Promise((done) =>
+      setTimeout(() => {
+        button?.click();
+        done(button !== undefined);
+      }),
+    );
+  }, name);
+}
+
+/** In the page. */
+function paste(field, text) {
+  field.setRangeText(text, 0, field.value.length);
+  field.dispatchEvent(new Event('input', { bubbles: true }));
+}
+
+/** In the page: the times between frames until the whole run is known, ms. */
+async function framesUntilKnown() {
+  const frame = () => new Promise((done) => requestAnimationFrame(done));
+  const clock = document.querySelector('[data-testid="time"]').parentElement;
+  const times = [];
+  for (let last = await frame(); !/event \d+ of \d+$/.test(clock.textContent); last += times.at(-1))
+    times.push((await frame()) - last);
+  return times;
+}

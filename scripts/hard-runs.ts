@@ -1,0 +1,27 @@
+/** Scenarios within all limits that are made to hold up the page. */
+
+const pauses = Array.from({ length: 499 }, (_, index) => `@${index * 10}ms..${index * 10 + 10}ms pause S1`);
+export const HARD: Readonly<Record<string, string>> = {
+  'everybody paused, 100,000 requests': `raft clients=1 duration=600s
+${['S1', 'S2', 'S3', 'S4', 'S5', 'C1'].map((id) => `@0s pause ${id}`).join('\n')}
+@0s..600s every=6.001ms C1 write x`,
+  'no majority, 100,000 requests': `raft clients=1 duration=600s
+@0s crash S1
+@0s crash S2
+@0s crash S3
+@0s..600s every=6.001ms C1 write x`,
+  'requests wait for a paused client, then come at once': `raft clients=1 duration=600s
+@0s..300s pause C1
+@0s..600s every=6.001ms C1 write x`,
+  'reliable links that lose everything': `udp-game processes=9 duration=600s
+network loss=100% transport=reliable
+set tick=1ms`,
+  '499 touching pauses': `raft duration=600s\n${pauses.join('\n')}`,
+  '499 touching pauses, synchronous': `raft duration=600s\nnetwork delay=1ms..5s\nmodel timing=synchronous\n${pauses.join('\n')}`,
+  '16 processes': `raft processes=16 clients=8 duration=600s\n@100ms..600s every=50ms C1 write x`,
+  '16 processes, delays up to 5 s': `raft processes=16 clients=1 duration=600s
+network delay=1ms..5s
+@0s..600s every=6.001ms C1 write x`,
+  '2,000 rows of requests': `raft clients=8 duration=600s
+${Array.from({ length: 2000 }, (_, index) => `@${index}ms..600s every=13s C${(index % 8) + 1} write x`).join('\n')}`,
+};
