@@ -19,7 +19,9 @@ export function normalEdit(before: Scenario, after: Scenario, protocol: Protocol
   const rest = normalScenario({ ...after, workload: [] }, protocol);
   if (!rest.ok) return rest;
   const { code, ...settings } = rest.value;
-  const value = { ...settings, workload: before.workload };
+  // The very same lists: what is laid out by them stays.
+  const { processes } = after.processes === before.processes ? before : settings;
+  const value = { ...settings, processes, clients: before.clients, workload: before.workload };
   // Each request is a line above the code.
   return ok(code === undefined ? value : { ...value, code: { ...code, line: code.line + before.workload.length } });
 }

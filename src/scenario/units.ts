@@ -85,15 +85,13 @@ function inUnit(micros: Micros, unit: 'us' | 'ms' | 's'): string {
 
 /** Exact decimal notation of `count / scale`, where `scale` is a power of ten. */
 function decimal(count: number, scale: number): string {
+  if (count % scale === 0) return String(count / scale);
   const size = Math.abs(count);
   const width = String(scale).length - 1;
-  const decimals =
-    width === 0
-      ? ''
-      : String(size % scale)
-          .padStart(width, '0')
-          .replace(/0+$/, '');
-  return `${count < 0 ? '-' : ''}${Math.floor(size / scale)}${decimals === '' ? '' : `.${decimals}`}`;
+  const decimals = String(size % scale)
+    .padStart(width, '0')
+    .replace(/0+$/, '');
+  return `${count < 0 ? '-' : ''}${Math.floor(size / scale)}.${decimals}`;
 }
 
 /** `whole.decimals × scale` where that is an integer: in integers, so that 0.1 is not a little more than 0.1. */

@@ -59,8 +59,12 @@ export function linksCutBy(fault: Fault, lanes: readonly ProcessId[]): number[] 
 export function withCuts(links: Links, cut: readonly number[], type: 'cut' | 'heal', by: number): Links {
   const charts = links.charts.slice();
   const open = links.open.slice();
+  // Most links are in the very same state: the chart is asked once for all of them.
+  const next = new Map<Snapshot, Snapshot>();
   for (const link of cut) {
-    const chart = after(charts[link] as Snapshot, type, by);
+    const before = charts[link] as Snapshot;
+    const chart = next.get(before) ?? after(before, type, by);
+    next.set(before, chart);
     charts[link] = chart;
     open[link] = chart.value === 'open';
   }

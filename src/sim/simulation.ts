@@ -30,6 +30,9 @@ const KEYFRAME_WORK = 384;
 /** Of a long run keyframes would fill the memory: each stands this part of the way further on. */
 const KEYFRAMES_OF_LONG = 256;
 
+/** …but no further than this much work, which a seek still does again within a frame. */
+const MOST_KEYFRAME_WORK = 3072;
+
 /** A keyframe copies the messages in flight: where these are many, one for each so many of them. */
 const FLIGHTS_A_WORK = 8;
 
@@ -61,8 +64,8 @@ interface Engine {
   readonly findings: Findings;
   /** The state as it stands at the end of this trace, until a later handle has moved it on. */
   readonly live: { readonly state: SimulationState; readonly steps: number };
-  /** Where the last `worldAt` left its replay, to go on from. */
-  readonly replay: { state: SimulationState | undefined };
+  /** Where the last `worldAt` left its replay, to go on from, and what it showed: one world for all handles of a run. */
+  readonly replay: { state: SimulationState | undefined; shown?: readonly [Simulation, World] };
 }
 
 const engines = new WeakMap<Simulation, Engine>();
@@ -180,20 +183,26 @@ export function amend(simulation: Simulation, scenario: Scenario): Simulation {
 export function worldAt(simulation: Simulation, at: TrueTime): World {
   const moment = Math.max(0, Math.min(at, simulation.reached));
   // Many views ask for the moment that is shown.
-  const last = shownWorlds.get(simulation);
-  if (last?.at === moment) return last;
-  const world = worldNow(simulation, moment);
-  shownWorlds.set(simulation, world);
-  return world;
+  const { replay } = engineOf(simulation);
+  if (replay.shown?.[0] !== simulation || replay.shown[1].at !== moment)
+    replay.shown = [simulation, worldNow(simulation, moment)];
+  return replay.shown[1];
 }
 
-/** The world that was asked for last, by simulation. */
-const shownWorlds = new WeakMap<Simulation, World>();
-
 function worldNow(simulation: Simulation, moment: TrueTime): World {
-  const engine = engineOf(simulation);
   // −1 where nothing is known yet: then what happens at 0 is not known either.
-  const known = Math.min(moment, simulation.reached);
+  const state = stateAt(simulation, Math.min(moment, simulation.reached));
+  // What the end of a run found out is no step of it, and so not replayed.
+  const isEnd = simulation.status === 'finished' && moment === simulation.reached;
+  return describeWorld(state, simulation.trace, moment, isEnd ? simulation.trace.length : state.events);
+}
+
+/** To be read at once, and not changed. */
+function stateAt(simulation: Simulation, known: TrueTime): SimulationState {
+  const engine = engineOf(simulation);
+  const { live } = engine;
+  // A playhead that waits for the run looks at its growing end: there is nothing to replay.
+  if (simulation.status === 'running' && isLive(simulation, live) && live.state.now <= known) return live.state;
   const mark = Math.max(
     0,
     lastMark(engine, ({ now }) => now <= known),
@@ -203,10 +212,9 @@ function worldNow(simulation: Simulation, moment: TrueTime): World {
   const goesOn = last !== undefined && last.now <= known && last.steps >= keyframe.progress.steps;
   const state = goesOn ? last : thaw(keyframe, { ...engine.live.state, scenario: simulation.scenario }, undefined);
   while (nextAt(state) <= known) step(state);
-  engine.replay.state = state;
-  // What the end of a run found out is no step of it, and so not replayed.
-  const isEnd = simulation.status === 'finished' && moment === simulation.reached;
-  return describeWorld(state, simulation.trace, moment, isEnd ? simulation.trace.length : state.events);
+  // A look at the beginning does not throw away a replay that has come far.
+  if (known > 0 || last === undefined) engine.replay.state = state;
+  return state;
 }
 
 function workOf({ events, steps, effort }: Readonly<Progress>): number {
@@ -217,7 +225,8 @@ function workOf({ events, steps, effort }: Readonly<Progress>): number {
 function markDue(marks: readonly Mark[], spacing: number): number {
   const { progress, inFlight } = (marks[marks.length - 1] as Mark).keyframe; // there is always one
   const done = workOf(progress);
-  return done + Math.floor(Math.max(spacing, inFlight.length / FLIGHTS_A_WORK, done / KEYFRAMES_OF_LONG));
+  const ofLong = Math.min(done / KEYFRAMES_OF_LONG, MOST_KEYFRAME_WORK);
+  return done + Math.floor(Math.max(spacing, inFlight.length / FLIGHTS_A_WORK, ofLong));
 }
 
 /** Decided by where the run stands alone, so that slices and keyframes make no difference. */
@@ -245,14 +254,13 @@ function handle(
   return simulation;
 }
 
+function isLive({ trace, scenario }: Simulation, { state, steps }: Engine['live']): boolean {
+  return steps === state.steps && state.writer?.length === trace.length && state.scenario === scenario;
+}
+
 /** The state at the end of the trace: the live one, or made again where a later handle has moved it on. */
 function stateAtEnd(simulation: Simulation, { live, marks, markCount }: Engine): SimulationState {
-  if (
-    live.steps === live.state.steps &&
-    live.state.writer?.length === simulation.trace.length &&
-    live.state.scenario === simulation.scenario
-  )
-    return live.state;
+  if (isLive(simulation, live)) return live.state;
   const { keyframe } = marks[markCount - 1] as Mark;
   const state = thaw(
     keyframe,

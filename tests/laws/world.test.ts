@@ -1,8 +1,9 @@
 /** The world at a moment says what the trace says. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { PersistentVector } from '../../src/base/persistent-vector.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
-import { type Simulation, worldAt } from '../../src/sim/simulation.ts';
+import { advance, begin, type Simulation, worldAt } from '../../src/sim/simulation.ts';
 import type { EventId } from '../../src/sim/trace-event.ts';
 import type { ProcessState, World } from '../../src/sim/world.ts';
 import { expectSame } from '../support/expect-same.ts';
@@ -67,6 +68,11 @@ function checkProcess(account: Account, state: ProcessState, world: World, lanes
   }
 }
 
+/** A list may hold what later versions of it wrote behind its end. */
+function textOf(world: World): string {
+  return JSON.stringify(world, (_, value) => (value instanceof PersistentVector ? value.slice(0) : value));
+}
+
 describe.each(protocols)('the world of $id at a moment', (protocol) => {
   const scenarios = scenarioArbitrary(protocol, { duration: 1_200_000, faults: 8, requests: 2 });
 
@@ -102,6 +108,19 @@ describe.each(protocols)('the world of $id at a moment', (protocol) => {
         },
       ),
       trials(protocol, 30, 4),
+    );
+  });
+
+  it('is at the end of a run that still grows what it is when looked back at', () => {
+    fc.assert(
+      fc.property(scenarios, fc.integer({ min: 1, max: 200 }), (scenario, work) => {
+        const young = advance(begin(scenario, protocol), scenario.duration, work);
+        if (young.reached < 0 || young.status !== 'running') return;
+        const seen = worldAt(young, young.reached);
+        const later = advance(young, scenario.duration, work);
+        expect(textOf(seen)).toBe(textOf(worldAt(later, young.reached)));
+      }),
+      trials(protocol, 20, 4),
     );
   });
 

@@ -108,7 +108,10 @@ function Waiting() {
 function MomentLine() {
   const simulation = useSimulation();
   const moving = useSession((state) => state.playing || isHeading(state));
-  const moment = momentAt(simulation, useCursor());
+  const cursor = useCursor();
+  const dragged = useSession((state) => state.held !== undefined);
+  // On the way to the playhead each sentence would be of another moment, and gone before it is read.
+  const moment = isHeading({ simulation, cursor }) && !dragged ? undefined : momentAt(simulation, cursor);
   const text = moment?.text ?? simulation.protocol.summary;
   return (
     <p

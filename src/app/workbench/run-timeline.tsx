@@ -1,11 +1,10 @@
 /** The timeline with the fault track, wired to the session. */
-import { useCallback } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { describeFault } from '../../scenario/describe.ts';
 import type { ClockKind } from '../../sim/logical-clock.ts';
 import { type ProcessDescription, promptsOf } from '../../sim/protocol.ts';
 import type { Fault } from '../../sim/scenario.ts';
-import { worldAt } from '../../sim/simulation.ts';
+import { type Simulation, worldAt } from '../../sim/simulation.ts';
 import { changeFault, removeFault, setModel } from '../../store/edits.ts';
 import { descriptionOf } from '../../views/stage/scene.ts';
 import type { Change } from '../../views/timeline/change.ts';
@@ -54,8 +53,8 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
       segments={segments}
       clocks={clocks}
       onClocks={chooseClocks}
-      laneNote={useCallback(noteOf, [])}
-      laneRole={useCallback(roleOf, [])}
+      laneNote={(process) => noteOf(describe(simulation, cursor, process))}
+      laneRole={(process) => describe(simulation, cursor, process)?.role}
       onSelect={session.select}
       onOpen={openPopover}
       onHover={session.hover}
@@ -82,18 +81,13 @@ function chooseClocks(clocks: ClockKind | 'none'): void {
 }
 
 /** `✓4`: entries the process knows to be committed. */
-function noteOf(process: string): string {
-  const commit = portraitNow(process)?.facts.find(({ name }) => name === 'commit index');
+function noteOf(description: ProcessDescription | undefined): string {
+  const commit = description?.facts.find(({ name }) => name === 'commit index');
   return commit === undefined ? '' : `✓${commit.value}`;
 }
 
-function roleOf(process: string): string | undefined {
-  return portraitNow(process)?.role;
-}
-
-/** At the playhead; undefined: a client. */
-function portraitNow(process: string): ProcessDescription | undefined {
-  const { simulation, cursor } = session.getState();
+/** undefined: a client. */
+function describe(simulation: Simulation, cursor: number, process: string): ProcessDescription | undefined {
   const state = worldAt(simulation, cursor).processes.find(({ id }) => id === process);
   return state === undefined || state.client ? undefined : descriptionOf(simulation.protocol, state.snapshot);
 }

@@ -94,24 +94,30 @@ function lostOf(history: History, scheme: SchemeId, had: readonly string[], has:
 
 /** What is there beside a write whose writer had read it. */
 function falseOf(history: History, scheme: SchemeId, has: readonly string[]): readonly Found[] {
+  const oldest = Math.min(...has.map((id) => history.writes.get(id)?.place ?? -1));
+  const knownTo = new Map<string, string>();
+  for (const id of has) walkBack(history, scheme, id, oldest, knownTo);
   return has.flatMap((id) => {
-    const by = has.find((other) => other !== id && knows(history, scheme, other, id));
+    const by = knownTo.get(id);
     return by === undefined ? [] : [{ kind: 'false-sibling' as const, id, by }];
   });
 }
 
-/** Whether `earlier` lies in the causal history of `later`: a walk back over what writers had read, not past its place. */
-export function knows({ writes }: History, scheme: SchemeId, later: string, earlier: string): boolean {
-  const goal = writes.get(earlier)?.place ?? -1;
-  const seen = new Set<string>();
+/** Whether `earlier` lies in the causal history of `later`. */
+export function knows(history: History, scheme: SchemeId, later: string, earlier: string): boolean {
+  const knownTo = new Map<string, string>();
+  walkBack(history, scheme, later, history.writes.get(earlier)?.place ?? -1, knownTo);
+  return knownTo.has(earlier);
+}
+
+/** Adds to `knownTo` what `later` is the first to know: a walk back over what writers had read, not past the place `oldest`. */
+function walkBack({ writes }: History, scheme: SchemeId, later: string, oldest: number, knownTo: Map<string, string>) {
   const waiting = [later];
   for (let id = waiting.pop(); id !== undefined; id = waiting.pop()) {
     for (const basis of writes.get(id)?.basis[scheme] ?? []) {
-      if (basis === earlier) return true;
-      if (seen.has(basis) || (writes.get(basis)?.place ?? -1) < goal) continue;
-      seen.add(basis);
-      waiting.push(basis);
+      if (knownTo.has(basis)) continue;
+      knownTo.set(basis, later);
+      if ((writes.get(basis)?.place ?? -1) > oldest) waiting.push(basis);
     }
   }
-  return false;
 }
