@@ -1,4 +1,4 @@
-/** Playback of the desk. Moves the playhead and computes the run ahead of it, a slice a frame. */
+/** Playback of the desk. Moves the playhead and computes the run ahead of it, a slice after each frame. */
 
 import { follow } from '../model/time-span.ts';
 import { endOf } from './first-view.ts';
@@ -17,6 +17,7 @@ const LONGEST_FRAME_MS = 100;
 /** Starts the loop; the returned function stops it. */
 export function runPlayback(session: SessionStore): () => void {
   let frame = 0;
+  let slice: ReturnType<typeof setTimeout> | undefined;
   let last: number | undefined;
   const wanted = () => {
     const { playing, simulation, reference } = session.getState();
@@ -25,7 +26,11 @@ export function runPlayback(session: SessionStore): () => void {
   const tick = (now: number) => {
     const elapsed = last === undefined ? 0 : Math.min(now - last, LONGEST_FRAME_MS);
     last = now;
-    computeAhead(session, elapsed * SHARE);
+    // In a task of its own: in this one the frame is still to be laid out and painted.
+    slice ??= setTimeout(() => {
+      slice = undefined;
+      computeAhead(session, elapsed * SHARE);
+    });
     if (session.getState().playing) moveOn(session, elapsed);
     // Only here, at the end: what this frame changes must not ask for a second one.
     if (wanted()) frame = requestAnimationFrame(tick);
@@ -42,6 +47,7 @@ export function runPlayback(session: SessionStore): () => void {
   return () => {
     unsubscribe();
     cancelAnimationFrame(frame);
+    clearTimeout(slice);
   };
 }
 

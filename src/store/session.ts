@@ -64,7 +64,9 @@ export interface Session {
 }
 
 /** Real ms of computing at once on an edit, so that the very next frame shows the new run where the hand is. */
-const EAGER_MS = 15;
+const EAGER_MS = 8;
+/** The same under a hand that drags: its next move comes before the rest could be computed. */
+const DRAGGING_MS = 15;
 /** A playhead this close to the end stands at the end, µs. */
 const INSTANT = 1;
 
@@ -118,8 +120,8 @@ export function createSessionLater(
   first: () => Pick<Simulation, 'scenario' | 'protocol'>,
   stopwatch: Stopwatch = () => performance.now(),
 ): SessionStore {
-  const eagerly = (simulation: Simulation, until: TrueTime) =>
-    advanceFor(simulation, Math.min(until, simulation.scenario.duration), EAGER_MS, stopwatch);
+  const eagerly = (simulation: Simulation, until: TrueTime, ms = EAGER_MS) =>
+    advanceFor(simulation, Math.min(until, simulation.scenario.duration), ms, stopwatch);
   const opened = (next: Scenario, definition: ProtocolDefinition, at: TrueTime, shows?: Micros) =>
     openedAt(eagerly(begin(next, definition), at + FIRST_VIEW), at, shows);
   const store = createLater<Session>(() => {
@@ -133,7 +135,7 @@ export function createSessionLater(
 /** What the actions are made of. */
 interface Parts extends Pick<StoreApi<Session>, 'getState' | 'setState'> {
   /** As much of a run as can be computed before the next frame. */
-  readonly eagerly: (simulation: Simulation, until: TrueTime) => Simulation;
+  readonly eagerly: (simulation: Simulation, until: TrueTime, ms?: number) => Simulation;
   readonly opened: (
     scenario: Scenario,
     protocol: ProtocolDefinition,
@@ -154,7 +156,7 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
       return;
     }
     const scenarioNow = changed.value;
-    const amended = eagerly(amend(base, scenarioNow), Math.max(cursor, window.to));
+    const amended = eagerly(amend(base, scenarioNow), Math.max(cursor, window.to), settled ? EAGER_MS : DRAGGING_MS);
     if (!settled) {
       setState({ simulation: amended, held: base });
       return;

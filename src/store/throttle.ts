@@ -5,8 +5,8 @@ import type { Session } from './session.ts';
 
 /** Words and numbers that change more often than this cannot be read, real ms. */
 export const THROTTLE_MS = 80;
-/** Where drawing takes long, most of the time is left to the hand… */
-const SHARE = 4;
+/** Where drawing takes long, most of the time is left to the hand: layout and paint take as long again… */
+const SHARE = 12;
 /** …but nothing stands still for longer than this, real ms. */
 const SLOWEST_MS = 320;
 /** What grows out of view is shown no more often than this, real ms: all that is made of a run is made anew with it. */
@@ -20,25 +20,41 @@ export interface Still {
 
 export type Moving = Still & Pick<Session, 'playing' | 'window'> & Partial<Pick<Session, 'held'>>;
 
-/** Follows at once what a hand does, and in steps a run that plays or grows. `now` in real ms. */
-export function throttle(now: () => number): (state: Moving) => Still {
+/**
+ * Follows at once what a hand does, and in steps a run that plays or grows. A step is a task of its own, apart from
+ * those that compute and paint: `draw` is called in it, asks for the still and draws it.
+ */
+export function throttle(draw: () => void): (state: Moving) => Still {
   let last: Moving | undefined;
   let still: Still | undefined;
   let since = 0;
   /** When more of the run was last shown. */
   let grown = 0;
-  /** undefined: the last still is being drawn. */
-  let wait: number | undefined;
+  let wait = THROTTLE_MS;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isDue = false;
+  const step = () => {
+    const start = performance.now();
+    isDue = true;
+    draw();
+    isDue = false;
+    // The next change of the state asks for the next step.
+    clearTimeout(timer);
+    timer = undefined;
+    wait = Math.min(Math.max((performance.now() - start) * SHARE, THROTTLE_MS), SLOWEST_MS);
+  };
   return (state) => {
     const { cursor, simulation } = state;
     if (still !== undefined && still.cursor === cursor && still.simulation === simulation) return still;
-    const passed = now() - since;
-    // The next frame comes when the last one is drawn.
-    wait ??= Math.min(Math.max(passed * SHARE, THROTTLE_MS), SLOWEST_MS);
     const before = last !== undefined && goesOnFrom(last, state) ? still : undefined;
-    if (before !== undefined && passed < wait) return before;
-    since = now();
-    wait = undefined;
+    if (before !== undefined && !isDue) {
+      timer ??= setTimeout(step, since + wait - performance.now());
+      return before;
+    }
+    clearTimeout(timer);
+    timer = undefined;
+    isDue = false;
+    since = performance.now();
     last = state;
     if (before !== undefined && hasAllInView(before, state) && since - grown < GROWTH_MS) {
       still = { cursor, simulation: before.simulation };

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { begin, runToEnd } from '../../src/sim/simulation.ts';
 import { type Moving, throttle } from '../../src/store/throttle.ts';
 import { scenarioOf } from '../laws/run.ts';
@@ -7,12 +7,20 @@ const { scenario, protocol } = scenarioOf('raft seed=42 duration=1s');
 const [young, old] = [begin(scenario, protocol), runToEnd(scenario, protocol)];
 const VIEW = { from: 0, to: 1000 };
 
-function clocked() {
-  let time = 0;
-  const follow = throttle(() => time);
+afterEach(() => vi.useRealTimers());
+
+/** Lets the time come, changes the state, and says what is drawn right then. A step takes `drawingMs`. */
+function clocked(drawingMs = 0) {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  let state: Moving;
+  const follow = throttle(() => {
+    follow(state);
+    vi.advanceTimersByTime(drawingMs);
+  });
   return (at: number, cursor: number, playing: boolean, more: Partial<Moving> = {}) => {
-    time = at;
-    return follow({ cursor, playing, window: VIEW, simulation: old, ...more });
+    while (performance.now() < at) vi.advanceTimersByTime(1);
+    state = { cursor, playing, window: VIEW, simulation: old, ...more };
+    return follow(state);
   };
 }
 
@@ -20,7 +28,14 @@ describe('what is drawn of a run', () => {
   it('goes on in steps while it plays', () => {
     const at = clocked();
     const cursors = [0, 16, 79, 80, 96].map((ms) => at(ms, 10 + ms, true).cursor);
-    expect(cursors).toEqual([10, 10, 10, 90, 90]);
+    expect(cursors).toEqual([10, 10, 10, 89, 89]);
+  });
+
+  it('takes no step in the task that moved the playhead, however late that is', () => {
+    const at = clocked();
+    at(0, 10, true);
+    expect(at(500, 510, true).cursor).toBe(10);
+    expect(at(501, 510, true).cursor).toBe(510);
   });
 
   it('is where the playhead is as soon as that stands still', () => {
@@ -57,8 +72,8 @@ describe('what is drawn of a run', () => {
   });
 
   it('leaves most of the time to the hand where it takes long to draw', () => {
-    const at = clocked();
-    const cursors = [0, 50, 199, 200].map((ms) => at(ms, 10 + ms, true).cursor);
-    expect(cursors).toEqual([10, 10, 10, 210]);
+    const at = clocked(20);
+    const cursors = [0, 50, 120, 310, 350].map((ms) => at(ms, 10 + ms, true).cursor);
+    expect(cursors).toEqual([10, 10, 60, 60, 320]);
   });
 });

@@ -9,7 +9,7 @@ import type { Verdict } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { beginning } from '../../sim/simulation.ts';
 import { advanceFor } from '../../store/slices.ts';
-import { gently } from '../shell/gently.ts';
+import { gently, nextTask } from '../shell/gently.ts';
 import { session } from '../shell/session.ts';
 
 /** Real ms of the new run that are computed before it is shown: enough to see whether its code runs at all. */
@@ -51,9 +51,9 @@ export async function takeCode(code: string, anyway = false): Promise<Taken> {
   const protocol = protocolOf(parsed.value);
   if (protocol === undefined) return { kind: 'shown' };
   // To read the module, to start its processes and to run them takes some milliseconds each.
-  await pageDraws();
+  await nextTask();
   const begun = await gently(beginning(parsed.value, protocol));
-  await pageDraws();
+  await nextTask();
   if (mine !== asked) return { kind: 'shown' };
   const { cursor, window, simulation } = session.getState();
   // The run was edited elsewhere meanwhile.
@@ -64,10 +64,6 @@ export async function takeCode(code: string, anyway = false): Promise<Taken> {
   typed = next.scenario;
   session.revise(next, strings.editTheCode);
   return { kind: 'shown' };
-}
-
-function pageDraws(): Promise<void> {
-  return new Promise((done) => setTimeout(done));
 }
 
 /** Errors that stopped a process or a claim: most messages name the line (`S2, line 23: …`). */

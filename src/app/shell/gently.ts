@@ -9,7 +9,12 @@ export async function gently<Value>(work: Generator<undefined, Value>): Promise<
     const step = work.next();
     if (step.done === true) return step.value;
     if (performance.now() - begun < PIECE_MS) continue;
-    await new Promise((done) => setTimeout(done));
+    await nextTask();
     begun = performance.now();
   }
+}
+
+/** Lets the page draw and answer first. */
+export function nextTask(): Promise<void> {
+  return new Promise((done) => setTimeout(done));
 }

@@ -4,8 +4,8 @@ import { raft } from '../../protocols/raft/index.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { playheadOf } from '../../store/playhead.ts';
 import { createSessionLater, type Session } from '../../store/session.ts';
-import { throttle } from '../../store/throttle.ts';
 import { type OpenedRun, openGalleryRun } from './gallery-runs.ts';
+import { stillsOf } from './stills.ts';
 
 /** What a newcomer sees: the first run of Raft. */
 export function firstRun(): OpenedRun {
@@ -26,7 +26,7 @@ export const playhead = playheadOf(session);
 /** The same where the run is looked at, which is no further than it is known. */
 export const knownPlayhead = playheadOf(session, ({ simulation }) => Math.max(simulation.reached, 0));
 
-const still = throttle(() => performance.now());
+const still = stillsOf(session);
 
 /** The run as it is drawn: while it plays or grows, in steps that leave time for everything else. */
 export function useSimulation(): Simulation {

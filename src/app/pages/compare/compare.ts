@@ -14,8 +14,9 @@ import {
   type SideName,
   type Subject,
 } from '../../../store/side-by-side.ts';
-import { type Still, throttle } from '../../../store/throttle.ts';
+import type { Still } from '../../../store/throttle.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
+import { stillsOf } from '../../shell/stills.ts';
 import { compareAddress } from './compare-address.ts';
 
 interface Compared {
@@ -88,7 +89,7 @@ function linkOf({ scenario, protocol }: Subject): string {
 
 /** One of the runs and the playhead as they are drawn: while they play or grow, in steps that leave time for everything else. */
 export function useStill(store: SideBySideStore, side: SideName): Still {
-  const still = useMemo(() => throttle(() => performance.now()), []);
+  const still = useMemo(() => stillsOf(store), [store]);
   return useStore(store, (state) => still({ ...state, simulation: state[side] }));
 }
 

@@ -10,7 +10,8 @@ import { endOf } from '../../../store/first-view.ts';
 import type { FigureProps } from '../../../views/figure.ts';
 import { Stage } from '../../../views/stage/stage.tsx';
 import { FailureBoundary } from '../../shell/failure-boundary.tsx';
-import { inTurn, pause } from './in-turn.ts';
+import { nextTask } from '../../shell/gently.ts';
+import { inTurn } from './in-turn.ts';
 import styles from './run-thumbnail.module.css';
 
 /** Events computed at once: a few milliseconds, so that the page goes on between them. */
@@ -54,7 +55,7 @@ export function RunThumbnail({ find }: RunThumbnailProps) {
       let simulation = begin(scenario, protocol);
       while (isNear && simulation.status === 'running' && simulation.trace.length < MOST_EVENTS) {
         simulation = advance(simulation, scenario.duration, SLICE);
-        await pause();
+        await nextTask();
       }
       if (isNear) setPicture({ ...found, simulation, Figure });
     };
