@@ -96,7 +96,8 @@ export function boxesIn(layout: HistoryLayout, from: number, to: number, most: n
   return layout.boxes.filter((box) => box.to >= from && box.from <= to).slice(0, most);
 }
 
-/** `C2` before `C10`. */
+/** `C2` before `C10`. Without a collator: making the first one holds the page for 20 ms. */
 function byName(a: string, b: string): number {
-  return a.localeCompare(b, 'en', { numeric: true });
+  const padded = (name: string) => name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(20, '0'));
+  return Number(padded(a) > padded(b)) - Number(padded(a) < padded(b));
 }

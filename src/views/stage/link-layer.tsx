@@ -2,6 +2,7 @@
 import { memo } from 'react';
 import { Badge } from '../../marks/badge.tsx';
 import { LinkLine } from '../../marks/link-line.tsx';
+import { useBatches } from '../ui/use-batches.ts';
 import type { Point } from './geometry.ts';
 import { Item } from './item.tsx';
 import type { LayerProps } from './layer.ts';
@@ -37,7 +38,7 @@ function sameKeys(last: ReadonlySet<string>, next: ReadonlySet<string>): boolean
 
 function Links({ views, layout, walled, threatened, active, selected, hovered, onFocus, onPress }: LinkLayerProps) {
   const many = views.length > MANY;
-  return views.map((view) => {
+  return useBatches(views, ({ key }) => key).map((view) => {
     const ends = endsOf(view, layout);
     if (ends === undefined) return null;
     const state = selected === view.key ? styles.chosenLink : hovered === view.key ? styles.hoverLink : undefined;
@@ -57,6 +58,7 @@ function Links({ views, layout, walled, threatened, active, selected, hovered, o
           start={ends[0]}
           end={ends[1]}
           state={state}
+          active={active === view.key}
           crossed={!walled.has(view.key)}
           threatened={threatened.has(view.key)}
         />
@@ -74,16 +76,18 @@ interface LineProps {
   readonly start: Point;
   readonly end: Point;
   readonly state: string | undefined;
+  /** Only the link that is the stage's Tab stop can have the focus. */
+  readonly active: boolean;
   readonly crossed: boolean;
   readonly threatened: boolean;
 }
 
 const Line = memo(
-  function Line({ view, faint, start, end, state, crossed, threatened }: LineProps) {
+  function Line({ view, faint, start, end, state, active, crossed, threatened }: LineProps) {
     const ends = { x1: start.x, y1: start.y, x2: end.x, y2: end.y };
     return (
       <>
-        <line {...ends} className={styles.linkFocus} />
+        {active && <line {...ends} className={styles.linkFocus} />}
         {state !== undefined && <line {...ends} className={state} />}
         <LinkLine
           {...ends}
@@ -100,6 +104,7 @@ const Line = memo(
     last.view.name === next.view.name &&
     last.faint === next.faint &&
     last.state === next.state &&
+    last.active === next.active &&
     last.crossed === next.crossed &&
     last.threatened === next.threatened &&
     same(last.start, next.start) &&

@@ -7,7 +7,7 @@ import type { Trace } from '../../sim/trace.ts';
 import { type Tick, type TimeScale, xOf } from '../ui/scale.ts';
 import toneStyles from '../ui/tones.module.css';
 import styles from './backdrop.module.css';
-import { groupOf, isLasting } from './fault-label.ts';
+import { groupOf, isLasting } from './fault-kinds.ts';
 import type { Rows } from './rows.ts';
 import frame from './timeline.module.css';
 

@@ -11,7 +11,8 @@ import type { TimeScale } from '../ui/scale.ts';
 import toneStyles from '../ui/tones.module.css';
 import { ClipWords } from './clip-words.tsx';
 import { type Clip, moveFault, stretchFault } from './fault-clips.ts';
-import { announceFault, groupOf, isLasting, type PromptTitle } from './fault-label.ts';
+import { groupOf, isLasting } from './fault-kinds.ts';
+import { announceFault, type PromptTitle } from './fault-label.ts';
 import styles from './fault-track.module.css';
 import { useClipDrag } from './use-clip-drag.ts';
 

@@ -1,6 +1,6 @@
 /** Clips of the fault track: their rows, and what moving and stretching one makes of its fault. */
 import type { Fault, Micros, TrueTime } from '../../sim/scenario.ts';
-import { isLasting, type LastingFault } from './fault-label.ts';
+import { isLasting, type LastingFault } from './fault-kinds.ts';
 
 /** Moves and ends fall on whole milliseconds unless asked otherwise. */
 export const SNAP = 1_000;

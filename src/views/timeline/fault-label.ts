@@ -3,31 +3,8 @@
 import * as strings from '#strings/faults.ts';
 import { unreachable } from '../../base/assert.ts';
 import { lengthText, timeText } from '../../base/words.ts';
-import type { Fault, FaultKind, ProcessId, ProcessOrAll } from '../../sim/scenario.ts';
-
-/** What a fault acts on: decides the colour of its clip. */
-export type FaultGroup = 'network' | 'process' | 'clock' | 'lie';
-
-const GROUPS: Readonly<Record<FaultKind, FaultGroup>> = {
-  cut: 'network',
-  partition: 'network',
-  isolate: 'network',
-  degrade: 'network',
-  drop: 'network',
-  duplicate: 'network',
-  delay: 'network',
-  pause: 'process',
-  crash: 'process',
-  restart: 'process',
-  trigger: 'process',
-  skew: 'clock',
-  drift: 'clock',
-  corrupt: 'lie',
-};
-
-export function groupOf(fault: Fault): FaultGroup {
-  return GROUPS[fault.kind];
-}
+import type { Fault, ProcessId, ProcessOrAll } from '../../sim/scenario.ts';
+import { isLasting } from './fault-kinds.ts';
 
 /** What a prompt is called: `Send to S2`; undefined: the timer is no prompt. */
 export type PromptTitle = (process: ProcessId, timer: string) => string | undefined;
@@ -76,24 +53,6 @@ function spanText(fault: Fault): string {
   return fault.until === undefined
     ? strings.fromTime(timeText(fault.at))
     : strings.fromTimeTo(timeText(fault.at), timeText(fault.until));
-}
-
-export type LastingFault = Extract<Fault, { readonly until?: number }>;
-
-const LASTING: ReadonlySet<FaultKind> = new Set([
-  'cut',
-  'partition',
-  'isolate',
-  'degrade',
-  'pause',
-  'crash',
-  'drift',
-  'corrupt',
-]);
-
-/** Whether the fault has a length. */
-export function isLasting(fault: Fault): fault is LastingFault {
-  return LASTING.has(fault.kind);
 }
 
 function link(from: ProcessOrAll, to: ProcessOrAll, bothWays: boolean): string {

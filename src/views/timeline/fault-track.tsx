@@ -7,6 +7,7 @@ import type { Anchor } from '../intents.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { pointIn } from '../ui/on-screen.ts';
 import { type TimeScale, timeAt, xOf } from '../ui/scale.ts';
+import { useBatches } from '../ui/use-batches.ts';
 import type { ClipIntents } from './fault-clip.tsx';
 import { type Clip, clipsOf, rowCount } from './fault-clips.ts';
 import type { PromptTitle } from './fault-label.ts';
@@ -57,6 +58,9 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   const pitch = (height - 2 * INSET) / count;
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
+  // A clip in a hand is selected: it stays even where the hand has pulled it out of view.
+  const wanted = clips.filter((clip) => clip.index === chosen || isInView(clip, scale));
+  const drawn = useBatches(wanted, ({ index }) => index);
   const onDoubleClick = (event: MouseEvent<HTMLElement>) => {
     const { x } = pointIn(event.currentTarget, event);
     const at = Math.min(Math.max(Math.round(timeAt(scale, x) / 1000) * 1000, 0), duration);
@@ -73,11 +77,8 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
       role="group"
       aria-label={strings.faultTrack}
     >
-      {clips.map((clip) => {
+      {drawn.map((clip) => {
         const { x, width, cut } = extent(clip, scale);
-        // A clip in a hand stays even where the hand has pulled it out of view.
-        if (held === undefined && clip.index !== chosen && (x > scale.width + 4 || x + Math.max(width, 200) < -4))
-          return null;
         return (
           <FaultClip
             key={clip.index}
@@ -102,6 +103,12 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
     </div>
   );
 });
+
+/** With the words that may stand beside it. */
+function isInView(clip: Clip, scale: TimeScale): boolean {
+  const { x, width } = extent(clip, scale);
+  return x <= scale.width + 4 && x + Math.max(width, 200) >= -4;
+}
 
 /** Clipped to the view with a little to spare, so that words stay in sight. */
 function extent(clip: Clip, scale: TimeScale): { readonly x: number; readonly width: number; readonly cut: boolean } {

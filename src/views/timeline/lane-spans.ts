@@ -50,35 +50,35 @@ interface Draft {
 
 /** The spans of every lane of `trace`, in the order of its lanes. A process that never says what it is stays what it was at `first`. */
 export function laneSpansOf(trace: Trace, first: FirstRoles = []): LaneSpans {
-  const drafts = trace.lanes.map(
-    (): Draft => ({ roles: [], outages: [], clocks: [], role: roleless(0), outage: undefined, says: false }),
-  );
-  const moot = new Set<number>();
-  for (const id of trace.landmarks()) {
-    const draft = drafts[trace.lane(id)];
-    const kind = trace.kind(id);
-    if (kind === 'moot') moot.add(trace.subject(id));
-    else if (draft !== undefined) note(draft, trace, id);
-  }
-  return { lanes: drafts.map((draft, lane) => finish(draft, first[lane])), moot };
+  return grownSpans(trace, first, undefined).spans;
 }
 
-/** The same for a trace that has grown since, where nothing new belongs to them: what is made of them needs not be made anew. */
+/** The same for a trace that has grown since: only what is new is read, and where none of it belongs to them they stay the very same. */
 export function grownSpans(trace: Trace, first: FirstRoles | undefined, before: KnownSpans | undefined): KnownSpans {
-  if (before?.trace === trace && before.first === first) return before;
-  const stays =
-    before !== undefined &&
-    before.first === first &&
-    trace.continues(before.trace) &&
-    trace.landmarks(before.trace.length).every((id) => BESIDE.has(trace.kind(id)));
-  return { trace, first, spans: stays ? before.spans : laneSpansOf(trace, first) };
+  const known = before !== undefined && before.first === first && trace.continues(before.trace) ? before : undefined;
+  const news = trace.landmarks(known?.trace.length).filter((id) => !BESIDE.has(trace.kind(id)));
+  if (known !== undefined && news.length === 0) return { ...known, trace };
+  const drafts = trace.lanes.map((_, lane): Draft => {
+    const draft = known?.drafts[lane] ?? BLANK;
+    return { ...draft, roles: [...draft.roles], outages: [...draft.outages], clocks: [...draft.clocks] };
+  });
+  const moot = new Set(known?.spans.moot);
+  for (const id of news) {
+    const draft = drafts[trace.lane(id)];
+    if (trace.kind(id) === 'moot') moot.add(trace.subject(id));
+    else if (draft !== undefined) note(draft, trace, id);
+  }
+  return { trace, first, drafts, spans: { lanes: drafts.map((draft, lane) => finish(draft, first?.[lane])), moot } };
 }
 
 export interface KnownSpans {
   readonly trace: Trace;
   readonly first: FirstRoles | undefined;
+  readonly drafts: readonly Draft[];
   readonly spans: LaneSpans;
 }
+
+const BLANK: Draft = { roles: [], outages: [], clocks: [], role: roleless(0), outage: undefined, says: false };
 
 /** Landmarks that no span tells of. */
 const BESIDE: ReadonlySet<EventKind> = new Set(['invoke', 'respond', 'lost', 'fault']);
@@ -126,7 +126,8 @@ function roleSpan(trace: Trace, id: EventId): RoleSpan {
 
 /** The number of a role, whatever the protocol calls it: it stands alone beside the role. */
 export function epochOf(detail: Readonly<Record<string, unknown>>): RoleSpan['epoch'] {
-  const [name = '', value] = Object.entries(detail).find(([field]) => field !== 'role') ?? [];
+  const name = Object.keys(detail).find((field) => field !== 'role') ?? '';
+  const value = detail[name];
   if (typeof value === 'number') return { value, text: `${name.slice(0, 1)}${value}` };
   return isBallot(value) ? { value: value.round, text: `${value.round}.${value.process}` } : undefined;
 }

@@ -26,15 +26,15 @@ export interface Calls {
 /** Intervals side by side in one lane; more share the last row. */
 const MOST_ROWS = 3;
 
-/** By lane; undefined on the lanes of servers. */
-export function callsOf(trace: Trace): readonly (Calls | undefined)[] {
-  const byClient = new Map<string, [index: number, operation: Operation][]>();
-  trace.operations.forEach((operation, index) => {
-    const own = byClient.get(operation.client);
-    if (own === undefined) byClient.set(operation.client, [[index, operation]]);
-    else own.push([index, operation]);
+/** By lane; undefined on the lanes of servers. Intervals that are as they were `before` are not made again. */
+export function callsOf(trace: Trace, before: KnownCalls['byLane'] = []): readonly (Calls | undefined)[] {
+  const { operations, lanes, serverCount } = trace;
+  const byClient = new Map<string, number[]>(lanes.slice(serverCount).map((client) => [client, []]));
+  operations.forEach(({ client }, index) => void byClient.get(client)?.push(index));
+  return lanes.map((client, lane) => {
+    const own = byClient.get(client);
+    return own && stack(operations, own, before[lane]?.intervals ?? []);
   });
-  return trace.lanes.map((client, lane) => (lane < trace.serverCount ? undefined : stack(byClient.get(client) ?? [])));
 }
 
 export interface KnownCalls {
@@ -50,23 +50,26 @@ export function grownCalls(trace: Trace, to: TrueTime, before: KnownCalls | unde
     return before;
   const open = trace.operations.find((operation) => operation.return === null)?.invoke ?? Infinity;
   const known = trace.length === 0 ? 0 : trace.at(trace.length - 1);
-  return { trace, byLane: callsOf(trace), settled: Math.min(open, known) };
+  return { trace, byLane: callsOf(trace, before?.byLane), settled: Math.min(open, known) };
 }
 
-function stack(operations: readonly (readonly [index: number, operation: Operation])[]): Calls {
+/** `own`: the indices of one client's operations. */
+function stack(operations: readonly Operation[], own: readonly number[], before: readonly Interval[]): Calls {
   const intervals: Interval[] = [];
   const latest: TrueTime[] = [];
   const ends: TrueTime[] = [];
   let end = 0;
-  operations.forEach(([index, operation], place) => {
+  own.forEach((index, place) => {
+    const operation = operations[index] as Operation; // the index was found there
     // An answer that never came is drawn up to the client's next try: after that the client itself has given up.
-    const next = operations[place + 1]?.[1].invoke;
-    const to = operation.return ?? next ?? Infinity;
-    const free = ends.findIndex((busy) => busy <= operation.invoke);
-    const row = free >= 0 ? free : Math.min(ends.length, MOST_ROWS - 1);
+    const to = operation.return ?? operations[own[place + 1] ?? -1]?.invoke ?? Infinity;
+    let row = 0;
+    while (row < MOST_ROWS - 1 && (ends[row] ?? 0) > operation.invoke) row += 1;
     ends[row] = Math.max(ends[row] ?? 0, to);
     end = Math.max(end, to);
-    intervals.push({ index, operation, from: operation.invoke, to, row });
+    const known = before[place];
+    const stays = known?.operation === operation && known.to === to && known.row === row;
+    intervals.push(stays ? known : { index, operation, from: operation.invoke, to, row });
     latest.push(end);
   });
   return { intervals, latest, rows: Math.max(ends.length, 1) };

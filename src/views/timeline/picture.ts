@@ -13,7 +13,7 @@ import { isTransportStep } from '../../sim/transport/steps.ts';
 import type { Tones } from '../ui/tones.ts';
 import { arrowEnds, endsBetween, within } from './arrow-ends.ts';
 import { type Column, Crowd, thinned } from './crowd.ts';
-import { type Ending, firstFrom } from './endings.ts';
+import { type Ending, firstFrom, type Visit } from './endings.ts';
 import { eachFlight } from './flights.ts';
 import { type LaneSpans, spansIn } from './lane-spans.ts';
 import type { Rows } from './rows.ts';
@@ -160,7 +160,7 @@ function drawMessages(input: PictureInput, width: number): Messages {
     const batch = batchOf(batches, tone, form, look);
     addArrow(batch, x1, y1, x2, y2, ending === 'lost' || headless ? 0 : copy ? 5.5 : 7.5);
   };
-  eachFlight(trace, input.window, input.reached, draw);
+  eachFlight(trace, input.window, input.reached, someOfThosePassing(input, draw));
   const drawSegment = ({ kind, send, ...course }: SegmentFlight) => {
     const ends = endsBetween(input, course);
     if (ends === undefined) return;
@@ -177,6 +177,23 @@ function drawMessages(input: PictureInput, width: number): Messages {
   const sorted = [...batches.values()].sort(bySolidity);
   const seen = dense ? thinned(sorted, width, rows.height) : sorted;
   return { batches: seen, columns: crowd?.columns() ?? [], losses, arrows };
+}
+
+/** Of messages that began before the picture and end after it so many are all drawn: more are one grey area. */
+const MOST_PASSING = 200;
+
+/** However little happens in a picture, thousands may pass through it. Of those beyond the first ever fewer are drawn. */
+function someOfThosePassing({ trace, window }: PictureInput, draw: Visit): Visit {
+  let passing = 0;
+  let next = 0;
+  return (send, end, ending) => {
+    if (trace.at(send) < window.from && (end < 0 || trace.at(end) > window.to)) {
+      passing += 1;
+      if (passing < next) return;
+      next = passing + Math.ceil(passing / MOST_PASSING);
+    }
+    draw(send, end, ending);
+  };
 }
 
 /** Replies below requests, faint ones first. */

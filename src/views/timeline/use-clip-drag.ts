@@ -6,7 +6,7 @@ import { pointIn } from '../ui/on-screen.ts';
 import { type TimeScale, timeAt, xOf } from '../ui/scale.ts';
 import { useDrag } from '../ui/use-drag.ts';
 import { type Clip, moveFault, SNAP, stretchFault } from './fault-clips.ts';
-import { isLasting } from './fault-label.ts';
+import { isLasting } from './fault-kinds.ts';
 
 interface ClipDragOptions {
   readonly clip: Clip;

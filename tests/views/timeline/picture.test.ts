@@ -66,8 +66,10 @@ describe('the picture of a run', () => {
       run.send(at / 10, 'S1', at % 2 === 0 ? 'S2' : 'S3', 'Append'),
     );
     for (const [at, send] of sent.entries()) run.receive(10_000 + at / 10, send);
-    const { picture } = draw(run.done(), 5_000, 5_100, true, 1e9);
-    expect(picture.arrows).toBe(4_000);
+    const trace = run.done();
+    const { picture } = draw(trace, 5_000, 5_100, true, 1e9);
+    // Nothing happens in this window, so the page takes it for one that SVG draws well.
+    expect(draw(trace, 5_000, 5_100, false, 1e9).picture.arrows).toBeLessThan(1_000);
     const lines = picture.batches.flatMap(({ lines }) => lines).length / 4;
     expect(lines).toBeGreaterThan(50);
     expect(lines).toBeLessThan(picture.height + 1);

@@ -1,0 +1,44 @@
+/** What a fault acts on, and whether it lasts. */
+import type { Fault, FaultKind } from '../../sim/scenario.ts';
+
+/** What a fault acts on: decides the colour of its clip. */
+export type FaultGroup = 'network' | 'process' | 'clock' | 'lie';
+
+const GROUPS: Readonly<Record<FaultKind, FaultGroup>> = {
+  cut: 'network',
+  partition: 'network',
+  isolate: 'network',
+  degrade: 'network',
+  drop: 'network',
+  duplicate: 'network',
+  delay: 'network',
+  pause: 'process',
+  crash: 'process',
+  restart: 'process',
+  trigger: 'process',
+  skew: 'clock',
+  drift: 'clock',
+  corrupt: 'lie',
+};
+
+export function groupOf(fault: Fault): FaultGroup {
+  return GROUPS[fault.kind];
+}
+
+export type LastingFault = Extract<Fault, { readonly until?: number }>;
+
+const LASTING: ReadonlySet<FaultKind> = new Set([
+  'cut',
+  'partition',
+  'isolate',
+  'degrade',
+  'pause',
+  'crash',
+  'drift',
+  'corrupt',
+]);
+
+/** Whether the fault has a length. */
+export function isLasting(fault: Fault): fault is LastingFault {
+  return LASTING.has(fault.kind);
+}
