@@ -33,20 +33,51 @@ async function keptTexts(page: Page): Promise<string[]> {
   );
 }
 
+/** In one piece: `fill` has the browser lay out the field anew for each line. */
+function paste(page: Page, text: string): Promise<void> {
+  return page.getByLabel('Scenario as text').evaluate((field: HTMLTextAreaElement, pasted) => {
+    field.focus();
+    field.setRangeText(pasted, 0, field.value.length);
+    field.dispatchEvent(new Event('input', { bubbles: true }));
+  }, text);
+}
+
 async function writeText(page: Page, text: string): Promise<void> {
   await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
-  await page.getByLabel('Scenario as text').fill(text);
+  await paste(page, text);
   await page.getByRole('button', { name: 'Apply' }).click();
 }
 
-test('a scenario that no link can hold is there after a reload', async ({ page }) => {
+test('a scenario that no link can hold is there after a reload, and can be edited on', async ({ page }) => {
   await page.goto('./');
   const lines = Array.from({ length: 600 }, (_, index) => `@50ms C1 write key${index}=value${index}`);
   await writeText(page, ['raft seed=5 duration=100ms', ...lines].join('\n'));
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/^#\/yours\/\w+$/);
   await page.reload();
   await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
-  await expect(page.getByLabel('Scenario as text')).toHaveValue(/key599=value599$/);
+  const field = page.getByLabel('Scenario as text');
+  await field.press('Control+End');
+  await expect(field).toContainText(/key599=value599$/);
+  await expect(field).not.toContainText('key300=');
+  await page.keyboard.insertText('\n@1ms crash S');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.getByRole('alert')).toContainText('line 602');
+  await expectClean(page, 'section[aria-label="Inspector"]');
+  await page.keyboard.type('2');
+  await page.keyboard.press('Tab');
+  await expect(page.locator('[data-fault]')).toHaveCount(1);
+  await page.getByRole('button', { name: 'Undo' }).first().click();
+  await expect(field).toContainText(/key599=value599$/);
+});
+
+test('hundreds of faults all come onto the track, and their text keeps the focus', async ({ page }) => {
+  await page.goto(linkOf(['raft duration=300ms']));
+  const lines = Array.from({ length: 210 }, (_, index) => `@${index}ms..${index + 1}ms pause S1`);
+  await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+  await paste(page, ['raft duration=300ms', ...lines].join('\n'));
+  await page.keyboard.press('Control+Enter');
+  await expect(page.locator('[data-fault]')).toHaveCount(210);
+  await expect(page.locator('[contenteditable]')).toBeFocused();
 });
 
 test('opening something else never replaces what was edited', async ({ page, context }) => {

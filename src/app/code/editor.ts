@@ -68,6 +68,18 @@ const colours = HighlightStyle.define([
   { tag: [tags.definition(tags.propertyName), tags.function(tags.variableName)], color: 'var(--accent)' },
 ]);
 
+/**
+ * Several lines that come as one input, as from dictation, are put in by the editor and not by the browser: reading them
+ * back from the page, CodeMirror 6.44 loses the line break beside the lines that it has not drawn.
+ */
+export const linesAtOnce = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || !data?.includes('\n')) return false;
+    view.dispatch(view.state.replaceSelection(data), { scrollIntoView: true, userEvent: 'input' });
+    return true;
+  },
+});
+
 function format(view: EditorView): boolean {
   void formatCode(view);
   return true;
@@ -99,6 +111,7 @@ export function stateOf(code: string, firstLine: number, events: () => EditorEve
       explainWord,
       syntaxHighlighting(colours),
       handlerLine,
+      linesAtOnce,
       theme,
       keymap.of([
         run,

@@ -1,6 +1,6 @@
 /** The scenario itself: its text to edit, its options, and the rules that can be broken. */
 import { Switch } from 'radix-ui';
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
@@ -13,11 +13,12 @@ import type { Flaw } from '../../sim/protocol.ts';
 import { setDuration, setProcesses, toggleFlaw } from '../../store/edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
-import { gently } from '../shell/gently.ts';
+import { gently, nextTask } from '../shell/gently.ts';
 import { session, useSession } from '../shell/session.ts';
 import { NetworkEditor } from './network-editor.tsx';
 import { OptionsEditor } from './options-editor.tsx';
 import styles from './scenario-panel.module.css';
+import { TextField } from './text-field.tsx';
 
 const MS = 1000;
 
@@ -37,7 +38,7 @@ export function ScenarioPanel() {
 function ScenarioText() {
   const scenario = useSession((state) => state.simulation.scenario);
   const protocol = useSession((state) => state.simulation.protocol);
-  const printed = printText(scenario, protocol);
+  const printed = useMemo(() => printText(scenario, protocol), [scenario, protocol]);
   const [text, setText] = useState(printed);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
   // The scenario may be edited elsewhere, or come back by undo.
@@ -56,9 +57,10 @@ function ScenarioText() {
     // Other code makes another protocol.
     const other = protocolOf(value);
     if (other === undefined) return;
+    const wanted = printText(value, other);
+    await nextTask();
     // The button takes the focus, which applies the text, and applies it again: the second time there is nothing to do.
     const { simulation } = session.getState();
-    const wanted = printText(value, other);
     if (wanted === printText(simulation.scenario, simulation.protocol)) return setText(wanted);
     if (other === protocol) return session.edit(() => value, strings.editTheText);
     session.replace(value, other, strings.editTheText);
@@ -66,29 +68,7 @@ function ScenarioText() {
   return (
     <section>
       <h3 className={styles.heading}>{strings.scenario}</h3>
-      <div className={styles.editor}>
-        <div className={styles.numbers} aria-hidden="true">
-          {text.split('\n').map((_, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: lines have no other identity
-            <div key={index} data-wrong={problems.some(({ line }) => line === index + 1)}>
-              {index + 1}
-            </div>
-          ))}
-        </div>
-        <textarea
-          className={styles.text}
-          aria-label={strings.scenarioAsText}
-          aria-invalid={problems.length > 0}
-          aria-describedby={problems.length > 0 ? 'scenario-problems' : undefined}
-          rows={Math.min(Math.max(text.split('\n').length, 4), 14)}
-          wrap="off"
-          spellCheck={false}
-          value={text}
-          onChange={(event) => setText(event.target.value)}
-          onBlur={apply}
-          onKeyDown={(event) => (event.ctrlKey || event.metaKey) && event.key === 'Enter' && apply()}
-        />
-      </div>
+      <TextField applied={printed} text={text} problems={problems} onChange={setText} onApply={apply} />
       <Problems problems={problems} />
       <div className={controls.row}>
         <button type="button" className={controls.button} disabled={text === printed} onClick={apply}>

@@ -1,0 +1,60 @@
+/** A scenario of hundreds of lines, in an editor that draws only those in view. */
+import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
+import { searchKeymap } from '@codemirror/search';
+import { Compartment, Transaction } from '@codemirror/state';
+import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { linesAtOnce, setCode, showProblems } from '../code/editor.ts';
+import { theme } from '../code/editor-theme.ts';
+import styles from './scenario-panel.module.css';
+import { attributesOf, type TextFieldProps } from './text-field-props.ts';
+
+const attributes = new Compartment();
+
+/** `focused`: it takes the place of a field that had the focus. */
+export function LongTextField({ text, problems, focused, ...props }: TextFieldProps & { readonly focused: boolean }) {
+  const parent = useRef<HTMLDivElement>(null);
+  const [view, setView] = useState<EditorView>();
+  const onChange = useEffectEvent(props.onChange);
+  const onApply = useEffectEvent(props.onApply);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: text and focus are those that it begins with
+  useEffect(() => {
+    const made = new EditorView({ doc: text, extensions: extensionsOf({ onChange, onApply }) });
+    parent.current?.append(made.dom);
+    if (focused) made.focus();
+    setView(made);
+    return () => made.destroy();
+  }, []);
+  useLayoutEffect(() => {
+    if (view !== undefined && view.state.doc.toString() !== text) setCode(view, text);
+  }, [view, text]);
+  useEffect(() => {
+    if (view === undefined) return;
+    const said = EditorView.contentAttributes.of({ ...attributesOf(problems), tabindex: '0' });
+    view.dispatch({ effects: attributes.reconfigure(said) });
+    showProblems(view, problems, 1);
+  }, [view, problems]);
+  return <div ref={parent} className={`${styles.editor} ${styles.long}`} />;
+}
+
+function extensionsOf({ onChange, onApply }: Pick<TextFieldProps, 'onChange' | 'onApply'>) {
+  const apply = () => {
+    onApply();
+    return true;
+  };
+  return [
+    lineNumbers(),
+    history(),
+    linesAtOnce,
+    theme,
+    attributes.of([]),
+    keymap.of([{ key: 'Mod-Enter', run: apply }, ...searchKeymap, ...historyKeymap, ...standardKeymap]),
+    EditorView.domEventObservers({ blur: onApply }),
+    EditorView.updateListener.of(({ docChanged, transactions, state }) => {
+      // At once: a text that came back later would write over the next key.
+      if (docChanged && !transactions.some((one) => one.annotation(Transaction.remote)))
+        flushSync(() => onChange(state.doc.toString()));
+    }),
+  ];
+}

@@ -1,0 +1,16 @@
+/** What the fields for short and for long scenarios have in common. */
+import * as strings from '#strings/scenario.ts';
+import type { Problem } from '../../base/result.ts';
+
+export interface TextFieldProps {
+  readonly text: string;
+  readonly problems: readonly Problem[];
+  readonly onChange: (text: string) => void;
+  /** The field is left, or Ctrl or ⌘ is pressed with Enter. */
+  readonly onApply: () => void;
+}
+
+export function attributesOf(problems: readonly Problem[]): Readonly<Record<string, string>> {
+  const wrong = { 'aria-invalid': 'true', 'aria-describedby': 'scenario-problems' };
+  return { 'aria-label': strings.scenarioAsText, ...(problems.length > 0 ? wrong : { 'aria-invalid': 'false' }) };
+}

@@ -1,0 +1,56 @@
+/** The text of a scenario with the numbers of its lines. */
+import { useState } from 'react';
+import type { Problem } from '../../base/result.ts';
+import { lazy } from '../../views/ui/lazy.tsx';
+import { nextTask } from '../shell/gently.ts';
+import styles from './scenario-panel.module.css';
+import { attributesOf, type TextFieldProps } from './text-field-props.ts';
+
+const LongTextField = lazy(async () => {
+  const module = await import('./long-text-field.tsx');
+  await nextTask(); // reading the editor's code and making it are two long things
+  return module.LongTextField;
+});
+
+/** A browser lays out all lines of a `<textarea>` at each change: beyond so many that takes longer than a frame. */
+const MOST_LINES = 200;
+
+/** Which field it is depends on the text that was `applied`, so that it never changes while somebody types. */
+export function TextField({ applied, ...props }: TextFieldProps & { readonly applied: string }) {
+  const [long, setLong] = useState(false);
+  const [focused, setFocused] = useState(false);
+  if (long) return <LongTextField {...props} focused={focused} />;
+  if (applied.split('\n').length > MOST_LINES) setLong(true);
+  const { text, problems, onChange, onApply } = props;
+  const lines = text.split('\n').length;
+  return (
+    <div className={styles.editor}>
+      <Numbers lines={lines} problems={problems} />
+      <textarea
+        className={styles.text}
+        {...attributesOf(problems)}
+        rows={Math.max(lines, 4)}
+        wrap="off"
+        spellCheck={false}
+        value={text}
+        onChange={(event) => onChange(event.target.value)}
+        onFocus={() => setFocused(true)}
+        onBlur={() => {
+          setFocused(false);
+          onApply();
+        }}
+        onKeyDown={(event) => (event.ctrlKey || event.metaKey) && event.key === 'Enter' && onApply()}
+      />
+    </div>
+  );
+}
+
+function Numbers({ lines, problems }: { readonly lines: number; readonly problems: readonly Problem[] }) {
+  return (
+    <div className={styles.numbers} aria-hidden="true">
+      {Array.from({ length: lines }, (_, index) => index + 1).map((number) =>
+        problems.some(({ line }) => line === number) ? <b key={number}>{`${number}\n`}</b> : `${number}\n`,
+      )}
+    </div>
+  );
+}
