@@ -10,7 +10,8 @@ const PORT = Number(process.env.LIGHTCONE_TEST_PORT ?? 4317);
 export default defineConfig({
   testDir: 'tests/e2e',
   testMatch: '*.spec.ts',
-  workers: 2,
+  // A journey waits for a fifth of its time: a third one fills two cores.
+  workers: 3,
   fullyParallel: true,
   // A second try where the machine was too slow for the first; how many needed one is said at the end.
   retries: 1,
@@ -25,7 +26,8 @@ export default defineConfig({
     screenshot: 'only-on-failure',
     // Every journey would fetch all of the lab for offline use; `offline.spec.ts` does it for all.
     serviceWorkers: 'block',
-    launchOptions: browser,
+    // Pages live for seconds and have no core to spare: fewer collections of garbage, without helper threads.
+    launchOptions: { ...browser, args: [...browser.args, '--js-flags=--single-threaded-gc --min-semi-space-size=16'] },
   },
   webServer: {
     command: `node scripts/serve.mjs --port=${PORT}`,

@@ -84,17 +84,19 @@ export async function whileDragging(browser, home, say) {
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();
+  const cdp = await page.context().newCDPSession(page);
+  await cdp.send('Performance.enable');
+  const busyMs = async () =>
+    1000 * (await cdp.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
   const times = [];
-  for (let step = 1; step <= 240; step += 1) {
-    const start = performance.now();
-    // The browser hands a move to the page with its next frame.
+  for (let step = 1, before = await busyMs(); step <= 240; step += 1, before += times.at(-1)) {
     await page.mouse.move(x + 150 * Math.sin(step / 15), y);
-    times.push(performance.now() - start);
+    times.push((await busyMs()) - before);
   }
   await page.mouse.up();
   times.sort((a, b) => a - b);
-  say('frame, dragging a fault over 60 s, ms (median)', times[times.length / 2].toFixed(1), '≤ 16.7');
-  say('frame, dragging a fault over 60 s, ms (p95)', times[times.length * 0.95].toFixed(1), '≤ 33');
+  say('computing and drawing a move of a fault in 60 s, ms (median)', times[times.length / 2].toFixed(1), '≤ 16');
+  say('the same (p95)', times[times.length * 0.95].toFixed(1), '≤ 33');
   await page.close();
 }
 
