@@ -64,16 +64,21 @@ test('a scenario that no link can hold is there after a reload, and can be edite
   await expect(page.getByRole('alert')).toContainText('line 602');
   await expectClean(page, 'section[aria-label="Inspector"]');
   await page.keyboard.type('2');
-  await page.keyboard.press('Tab');
+  await field.blur();
   await expect(page.locator('[data-fault]')).toHaveCount(1);
   await page.getByRole('button', { name: 'Undo' }).first().click();
   await expect(field).toContainText(/key599=value599$/);
 });
 
-test('hundreds of faults all come onto the track, and their text keeps the focus', async ({ page }) => {
+test('a text is discarded; hundreds of faults all come onto the track, and their text keeps the focus', async ({
+  page,
+}) => {
   await page.goto(linkOf(['raft duration=300ms']));
   const lines = Array.from({ length: 210 }, (_, index) => `@${index}ms..${index + 1}ms pause S1`);
   await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+  await paste(page, 'raft seed=9 duration=300ms');
+  await page.getByRole('button', { name: 'Discard' }).click({ delay: 50 });
+  await expect(page.getByLabel('Scenario as text')).toHaveValue('raft duration=300ms');
   await paste(page, ['raft duration=300ms', ...lines].join('\n'));
   await page.keyboard.press('Control+Enter');
   await expect(page.locator('[data-fault]')).toHaveCount(210);

@@ -50,7 +50,6 @@ function extensionsOf({ onChange, onApply }: Pick<TextFieldProps, 'onChange' | '
     theme,
     attributes.of([]),
     keymap.of([{ key: 'Mod-Enter', run: apply }, ...searchKeymap, ...historyKeymap, ...standardKeymap]),
-    EditorView.domEventObservers({ blur: onApply }),
     EditorView.updateListener.of(({ docChanged, transactions, state }) => {
       // At once: a text that came back later would write over the next key.
       if (docChanged && !transactions.some((one) => one.annotation(Transaction.remote)))

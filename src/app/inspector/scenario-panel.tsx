@@ -1,6 +1,6 @@
 /** The scenario itself: its text to edit, its options, and the rules that can be broken. */
 import { Switch } from 'radix-ui';
-import { useEffect, useMemo, useState } from 'react';
+import { type MouseEvent, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
@@ -13,7 +13,7 @@ import type { Flaw } from '../../sim/protocol.ts';
 import { setDuration, setProcesses, toggleFlaw } from '../../store/edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
-import { gently, nextTask } from '../shell/gently.ts';
+import { gently } from '../shell/gently.ts';
 import { session, useSession } from '../shell/session.ts';
 import { NetworkEditor } from './network-editor.tsx';
 import { OptionsEditor } from './options-editor.tsx';
@@ -41,16 +41,19 @@ function ScenarioText() {
   const printed = useMemo(() => printText(scenario, protocol), [scenario, protocol]);
   const [text, setText] = useState(printed);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
-  // The scenario may be edited elsewhere, or come back by undo.
-  useEffect(() => {
+  const discard = () => {
     setText(printed);
     setProblems([]);
-  }, [printed]);
+  };
+  // The scenario may be edited elsewhere, or come back by undo.
+  useEffect(discard, [printed]);
   const apply = async () => {
     if (text === printed) return;
+    const { opening } = session.getState();
     const missing = await loadFor(text);
     if (missing.length > 0) return setProblems(missing);
     const parsed = await gently(readingScenario(text, loaded));
+    if (session.getState().opening !== opening) return; // another run was opened while a long text was read
     if (!parsed.ok) return setProblems(parsed.error);
     const { value } = parsed;
     setProblems([]);
@@ -58,15 +61,15 @@ function ScenarioText() {
     const other = protocolOf(value);
     if (other === undefined) return;
     const wanted = printText(value, other);
-    await nextTask();
-    // The button takes the focus, which applies the text, and applies it again: the second time there is nothing to do.
+    // The same scenario in other words is no edit.
     const { simulation } = session.getState();
     if (wanted === printText(simulation.scenario, simulation.protocol)) return setText(wanted);
     if (other === protocol) return session.edit(() => value, strings.editTheText);
     session.replace(value, other, strings.editTheText);
   };
   return (
-    <section>
+    // biome-ignore lint/a11y/noStaticElementInteractions: the text is applied when the focus leaves its field and its buttons
+    <section onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || apply()}>
       <h3 className={styles.heading}>{strings.scenario}</h3>
       <TextField applied={printed} text={text} problems={problems} onChange={setText} onApply={apply} />
       <Problems problems={problems} />
@@ -74,13 +77,24 @@ function ScenarioText() {
         <button type="button" className={controls.button} disabled={text === printed} onClick={apply}>
           {strings.apply}
         </button>
-        <button type="button" className={controls.button} disabled={text === printed} onClick={() => setText(printed)}>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={text === printed}
+          onMouseDown={keepFocus}
+          onClick={discard}
+        >
           {strings.discard}
         </button>
         <span className={controls.hint}>{strings.invalidTextIsIgnored}</span>
       </div>
     </section>
   );
+}
+
+/** Safari gives a button no focus: the field would lose it to the page, which applies the text. */
+function keepFocus(event: MouseEvent): void {
+  event.preventDefault();
 }
 
 function Problems({ problems }: { readonly problems: readonly Problem[] }) {

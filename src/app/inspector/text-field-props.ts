@@ -6,7 +6,7 @@ export interface TextFieldProps {
   readonly text: string;
   readonly problems: readonly Problem[];
   readonly onChange: (text: string) => void;
-  /** The field is left, or Ctrl or ⌘ is pressed with Enter. */
+  /** Ctrl or ⌘ is pressed with Enter. */
   readonly onApply: () => void;
 }
 

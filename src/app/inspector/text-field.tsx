@@ -35,10 +35,7 @@ export function TextField({ applied, ...props }: TextFieldProps & { readonly app
         value={text}
         onChange={(event) => onChange(event.target.value)}
         onFocus={() => setFocused(true)}
-        onBlur={() => {
-          setFocused(false);
-          onApply();
-        }}
+        onBlur={() => setFocused(false)}
         onKeyDown={(event) => (event.ctrlKey || event.metaKey) && event.key === 'Enter' && onApply()}
       />
     </div>

@@ -58,8 +58,12 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   const pitch = (height - 2 * INSET) / count;
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
-  // A clip in a hand is selected: it stays even where the hand has pulled it out of view.
-  const wanted = clips.filter((clip) => clip.index === chosen || isInView(clip, scale));
+  const inHand = useRef<number>(undefined);
+  inHand.current = held && (inHand.current ?? chosen); // taking hold of one selects it
+  // A clip in a hand stays even where the hand has pulled it out of view.
+  const wanted = clips.filter(
+    (clip) => clip.index === chosen || clip.index === inHand.current || isInView(clip, scale),
+  );
   const drawn = useBatches(wanted, ({ index }) => index);
   const onDoubleClick = (event: MouseEvent<HTMLElement>) => {
     const { x } = pointIn(event.currentTarget, event);

@@ -73,6 +73,8 @@ export interface PictureInput {
   readonly rate: number;
   readonly reached: TrueTime;
   readonly dense: boolean;
+  /** For a file: no message is left out to save time. */
+  readonly complete?: boolean;
   /** Whether segments of the transport are drawn and its steps marked; not where left out. */
   readonly segments?: boolean;
 }
@@ -160,7 +162,7 @@ function drawMessages(input: PictureInput, width: number): Messages {
     const batch = batchOf(batches, tone, form, look);
     addArrow(batch, x1, y1, x2, y2, ending === 'lost' || headless ? 0 : copy ? 5.5 : 7.5);
   };
-  eachFlight(trace, input.window, input.reached, someOfThosePassing(input, draw));
+  eachFlight(trace, input.window, input.reached, input.complete === true ? draw : someOfThosePassing(input, draw));
   const drawSegment = ({ kind, send, ...course }: SegmentFlight) => {
     const ends = endsBetween(input, course);
     if (ends === undefined) return;

@@ -54,7 +54,17 @@ export function timelineSvg(input: TimelineSvgInput): string {
   const tones = tonesOf(protocol);
   const spans = laneSpansOf(trace, input.firstRoles);
   const view = shown(scale);
-  const picture = pictureOf({ trace, spans, rows, tones, window: view, rate: scale.rate, reached, dense: false });
+  const picture = pictureOf({
+    trace,
+    spans,
+    rows,
+    tones,
+    window: view,
+    rate: scale.rate,
+    reached,
+    dense: false,
+    complete: true,
+  });
   const words = (x: number, y: number, text: string, fill: string, more = '') =>
     `<text x="${px(x)}" y="${px(y)}" fill="${fill}" ${more}>${escaped(text)}</text>`;
   const ticks = ticksOf(scale, scenario.duration)

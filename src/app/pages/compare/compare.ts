@@ -1,5 +1,4 @@
 /** The two runs that stand side by side, and the address that brings them back. */
-import { useMemo } from 'react';
 import { create, useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import type { Problem } from '../../../base/result.ts';
@@ -89,9 +88,15 @@ function linkOf({ scenario, protocol }: Subject): string {
 
 /** One of the runs and the playhead as they are drawn: while they play or grow, in steps that leave time for everything else. */
 export function useStill(store: SideBySideStore, side: SideName): Still {
-  const still = useMemo(() => stillsOf(store), [store]);
-  return useStore(store, (state) => still({ ...state, simulation: state[side] }));
+  const both = stills.get(store) ?? { left: stillsOf(store), right: stillsOf(store) };
+  stills.set(store, both);
+  const still = (state: SideBySide, name: SideName) => both[name]({ ...state, simulation: state[name] });
+  // One playhead: both runs are drawn at the same moment, however long each takes to draw.
+  const cursor = useStore(store, (state) => still(state, 'left').cursor);
+  return { cursor, simulation: useStore(store, (state) => still(state, side).simulation) };
 }
+
+const stills = new WeakMap<SideBySideStore, Record<SideName, ReturnType<typeof stillsOf>>>();
 
 export function useSides<Value>(store: SideBySideStore, select: (state: SideBySide) => Value): Value {
   return useStore(store, select);
