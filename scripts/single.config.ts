@@ -29,6 +29,7 @@ export default defineConfig({
     emptyOutDir: false,
     copyPublicDir: false,
     assetsInlineLimit: Number.POSITIVE_INFINITY,
+    reportCompressedSize: false,
     cssCodeSplit: false,
     modulePreload: false,
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,

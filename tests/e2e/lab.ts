@@ -1,6 +1,6 @@
 /** What every journey needs: a page that complains about its console, and ways to reach parts of the lab. */
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { objections } from './axe.ts';
 import { linkOf } from './links.ts';
 import { test as base } from './screen.ts';
 
@@ -103,30 +103,18 @@ export async function hash(page: Page): Promise<string> {
 
 /** Axe finds nothing to object to, in both themes; `within`: only there, where the page around it was looked at in both before. */
 export async function expectClean(page: Page, within?: string): Promise<void> {
-  const axe = within === undefined ? axeOn(page) : axeOn(page).include(within);
-  expect(objections(await axe.analyze())).toEqual([]);
+  expect(await objections(page, { within })).toEqual([]);
   if (within !== undefined) return;
   // Another theme changes colours and nothing else.
   await page.emulateMedia({ colorScheme: 'dark' });
-  expect(objections(await axeOn(page).withRules('color-contrast').analyze())).toEqual([]);
+  expect(await objections(page, { rule: 'color-contrast' })).toEqual([]);
   await page.emulateMedia({ colorScheme: 'light' });
-}
-
-/** Axe, asked for what is wrong alone: to describe all else as well takes a third of its time. */
-export function axeOn(page: Page): AxeBuilder {
-  const options = { resultTypes: ['violations' as const], selectors: false, preload: false };
-  // In the page itself: gathering the results of frames takes a page of its own and longer than the look.
-  return new AxeBuilder({ page }).options(options).setLegacyMode();
 }
 
 /** The cards of the gallery are made alike, and axe takes long to look at each: those of one search stand for all. */
 export async function searchGallery(page: Page): Promise<void> {
   await page.getByRole('searchbox').fill('lease');
   await expect(page.getByRole('link', { name: /lease/i }).first()).toBeVisible();
-}
-
-function objections({ violations }: Awaited<ReturnType<AxeBuilder['analyze']>>): readonly string[] {
-  return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`);
 }
 
 /** One of the tools, chosen in their menu. */

@@ -1,6 +1,7 @@
 /** The lab in a hand: a phone's width, fingers, no mouse. */
 import type { CDPSession, Locator, Page } from '@playwright/test';
-import { axeOn, CLUSTER, expect, linkOf, onStage, searchGallery, test } from './lab.ts';
+import { objections } from './axe.ts';
+import { CLUSTER, expect, linkOf, onStage, searchGallery, test } from './lab.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -159,8 +160,7 @@ test('everything fits a phone, and a finger hits what it means', async ({ page }
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
       const dialog = page.getByRole('dialog');
       if ((await dialog.count()) > 0) await expectInside(dialog);
-      const { violations } = await axeOn(page).withRules(['target-size']).analyze();
-      expect(violations.flatMap(({ nodes }) => nodes.map(({ html }) => html.slice(0, 160)))).toEqual([]);
+      expect(await objections(page, { rule: 'target-size' })).toEqual([]);
       expect(await smallButtons(page)).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(dialog.or(page.getByRole('main', { name: 'Presentation' }))).toHaveCount(0);
