@@ -1,6 +1,6 @@
 /** Rows of integers of any length, in large blocks. */
 
-/** Integers in one block; no row lies in two. */
+/** Integers in one block at most; no row lies in two. */
 const BLOCK = 1 << 20;
 const FIRST_ROOM = 1 << 10;
 
@@ -8,14 +8,17 @@ export class Rows {
   length = 0;
   private blocks: Int32Array[] = [];
   /** Integers written to the last block. */
-  private filled = BLOCK;
+  private filled = 0;
+  /** Of the last block. They begin small, as most levels of a search are: each large one brings on a collection of garbage. */
+  private room = 0;
   /** By row: where it begins, and its length. */
   private places = new Float64Array(FIRST_ROOM);
   private sizes = new Int32Array(FIRST_ROOM);
 
   push(row: Int32Array, size: number): void {
-    if (this.filled + size > BLOCK || this.blocks.length === 0) {
-      this.blocks.push(new Int32Array(BLOCK));
+    if (this.filled + size > this.room || this.blocks.length === 0) {
+      this.room = Math.min(Math.max(2 * this.room, FIRST_ROOM, size), BLOCK);
+      this.blocks.push(new Int32Array(this.room));
       this.filled = 0;
     }
     if (this.length === this.places.length) this.grow();
