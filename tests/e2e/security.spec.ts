@@ -40,7 +40,8 @@ test('no page is refused anything', async ({ page }) => {
 });
 
 test('the dialogs, workers, exports and pictures are refused nothing; text cannot run as code', async ({ page }) => {
-  await page.goto(linkOf(CLUSTER, 1000));
+  // Near the end of the run, where the video ends.
+  await page.goto(linkOf(CLUSTER, 5700));
   await known(page);
   for (const [keys, name] of [
     ['Control+k', undefined],
