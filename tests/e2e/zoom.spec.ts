@@ -63,7 +63,7 @@ test('every button stays within reach, wherever one is; the title can be read, a
 async function buttonsOutOfReach(page: Page): Promise<readonly (string | null)[]> {
   const dialog = page.getByRole('dialog');
   const buttons = ((await dialog.count()) > 0 ? dialog : page).locator('button:visible:not([data-grip])');
-  expect(await buttons.count()).toBeGreaterThan(0);
+  await expect(buttons.first()).toBeVisible();
   return await buttons.evaluateAll((all) =>
     all
       .filter((button) => {
