@@ -7,6 +7,8 @@ import type { Session } from './session.ts';
 export const THROTTLE_MS = 80;
 /** Where drawing takes long, most of the time is left to the hand: layout and paint take as long again… */
 const SHARE = 12;
+/** …and where frames are rare, for whatever reason, only one in so many has a step to paint… */
+const FRAMES_A_STEP = 4;
 /** …but nothing stands still for longer than this, real ms. */
 const SLOWEST_MS = 320;
 /** What grows out of view is shown no more often than this, real ms: all that is made of a run is made anew with it. */
@@ -30,7 +32,9 @@ export function throttle(draw: () => void): (state: Moving) => Still {
   let since = 0;
   /** When more of the run was last shown. */
   let grown = 0;
-  let wait = THROTTLE_MS;
+  let drawingMs = 0;
+  /** The last move of the playhead, and how long after the one before it came. */
+  let frame = { cursor: -1, at: performance.now(), ms: 0 };
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isDue = false;
   const step = () => {
@@ -41,13 +45,18 @@ export function throttle(draw: () => void): (state: Moving) => Still {
     // The next change of the state asks for the next step.
     clearTimeout(timer);
     timer = undefined;
-    wait = Math.min(Math.max((performance.now() - start) * SHARE, THROTTLE_MS), SLOWEST_MS);
+    drawingMs = performance.now() - start;
   };
   return (state) => {
-    const { cursor, simulation } = state;
+    const { cursor, simulation, playing } = state;
+    if (!playing || cursor !== frame.cursor) {
+      const at = performance.now();
+      frame = { cursor, at, ms: playing ? at - frame.at : 0 };
+    }
     if (still !== undefined && still.cursor === cursor && still.simulation === simulation) return still;
     const before = last !== undefined && goesOnFrom(last, state) ? still : undefined;
     if (before !== undefined && !isDue) {
+      const wait = Math.min(Math.max(THROTTLE_MS, drawingMs * SHARE, frame.ms * FRAMES_A_STEP), SLOWEST_MS);
       timer ??= setTimeout(step, since + wait - performance.now());
       return before;
     }

@@ -73,7 +73,13 @@ describe('what is drawn of a run', () => {
 
   it('leaves most of the time to the hand where it takes long to draw', () => {
     const at = clocked(20);
-    const cursors = [0, 50, 120, 310, 350].map((ms) => at(ms, 10 + ms, true).cursor);
-    expect(cursors).toEqual([10, 10, 60, 60, 320]);
+    const cursors = [0, 16, 32, 48, 64, 79, 110, 310, 350].map((ms) => at(ms, 10 + ms, true).cursor);
+    expect(cursors).toEqual([10, 10, 10, 10, 10, 10, 89, 89, 320]);
+  });
+
+  it('takes fewer steps where frames are rare', () => {
+    const at = clocked();
+    const cursors = [0, 60, 120, 180, 240].map((ms) => at(ms, 10 + ms, true).cursor);
+    expect(cursors).toEqual([10, 10, 10, 10, 190]);
   });
 });
