@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/catalog.ts';
-import { advance, begin } from '../../src/sim/simulation.ts';
+import { normalScenario } from '../../src/scenario/normal.ts';
+import { advance, begin, runToEnd, worldAt } from '../../src/sim/simulation.ts';
 import { brokenPromises, extremeScenarios } from '../support/broken-promises.ts';
 import { scenarioOf } from './run.ts';
 
@@ -20,11 +21,35 @@ it.each(protocols)(
   },
 );
 
+/** A trigger at a random moment seldom meets a timer that runs: here each one does. For hunts only. */
+it.runIf(process.env.LIGHTCONE_RUNS).each(protocols)(
+  '$id keeps its promises where a timer is made to run out early',
+  { timeout: 0 },
+  (protocol) => {
+    const found = extremeScenarios(protocol, SEED, Math.ceil(COUNT / 5)).flatMap((scenario) => {
+      const run = runToEnd(scenario, protocol);
+      const at = run.trace.at(run.trace.length >> 1) + 1;
+      const triggers = worldAt(run, at).processes.flatMap(({ id, timers }) =>
+        timers.map(({ name }) => ({ kind: 'trigger' as const, at, process: id, timer: name })),
+      );
+      return triggers.slice(0, 3).flatMap((trigger) => {
+        const edited = normalScenario({ ...scenario, faults: [...scenario.faults, trigger] }, protocol);
+        return edited.ok ? brokenPromises(edited.value, protocol) : [];
+      });
+    });
+    expect(found.map(({ claim, message, text }) => `${claim}: ${message}\n${text}`)).toEqual([]);
+  },
+);
+
 describe('a run that once broke a promise keeps it', () => {
   it.each([
     [
       'an answer to a read of an earlier lease is none to this one',
       'fencing seed=3 duration=5s\nset hold=500ms\n@0s delay R1-S1.1 by=1355ms',
+    ],
+    [
+      'a timeout that is made to run out early says nothing about delays',
+      'timing-models duration=1s\nnetwork delay=5ms\nmodel timing=synchronous\nset interval=100ms\n@101ms trigger S1 timer=timeout',
     ],
     ['a process that is told to send at time 0 has started', 'lamport\n@0s trigger S1 timer=toS2'],
     [
