@@ -51,6 +51,29 @@ describe('a run that once broke a promise keeps it', () => {
       'a timeout that is made to run out early says nothing about delays',
       'timing-models duration=1s\nnetwork delay=5ms\nmodel timing=synchronous\nset interval=100ms\n@101ms trigger S1 timer=timeout',
     ],
+    [
+      'a φ of 10¹⁵ is as exact as such a number can be',
+      `phi-accrual processes=6 clients=2 seed=126 duration=2.447187s
+network delay=184..666ms loss=56.0926% duplicate=3.2065% transport=reliable
+set model=logistic threshold=2 period=122ms check=5ms samples=2 minDeviation=1us`,
+    ],
+    [
+      'an end with a slow clock waits longer before it sends again',
+      'tcp-reliability duration=3s\nnetwork loss=100%\nset firstTimeout=1s\n@500ms drift S1 ppm=-900000',
+    ],
+    [
+      'a server that sends more seldom than a browser waits promises no page',
+      'head-of-line-blocking duration=2s\nnetwork delay=5ms\nset pace=1s timeout=107ms\n@0s C1 read x',
+    ],
+    [
+      'a server that gave up a page uses none of its sequence numbers again',
+      `head-of-line-blocking clients=3 seed=996 duration=1.106s
+network delay=36..46ms loss=0.0016% duplicate=10%
+model timing=asynchronous process=crash-stop gst=7ms
+set connections=4 resources=7 packets=7 pace=100us timeout=1.001ms
+@639.007ms..1.510007s every=62.215ms C3 read y
+@238ms..1.097s every=107.375ms C3 read y`,
+    ],
     ['a process that is told to send at time 0 has started', 'lamport\n@0s trigger S1 timer=toS2'],
     [
       'a segment that is sent again keeps to the window',

@@ -13,7 +13,7 @@ import type { HttpInput } from './options.ts';
 import { EMPTY_BUFFER, type ReceiveBuffer, type Rules, receive } from './receive-buffer.ts';
 
 /** In timeouts: after so long without any packet the browser gives up the page. */
-const PAGE_TIMEOUT = 8;
+export const PAGE_TIMEOUT = 8;
 
 export interface Browser {
   readonly server: ProcessId;

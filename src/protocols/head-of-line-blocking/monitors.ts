@@ -5,6 +5,7 @@ import { whileTimely } from '../../check/timely.ts';
 import type { Claim, Finding, LiveWorld, Monitor, Situation } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import { PAGE_TIMEOUT } from './browser.ts';
 import { type Data, messageOf, stepOf } from './messages.ts';
 
 const BYTES = 'RFC 9293 §3.4; RFC 9000 §2.2';
@@ -70,7 +71,8 @@ interface Loads {
 
 /** A page may take so many timeouts, and the packets of the largest page there can be, which share the bandwidth. */
 const TIMEOUTS = 12;
-const PACKETS = 25 * 24;
+const RESOURCES = 25;
+const PACKETS = RESOURCES * 24;
 
 const pageLoadsInTime: Monitor<Loads> = {
   id: 'page-loads',
@@ -109,6 +111,10 @@ const pageLoadsInTime: Monitor<Loads> = {
 
 function judgeLoads({ open, disturbed, abandoned }: Loads, world: LiveWorld): Finding | undefined {
   if (abandoned !== null) {
+    // The resources of all other browsers may have their turn first, and a round trip takes up to one timeout.
+    const turn = Number(world.option('pace')) * (1 + RESOURCES * (world.clients.length - 1));
+    if (turn >= (PAGE_TIMEOUT - 1) * Number(world.option('timeout')))
+      return { holds: null, events: [], message: 'Nothing is promised: the server sends too slowly for the timeout.' };
     const message = `${abandoned.client} gives up its page although everything is up and connected.`;
     return { holds: false, events: abandoned.events, message };
   }

@@ -115,7 +115,11 @@ function transmit(state: Server): Next<Server> {
 
 function sendPacket(state: Server, packet: Omit<Packet, 'order' | 'lost'>): Next<Server> {
   const { client, data, tries } = packet;
-  if (tries > MOST_TRIES) return dropClient(state, client);
+  if (tries > MOST_TRIES) {
+    // The browser may still ask for more of this page: a number used twice would put one packet in the place of another.
+    const [dropped, timers] = dropClient(state, client);
+    return [{ ...dropped, nextSeq: state.nextSeq }, timers];
+  }
   const name = nameOf(packet);
   const order = state.transmissions + 1;
   const inFlight = [...state.inFlight.filter((one) => nameOf(one) !== name), { ...packet, order, lost: false }];

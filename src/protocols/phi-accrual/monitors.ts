@@ -114,8 +114,8 @@ function judge(
   if (peer === undefined || typeof told !== 'number') return undefined;
   const settings = optionsOf(world, event.process ?? '');
   const right = levelOf(peer, settings, now);
-  // Told in thousandths: a difference of one is a matter of rounding.
-  if (Math.abs(right - told) <= 0.001) return undefined;
+  // Told in thousandths: a difference of one is a matter of rounding, and so are the last digits of a huge one.
+  if (Math.abs(right - told) <= Math.max(0.001, told * 1e-12)) return undefined;
   const message = `${event.process} computes φ = ${told.toFixed(3)} for ${subject}. The formula gives ${right.toFixed(3)}.`;
   return { holds: false, events: [event.id], message };
 }

@@ -79,7 +79,7 @@ export const arrivesWhole: Claim<Progress> = {
   id: 'arrives-whole',
   claim: 'Every stream arrives complete, as long as both ends stay up and the network delivers segments.',
   source: 'RFC 9293 §3.8',
-  on: ['deliver', 'accept', 'state', 'abort', 'crash', 'receive', 'timer', 'send'],
+  on: ['deliver', 'accept', 'state', 'abort', 'crash', 'receive', 'timer', 'send', 'clock'],
   start: { delivered: {}, progressAt: 0, movedAt: 0, last: 0, idle: {}, cutShort: false },
   observe(memory, world, event) {
     const { process = '' } = event;
@@ -111,7 +111,9 @@ function judge(memory: Progress, world: LiveWorld): Finding {
   if (!reachable || world.statusOf(id) !== 'up' || world.statusOf(peer) !== 'up')
     return undecided('The two ends cannot reach each other.');
   const ends = [opener, endOf(world, peer) ?? opener];
-  const longest = Math.max(LONGEST, ...ends.map(longestRest));
+  // Each end waits by its own clock.
+  const rests = ends.map((end) => longestRest(end) / (1 + Math.min(world.driftOf(end.id), 0) / 1_000_000));
+  const longest = Math.max(LONGEST, ...rests);
   if (world.now - memory.movedAt > longest) return violated(`${id} and ${peer} have stopped, and bytes are missing.`);
   const isIdle = ends.every((one) => (memory.idle[one.id] ?? 0) > ENOUGH);
   return isIdle && world.now - memory.progressAt > longest
