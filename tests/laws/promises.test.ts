@@ -74,6 +74,15 @@ set connections=4 resources=7 packets=7 pace=100us timeout=1.001ms
 @639.007ms..1.510007s every=62.215ms C3 read y
 @238ms..1.097s every=107.375ms C3 read y`,
     ],
+    [
+      'a segment that the narrowest link drops has not arrived',
+      `tcp-reliability clients=3 seed=4180894862 duration=3s
+network delay=5..38ms loss=5% duplicate=61%
+model gst=9.99s
+set bytes=64 answer=20000 idle=7ms closing=each linger=1us mss=20 buffer=197 readBytes=39 bandwidth=1 queue=65ms firstTimeout=1.001ms leastTimeout=100.52ms mostTimeout=599.999999s maxTries=24 msl=0s sequenceBits=8
+set S1 readBytes=25 initialWindow=4
+set S2 readBytes=2 ssthresh=2`,
+    ],
     ['a process that is told to send at time 0 has started', 'lamport\n@0s trigger S1 timer=toS2'],
     [
       'a segment that is sent again keeps to the window',

@@ -79,7 +79,7 @@ export const arrivesWhole: Claim<Progress> = {
   id: 'arrives-whole',
   claim: 'Every stream arrives complete, as long as both ends stay up and the network delivers segments.',
   source: 'RFC 9293 §3.8',
-  on: ['deliver', 'accept', 'state', 'abort', 'crash', 'receive', 'timer', 'send', 'clock'],
+  on: ['deliver', 'accept', 'state', 'abort', 'crash', 'receive', 'timer', 'send', 'clock', 'discard'],
   start: { delivered: {}, progressAt: 0, movedAt: 0, last: 0, idle: {}, cutShort: false },
   observe(memory, world, event) {
     const { process = '' } = event;
@@ -89,6 +89,11 @@ export const arrivesWhole: Claim<Progress> = {
       return [{ ...moved, idle: { ...memory.idle, [process]: (memory.idle[process] ?? 0) + 1 } }, undefined];
     const step = stepOf(event);
     if (step === undefined) return [moved, undefined];
+    if (step.name === 'discard') {
+      // The narrowest link is part of the network: what it drops was not delivered.
+      const dropped = Number(step.detail.reason === 'queue full');
+      return [{ ...moved, idle: { ...memory.idle, [process]: (memory.idle[process] ?? 0) - dropped } }, undefined];
+    }
     if (step.name === 'abort') return [{ ...moved, cutShort: true }, undefined];
     const progress = { ...moved, progressAt: world.now, last: event.id, idle: {} };
     if (step.name !== 'deliver') return [progress, undefined];
