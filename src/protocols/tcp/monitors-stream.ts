@@ -89,11 +89,9 @@ export const arrivesWhole: Claim<Progress> = {
       return [{ ...moved, idle: { ...memory.idle, [process]: (memory.idle[process] ?? 0) + 1 } }, undefined];
     const step = stepOf(event);
     if (step === undefined) return [moved, undefined];
-    if (step.name === 'discard') {
-      // The narrowest link is part of the network: what it drops was not delivered.
-      const dropped = Number(step.detail.reason === 'queue full');
-      return [{ ...moved, idle: { ...memory.idle, [process]: (memory.idle[process] ?? 0) - dropped } }, undefined];
-    }
+    // The narrowest link is part of the network: while it drops the data, acknowledgements that arrive prove nothing.
+    if (step.name === 'discard')
+      return [step.detail.reason === 'queue full' ? { ...moved, idle: {} } : moved, undefined];
     if (step.name === 'abort') return [{ ...moved, cutShort: true }, undefined];
     const progress = { ...moved, progressAt: world.now, last: event.id, idle: {} };
     if (step.name !== 'deliver') return [progress, undefined];
