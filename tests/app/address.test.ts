@@ -96,6 +96,38 @@ describe('a run that was edited', () => {
     expect(await after.kept()).toEqual(['On its way']);
   });
 
+  it('is there though the address was written again and again while the reload was under way', async () => {
+    const tab = newTab();
+    goTo(tab, LINK);
+    const page = await load(tab);
+    await page.edit('Before the new page came');
+    await page.edit('Just before');
+    tab.entries.pop();
+    goTo(tab, LINK);
+    expect((await load(tab)).title()).toBe('Just before');
+  });
+
+  it('does not take the place of an earlier entry of the history', async () => {
+    const tab = newTab();
+    const page = await load(tab);
+    await page.edit('First');
+    await page.visit(LINK);
+    await page.edit('Second');
+    tab.entries.pop();
+    expect((await load(tab)).title()).toBe('First');
+  });
+
+  it('does not take the place of its link when that is followed again', async () => {
+    const tab = newTab();
+    goTo(tab, LINK);
+    await (await load(tab)).edit('Mine');
+    goTo(tab, LINK);
+    vi.spyOn(performance, 'getEntriesByType').mockReturnValueOnce([
+      { type: 'navigate' } as PerformanceNavigationTiming,
+    ]);
+    expect((await load(tab)).title()).toBe('Shared');
+  });
+
   it('is there after a reload right after its first edit', async () => {
     const tab = newTab();
     goTo(tab, LINK);

@@ -122,6 +122,21 @@ test('a reload while the edit is on its way to the disk keeps it', async ({ page
   await page.goto('./');
   await expect(page.locator('[data-fault]')).toHaveCount(2);
   await expect.poll(() => keptTexts(page)).toEqual([expect.stringMatching(/crash S2[\s\S]*crash S3/)]);
+
+  // On a slow line the old page lives on for a while, and writes its address once more.
+  await crash(page, 'S4');
+  await expect(page).toHaveURL(/crash_S4/);
+  await page.route('./', (route) => void setTimeout(() => route.fallback(), 1000), { times: 1 });
+  const loaded = page.waitForEvent('load');
+  await page
+    .getByRole('button', { name: /^Undo/ })
+    .first()
+    .evaluate((undo: HTMLElement) => {
+      undo.click();
+      location.reload();
+    });
+  await loaded;
+  await expect(page.locator('[data-fault]')).toHaveCount(2);
 });
 
 /** Others wait for the database as long as this tab is open. */

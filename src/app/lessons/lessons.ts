@@ -11,6 +11,7 @@ import { formatProblem } from '../../scenario/problems.ts';
 import { parseText } from '../../scenario/text.ts';
 import type { Scenario, TrueTime } from '../../sim/scenario.ts';
 import { eventSentence } from '../../views/inspector/event-sentence.ts';
+import { replaceAddress } from '../shell/replace-address.ts';
 import { session } from '../shell/session.ts';
 import { showView, useUi } from '../shell/ui.ts';
 import type { FoundLesson } from './find-lesson.ts';
@@ -39,7 +40,7 @@ export function goToStep(step: number): void {
   const progress = { ...open.progress, finished, step: Math.min(step, open.lesson.steps.length - 1) };
   keep(open, progress);
   if (step < open.lesson.steps.length) showStep(open, progress, step);
-  history.replaceState(null, '', addressOf(open.name, progress.step));
+  replaceAddress(addressOf(open.name, progress.step));
 }
 
 /** Back to the run of this step, as the lesson has it. */

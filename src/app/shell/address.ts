@@ -9,8 +9,9 @@ import { EMBEDDED } from './embed.ts';
 import { openGalleryRun } from './gallery-runs.ts';
 import { currentAddress, currentEntry, currentLink, type Entry, runInHand, writeAddress } from './in-hand.ts';
 import { currentPage, hasNewHash, PLAIN_PAGES, pageBeforeLog, show, WORKBENCH } from './page.ts';
+import { leaveAddress, takeUpAddress } from './replace-address.ts';
 import { firstRun, session } from './session.ts';
-import { keep, kept, mayHaveRuns } from './storage.ts';
+import { mayHaveRuns } from './storage.ts';
 import { showView, useUi } from './ui.ts';
 
 /** Milliseconds of quiet before an edit is written into the address. */
@@ -18,15 +19,6 @@ const QUIET_MS = 300;
 
 /** Whether a run has been on the desk since the page was loaded. */
 let begun = false;
-
-/** Where a tab notes the address with which its page was left: a reload begins with the one before. */
-const LEFT = 'lightcone.left';
-
-function takeUpAddress(): void {
-  const { from, to, entry } = JSON.parse(kept(LEFT, 'sessionStorage') ?? '{}');
-  keep(LEFT, null, 'sessionStorage');
-  if (from === location.hash) history.replaceState(entry, '', to);
-}
 
 /** Opens what the address names. At the start an empty address brings back the last run that was edited, or the first of the gallery, playing. */
 export async function openAddress(start: boolean): Promise<void> {
@@ -217,12 +209,10 @@ export function keepAddress(): () => void {
   });
   const onHash = () => void openAddress(false);
   const onLeave = () => {
-    if (timer === undefined && unkept.size === 0) return;
     clearTimeout(timer);
-    const from = location.hash;
     leaveUnkept(session.getState());
-    write();
-    keep(LEFT, JSON.stringify({ from, to: location.hash, entry: history.state }), 'sessionStorage');
+    if (timer !== undefined || unkept.size > 0) write();
+    leaveAddress();
   };
   addEventListener('popstate', onHash);
   // Nobody listened while the page was made.

@@ -1,8 +1,10 @@
 /** The run in hand as an address, and the name under which this browser keeps it. */
+
 import { encodeLink, fitsInLink } from '../../scenario/link.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import { useLesson } from '../lessons/open-lesson.ts';
 import { currentPage, hasNewHash, noteHash } from './page.ts';
+import { replaceAddress } from './replace-address.ts';
 import { session } from './session.ts';
 import { useUi } from './ui.ts';
 
@@ -51,6 +53,6 @@ export function writeAddress(): void {
   if (hasNewHash()) return;
   const address = currentAddress();
   // Until it is kept under a name there is no address for what is too long.
-  if (address.startsWith('#/') || fitsInLink(address)) history.replaceState(currentEntry(), '', address);
+  if (address.startsWith('#/') || fitsInLink(address)) replaceAddress(address, currentEntry());
   noteHash();
 }

@@ -1,8 +1,10 @@
 /** Every change of a draft is kept among the runs of this browser, after a moment of quiet. */
+
 import { create } from 'zustand';
 import { VERSION } from '../../../scenario/json-schema.ts';
 import { MAX_TITLE_LENGTH } from '../../../scenario/limits.ts';
 import { keepRun } from '../../runs/runs-database.ts';
+import { replaceAddress } from '../../shell/replace-address.ts';
 import { keep, UNKEPT } from '../../shell/storage.ts';
 import { DRAFT_IN_HAND, rememberDraft } from '../../shell/writing.ts';
 import { type Draft, draftInHand, textOf, useDraft } from './draft.ts';
@@ -67,7 +69,7 @@ async function write(): Promise<void> {
     // Another tab has written under that name: this lesson goes on under its own.
     if (now !== undefined && now.id === id && kept.id !== id) useDraft.setState({ draft: { ...now, id: kept.id } });
     rememberDraft(kept.id);
-    if (location.hash.startsWith(DRAFT_IN_HAND)) history.replaceState(null, '', `${DRAFT_IN_HAND}/yours/${kept.id}`);
+    if (location.hash.startsWith(DRAFT_IN_HAND)) replaceAddress(`${DRAFT_IN_HAND}/yours/${kept.id}`);
     useKept.setState({ state: now?.lesson === lesson ? 'saved' : 'saving' });
   } catch {
     useKept.setState({ state: 'not saved' });

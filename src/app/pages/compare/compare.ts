@@ -1,4 +1,5 @@
 /** The two runs that stand side by side, and the address that brings them back. */
+
 import { create, useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import type { Problem } from '../../../base/result.ts';
@@ -15,6 +16,7 @@ import {
 } from '../../../store/side-by-side.ts';
 import type { Still } from '../../../store/throttle.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
+import { replaceAddress } from '../../shell/replace-address.ts';
 import { stillsOf } from '../../shell/stills.ts';
 import { compareAddress } from './compare-address.ts';
 
@@ -79,7 +81,7 @@ function decoded(part: string): string | undefined {
 export function putOn(store: SideBySideStore, side: SideName, subject: Subject): void {
   replaceSide(store, side, subject);
   const { left, right } = store.getState();
-  history.replaceState(null, '', compareAddress(linkOf(left), linkOf(right)));
+  replaceAddress(compareAddress(linkOf(left), linkOf(right)));
 }
 
 function linkOf({ scenario, protocol }: Subject): string {
