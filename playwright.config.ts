@@ -5,6 +5,15 @@ import { defineConfig } from '@playwright/test';
 const browser = JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8'));
 const PORT = Number(process.env.LIGHTCONE_TEST_PORT ?? 4317);
 
+/** Pages live for seconds and have no core to spare: garbage is collected seldom, and only the hottest code is optimized. */
+const SHORT_LIVED = [
+  '--single-threaded-gc',
+  '--min-semi-space-size=16',
+  '--invocation-count-for-maglev=8000',
+  '--invocation-count-for-turbofan=60000',
+  '--no-maglev-inlining',
+];
+
 // Of Playwright 1.59: from 1.60 on each retry of an `expect` describes the whole page, which takes longer than all else
 // (https://github.com/microsoft/playwright/issues/41098).
 export default defineConfig({
@@ -26,8 +35,7 @@ export default defineConfig({
     screenshot: 'only-on-failure',
     // Every journey would fetch all of the lab for offline use; `offline.spec.ts` does it for all.
     serviceWorkers: 'block',
-    // Pages live for seconds and have no core to spare: fewer collections of garbage, without helper threads.
-    launchOptions: { ...browser, args: [...browser.args, '--js-flags=--single-threaded-gc --min-semi-space-size=16'] },
+    launchOptions: { ...browser, args: [...browser.args, `--js-flags=${SHORT_LIVED.join(' ')}`] },
   },
   webServer: {
     command: `node scripts/serve.mjs --port=${PORT}`,

@@ -2,6 +2,7 @@
  * The unit tests as `npm test` runs them: built first, so that Node links the modules itself and its compiler sees
  * direct calls. From their sources, as `npx vitest run FILE` takes them, they take about a third longer.
  */
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -60,6 +61,19 @@ class SourcesFirst extends BaseSequencer {
   }
 }
 
+/**
+ * Each test brings other shapes to the same functions, and V8's helper threads spent a third of all time on optimizing
+ * them again and again. Node refuses to start with an option that its V8 does not have.
+ */
+const optionsOfV8 = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' });
+const execArgv = [
+  '--single-threaded-gc',
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=32',
+  '--interrupt-budget=600000',
+  '--max-inlined-bytecode-size-cumulative=200',
+].filter((option) => optionsOfV8.includes(`  ${option.split('=')[0]} (`));
+
 export default defineConfig({
   root,
   test: {
@@ -67,10 +81,11 @@ export default defineConfig({
     update: 'none',
     sequence: { sequencer: SourcesFirst },
     projects: [
-      { ...lab, test: { ...lab.test, name: 'from source', include: fromSource } },
+      { ...lab, test: { ...lab.test, execArgv, name: 'from source', include: fromSource } },
       {
         test: {
           ...lab.test,
+          execArgv,
           name: 'built',
           root: outDir,
           include: ['tests/**/*.test.js'],
