@@ -101,7 +101,7 @@ function flightOf(state: PastState, message: MessageInFlight): Flight {
   const from = state.lanes[message.from] as string;
   const to = state.lanes[message.to] as string;
   const { number, copy, type, payload, send, sentAt, arrivesAt, dropReason } = message;
-  return {
+  const flight = {
     message: `${from}-${to}.${number}`,
     copy,
     from,
@@ -111,7 +111,7 @@ function flightOf(state: PastState, message: MessageInFlight): Flight {
     send,
     sentAt,
     arrivesAt,
-    ...(dropReason === undefined ? {} : { loss: { reason: dropReason, endsAt: message.at } }),
-    ...(isSuperfluous(state, message) ? { superfluous: true } : {}),
   };
+  const fated = dropReason === undefined ? flight : { ...flight, loss: { reason: dropReason, endsAt: message.at } };
+  return isSuperfluous(state, message) ? { ...fated, superfluous: true } : fated;
 }

@@ -12,6 +12,8 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
   () => import('../popover/target-popover.tsx'),
   () => import('../../views/timeline/tip.tsx'),
   () => import('../../views/timeline/overlay.tsx'),
+  () => import('../../views/stage/cut-across.ts'),
+  () => import('../../views/stage/stroke-layer.tsx'),
   // Keeps edits, so that the first one need not wait for it.
   () => import('../runs/keep-runs.ts'),
   () => import('../../views/timeline/fault-clip.tsx'),

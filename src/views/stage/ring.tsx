@@ -5,12 +5,11 @@ import type { Selection, Target } from '../../model/selection.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { Flight, World } from '../../sim/world.ts';
-import { lazy } from '../ui/lazy.tsx';
+import { fetchOnce, lazy } from '../ui/lazy.tsx';
 import type { Playhead } from '../ui/motion.ts';
 import { anchorOf } from '../ui/on-screen.ts';
 import { captions, withPills } from './captions.ts';
 import { corners } from './corners.ts';
-import { cutAcross } from './cut-across.ts';
 import { AcknowledgementLayer, FlightLayer, LossLayer, lossBoxes } from './flight-layer.tsx';
 import type { Size } from './geometry.ts';
 import { layoutRing, type RingLayout } from './layout.ts';
@@ -36,6 +35,7 @@ import { useRoving } from './use-roving.ts';
 import { keyOf, type StageActions, useStagePointer } from './use-stage-pointer.ts';
 
 const StrokeLayer = lazy(async () => (await import('./stroke-layer.tsx')).StrokeLayer);
+const useCutting = fetchOnce(() => import('./cut-across.ts'));
 const WallLayer = lazy(async () => (await import('./wall-layer.tsx')).WallLayer);
 
 export interface RingProps extends StageActions {
@@ -87,7 +87,7 @@ export function Ring(props: RingProps) {
   const selected = selectedKey(props.selection, trace, flights);
   const hovered = keyOf(hover);
   const named = new Set([selected, hovered]);
-  const cut = stroke === undefined ? undefined : cutAcross(stroke, layout);
+  const cut = useCutting(stroke !== undefined)?.cutAcross(stroke ?? [], layout);
   const losses = trace === undefined ? [] : lossesOf(trace, world, scenario, segments);
   const transport = segments && scenario.network.transport !== 'datagram';
   const { notes, labels, taken } = placeWords(protocol, transport, processes, links, losses, layout, size);

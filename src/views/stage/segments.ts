@@ -13,12 +13,11 @@ export interface Shown {
 
 /** Segments folded away: each message once, from its send to the moment its process gets it. */
 export function foldedFlights({ flights, undelivered: standing }: World): readonly Shown[] {
-  const best = new Map<string, Flight>();
+  const best = new Map<number, Flight>();
   for (const flight of flights) {
     if (flight.superfluous === true) continue;
-    const known = best.get(flight.message);
-    if (known === undefined || (known.loss !== undefined && flight.loss === undefined))
-      best.set(flight.message, flight);
+    const known = best.get(flight.send);
+    if (known === undefined || (known.loss !== undefined && flight.loss === undefined)) best.set(flight.send, flight);
   }
   return [...[...best.values()].map((flight) => ({ flight, behind: 0 })), ...queues(standing)];
 }

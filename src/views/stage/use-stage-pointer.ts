@@ -5,7 +5,6 @@ import type { ProcessId } from '../../sim/scenario.ts';
 import type { Anchor } from '../intents.ts';
 import { pointIn, screenScale } from '../ui/on-screen.ts';
 import { useDrag } from '../ui/use-drag.ts';
-import { cutAcross } from './cut-across.ts';
 import { distance, type Point } from './geometry.ts';
 import type { RingLayout } from './layout.ts';
 import { pick } from './pick.ts';
@@ -61,10 +60,8 @@ export function useStagePointer(
     },
     onDrop: ({ target, anchor }) => {
       setStroke(undefined);
-      if (stroke !== undefined) {
-        const { groups } = cutAcross(stroke, stage.current.layout);
-        if (groups.length > 1) actions.onCutAcross(groups);
-      } else if (target === undefined) actions.onSelect(undefined);
+      if (stroke !== undefined) void cutAlong(stroke, stage.current.layout, actions);
+      else if (target === undefined) actions.onSelect(undefined);
       else open(target, anchor);
     },
     onCancel: () => setStroke(undefined),
@@ -82,6 +79,11 @@ export function useStagePointer(
   };
   const onPointerLeave = () => setHover(undefined);
   return { stroke, hover, handlers: { ...drag.handlers, onPointerMove, onPointerLeave, onContextMenu } };
+}
+
+async function cutAlong(stroke: readonly Point[], layout: RingLayout, { onCutAcross }: StageActions): Promise<void> {
+  const { groups } = (await import('./cut-across.ts')).cutAcross(stroke, layout);
+  if (groups.length > 1) onCutAcross(groups);
 }
 
 /** A process's whole disc; of what is thin or moves, the place that was pressed. */
