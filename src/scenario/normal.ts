@@ -5,9 +5,15 @@ import type { Scenario } from '../sim/scenario.ts';
 import { parseJson } from './from-json.ts';
 import { toJson } from './to-json.ts';
 
+/** Those that are known to be in this form, and for which protocol. */
+const normal = new WeakMap<Scenario, ProtocolDefinition>();
+
 /** Whatever a control made of a scenario as its text will say it, rounded to µs and ppm; or what no text can say. */
 export function normalScenario(scenario: Scenario, protocol: ProtocolDefinition): Result<Scenario> {
-  return parseJson(toJson(scenario, protocol), (id) => (id === protocol.id ? protocol : undefined));
+  if (normal.get(scenario) === protocol) return ok(scenario);
+  const read = parseJson(toJson(scenario, protocol), (id) => (id === protocol.id ? protocol : undefined));
+  if (read.ok) normal.set(read.value, protocol);
+  return read;
 }
 
 /**

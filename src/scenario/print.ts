@@ -17,8 +17,17 @@ export function printText(scenario: Scenario, protocol: ProtocolDefinition): str
   return scenario.code === undefined ? settings : `${settings}\n${CODE_MARK}\n${scenario.code.text}`;
 }
 
+/** After an edit the editor, the address and the database ask for the same text. */
+let last: { readonly scenario: Scenario; readonly protocol: ProtocolDefinition; readonly text: string } | undefined;
+
 /** Everything but the code. */
 export function printSettings(scenario: Scenario, protocol: ProtocolDefinition): string {
+  if (last?.scenario !== scenario || last.protocol !== protocol)
+    last = { scenario, protocol, text: settingsOf(scenario, protocol) };
+  return last.text;
+}
+
+function settingsOf(scenario: Scenario, protocol: ProtocolDefinition): string {
   const json = toJson(scenario, protocol);
   return [
     [scenario.protocol, ...pairs(json, HEADER_FIELDS)].join(' '),

@@ -4,6 +4,7 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
+import { atOnce } from '../base/at-once.ts';
 import type { Problem } from '../base/result.ts';
 import { timeText } from '../base/words.ts';
 import { paired, type Selection } from '../model/selection.ts';
@@ -81,6 +82,8 @@ interface SessionActions {
   show(simulation: Simulation, at: TrueTime): void;
   /** Rounded to what the scenario's text can say; refused with a sentence where it can say none of it. `settled` false: the hand is still on it; one undo step covers the whole drag. */
   edit(edit: Edit, label: string, settled?: boolean): void;
+  /** The same in steps, between which the run may play but not be edited. */
+  editInSteps(edit: Edit, label: string, settled?: boolean): Generator<undefined, void>;
   /** Another scenario as an edit of this one, where the protocol changes as well: undo leads back. */
   replace(scenario: Scenario, protocol: ProtocolDefinition, label: string): void;
   /** A run that is computed already, as an edit of this one while somebody types: what is in view stays, and nothing is told. */
@@ -146,7 +149,7 @@ interface Parts extends Pick<StoreApi<Session>, 'getState' | 'setState'> {
 }
 
 function editing({ getState, setState, eagerly, opened }: Parts) {
-  const edit: SessionActions['edit'] = (change, label, settled = true) => {
+  function* editInSteps(change: Edit, label: string, settled = true): Generator<undefined, void> {
     const { simulation, held, cursor, window, past, notice, reference } = getState();
     const base = held ?? simulation;
     // The one door: nothing gets into a run that its text could not bring back.
@@ -155,8 +158,10 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
       if (settled) setState({ simulation: base, held: undefined, notice: noticed(notice, refusalOf(changed.error)) });
       return;
     }
-    const scenarioNow = changed.value;
-    const amended = eagerly(amend(base, scenarioNow), Math.max(cursor, window.to), settled ? EAGER_MS : DRAGGING_MS);
+    const kept = amend(base, changed.value);
+    yield;
+    const amended = eagerly(kept, Math.max(cursor, window.to), settled ? EAGER_MS : DRAGGING_MS);
+    yield;
     if (!settled) {
       setState({ simulation: amended, held: base });
       return;
@@ -170,13 +175,14 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
       simulation: amended,
       held: undefined,
       ...withinMemory(amended, { past: [...past, chapterOf(base, label)], future: [] }),
-      cursor: within(amended, cursor),
-      notice: noticed(notice, limit === undefined ? text : `${text}. ${limit}`, true),
+      cursor: within(amended, getState().cursor),
+      notice: noticed(getState().notice, limit === undefined ? text : `${text}. ${limit}`, true),
     });
-  };
+  }
 
   return {
-    edit,
+    editInSteps,
+    edit: (change, label, settled) => atOnce(editInSteps(change, label, settled)),
     replace: (next, definition, label) =>
       setState(({ simulation, held, past, cursor, playing, speed, notice }) => {
         const state = opened(next, definition, cursor);

@@ -85,6 +85,24 @@ test('a text is discarded; hundreds of faults all come onto the track, and their
   await expect(page.locator('[contenteditable]')).toBeFocused();
 });
 
+test('what is pressed while a long text is read is done to the run of that text', async ({ page }) => {
+  await page.goto('./');
+  await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+  const rows = Array.from({ length: 1500 }, (_, row) => `@${row}ms C1 write long`);
+  await page.getByLabel('Scenario as text').evaluate(
+    async (field: HTMLTextAreaElement, text) => {
+      field.focus();
+      field.setRangeText(text, 0, field.value.length);
+      field.dispatchEvent(new Event('input', { bubbles: true }));
+      await new Promise((done) => setTimeout(done, 300));
+      field.blur();
+      setTimeout(() => document.querySelector<HTMLElement>('[aria-label="Another seed"]')?.click());
+    },
+    ['raft seed=7 duration=2s', ...rows].join('\n'),
+  );
+  await expect.poll(() => keptTexts(page)).toEqual([expect.stringMatching(/^raft (?!.*seed=7 )[\s\S]*write long/)]);
+});
+
 test('opening something else never replaces what was edited', async ({ page, context }) => {
   await page.goto('./');
   await crash(page, 'S2');

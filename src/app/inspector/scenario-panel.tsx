@@ -3,18 +3,16 @@ import { Switch } from 'radix-ui';
 import { type MouseEvent, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../base/result.ts';
-import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
 import { namesOf } from '../../scenario/cast.ts';
 import { MAX_DURATION } from '../../scenario/limits.ts';
 import { printText } from '../../scenario/print.ts';
 import { formatProblem } from '../../scenario/problems.ts';
-import { readingScenario } from '../../scenario/text.ts';
 import type { Flaw } from '../../sim/protocol.ts';
 import { setDuration, setProcesses, toggleFlaw } from '../../store/edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
-import { gently } from '../shell/gently.ts';
 import { session, useSession } from '../shell/session.ts';
+import { applyText } from './apply-text.ts';
 import { NetworkEditor } from './network-editor.tsx';
 import { OptionsEditor } from './options-editor.tsx';
 import styles from './scenario-panel.module.css';
@@ -49,23 +47,7 @@ function ScenarioText() {
   useEffect(discard, [printed]);
   const apply = async () => {
     if (text === printed) return;
-    const { opening } = session.getState();
-    const missing = await loadFor(text);
-    if (missing.length > 0) return setProblems(missing);
-    const parsed = await gently(readingScenario(text, loaded));
-    if (session.getState().opening !== opening) return; // another run was opened while a long text was read
-    if (!parsed.ok) return setProblems(parsed.error);
-    const { value } = parsed;
-    setProblems([]);
-    // Other code makes another protocol.
-    const other = protocolOf(value);
-    if (other === undefined) return;
-    const wanted = printText(value, other);
-    // The same scenario in other words is no edit.
-    const { simulation } = session.getState();
-    if (wanted === printText(simulation.scenario, simulation.protocol)) return setText(wanted);
-    if (other === protocol) return session.edit(() => value, strings.editTheText);
-    session.replace(value, other, strings.editTheText);
+    await applyText(text, { onProblems: setProblems, onSame: setText });
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the text is applied when the focus leaves its field and its buttons

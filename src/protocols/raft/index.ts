@@ -24,6 +24,7 @@ const gallery = [
 const flaws: Flaw[] = [];
 
 async function moreRuns(): Promise<void> {
+  if (flaws.length > 0) return; // even an import that is there lets other tasks come first
   const { raftFlaws, raftRuns } = await import('./runs.ts');
   gallery.push(...raftRuns.slice(gallery.length));
   flaws.push(...raftFlaws.slice(flaws.length));
