@@ -68,7 +68,15 @@ interface Engine {
   readonly replay: { state: SimulationState | undefined; shown?: readonly [Simulation, World] };
 }
 
-const engines = new WeakMap<Simulation, Engine>();
+/**
+ * Not in a `WeakMap`: handles come and go with every slice, and what hangs on a young key there the garbage collector
+ * marks while the page stands still, all keyframes at once.
+ */
+const ENGINE = Symbol();
+
+function withEngine(simulation: Simulation, engine: Engine): Simulation {
+  return Object.defineProperty(simulation, ENGINE, { value: engine });
+}
 
 /** `spacing`, work between keyframes, changes nothing that can be seen. */
 export function begin(scenario: Scenario, protocol: ProtocolDefinition, spacing?: number): Simulation {
@@ -156,9 +164,8 @@ export function amend(simulation: Simulation, scenario: Scenario): Simulation {
   const engine = engineOf(simulation);
   const difference = firstDifference(simulation, scenario);
   if (difference === Number.POSITIVE_INFINITY) {
-    const same: Simulation = { ...simulation, scenario };
-    engines.set(same, { ...engine, live: { state: engine.live.state, steps: -1 }, replay: { state: undefined } });
-    return same;
+    const live = { state: engine.live.state, steps: -1 };
+    return withEngine({ ...simulation, scenario }, { ...engine, live, replay: { state: undefined } });
   }
   const kept = lastMark(engine, ({ now }) => now < difference);
   if (kept < 0) return begin(scenario, simulation.protocol, engine.spacing);
@@ -234,8 +241,7 @@ function isFull(state: SimulationState): boolean {
   return state.events >= MAX_EVENTS || (state.steps % STEPS_BETWEEN_COUNTS === 0 && countWaiting(state) > MAX_WAITING);
 }
 
-function engineOf(simulation: Simulation): Engine {
-  const engine = engines.get(simulation);
+function engineOf({ [ENGINE]: engine }: Simulation & { readonly [ENGINE]?: Engine }): Engine {
   assert(engine !== undefined, 'a simulation comes from begin, advance or amend');
   return engine;
 }
@@ -249,9 +255,7 @@ function handle(
 ): Simulation {
   const { scenario, protocol } = state;
   const { verdicts, matches } = engine.findings;
-  const simulation: Simulation = { scenario, protocol, trace, verdicts, matches, reached, status };
-  engines.set(simulation, engine);
-  return simulation;
+  return withEngine({ scenario, protocol, trace, verdicts, matches, reached, status }, engine);
 }
 
 function isLive({ trace, scenario }: Simulation, { state, steps }: Engine['live']): boolean {
