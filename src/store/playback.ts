@@ -26,12 +26,13 @@ export function runPlayback(session: SessionStore): () => void {
   const tick = (now: number) => {
     const elapsed = last === undefined ? 0 : Math.min(now - last, LONGEST_FRAME_MS);
     last = now;
+    const { playing } = session.getState();
     // In a task of its own: in this one the frame is still to be laid out and painted.
     slice ??= setTimeout(() => {
       slice = undefined;
-      computeAhead(session, elapsed * SHARE);
+      if (!(playing && turnPage(session))) computeAhead(session, elapsed * SHARE);
     });
-    if (session.getState().playing) moveOn(session, elapsed);
+    if (playing) moveOn(session, elapsed);
     // Only here, at the end: what this frame changes must not ask for a second one.
     if (wanted()) frame = requestAnimationFrame(tick);
     else {
@@ -61,12 +62,17 @@ function computeAhead(session: SessionStore, share: number): void {
 }
 
 function moveOn(session: SessionStore, elapsedMs: number): void {
-  const { cursor, simulation, window } = session.getState();
+  const { cursor, simulation } = session.getState();
   if (isHeading(session.getState())) return;
   const next = Math.min(cursor + elapsedMs * 1000 * rateOf(session.getState()), Math.max(simulation.reached, 0));
-  session.setState({
-    cursor: next,
-    window: follow(window, next, simulation.scenario.duration),
-    playing: next < endOf(simulation),
-  });
+  session.setState({ cursor: next, playing: next < endOf(simulation) });
+}
+
+/** Whether the view had to follow the playhead: then all of it is drawn anew, which is enough for one task. */
+function turnPage(session: SessionStore): boolean {
+  const state = session.getState();
+  const window = follow(state.window, state.cursor, state.simulation.scenario.duration);
+  if (window === state.window || isHeading(state)) return false;
+  session.setState({ window });
+  return true;
 }

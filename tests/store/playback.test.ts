@@ -6,7 +6,8 @@ import { createSession } from '../../src/store/session.ts';
 
 afterEach(() => vi.useRealTimers().unstubAllGlobals());
 
-it('computes between frames, more where frames are rare, and never so much that the page stands still', () => {
+/** A session, and the frames that it has asked for. */
+function onScreen() {
   const scenario = parseScenario('raft duration=60s', () => raft);
   if (!scenario.ok) throw new Error('the scenario does not parse');
   const session = createSession(scenario.value, raft);
@@ -14,6 +15,11 @@ it('computes between frames, more where frames are rare, and never so much that 
   const frames: FrameRequestCallback[] = [];
   vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame));
   vi.stubGlobal('cancelAnimationFrame', () => {});
+  return { session, frames };
+}
+
+it('computes between frames, more where frames are rare, and never so much that the page stands still', () => {
+  const { session, frames } = onScreen();
   const compute = vi.spyOn(session, 'compute').mockReturnValue();
   const stop = runPlayback(session);
   for (const [before, now] of [0, 16, 76, 2000].entries()) {
@@ -23,4 +29,18 @@ it('computes between frames, more where frames are rare, and never so much that 
   }
   stop();
   expect(compute.mock.calls.map(([, ms]) => ms)).toEqual([5, 5, 15, 25]);
+});
+
+it('lets the view follow the playhead after the frame, also after the last one', () => {
+  const { session, frames } = onScreen();
+  session.compute(60_000_000, Infinity);
+  session.setState({ cursor: 59_999_999, window: { from: 59_000_000, to: 59_999_999 }, playing: true });
+  const stop = runPlayback(session);
+  frames.shift()?.(0);
+  vi.runAllTimers();
+  frames.shift()?.(16);
+  expect(session.getState()).toMatchObject({ playing: false, window: { to: 59_999_999 } });
+  vi.runAllTimers();
+  expect(session.getState().window.to).toBe(60_000_000);
+  stop();
 });

@@ -2,7 +2,7 @@
 import { useEffect, useReducer, useRef } from 'react';
 
 /** New marks in one drawing. */
-const BATCH = 80;
+const BATCH = 40;
 /** Until the next ones come: about a frame, real ms. */
 const REST_MS = 16;
 
