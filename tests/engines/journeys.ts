@@ -111,6 +111,20 @@ describe.each(chosen)('%s', (_, start) => {
     expect((await share()).digest).toBe(dragged);
   });
 
+  it('applies a text of hundreds of lines, and keeps an edit that a reload follows at once', async () => {
+    const rows = Array.from({ length: 250 }, (_, row) => `@${row + 1}ms C1 write x`);
+    await open(linkOf(['raft seed=7', ...rows], 0).slice(2));
+    await play();
+    await hand.press('[role="tab"]', /^Scenario$/);
+    await hand.press('.cm-line', /^@2ms/);
+    await hand.write('yz');
+    await hand.press('button', /^Apply$/);
+    await hand.until('the edit', `location.hash.includes('write_xyz')`);
+    await engine.evaluate(`void (document.querySelector('[aria-label="Another seed"]').click(), location.reload())`);
+    await hand.until('the page to come again', 'window.refused === undefined');
+    expect((await share()).link).toMatch(/#v1\/raft(?!_seed=7;).*write_xyz/);
+  });
+
   it('opens a shared link to the same bytes, and those are the same as in Node', async () => {
     await open(SPLIT);
     const { digest, link } = await share();
