@@ -13,6 +13,8 @@ const HEADING_BUDGET_MS = 12;
 const SHARE = 1 / 4;
 /** A tab that slept does not leap ahead: real ms of one frame at most. */
 const LONGEST_FRAME_MS = 100;
+/** A view that is crossed in fewer follows within the frame: else the playhead would hardly be seen. */
+const FEW_FRAMES = 4;
 
 /** Starts the loop; the returned function stops it. */
 export function runPlayback(session: SessionStore): () => void {
@@ -62,10 +64,11 @@ function computeAhead(session: SessionStore, share: number): void {
 }
 
 function moveOn(session: SessionStore, elapsedMs: number): void {
-  const { cursor, simulation } = session.getState();
+  const { cursor, simulation, window } = session.getState();
   if (isHeading(session.getState())) return;
   const next = Math.min(cursor + elapsedMs * 1000 * rateOf(session.getState()), Math.max(simulation.reached, 0));
   session.setState({ cursor: next, playing: next < endOf(simulation) });
+  if ((next - cursor) * FEW_FRAMES > window.to - window.from) turnPage(session);
 }
 
 /** Whether the view had to follow the playhead: then all of it is drawn anew, which is enough for one task. */

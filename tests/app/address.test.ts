@@ -8,7 +8,8 @@ import { createTab, FakeStorage, goTo, lookAt, type Tab } from '../support/fake-
 const LINK = '#v1/raft_seed=7;title_%22Shared%22';
 
 /** The page's code as a tab has it after loading. */
-async function load(tab: Tab) {
+async function load(tab: Tab, type = 'reload') {
+  vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as PerformanceNavigationTiming]);
   leave(tab);
   lookAt(tab);
   vi.resetModules();
@@ -63,7 +64,7 @@ beforeEach(() => {
 afterEach(() => {
   for (const tab of stops.keys()) leave(tab);
   stops.clear();
-  vi.unstubAllGlobals();
+  vi.unstubAllGlobals().restoreAllMocks();
 });
 
 describe('a run that was edited', () => {
@@ -117,16 +118,16 @@ describe('a run that was edited', () => {
     expect((await load(tab)).title()).toBe('First');
   });
 
-  it('does not take the place of its link when that is followed again', async () => {
-    const tab = newTab();
-    goTo(tab, LINK);
-    await (await load(tab)).edit('Mine');
-    goTo(tab, LINK);
-    vi.spyOn(performance, 'getEntriesByType').mockReturnValueOnce([
-      { type: 'navigate' } as PerformanceNavigationTiming,
-    ]);
-    expect((await load(tab)).title()).toBe('Shared');
-  });
+  it.each(['navigate', 'back_forward'])(
+    'does not take the place of its link that is opened again: %s',
+    async (type) => {
+      const tab = newTab();
+      goTo(tab, LINK);
+      await (await load(tab)).edit('Mine');
+      goTo(tab, LINK);
+      expect((await load(tab, type)).title()).toBe('Shared');
+    },
+  );
 
   it('is there after a reload right after its first edit', async () => {
     const tab = newTab();

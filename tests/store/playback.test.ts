@@ -44,3 +44,18 @@ it('lets the view follow the playhead after the frame, also after the last one',
   expect(session.getState().window.to).toBe(60_000_000);
   stop();
 });
+
+it('keeps the playhead in a view that it crosses with each frame, and goes on computing', () => {
+  const { session, frames } = onScreen();
+  session.compute(1_000_000, Infinity);
+  session.setState({ window: { from: 0, to: 1000 }, fitting: false, follows: false, playing: true });
+  const compute = vi.spyOn(session, 'compute').mockReturnValue();
+  const stop = runPlayback(session);
+  for (const now of [0, 16, 32]) {
+    frames.shift()?.(now);
+    expect(session.getState().cursor).toBeLessThanOrEqual(session.getState().window.to);
+    vi.runAllTimers();
+  }
+  stop();
+  expect(compute).toHaveBeenCalledTimes(3);
+});

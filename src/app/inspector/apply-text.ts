@@ -19,11 +19,15 @@ interface Listeners {
 type Steps = Generator<undefined, void>;
 
 /** What somebody does next is done to the new run: before it the remaining steps are taken at once. */
-const NEXT_ACTS = ['pointerdown', 'pointerup', 'click', 'keydown', 'beforeunload'];
+const NEXT_ACTS = ['pointerdown', 'pointerup', 'click', 'keydown', 'beforeunload', 'pagehide'];
+
+let latest = '';
 
 export async function applyText(text: string, listeners: Listeners): Promise<void> {
   const { opening } = session.getState();
+  latest = text;
   const missing = await loadFor(text);
+  if (latest !== text) return; // corrected while its protocol was fetched
   if (missing.length > 0) return listeners.onProblems(missing);
   const steps = applying(text, listeners, opening);
   const finish = () => atOnce(steps);

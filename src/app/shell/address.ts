@@ -9,7 +9,7 @@ import { EMBEDDED } from './embed.ts';
 import { openGalleryRun } from './gallery-runs.ts';
 import { currentAddress, currentEntry, currentLink, type Entry, runInHand, writeAddress } from './in-hand.ts';
 import { currentPage, hasNewHash, PLAIN_PAGES, pageBeforeLog, show, WORKBENCH } from './page.ts';
-import { leaveAddress, takeUpAddress } from './replace-address.ts';
+import { forgetLeftAddress, leaveAddress, takeUpAddress } from './replace-address.ts';
 import { firstRun, session } from './session.ts';
 import { mayHaveRuns } from './storage.ts';
 import { showView, useUi } from './ui.ts';
@@ -210,19 +210,22 @@ export function keepAddress(): () => void {
   const onHash = () => void openAddress(false);
   const onLeave = () => {
     clearTimeout(timer);
+    const { hash } = location;
     leaveUnkept(session.getState());
     if (timer !== undefined || unkept.size > 0) write();
-    leaveAddress();
+    leaveAddress(hash);
   };
   addEventListener('popstate', onHash);
   // Nobody listened while the page was made.
   if (hasNewHash()) onHash();
   addEventListener('pagehide', onLeave);
+  addEventListener('pageshow', forgetLeftAddress);
   return () => {
     unsubscribe();
     clearTimeout(timer);
     removeEventListener('popstate', onHash);
     removeEventListener('pagehide', onLeave);
+    removeEventListener('pageshow', forgetLeftAddress);
   };
 }
 

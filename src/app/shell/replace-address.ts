@@ -22,14 +22,22 @@ export function replaceAddress(address: string, state: unknown = null): void {
   written = [...before, location.hash];
 }
 
-export function leaveAddress(): void {
-  keep(LEFT, JSON.stringify({ from: hashesOfEntry(), to: location.hash, entry: history.state }), 'sessionStorage');
+/** `last`: the hash when the page began to be left, which is what Back finds. */
+export function leaveAddress(last: string): void {
+  const left = { from: hashesOfEntry(), last, to: location.hash, entry: history.state };
+  keep(LEFT, JSON.stringify(left), 'sessionStorage');
+}
+
+/** The page is there again, a new one or the old one out of the browser's cache. */
+export function forgetLeftAddress(): void {
+  keep(LEFT, null, 'sessionStorage');
 }
 
 export function takeUpAddress(): void {
-  const { from, to, entry } = JSON.parse(kept(LEFT, 'sessionStorage') ?? '{}');
-  keep(LEFT, null, 'sessionStorage');
+  const { from, last, to, entry } = JSON.parse(kept(LEFT, 'sessionStorage') ?? '{}');
+  forgetLeftAddress();
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  // Who follows a link once more means the link, not what was made of it.
-  if (load?.type !== 'navigate' && from?.includes(location.hash)) history.replaceState(entry, '', to);
+  // Who follows a link once more, or goes further back, means that address and not what was made of it.
+  const isSame = load?.type === 'reload' ? from?.includes(location.hash) : last === location.hash;
+  if (isSame) history.replaceState(entry, '', to);
 }

@@ -60,7 +60,7 @@ export function useStagePointer(
     },
     onDrop: ({ target, anchor }) => {
       setStroke(undefined);
-      if (stroke !== undefined) void cutAlong(stroke, stage.current.layout, actions);
+      if (stroke !== undefined) void cutAlong(stroke, stage, actions);
       else if (target === undefined) actions.onSelect(undefined);
       else open(target, anchor);
     },
@@ -81,9 +81,11 @@ export function useStagePointer(
   return { stroke, hover, handlers: { ...drag.handlers, onPointerMove, onPointerLeave, onContextMenu } };
 }
 
-async function cutAlong(stroke: readonly Point[], layout: RingLayout, { onCutAcross }: StageActions): Promise<void> {
-  const { groups } = (await import('./cut-across.ts')).cutAcross(stroke, layout);
-  if (groups.length > 1) onCutAcross(groups);
+async function cutAlong(stroke: readonly Point[], stage: RefObject<OnStage>, actions: StageActions): Promise<void> {
+  const { layout } = stage.current;
+  const cutting = await import('./cut-across.ts').catch(() => undefined); // the ring tells of that
+  const groups = cutting?.cutAcross(stroke, layout).groups ?? [];
+  if (groups.length > 1 && stage.current.layout === layout) actions.onCutAcross(groups);
 }
 
 /** A process's whole disc; of what is thin or moves, the place that was pressed. */
