@@ -83,6 +83,10 @@ set bytes=64 answer=20000 idle=7ms closing=each linger=1us mss=20 buffer=197 rea
 set S1 readBytes=25 initialWindow=4
 set S2 readBytes=2 ssthresh=2`,
     ],
+    [
+      'where both ends open, each still sends its own bytes',
+      'tcp-connection duration=5s\nset opening=both bytes=20 answer=0',
+    ],
     ['a process that is told to send at time 0 has started', 'lamport\n@0s trigger S1 timer=toS2'],
     [
       'a segment that is sent again keeps to the window',

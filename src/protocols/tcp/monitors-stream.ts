@@ -107,7 +107,7 @@ function judge(memory: Progress, world: LiveWorld): Finding {
   const violated = (message: string): Finding => ({ holds: false, events: [memory.last], message });
   if (memory.cutShort) return undecided('A connection was aborted.');
   const openers = world.processes.flatMap((id) => endOf(world, id) ?? []).filter(({ opens }) => opens);
-  const opener = openers.find((one) => !isWhole(memory, one));
+  const opener = openers.find((one) => !isWhole(memory, one, world));
   if (opener === undefined) return { holds: true, events: [], message: '' };
   const { id, peer = '' } = opener;
   const reachable = world.connected(id, peer) && world.connected(peer, id);
@@ -129,12 +129,12 @@ function longestRest({ timing, settings: { msl, idle, linger, readEvery } }: Tcp
   return 1.2 * Math.max(timing.rto, 2 * msl, idle, linger, readEvery);
 }
 
-function isWhole({ delivered }: Progress, { id, peer = '', connection, settings }: TcpContext) {
-  const wanted = (option: 'bytes' | 'answer') => settings[option] * settings.connections;
+function isWhole({ delivered }: Progress, opener: TcpContext, world: LiveWorld): boolean {
+  const { connections } = opener.settings;
+  const ends = [opener, endOf(world, opener.peer ?? '') ?? opener];
   return (
-    connection === settings.connections &&
-    (delivered[peer] ?? 0) >= wanted('bytes') &&
-    (delivered[id] ?? 0) >= wanted('answer')
+    opener.connection === connections &&
+    ends.every(({ peer = '', total }) => (delivered[peer] ?? 0) >= total * connections)
   );
 }
 
