@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/catalog.ts';
 import { normalScenario } from '../../src/scenario/normal.ts';
 import { advance, begin, runToEnd, worldAt } from '../../src/sim/simulation.ts';
-import { brokenPromises, extremeScenarios } from '../support/broken-promises.ts';
+import { brokenPromises, extremeScenarios, neighboursOf } from '../support/broken-promises.ts';
 import { scenarioOf } from './run.ts';
 
 const COUNT = Number(process.env.LIGHTCONE_RUNS ?? 5);
@@ -37,6 +37,20 @@ it.runIf(process.env.LIGHTCONE_RUNS).each(protocols)(
         return edited.ok ? brokenPromises(edited.value, protocol) : [];
       });
     });
+    expect(found.map(({ claim, message, text }) => `${claim}: ${message}\n${text}`)).toEqual([]);
+  },
+);
+
+/** At the extremes most claims are undecided, and a wrong one hides there. For hunts only. */
+it.runIf(process.env.LIGHTCONE_RUNS).each(protocols)(
+  '$id keeps its promises one option away from the gallery',
+  { timeout: 0 },
+  (protocol) => {
+    const found = protocol.gallery
+      .map(({ text }) => scenarioOf(text).scenario)
+      .filter((scenario) => scenario.flaws.length === 0 && brokenPromises(scenario, protocol).length === 0)
+      .flatMap((scenario) => neighboursOf(scenario, protocol))
+      .flatMap((scenario) => brokenPromises(scenario, protocol));
     expect(found.map(({ claim, message, text }) => `${claim}: ${message}\n${text}`)).toEqual([]);
   },
 );

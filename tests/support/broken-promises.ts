@@ -1,8 +1,9 @@
 /** Runs arbitrary scenarios in which no rule is left out, and tells which claims are said to be broken all the same. */
 import fc from 'fast-check';
+import { normalScenario } from '../../src/scenario/normal.ts';
 import { printText } from '../../src/scenario/print.ts';
-import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
+import type { OptionDefinition, ProtocolDefinition } from '../../src/sim/protocol.ts';
+import type { OptionValue, Scenario } from '../../src/sim/scenario.ts';
 import { advance, begin } from '../../src/sim/simulation.ts';
 import { scenarioArbitrary } from './scenario-arbitrary.ts';
 
@@ -23,6 +24,24 @@ const MOST_EVENTS = 150_000;
 export function extremeScenarios(protocol: ProtocolDefinition, seed: number, count: number): readonly Scenario[] {
   const bounds = { duration: 3 * SECOND, faults: 6, requests: 4, transports: true, extremes: true };
   return fc.sample(scenarioArbitrary(protocol, bounds), { seed, numRuns: count });
+}
+
+/** What a student makes of a run: one option is changed, and it runs long enough for liveness to be decided. */
+export function neighboursOf(scenario: Scenario, protocol: ProtocolDefinition): readonly Scenario[] {
+  const duration = scenario.duration + 4 * SECOND;
+  return protocol.options.flatMap((option) =>
+    othersOf(option, scenario.options[option.id] ?? option.fallback).flatMap((value) => {
+      const options = { ...scenario.options, [option.id]: value };
+      const changed = normalScenario({ ...scenario, duration, options }, protocol);
+      return changed.ok ? [changed.value] : [];
+    }),
+  );
+}
+
+function othersOf(option: OptionDefinition, value: OptionValue): readonly OptionValue[] {
+  if (option.kind === 'choice') return option.choices.filter((choice) => choice !== value);
+  if (typeof value === 'boolean') return [!value];
+  return typeof value === 'number' ? [Math.floor(value / 3), value * 3] : [];
 }
 
 /**
