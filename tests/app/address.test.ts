@@ -206,6 +206,19 @@ describe('a run that was edited', () => {
     expect(await page.kept()).toEqual(['Double, later', 'Original, later']);
   });
 
+  it('stays what it is where another tab is reloaded right after its first edit', async () => {
+    const [tab, other] = [newTab(), newTab()];
+    await (await load(tab)).edit('Original');
+    (await load(other)).session.edit(setTitle('Other'), 'rename');
+    other.fire('pagehide');
+    const left = Object.entries(localStorage);
+    // Here the old page goes on writing, which in a browser it cannot.
+    await vi.waitFor(() => expect(Object.keys(localStorage)).toEqual([]));
+    for (const [name, value] of left) localStorage.setItem(name, value);
+    expect((await load(other)).title()).toBe('Other');
+    expect((await load(tab)).title()).toBe('Original');
+  });
+
   it('is not written over where tabs cannot see each other', async () => {
     const tab = withoutLocks(newTab());
     const page = await load(tab);

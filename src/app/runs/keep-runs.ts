@@ -1,5 +1,14 @@
 /** Every run that is edited is kept in this browser, whole, at once. */
-import { contentOf, noteEdits, noteRecord, noteWork, type Snapshot, unkept, type Work } from '../shell/edited.ts';
+import {
+  contentOf,
+  noteEdits,
+  noteRecord,
+  noteWork,
+  type Snapshot,
+  unkept,
+  type Work,
+  workOf,
+} from '../shell/edited.ts';
 import { newId } from '../shell/new-id.ts';
 import { session } from '../shell/session.ts';
 import { keep, UNKEPT } from '../shell/storage.ts';
@@ -24,7 +33,8 @@ export async function keepRuns(): Promise<void> {
 export function goOnIn(id: string, revision: number): void {
   noteEdits(session.getState());
   noteRecord(session.getState(), id, revision);
-  void claim(id);
+  const work = workOf(session.getState().simulation.protocol.id);
+  void claim(id).then((mine) => Object.assign(work, { taken: !mine }));
 }
 
 /** Keeps the run in hand though nobody has edited it, where nothing else would bring it back. */
@@ -58,7 +68,7 @@ async function writeOne(work: Work, snapshot: Snapshot): Promise<void> {
   const run = await keepRun(mine ? content : { ...content, id: newId() }, mine ? work.revision : 0);
   keep(`${UNKEPT}${work.id}`, null);
   const renamed = run.id !== work.id;
-  Object.assign(work, { id: run.id, revision: run.revision });
+  Object.assign(work, { id: run.id, revision: run.revision, taken: false });
   if (renamed) await claim(run.id);
   noteEdits(session.getState());
 }

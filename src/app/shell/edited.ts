@@ -16,6 +16,8 @@ export interface Work {
   id: string;
   /** What this tab has seen of its record; 0: there is none. */
   revision: number;
+  /** Its record is open in another tab. */
+  taken?: boolean;
   /** The scenario that needs no further keeping. */
   scenario: Scenario | undefined;
 }
@@ -81,6 +83,7 @@ export function contentOf({ id }: Work, { scenario, protocol, at }: Snapshot) {
 /** A page that is left cannot wait for the database: the next page takes up what is put down here. */
 export function leaveUnkept({ simulation }: Session): void {
   for (const [work, snapshot] of unkept) {
+    if (work.taken) work.id = newId();
     keep(`${UNKEPT}${work.id}`, JSON.stringify({ ...contentOf(work, snapshot), revision: work.revision }));
   }
   const work = workOf(simulation.protocol.id);
