@@ -70,7 +70,7 @@ export function idsIn(...texts: readonly string[]): readonly string[] {
 }
 
 /** In no section: the protocol to copy, and what is new. */
-const UNLISTED: readonly string[] = ['skeleton'];
+export const UNLISTED: readonly string[] = ['skeleton'];
 
 export const protocolIds: readonly string[] = [
   'raft',
