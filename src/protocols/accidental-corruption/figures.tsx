@@ -1,11 +1,11 @@
 /** The answers of a round as intervals on one line: most overlap, and the wrong ones fail a test. */
+
 import { type ScaleLinear, scaleLinear } from 'd3';
 import { useMemo } from 'react';
 import { listOf, timeText } from '../../base/words.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { type FigureProps, type Figures, Label, Name, Note, Panel } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { BITS_WIDTH, FlippedBits } from './flipped-bits.tsx';
 import { type Answer, type Round, roundsOf, type Verdict } from './readings.ts';
@@ -39,7 +39,7 @@ export function Answers({ world, trace, scenario, onSelect }: FigureProps) {
   const domain = useMemo(() => domainOf(roundsOf(trace, trace.length)), [trace]);
   const [asker = '', ...servers] = scenario.processes;
   return (
-    <Fitted
+    <Panel
       label={inWords(asker, decided)}
       least={HEAD + FOOT + 24 * servers.length}
       usual={{ width: 680, height: HEAD + FOOT + 50 * servers.length }}
@@ -64,14 +64,14 @@ export function Answers({ world, trace, scenario, onSelect }: FigureProps) {
               />
             ))}
             <path className={styles.truth} d={`M${x(0)} ${HEAD - 6}V${bottom + 2}`} />
-            <text className={`${marks.small} ${marks.middle}`} x={x(0)} y={14}>
+            <Note x={x(0)} y={14} anchor="middle">
               true time
-            </text>
+            </Note>
             <Accepted round={decided} asker={asker} x={x} bottom={bottom} />
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -101,9 +101,9 @@ function Row({ server, answer, before, box, x, right, onEvent }: RowProps) {
   const [left = 0, end = 0] = x.range();
   return (
     <g>
-      <text className={marks.name} x={12} y={middle + 5}>
+      <Name x={12} y={middle + 5}>
         {server}
-      </text>
+      </Name>
       <rect className={marks.track} x={left} width={end - left} {...box} rx={6} />
       {answer === undefined && before !== undefined && (
         <g className={styles.before}>
@@ -114,9 +114,9 @@ function Row({ server, answer, before, box, x, right, onEvent }: RowProps) {
         // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut; the list of events has buttons
         <g onClick={() => onEvent(answer.event)}>
           <Interval answer={answer} x={x} box={box} />
-          <text className={styles.verdict} x={right} y={middle + 5}>
+          <Label x={right} y={middle + 5} size={14} ink="fault">
             {WORDS[answer.verdict] !== '' && `✗ ${WORDS[answer.verdict]}`}
-          </text>
+          </Label>
         </g>
       )}
     </g>
@@ -131,19 +131,19 @@ function Interval({
   const middle = box.y + box.height / 2;
   if (Math.abs(low) > FAR)
     return (
-      <text className={`${styles.verdict} ${marks.end}`} x={(x.range()[1] ?? 0) - 8} y={middle + 5}>
+      <Label x={(x.range()[1] ?? 0) - 8} y={middle + 5} size={14} ink="fault" anchor="end">
         {distance(low)} away →
-      </text>
+      </Label>
     );
   const width = Math.max(6, x(high) - x(low));
   const isRejected = verdict === 'checksum' || verdict === 'outvoted';
-  const look = isRejected ? styles.rejected : verdict === 'agrees' ? styles.agrees : styles.answer;
+  const look = isRejected ? marks.crashed : verdict === 'agrees' ? marks.good : marks.beliefSoft;
   const [left = 0, right = 0] = x.range();
   const isAtRight = x(low) - left > right - x(high);
   return (
     <>
       <rect className={look} x={x(low)} width={width} {...box} rx={6} />
-      {isRejected && <path className={styles.strike} d={`M${x(low) - 6} ${middle}h${width + 12}`} />}
+      {isRejected && <path className={marks.lost} d={`M${x(low) - 6} ${middle}h${width + 12}`} />}
       {verdict === 'checksum' && right - left > 2.2 * BITS_WIDTH && (
         <FlippedBits
           sent={sent}
@@ -169,15 +169,18 @@ function Accepted({ round, asker, x, bottom }: AcceptedProps) {
   const [left = 0, right = 0] = x.range();
   const isWrong = accepted === null || Math.abs(accepted?.error ?? 0) > WRONG;
   return (
-    <g className={isWrong ? styles.isWrong : undefined}>
-      {accepted != null && <path className={styles.accepted} d={`M${middle} ${HEAD - 2}V${bottom + 4}`} />}
-      <text
-        className={`${styles.acceptedWord} ${marks.middle}`}
+    <g>
+      {accepted != null && (
+        <path className={isWrong ? styles.acceptedWrong : styles.accepted} d={`M${middle} ${HEAD - 2}V${bottom + 4}`} />
+      )}
+      <Name
+        anchor="middle"
+        ink={isWrong ? 'fault' : 'good'}
         x={Math.min(Math.max(middle, left + 96), right - 40)}
         y={bottom + 22}
       >
         {acceptedText(asker, round)}
-      </text>
+      </Name>
     </g>
   );
 }

@@ -1,5 +1,7 @@
 /** Some bits of a time as they were sent, those that changed on the way marked: the checksum tells. */
-import styles from './figures.module.css';
+
+import marks from '../../views/figure/marks.module.css';
+import { Label } from '../../views/figure/parts.ts';
 
 /** From 8 s down to 16 ms: a change in any of them moves the time visibly. */
 const HIGHEST = 23;
@@ -21,10 +23,10 @@ export function FlippedBits({ sent, received, x, middle }: FlippedBitsProps) {
     const isFlipped = value !== bitOf(sent, bit);
     return (
       <g key={bit} transform={`translate(${x + place * BIT} ${middle})`}>
-        {isFlipped && <rect className={styles.flipped} x={-1} y={-11} width={BIT} height={22} rx={3} />}
-        <text className={isFlipped ? styles.flippedBit : styles.bit} x={BIT / 2 - 1} y={5}>
+        {isFlipped && <rect className={marks.fault} x={-1} y={-11} width={BIT} height={22} rx={3} />}
+        <Label x={BIT / 2 - 1} y={5} ink={isFlipped ? 'inverse' : 'muted'} anchor="middle" mono>
           {value}
-        </text>
+        </Label>
       </g>
     );
   });

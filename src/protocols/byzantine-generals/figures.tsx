@@ -1,11 +1,11 @@
 /** Who told whom what: a row for each listener, a column for each speaker. What a traitor says is coloured for us alone. */
+
 import { useMemo } from 'react';
 import { listOf } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { ProcessId, Scenario } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { type FigureProps, type Figures, Label, Name, Panel, Reading } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { Flag } from './flag.tsx';
 import { general } from './machine.ts';
@@ -23,7 +23,7 @@ export function Orders({ world, trace, scenario }: FigureProps) {
   const traitors = traitorsIn(scenario, world.at);
   const isDeep = generals.some(({ depth }) => depth > 1);
   return (
-    <Fitted
+    <Panel
       label={inWords(generals, traitors)}
       least={28 * generals.length + 8}
       usual={{ width: 730, height: 96 * generals.length }}
@@ -58,7 +58,7 @@ export function Orders({ world, trace, scenario }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -82,13 +82,14 @@ function Speaker({ id, index, place, isTraitor }: PersonProps & { readonly id: P
         <rect x={x - column / 2 + 3} y={4} width={column - 6} height={bottom - 4} rx={9} className={styles.traitor} />
       )}
       {(index > 0 || place.isRoomy) && (
-        <text
+        <Name
           x={x}
           y={y + (place.isRoomy ? 20 - row / 2 : row / 2 - 8)}
-          className={`${styles.head} ${isTraitor ? styles.traitorWord : ''}`}
+          ink={isTraitor ? 'fault' : 'plain'}
+          anchor="middle"
         >
           {column > 78 ? `${id} ${says}` : id}
-        </text>
+        </Name>
       )}
     </>
   );
@@ -102,21 +103,21 @@ function Listener({ one, index, place, isTraitor }: PersonProps & { readonly one
   return (
     <g>
       {index > 0 && <line x1={8} x2={width - 8} y1={y - place.row / 2} y2={y - place.row / 2} className={marks.rule} />}
-      <text x={12} y={y + 6} className={`${styles.name} ${isTraitor ? styles.traitorWord : ''}`}>
+      <Name x={12} y={y + 6} ink={isTraitor ? 'fault' : 'plain'}>
         {id}
-      </text>
+      </Name>
       {decision !== undefined && (
         <g className={isTraitor ? styles.out : undefined}>
           {wide && index > 0 && (
-            <text x={middle - 58} y={y + 7} className={styles.tally}>
+            <Reading x={middle - 58} y={y + 7} size={19} anchor="middle">
               {tallyOf(one)}
-            </text>
+            </Reading>
           )}
           <Flag value={decision} x={middle} y={y} size={flag * 1.1} />
           {wide && (
-            <text x={middle + 24} y={y + 6} className={styles.word}>
+            <Name x={middle + 24} y={y + 6}>
               {decision}s
-            </text>
+            </Name>
           )}
         </g>
       )}
@@ -148,9 +149,9 @@ function Agreement({ loyal, place }: AgreementProps) {
   return (
     <g>
       <path d={`M${x - 14},${top}h8V${bottom}h-8`} className={agree ? styles.agree : styles.differ} />
-      <text x={x + 7} y={(top + bottom) / 2 + 9} className={`${styles.sign} ${agree ? '' : styles.signDiffer}`}>
+      <Label x={x + 7} y={(top + bottom) / 2 + 9} size={26} ink={agree ? 'good' : 'fault'} anchor="middle">
         {agree ? '=' : '≠'}
-      </text>
+      </Label>
     </g>
   );
 }

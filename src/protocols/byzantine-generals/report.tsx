@@ -1,8 +1,9 @@
 /** One report in the figure: a flag that falls down the column of who says it, to the row of who listens. */
+
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { World } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import { shareGone } from '../../views/stage/scene.ts';
+import { Name, Note, shareGone } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { Flag } from './flag.tsx';
 import { messageOf } from './messages.ts';
@@ -33,9 +34,9 @@ export function Report({ one, isLatest, world, generals, place }: ReportProps) {
   }
   if (value === undefined)
     return (
-      <text x={x} y={y + 5} className={`${marks.small} ${marks.middle}`}>
+      <Note x={x} y={y + 5} anchor="middle">
         {place.column > 60 ? 'silent' : '–'}
-      </text>
+      </Note>
     );
   const flight = world.flights.find(
     (each) => each.to === to && each.from === from && messageOf(each)?.payload.path.length === path.length,
@@ -59,11 +60,11 @@ export function Report({ one, isLatest, world, generals, place }: ReportProps) {
         className={isHeard || flight !== undefined ? undefined : styles.out}
       />
       {hasWord && (
-        <text x={left + 20} y={y + 6} className={`${styles.word} ${isLie ? styles.traitorWord : ''}`}>
+        <Name x={left + 20} y={y + 6} ink={isLie ? 'fault' : 'plain'}>
           {isHeard ? value : outcome === 'sent' ? 'waits' : outcome}
-        </text>
+        </Name>
       )}
-      {outcome === 'rejected' && <path d={`M${left - 15},${y + 15}l30,-30`} className={styles.strike} />}
+      {outcome === 'rejected' && <path d={`M${left - 15},${y + 15}l30,-30`} className={marks.lost} />}
     </g>
   );
 }
@@ -79,6 +80,6 @@ interface HearsayProps {
 /** What another general says of that word: a small square beside it. */
 function Hearsay({ one: { value, outcome }, index, x, y, size }: HearsayProps) {
   const at = { x: x + 3 + (index % 2) * (size + 3), y: y - size - 1 + Math.floor(index / 2) * (size + 3) };
-  const look = outcome !== 'heard' || value === undefined ? styles.unsaid : styles[value];
+  const look = outcome !== 'heard' || value === undefined ? marks.rule : styles[value];
   return <rect {...at} width={size} height={size} rx={2} className={look} />;
 }

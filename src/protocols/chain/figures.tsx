@@ -1,11 +1,22 @@
 /** The chain: updates go down, acknowledgements come back up, and each server shows what it has. */
+
 import { epochClass } from '../../marks/epoch-colour.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { World } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import { MessageMark, markWidth } from '../../views/figure/message-mark.tsx';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import {
+  type FigureProps,
+  type Figures,
+  Label,
+  MessageMark,
+  markWidth,
+  Name,
+  Note,
+  Panel,
+  Reading,
+  swatch,
+  Tile,
+} from '../../views/figure/parts.ts';
 import { type Configuration, chainOf } from './configuration.ts';
 import { controlPlane, leads } from './control-plane.ts';
 import styles from './figures.module.css';
@@ -25,15 +36,13 @@ const LABEL = 30;
 const KEY = 24;
 const FONT = { least: 13, most: 36 } as const;
 
-const SMALL_MIDDLE = `${marks.small} ${marks.middle}`;
-const SMALL_END = `${marks.small} ${marks.end}`;
-const VALUE = `${marks.value} ${marks.middle}`;
+const LEGEND = [swatch('on its way', styles.dirty), swatch('the tail has it', marks.full)];
 
 export function Chain({ world, protocol, onSelect }: FigureProps) {
   const configuration = decidedChain(world);
   const servers = serversOf(world, configuration);
   return (
-    <Fitted label={describe(configuration, servers)} least={LEAST}>
+    <Panel label={describe(configuration, servers)} least={LEAST} legend={LEGEND}>
       {(size) => {
         const layout = layoutOf(
           servers.map(({ id }) => id),
@@ -53,15 +62,15 @@ export function Chain({ world, protocol, onSelect }: FigureProps) {
               />
             ))}
             {layout.isRow && layout.gap > 56 && (
-              <text x={layout.between} y={size.height - 8} className={SMALL_MIDDLE}>
+              <Note x={layout.between} y={size.height - 8} anchor="middle">
                 clients
-              </text>
+              </Note>
             )}
             <Messages world={world} protocol={protocol} layout={layout} onSelect={onSelect} />
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -83,42 +92,30 @@ function ControlPlane({ world, configuration, width }: ControlPlaneProps) {
   const first = wide ? 126 : 10;
   return (
     <g className={epochClass(epoch)}>
-      <rect x={0} y={0} width={width} height={CONTROL - 6} className={styles.control} />
+      <rect x={0} y={0} width={width} height={CONTROL - 6} className={marks.track} />
       {wide && (
-        <text x={10} y={21} className={marks.small}>
+        <Note x={10} y={21}>
           Control plane
-        </text>
+        </Note>
       )}
       {members.map(({ id, status, decides }, place) => (
-        <g key={id} className={status === 'crashed' ? styles.dead : ''}>
-          <rect
-            x={first + place * 42}
-            y={5}
-            width={36}
-            height={22}
-            rx={11}
-            className={decides ? styles.decides : styles.member}
-          />
-          <text x={first + place * 42 + 18} y={21} className={VALUE}>
-            {id}
-          </text>
-        </g>
+        <Tile
+          key={id}
+          x={first + place * 42}
+          y={5}
+          width={36}
+          height={22}
+          look={status === 'crashed' ? marks.crashed : decides ? marks.epochSoft : marks.plain}
+          words={id}
+          size={13}
+          struck={status === 'crashed'}
+          mono
+          isRound
+        />
       ))}
-      <text x={first + members.length * 42 + 14} y={21} className={styles.epoch}>
+      <Label x={first + members.length * 42 + 14} y={21} ink="epoch">
         {chain}
-      </text>
-      {width >= 740 && (
-        <g transform={`translate(${width - 232} 5)`}>
-          <Version x={0} y={0} word="" look={styles.dirty} width={24} height={20} />
-          <text x={30} y={16} className={marks.small}>
-            on its way
-          </text>
-          <Version x={106} y={0} word="" look={styles.clean} width={24} height={20} />
-          <text x={136} y={16} className={marks.small}>
-            the tail has it
-          </text>
-        </g>
-      )}
+      </Label>
     </g>
   );
 }
@@ -131,7 +128,7 @@ function Links({ servers, layout }: { readonly servers: readonly Server[]; reado
     if (before === undefined) return null;
     const broken = [before, next].some(({ status }) => status === 'crashed');
     return [layout.way(before.id, next.id), layout.way(next.id, before.id)].map(([from, to], way) => (
-      <g key={`${next.id}/${way === 0 ? 'down' : 'up'}`} className={broken ? styles.broken : styles.link}>
+      <g key={`${next.id}/${way === 0 ? 'down' : 'up'}`} className={broken ? styles.broken : marks.axis}>
         <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
         <path
           d="M-9,-5L-1,0L-9,5"
@@ -158,25 +155,25 @@ function ServerBox({ server: { id, status, inChain, place, objects }, box, isRow
   // Few objects are drawn large: what a server has is seen from far away.
   const row = Math.min((height - inner.y - 6) / Math.min(room, Math.max(1, objects.size)), ROW);
   const label = width > 70 ? LABEL : 0;
-  const look = status === 'crashed' ? marks.crashed : inChain ? styles.server : styles.outside;
+  const look = status === 'crashed' ? marks.crashed : inChain ? styles.server : marks.open;
   return (
     <g style={{ transform: `translate(${x}px, ${y}px)` }} className={styles.moves} onPointerDown={onSelect}>
       <rect width={width} height={height} rx={10} className={look} />
-      <text x={10} y={24} className={marks.name}>
+      <Name x={10} y={24}>
         {id}
-      </text>
-      <text x={isRow ? width - 10 : 10} y={isRow ? 23 : 42} className={isRow ? SMALL_END : marks.small}>
+      </Name>
+      <Note x={isRow ? width - 10 : 10} y={isRow ? 23 : 42} anchor={isRow ? 'end' : 'start'}>
         {place.length * 7 < (isRow ? width - 46 : 72) ? place : inChain || width < 80 ? '' : 'out'}
-      </text>
+      </Note>
       {[...objects]
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .slice(0, room)
         .map(([key, versions], index) => (
           <g key={key} transform={`translate(${inner.x} ${inner.y + index * row})`}>
             {label > 0 && (
-              <text y={row / 2 + 3} className={marks.value} style={{ fontSize: Math.min(KEY, fontFor(row - 4)) }}>
+              <Reading y={row / 2 + 3} size={Math.min(KEY, fontFor(row - 4))}>
                 {short(key)}
-              </text>
+              </Reading>
             )}
             <g transform={`translate(${label} 0)`}>
               <Versions {...versions} width={inner.width - label} height={row - 4} />
@@ -198,7 +195,7 @@ interface VersionsProps {
 function Versions({ clean, dirty, width, height }: VersionsProps) {
   const room = Math.floor(width / VERSION);
   const all = [
-    ...(clean === undefined ? [] : [{ word: clean.value ?? '–', look: styles.clean, key: clean.seq }]),
+    ...(clean === undefined ? [] : [{ word: clean.value ?? '–', look: marks.full, key: clean.seq }]),
     ...dirty.map(({ value, seq }) => ({ word: value ?? '–', look: styles.dirty, key: seq })),
   ];
   const hidden = all.length - room;
@@ -212,37 +209,18 @@ function Versions({ clean, dirty, width, height }: VersionsProps) {
   return shown.map(
     (one, place) =>
       one && (
-        <Version
+        <Tile
           key={one.key}
-          word={one.word}
+          words={short(one.word)}
+          size={fontFor(height)}
+          mono
           look={one.look}
           x={place * each}
-          y={0}
+          y={1}
           width={each - (shown.length > 1 ? 4 : 0)}
           height={height}
         />
       ),
-  );
-}
-
-interface VersionProps {
-  readonly x: number;
-  readonly y: number;
-  readonly word: string;
-  readonly look: string | undefined;
-  readonly width: number;
-  readonly height: number;
-}
-
-function Version({ x, y, word, look, width, height }: VersionProps) {
-  const font = fontFor(height);
-  return (
-    <g className={look}>
-      <rect x={x} y={y + 1} width={width} height={height} rx={5} />
-      <text x={x + width / 2} y={y + 1 + height / 2 + font * 0.36} className={VALUE} style={{ fontSize: font }}>
-        {short(word)}
-      </text>
-    </g>
   );
 }
 

@@ -1,6 +1,9 @@
 /** Messages between a ballot's proposer and the acceptors, on their way through the ballot's column. */
+
 import { own } from '../../base/own.ts';
 import type { World } from '../../sim/world.ts';
+import marks from '../../views/figure/marks.module.css';
+import { boxAround, shareGone, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import type { GridColumn } from './grid.ts';
 import { type Ballot, isSame, type Proposal } from './messages.ts';
@@ -39,12 +42,13 @@ interface Payload {
 }
 
 export function Messages({ world, shown, rows, places, column: wide, colours }: MessagesProps) {
-  return world.flights.map(({ message, copy, from, to, type, payload, sentAt, arrivesAt }) => {
+  return world.flights.map((flight) => {
+    const { message, copy, from, to, type, payload } = flight;
     const { ballot = null, value, accepted } = payload as Payload; // `messages.ts` says what they carry
     const column = shown.findIndex((one) => isSame(one.ballot, ballot));
     const row = Math.max(rows.indexOf(from), rows.indexOf(to));
     if (column < 0 || row < 0 || ![from, to].includes(ballot?.process ?? '')) return null;
-    const way = (world.at - sentAt) / Math.max(1, arrivesAt - sentAt);
+    const way = shareGone(flight, world.at);
     const up = rows.includes(from) ? way : 1 - way;
     const y = places.y(row) + (TOP - places.y(row)) * up;
     // Columns are narrow and rows many: messages of different rows go side by side.
@@ -55,21 +59,16 @@ export function Messages({ world, shown, rows, places, column: wide, colours }: 
     return (
       <g key={`${message}/${copy}`} className={colours(carried)} transform={`translate(${x} ${y})`}>
         {words === undefined ? (
-          <circle r={7} className={type === 'Refuse' ? styles.refusal : styles.question} />
+          <circle r={7} className={type === 'Refuse' ? marks.fault : styles.question} />
         ) : (
-          <>
-            <rect
-              x={-half}
-              y={-13}
-              width={2 * half}
-              height={26}
-              rx={13}
-              className={carried === null ? styles.question : styles.token}
-            />
-            <text y={5} className={carried === null ? styles.plainWord : styles.tokenWord}>
-              {words}
-            </text>
-          </>
+          <Tile
+            {...boxAround({ x: 0, y: 0 }, 2 * half, 26)}
+            look={carried === null ? styles.question : styles.token}
+            ink={carried === null ? 'plain' : 'inverse'}
+            words={words}
+            size={14}
+            isRound
+          />
         )}
       </g>
     );

@@ -1,11 +1,22 @@
 /** Ballots as columns, acceptors as rows; what a new ballot must take over travels from the old one to it. */
+
 import { type ReactNode, useMemo } from 'react';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { ProcessState } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import {
+  boxAround,
+  type FigureProps,
+  type Figures,
+  Label,
+  Name,
+  Note,
+  Panel,
+  type Point,
+  type Size,
+  Tile,
+} from '../../views/figure/parts.ts';
 import { acceptor } from './acceptor.ts';
 import { partOf } from './cast.ts';
 import { type Colours, Messages, type Places } from './figure-messages.tsx';
@@ -30,7 +41,7 @@ export function Ballots({ world, trace, selection, onSelect }: FigureProps) {
   const last = Math.max(...all.flatMap(({ cells }) => Object.values(cells).map(({ event }) => event)));
   const marked = selection?.kind === 'event' ? selection.event : last;
   return (
-    <Fitted label={describe(all)} least={HEAD + FOOT + 32 * acceptors.length}>
+    <Panel label={describe(all)} least={HEAD + FOOT + 32 * acceptors.length}>
       {({ width, height }) => {
         const shown = latestOf(all, Math.max(2, Math.floor((width - NAMES) / COLUMN.least)));
         const column = Math.min(COLUMN.most, (width - NAMES - 8) / Math.max(2, shown.length));
@@ -81,7 +92,7 @@ export function Ballots({ world, trace, selection, onSelect }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -109,33 +120,23 @@ interface HeadProps {
 /** What is proposed; a wish that gave way to a value that may have been chosen is struck out. */
 function Head({ column: { ballot, value, chosen }, wanted, x, width, colours }: HeadProps) {
   const gaveWay = value !== null && wanted !== null && value !== wanted && width > WORDY;
-  const word = chosen ? styles.chosenWord : styles.value;
+  const words = (
+    <>
+      {gaveWay && <tspan className={styles.gaveWay}>{wanted}</tspan>}
+      {gaveWay && ' → '}
+      {value === null ? (wanted === null || width < WORDY ? '?' : `wants ${wanted}`) : value}
+      {chosen && (width < WORDY ? ' ✓' : ' is chosen')}
+    </>
+  );
+  const look = value === null ? marks.open : chosen ? marks.epoch : marks.epochSoft;
   return (
     <g className={colours(value)}>
-      <text x={x} y={18} className={styles.ballot}>
+      <Note x={x} y={18} size={14} anchor="middle" mono>
         {width > 110 ? `ballot ${ballotText(ballot)}` : ballotText(ballot)}
-      </text>
-      <rect
-        x={x - width / 2}
-        y={27}
-        width={width}
-        height={34}
-        rx={17}
-        className={value === null ? styles.open : chosen ? styles.chosen : styles.proposed}
-      />
-      <text x={x} y={50} className={word}>
-        {gaveWay && <tspan className={styles.gaveWay}>{wanted}</tspan>}
-        {gaveWay && ' → '}
-        {value === null ? (wanted === null || width < WORDY ? '?' : `wants ${wanted}`) : value}
-        {chosen && (width < WORDY ? ' ✓' : ' is chosen')}
-      </text>
+      </Note>
+      <Tile x={x - width / 2} y={27} width={width} height={34} look={look} words={words} size={18} isRound />
     </g>
   );
-}
-
-interface Box {
-  readonly width: number;
-  readonly height: number;
 }
 
 interface RowProps {
@@ -143,7 +144,7 @@ interface RowProps {
   readonly shown: readonly GridColumn[];
   readonly y: number;
   readonly places: Places;
-  readonly box: Box;
+  readonly box: Size;
   readonly children: (cell: GridCell, column: GridColumn, x: number) => ReactNode;
 }
 
@@ -153,9 +154,9 @@ function Row({ one, shown, y, places, box, children }: RowProps) {
   const promised = stateOf(acceptor, one.snapshot)?.promised ?? null;
   return (
     <g>
-      <text x={12} y={y + 5} className={down ? marks.nameDown : marks.name}>
+      <Name x={12} y={y + 5} isDown={down}>
         {one.id}
-      </text>
+      </Name>
       {shown.map((column, place) => (
         <rect
           key={ballotText(column.ballot)}
@@ -163,7 +164,7 @@ function Row({ one, shown, y, places, box, children }: RowProps) {
           y={y - box.height / 2}
           {...box}
           rx={7}
-          className={isBelow(column.ballot, promised) ? styles.closed : styles.free}
+          className={isBelow(column.ballot, promised) ? marks.rule : marks.track}
         />
       ))}
       {shown.map((column, place) => {
@@ -182,61 +183,37 @@ interface MarkProps {
   readonly colours: Colours;
   /** Column of the ballot whose value it reported; −1: none. */
   readonly from: number;
-  readonly at: { readonly x: number; readonly y: number };
+  readonly at: Point;
   readonly places: Places;
-  readonly box: Box;
+  readonly box: Size;
   readonly marked: boolean;
   readonly onSelect: () => void;
 }
 
 function Mark({ cell: { state, reported }, value, colours, from, at, places, box, marked, onSelect }: MarkProps) {
   const radius = Math.min(13, box.height / 2 - 3);
+  const tile = { ...boxAround(at, box.width, box.height), size: 18, isLatest: marked };
+  const had = reported?.value ?? null;
+  const promise = had === null ? marks.plain : marks.epochSoft;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut; the list of events is the way by key
-    <g className={`${styles.mark} ${marked ? styles.latest : ''}`} onClick={onSelect}>
+    <g className={marks.pressable} onClick={onSelect}>
       {from >= 0 && reported !== null && (
         <g className={colours(reported.value)}>
           <path d={`M${places.x(from) + box.width / 2 - 4},${at.y}H${at.x - radius - 3}`} className={styles.carried} />
         </g>
       )}
-      {state === 'accepted' ? (
-        <g className={colours(value)}>
-          <rect x={at.x - box.width / 2} y={at.y - box.height / 2} {...box} rx={7} className={styles.accepted} />
-          <text x={at.x} y={at.y + 6} className={styles.acceptedWord}>
-            {box.width > WORDY ? `accepted ${value}` : value}
-          </text>
-        </g>
-      ) : box.width > WORDY ? (
-        <Said state={state} had={reported?.value ?? null} colours={colours} at={at} box={box} />
-      ) : state === 'promised' ? (
-        <g className={colours(reported?.value ?? null)}>
-          <circle cx={at.x} cy={at.y} r={radius} className={reported === null ? styles.promised : styles.reporting} />
-        </g>
-      ) : (
-        <text x={at.x} y={at.y + 7} className={styles.refused}>
-          ×
-        </text>
-      )}
-    </g>
-  );
-}
-
-interface SaidProps extends Pick<MarkProps, 'colours' | 'at' | 'box'> {
-  readonly state: GridCell['state'];
-  /** What it had accepted before. */
-  readonly had: string | null;
-}
-
-/** An answer in words, where there is room. */
-function Said({ state, had, colours, at, box }: SaidProps) {
-  const isPromise = state === 'promised';
-  const look = !isPromise ? styles.no : had === null ? styles.promised : styles.reporting;
-  return (
-    <g className={colours(had)}>
-      <rect x={at.x - box.width / 2} y={at.y - box.height / 2} {...box} rx={7} className={look} />
-      <text x={at.x} y={at.y + 6} className={styles.value}>
-        {!isPromise ? '× refused' : had === null ? 'promised' : `promised, but has ${had}`}
-      </text>
+      <g className={colours(state === 'accepted' ? value : had)}>
+        {state === 'accepted' ? (
+          <Tile {...tile} look={marks.epoch} words={box.width > WORDY ? `accepted ${value}` : value} />
+        ) : state !== 'promised' ? (
+          <Tile {...tile} look={marks.wrong} words={box.width > WORDY ? '× refused' : '×'} />
+        ) : box.width > WORDY ? (
+          <Tile {...tile} look={promise} words={had === null ? 'promised' : `promised, but has ${had}`} />
+        ) : (
+          <Tile {...boxAround(at, 2 * radius, 2 * radius)} look={promise} isLatest={marked} isRound />
+        )}
+      </g>
     </g>
   );
 }
@@ -255,13 +232,13 @@ function Decided({ processes, y, colours }: DecidedProps) {
   });
   return (
     <g>
-      <text x={12} y={y} className={styles.knows}>
+      <Label x={12} y={y} ink="muted">
         decided
-      </text>
+      </Label>
       {known.map(({ id, value }, place) => (
-        <text key={id} x={NAMES + 24 + place * 88} y={y} className={`${colours(value)} ${styles.knows}`}>
-          {id} <tspan className={value === null ? '' : styles.known}>{value ?? '–'}</tspan>
-        </text>
+        <Label key={id} x={NAMES + 24 + place * 88} y={y} ink="muted">
+          {id} <tspan className={value === null ? '' : `${colours(value)} ${styles.known}`}>{value ?? '–'}</tspan>
+        </Label>
       ))}
     </g>
   );

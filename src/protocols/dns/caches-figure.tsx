@@ -1,11 +1,19 @@
 /** What each resolver had in its cache and when, under what the authority said: bars over time. */
+
 import { useMemo } from 'react';
 import type { TrueTime } from '../../sim/scenario.ts';
-import { Legend } from '../../views/figure/legend.tsx';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
-import { TICKS, type TimeToX, TimeTrack, timeToX } from '../../views/ui/time-track.tsx';
+import {
+  Empty,
+  type FigureProps,
+  Panel,
+  Reading,
+  swatch,
+  TICKS,
+  TimeStrip,
+  type TimeToX,
+  timeToX,
+} from '../../views/figure/parts.ts';
 import { type CacheHistory, type Holding, historyOf, outdatedAt } from './cache-history.ts';
 import styles from './caches-figure.module.css';
 import { AUTHORITY } from './cast.ts';
@@ -17,55 +25,52 @@ const ROW = 34;
 /** Names drawn at most: the first. */
 const MOST = 6;
 
+const LEGEND = [
+  swatch('as the authority says', marks.good),
+  swatch('old', marks.wrong),
+  swatch('answer to a client', styles.given, 'dot'),
+];
+
 export function Caches({ world, trace, scenario, onSeek }: FigureProps) {
   const history = useMemo(() => historyOf(trace, world.events, scenario), [trace, world.events, scenario]);
   const { editions, holdings, given } = history;
-  if (holdings.length === 0) return <p className={marks.empty}>No resolver has an answer in its cache yet.</p>;
+  if (holdings.length === 0) return <Empty>No resolver has an answer in its cache yet.</Empty>;
   const resolvers = [...new Set(holdings.map(({ resolver }) => resolver))].sort();
   const names = [...new Set(holdings.map(({ name }) => name))].slice(0, MOST);
   const rows = names.flatMap((name) => [AUTHORITY, ...resolvers].map((holder) => ({ name, holder })));
   return (
-    <>
-      <Fitted label={inWords(history)} least={rows.length * ROW + TICKS}>
-        {({ width, height }) => {
-          const x = timeToX(scenario.duration, NAMES, width - 10);
-          const row = (height - TICKS) / rows.length;
-          return (
-            <>
-              {rows.map(({ name, holder }, place) => (
-                <g key={`${holder} ${name}`} transform={`translate(0 ${(place + 0.5) * row - BAR / 2 - 3})`}>
-                  <text x={8} y={15} className={marks.value}>
-                    {holder} {name}
-                  </text>
-                  {holder === AUTHORITY
-                    ? editions
-                        .filter((one) => one.name === name)
-                        .map(({ from, until, value }) => (
-                          <Bar key={from} {...{ x, from, value }} until={until ?? world.at} look={marks.plain} />
-                        ))
-                    : holdings
-                        .filter((one) => one.name === name && one.resolver === holder)
-                        .map((holding) => <Held key={holding.event} {...{ x, holding, history }} now={world.at} />)}
-                  {given
-                    .filter((one) => one.name === name && one.resolver === holder)
-                    .map(({ event, at }) => (
-                      <circle key={event} className={styles.given} cx={x(at)} cy={BAR + 5} r={3} />
-                    ))}
-                </g>
-              ))}
-              <TimeTrack x={x} bottom={height - TICKS} at={world.at} onSeek={onSeek} />
-            </>
-          );
-        }}
-      </Fitted>
-      <Legend
-        entries={[
-          { words: 'as the authority says', mark: marks.good },
-          { words: 'old', mark: marks.wrong },
-          { words: 'answer to a client', mark: styles.given, shape: 'dot' },
-        ]}
-      />
-    </>
+    <Panel legend={LEGEND} label={inWords(history)} least={rows.length * ROW + TICKS}>
+      {({ width, height }) => {
+        const x = timeToX(scenario.duration, NAMES, width - 10);
+        const row = (height - TICKS) / rows.length;
+        return (
+          <>
+            {rows.map(({ name, holder }, place) => (
+              <g key={`${holder} ${name}`} transform={`translate(0 ${(place + 0.5) * row - BAR / 2 - 3})`}>
+                <Reading x={8} y={15}>
+                  {holder} {name}
+                </Reading>
+                {holder === AUTHORITY
+                  ? editions
+                      .filter((one) => one.name === name)
+                      .map(({ from, until, value }) => (
+                        <Bar key={from} {...{ x, from, value }} until={until ?? world.at} look={marks.plain} />
+                      ))
+                  : holdings
+                      .filter((one) => one.name === name && one.resolver === holder)
+                      .map((holding) => <Held key={holding.event} {...{ x, holding, history }} now={world.at} />)}
+                {given
+                  .filter((one) => one.name === name && one.resolver === holder)
+                  .map(({ event, at }) => (
+                    <circle key={event} className={styles.given} cx={x(at)} cy={BAR + 5} r={3} />
+                  ))}
+              </g>
+            ))}
+            <TimeStrip x={x} bottom={height - TICKS} at={world.at} onSeek={onSeek} />
+          </>
+        );
+      }}
+    </Panel>
   );
 }
 
@@ -84,7 +89,7 @@ function Held({ x, holding: { from, until, value, name, version }, now, history 
     <>
       <Bar {...{ x, from, value }} until={outdated} look={marks.good} />
       {outdated < end && <Bar x={x} from={outdated} until={end} value={value} look={marks.wrong} />}
-      {until > now && <rect className={styles.left} x={x(now)} width={x(until) - x(now)} height={BAR} />}
+      {until > now && <rect className={marks.open} x={x(now)} width={x(until) - x(now)} height={BAR} />}
     </>
   );
 }
@@ -107,9 +112,9 @@ function Bar({ x, from, until, value, look }: BarProps) {
     <>
       <rect className={look} x={x(from)} width={width} height={BAR} />
       {words.length * LETTER + 12 < width && (
-        <text className={marks.value} x={x(from) + 6} y={15}>
+        <Reading x={x(from) + 6} y={15}>
           {words}
-        </text>
+        </Reading>
       )}
     </>
   );

@@ -1,28 +1,27 @@
 /** A lookup: the tree of name servers, the resolver that walks down it, and its cache as bars that run out. */
+
 import { useMemo } from 'react';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import type { Flight, ProcessState, World } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import { MessageMark, type Point } from '../../views/figure/message-mark.tsx';
-import type { FigureProps } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import {
+  type Box,
+  type FigureProps,
+  MessageMark,
+  Name,
+  Panel,
+  type Point,
+  Reading,
+  Tile,
+} from '../../views/figure/parts.ts';
 import { type CacheHistory, type Holding, historyOf, outdatedAt } from './cache-history.ts';
 import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from './cast.ts';
 import styles from './lookup-figure.module.css';
 import { messageAt, messageOf } from './messages.ts';
 import { recordOf } from './tell.ts';
 
-interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-const CLIENT = `${marks.name} ${marks.middle}`;
-const ANSWER = `${marks.value} ${marks.middle}`;
 /** px */
 const WIDE = 520;
 const NODE = { width: 104, height: 40 };
@@ -38,7 +37,7 @@ export function Lookup({ world, trace, scenario }: FigureProps) {
   const resolvers = world.processes.filter(({ id, client }) => !client && isResolver(id));
   const clients = world.processes.filter(({ client }) => client);
   return (
-    <Fitted label={describe(history, world)} least={180}>
+    <Panel label={describe(history, world)} least={180}>
       {({ width, height }) => {
         const places = placesOf(resolvers, clients, width, height);
         return (
@@ -56,7 +55,7 @@ export function Lookup({ world, trace, scenario }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -90,9 +89,9 @@ function Walk({ replies, places }: { readonly replies: readonly Reply[]; readonl
     return (
       <g key={event}>
         <path d={`M${from.x} ${from.y}L${to.x} ${to.y}`} className={styles.walked} />
-        <text x={from.x - 10} y={from.y + 5} className={`${styles.said} ${marks.halo}`}>
+        <Name x={from.x - 10} y={from.y + 5} anchor="end" halo>
           {place + 1}. {words}
-        </text>
+        </Name>
       </g>
     );
   });
@@ -148,14 +147,11 @@ function Tree({ places, world }: { readonly places: Places; readonly world: Worl
             className={styles.branch}
           />
         )}
-        <rect {...box} rx={9} className={one?.status === 'crashed' ? marks.crashed : marks.good} />
-        <text x={middle} y={box.y + 25} textAnchor="middle" className={marks.name}>
-          {TITLES.get(id)}
-        </text>
+        <Tile {...box} look={one?.status === 'crashed' ? marks.crashed : marks.good} words={TITLES.get(id)} size={16} />
         {id === AUTHORITY && records !== undefined && www !== null && (
-          <text x={middle} y={box.y + box.height + 20} textAnchor="middle" className={marks.value}>
+          <Reading x={middle} y={box.y + box.height + 20} anchor="middle">
             www = {www}
-          </text>
+          </Reading>
         )}
       </g>
     );
@@ -178,9 +174,9 @@ function Cache({ one, box, history, world }: CacheProps) {
   return (
     <g>
       <rect {...box} rx={12} className={one.status === 'crashed' ? marks.crashed : marks.plain} />
-      <text x={box.x + 14} y={box.y + 25} className={marks.name}>
+      <Name x={box.x + 14} y={box.y + 25}>
         {one.id}: cache{held.length === 0 && ' is empty'}
-      </text>
+      </Name>
       {shown.map((holding, place) => (
         <Held
           key={holding.name}
@@ -212,13 +208,13 @@ function Held({ holding, history, now, x, y, width }: HeldProps) {
   const left = Number.isFinite(until) ? (until - now) / (until - from) : 1;
   return (
     <g className={isOld ? styles.old : undefined}>
-      <text x={x} y={y + 15} className={marks.value}>
+      <Reading x={x} y={y + 15}>
         {name} = {value ?? 'none'}
-      </text>
-      <text x={x + width} y={y + 15} textAnchor="end" className={marks.value}>
+      </Reading>
+      <Reading x={x + width} y={y + 15} anchor="end">
         {isOld ? 'old, ' : ''}
         {Number.isFinite(until) ? `${((until - now) / 1e6).toFixed(1)} s` : 'for ever'}
-      </text>
+      </Reading>
       <rect x={x} y={y + 22} width={width} height={12} rx={6} className={marks.track} />
       <rect x={x} y={y + 22} width={Math.max(4, width * left)} height={12} rx={6} className={marks.full} />
     </g>
@@ -238,13 +234,13 @@ function Client({ id, box, history }: ClientProps) {
   return (
     <g className={isOld ? styles.old : undefined}>
       <rect {...box} rx={8} className={last === undefined ? marks.plain : marks.good} />
-      <text x={box.x + box.width / 2} y={box.y + (last === undefined ? box.height / 2 + 6 : 20)} className={CLIENT}>
+      <Name x={box.x + box.width / 2} y={box.y + (last === undefined ? box.height / 2 + 6 : 20)} anchor="middle">
         {id}
-      </text>
+      </Name>
       {last !== undefined && (
-        <text x={box.x + box.width / 2} y={box.y + 39} className={ANSWER}>
+        <Reading x={box.x + box.width / 2} y={box.y + 39} anchor="middle">
           {last.value ?? 'none'}
-        </text>
+        </Reading>
       )}
     </g>
   );

@@ -1,11 +1,10 @@
 /** The writes of a key as columns: above, who had read what; below, which of them a replica keeps under each encoding. */
+
 import { useRef } from 'react';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { World } from '../../sim/world.ts';
-import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { Empty, type FigureProps, type Figures, Panel } from '../../views/figure/parts.ts';
 import { keptBy } from './kept.ts';
 import { KeptWrites } from './kept-writes.tsx';
 import type { Basis, SchemeId, StateDetail } from './messages.ts';
@@ -21,7 +20,7 @@ const USUAL = { width: 680, height: 330 };
 export function Versions({ world, trace, onSelect }: FigureProps) {
   const tally = useTally(trace, world.events);
   const last = lastState(trace, world);
-  if (last === undefined) return <p className={marks.empty}>No client has written yet. Press Play.</p>;
+  if (last === undefined) return <Empty>No client has written yet. Press Play.</Empty>;
   const { key, process, answering } = last;
   const writes = writesOf(trace, world.events, key);
   const clients = [...new Set(writes.map(({ client }) => client))].sort();
@@ -29,7 +28,7 @@ export function Versions({ world, trace, onSelect }: FigureProps) {
   const held = new Set(kept[0]?.ids);
   const values = (ids: ReadonlySet<string>) => writes.flatMap(({ id, value }) => (ids.has(id) ? [value] : []));
   return (
-    <Fitted
+    <Panel
       label={`Writes of ${key}: ${writes.map(({ client, value }) => `${client} ${value}`).join(', ')}. ${process} keeps ${values(held).join(', ')}.`}
       least={17 * (clients.length + kept.length) + 40}
       usual={USUAL}
@@ -51,7 +50,7 @@ export function Versions({ world, trace, onSelect }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 

@@ -1,6 +1,7 @@
 /** What a replica keeps, a row for each encoding: under each write, whether it is there, and whether it should be. */
+
 import marks from '../../views/figure/marks.module.css';
-import styles from './figures.module.css';
+import { boxAround, Name, Tile } from '../../views/figure/parts.ts';
 import type { Kept } from './kept.ts';
 import type { SchemeId } from './messages.ts';
 import type { Places } from './places.ts';
@@ -11,6 +12,12 @@ const TITLES: Readonly<Record<SchemeId, readonly [wide: string, narrow: string]>
   server: ['one vector for the key', 'one vector'],
   client: ['one counter per client', 'per client'],
 };
+
+const LOOKS = {
+  kept: { look: marks.belief },
+  outdated: { look: marks.wrong, ink: 'fault' },
+  lost: { look: marks.crashed, ink: 'fault', struck: true },
+} as const;
 
 interface KeptWritesProps {
   readonly process: string;
@@ -24,24 +31,26 @@ export function KeptWrites({ process, kept, writes, places }: KeptWritesProps) {
   return (
     <>
       <line x1={12} x2={end} y1={rule + 1} y2={rule + 1} className={marks.rule} />
-      <text className={marks.name} x={12} y={rule + 19}>
+      <Name x={12} y={rule + 19}>
         {process} keeps
-      </text>
+      </Name>
       {kept.map(({ scheme, ids, outdated, lost }, row) => (
         <g key={scheme}>
-          <text className={row === 0 ? styles.answers : styles.encoding} x={12} y={keptY(row) + 5}>
+          <Name x={12} y={keptY(row) + 5} ink={row === 0 ? 'plain' : 'muted'}>
             {TITLES[scheme][isWide ? 0 : 1]}
-          </text>
+          </Name>
           {writes.map(({ id, value }, place) => {
             const look = outdated.has(id) ? 'outdated' : ids.has(id) ? 'kept' : lost.has(id) ? 'lost' : undefined;
             return (
               look !== undefined && (
-                <g key={id} className={styles[look]} transform={`translate(${x(place)} ${keptY(row)})`}>
-                  <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={7} />
-                  <text y={font * 0.35} style={{ fontSize: font }}>
-                    {value}
-                  </text>
-                </g>
+                <Tile
+                  key={id}
+                  {...boxAround({ x: x(place), y: keptY(row) }, width, height)}
+                  {...LOOKS[look]}
+                  words={value}
+                  size={font}
+                  mono
+                />
               )
             );
           })}
@@ -64,8 +73,8 @@ function Verdict({ outdated, lost, x, y, isWide }: VerdictProps) {
   const isWrong = outdated + lost > 0;
   const words = lost > 0 ? `${lost} lost` : `${outdated} too many`;
   return (
-    <text className={isWrong ? styles.wrong : styles.right} x={x} y={y}>
+    <Name x={x} y={y} ink={isWrong ? 'fault' : 'good'}>
       {isWrong ? `✗ ${isWide ? words : ''}` : '✓'}
-    </text>
+    </Name>
   );
 }

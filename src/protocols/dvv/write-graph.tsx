@@ -1,7 +1,9 @@
 /** Writes as cards, a row for each client; an arrow goes from what a client had read to the write that replaced it. */
+
 import { type Arrows, addArrow, headPath, linePath } from '../../marks/arrow.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import marks from '../../views/figure/marks.module.css';
+import { boxAround, Name, Note, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import type { Basis, SchemeId } from './messages.ts';
 import type { Places } from './places.ts';
@@ -34,30 +36,28 @@ export function WriteGraph({ writes, clients, answering, held, places, onPress }
   return (
     <>
       {clients.map((client) => (
-        <text key={client} className={marks.name} x={12} y={y(client) + 6}>
+        <Name key={client} x={12} y={y(client) + 6}>
           {client} {isWide && 'writes'}
-        </text>
+        </Name>
       ))}
-      <path className={styles.line} d={linePath(arrows.lines)} />
+      <path className={marks.axis} d={linePath(arrows.lines)} />
       <path className={styles.head} d={headPath(arrows.heads, true)} />
       {writes.map(({ id, event, client, value }, place) => (
         // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut; the list of events has buttons
-        <g
-          key={id}
-          className={held.has(id) ? styles.current : styles.replaced}
-          transform={`translate(${x(place)} ${y(client)})`}
-          onClick={() => onPress(event)}
-        >
-          <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={7} />
-          <text y={font * 0.35} style={{ fontSize: font }}>
-            {value}
-          </text>
+        <g key={id} className={marks.pressable} onClick={() => onPress(event)}>
+          <Tile
+            {...boxAround({ x: x(place), y: y(client) }, width, height)}
+            look={held.has(id) ? marks.belief : marks.track}
+            words={value}
+            size={font}
+            mono
+          />
         </g>
       ))}
       {arrows.lines.length > 0 && isWide && (
-        <text className={`${marks.small} ${marks.end}`} x={x(writes.length - 1) + width / 2} y={places.rule + 15}>
+        <Note x={x(writes.length - 1) + width / 2} y={places.rule + 15} anchor="end">
           arrow: had read it, so replaces it
-        </text>
+        </Note>
       )}
     </>
   );

@@ -1,12 +1,24 @@
 /** The waterfall of a page, one for each browser: who waits for the lost packet is one colour. */
+
 import { useMemo } from 'react';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
-import { TICKS, type TimeToX, TimeTrack, timeToX } from '../../views/ui/time-track.tsx';
+import {
+  Cross,
+  type FigureProps,
+  type Figures,
+  Label,
+  Note,
+  Panel,
+  Phrase,
+  Reading,
+  TICKS,
+  TimeStrip,
+  type TimeToX,
+  timeToX,
+} from '../../views/figure/parts.ts';
 import { browser } from './browser.ts';
 import styles from './figures.module.css';
 import { VERSIONS } from './tell.ts';
@@ -40,7 +52,7 @@ export function Waterfalls({ world, trace, onSeek }: FigureProps) {
   const until = Math.max(end, from + SHORTEST);
   const label = shown.map(({ page, title }) => `${title}: ${stateText(page)} ${blockedText(page)}`).join('. ');
   return (
-    <Fitted label={label || 'No page has been asked for yet.'} least={200}>
+    <Panel label={label || 'No page has been asked for yet.'} least={200}>
       {({ width, height }) => {
         const columns = shown.slice(0, Math.max(1, Math.floor(width / NARROW)));
         const column = (width - 16) / Math.max(1, columns.length);
@@ -49,19 +61,17 @@ export function Waterfalls({ world, trace, onSeek }: FigureProps) {
           const x = timeToX(until, left + (column > NAMED ? NAMES : 0), left + column - GAP, from);
           return (
             <g key={page.client}>
-              <text className={styles.version} x={left} y={20}>
+              <Label x={left} y={20} size={19}>
                 {title}
-              </text>
+              </Label>
               <Status page={page} left={left} isShort={column < SHORT} />
               <Rows page={page} x={x} now={world.at} height={height - HEAD - TICKS} named={column > NAMED} />
-              <g transform={`translate(0 ${HEAD})`}>
-                <TimeTrack x={x} bottom={height - HEAD - TICKS} at={world.at} onSeek={onSeek} />
-              </g>
+              <TimeStrip x={x} top={HEAD} bottom={height - TICKS} at={world.at} onSeek={onSeek} />
             </g>
           );
         });
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -82,11 +92,11 @@ interface StatusProps {
 function Status({ page, left, isShort }: StatusProps) {
   const blocked = blockedText(page);
   return (
-    <text className={styles.state} x={left} y={39}>
-      <tspan className={styles.blocked}>{blocked}</tspan>
+    <Note x={left} y={39} size={14}>
+      <Phrase ink="fault">{blocked}</Phrase>
       {blocked !== '' && !isShort && ' · '}
       {(blocked === '' || !isShort) && stateText(page)}
-    </text>
+    </Note>
   );
 }
 
@@ -107,9 +117,9 @@ function Rows({ page, x, now, height, named }: RowsProps) {
     return (
       <g key={one.resource}>
         {named && (
-          <text className={`${marks.value} ${marks.end}`} x={x(page.from) - 6} y={y + bar / 2 + 4}>
+          <Reading x={x(page.from) - 6} y={y + bar / 2 + 4} anchor="end">
             {one.resource === 0 ? 'page' : one.resource}
-          </text>
+          </Reading>
         )}
         <Bars row={one} x={x} now={now} y={y} height={bar} />
       </g>
@@ -141,13 +151,7 @@ function Bars({ row: { resource, discovered, requested, packets, lost, complete 
         <rect
           key={event}
           className={
-            isWrong
-              ? styles.waits
-              : waitsFor === null
-                ? styles.packet
-                : waitsFor === resource
-                  ? marks.wrong
-                  : styles.waits
+            isWrong ? marks.fault : waitsFor === null ? marks.belief : waitsFor === resource ? marks.wrong : marks.fault
           }
           {...span(at, used ?? now, isWrong ? WRONG : 4)}
           y={y}
@@ -155,15 +159,11 @@ function Bars({ row: { resource, discovered, requested, packets, lost, complete 
         />
       ))}
       {lost.map((at) => (
-        <path
-          key={at}
-          className={styles.lost}
-          d={`M${x(at) - arm} ${middle - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
-        />
+        <Cross key={at} x={x(at)} y={middle} arm={arm} />
       ))}
       {complete !== null && (
         <circle
-          className={packets.some(({ isWrong }) => isWrong) ? styles.waits : marks.full}
+          className={packets.some(({ isWrong }) => isWrong) ? marks.fault : marks.full}
           cx={x(complete) + 2}
           cy={middle}
           r={arm * 0.7}

@@ -1,4 +1,5 @@
 /** All events in the one order that Lamport's numbers make of them; the newest stands out. */
+
 import { compare } from '../../sim/causality.ts';
 import type { Trace } from '../../sim/trace.ts';
 import { EventCards } from '../../views/event-cards/event-cards.tsx';
@@ -9,7 +10,7 @@ import {
   sentBy,
   stampedEvents,
 } from '../../views/event-cards/stamped-events.ts';
-import type { FigureProps, Figures } from '../../views/figure.ts';
+import type { FigureProps, Figures } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 
 /** More than fit in any width. */

@@ -1,14 +1,22 @@
 /** The lease as the store has it above the lease as its holders believe it, and what their writes come to. */
+
 import { type PointerEvent, useMemo } from 'react';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
+import {
+  Cross,
+  type FigureProps,
+  type Figures,
+  Label,
+  Name,
+  Note,
+  Panel,
+  type Size,
+} from '../../views/figure/parts.ts';
 import { overlapsOf } from '../../views/leases/ownership.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
 import { pointIn } from '../../views/ui/on-screen.ts';
 import { type TimeScale, ticksOf, timeAt, timeScale, xOf } from '../../views/ui/scale.ts';
-import type { Size } from '../../views/ui/use-size.ts';
 import { partOf, resourceOf, storesOf } from './cast.ts';
 import styles from './figures.module.css';
 import { Gate } from './gate.tsx';
@@ -35,12 +43,12 @@ export function Leases(props: FigureProps) {
   const ownership = useMemo(() => ownershipOf(trace, world.events, world.at), [trace, world.events, world.at]);
   const holders = scenario.processes.filter((process) => partOf(process) === 'holder');
   return (
-    <Fitted
+    <Panel
       label={`The lease over time. ${sayOwnership(ownership, world.at)}`}
       least={(holders.length + 1) * ROW.least + GATE + AXIS}
     >
       {(size) => <Bars {...props} ownership={ownership} holders={holders} size={size} />}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -68,19 +76,19 @@ function Bars({ world, scenario, ownership, holders, size: { width, height }, on
   };
   return (
     <>
-      <Name y={row / 2} name={stores.length === 1 ? (stores[0] ?? '') : 'Store'} word={worded ? 'grants' : ''} />
+      <RowName y={row / 2} name={stores.length === 1 ? (stores[0] ?? '') : 'Store'} word={worded ? 'grants' : ''} />
       {holders.map((id) => (
-        <Name key={id} y={top(id) + row / 2} name={id} word={worded ? 'believes' : ''} />
+        <RowName key={id} y={top(id) + row / 2} name={id} word={worded ? 'believes' : ''} />
       ))}
-      <Name y={gate + GATE / 2} name={resourceOf(scenario.processes)} word={wide ? 'takes writes' : ''} />
+      <RowName y={gate + GATE / 2} name={resourceOf(scenario.processes)} word={wide ? 'takes writes' : ''} />
       {ticks.map(({ at, x, text }) => (
-        <text key={at} x={Math.min(left + x, width - 24)} y={bottom + 17} className={styles.tick}>
+        <Note key={at} x={Math.min(left + x, width - 24)} y={bottom + 17} size={12} anchor="middle" mono>
           {text}
-        </text>
+        </Note>
       ))}
       <svg x={left} width={width - left} height={height} aria-hidden="true">
         {ticks.map(({ at, x }) => (
-          <line key={at} x1={x} x2={x} y1={0} y2={bottom} className={styles.grid} />
+          <line key={at} x1={x} x2={x} y1={0} y2={bottom} className={marks.rule} />
         ))}
         <rect width={width - left} height={bottom} className={styles.ground} onPointerDown={seek} />
         <Tenures ownership={ownership} now={world.at} scale={scale} row={row} top={top} />
@@ -147,15 +155,15 @@ function windowOf(at: number, duration: number, span: number) {
   return { from, to: from + Math.min(span, duration) };
 }
 
-function Name({ y, name, word }: { readonly y: number; readonly name: string; readonly word: string }) {
+function RowName({ y, name, word }: { readonly y: number; readonly name: string; readonly word: string }) {
   return (
     <>
-      <text x={10} y={word === '' ? y + 6 : y} className={marks.name}>
+      <Name x={10} y={word === '' ? y + 6 : y}>
         {name}
-      </text>
-      <text x={10} y={y + 16} className={styles.word}>
+      </Name>
+      <Note x={10} y={y + 16} size={12}>
         {word}
-      </text>
+      </Note>
     </>
   );
 }
@@ -176,11 +184,11 @@ function Overlaps({ ownership, scale, row, top }: RowsProps & { readonly top: (p
     return (
       <g key={`${token}/${from}`}>
         <rect x={x} width={width} y={row * 0.8} height={y - row * 0.8} className={styles.band} />
-        <rect x={x} width={width} y={y} height={height} className={styles.overlap} />
+        <rect x={x} width={width} y={y} height={height} className={marks.fault} />
         {width > 30 && (
-          <text x={x + width / 2} y={y + height / 2 + 5} className={styles.overlapWord}>
+          <Label x={x + width / 2} y={y + height / 2 + 5} size={14} ink="inverse" anchor="middle">
             {width > 110 ? `but ${other} has it` : width > 70 ? 'not true' : '✗'}
-          </text>
+          </Label>
         )}
       </g>
     );
@@ -208,12 +216,12 @@ function Denials({
     const [x, y] = [xOf(scale, at), top(process) + row * 0.42];
     const isFirst = denied.find((one) => one.process === process)?.event === event;
     return (
-      <g key={event} className={styles.denied}>
-        <path d={`M${x - CROSS} ${y - CROSS}l12 12m0 -12l-12 12`} />
+      <g key={event}>
+        <Cross x={x} y={y} arm={CROSS} look={styles.denied} />
         {isFirst && row >= ROOMY && (
-          <text x={x - 6} y={y - 13} className={marks.halo}>
+          <Note x={x - 6} y={y - 13} halo>
             asks: denied
-          </text>
+          </Note>
         )}
       </g>
     );
@@ -230,12 +238,18 @@ function Stopped({ stop: { from, until, how }, scale, y, height }: StoppedProps)
   const x = xOf(scale, from);
   const width = Math.max(2, xOf(scale, until) - x);
   return (
-    <g className={how === 'down' ? styles.down : styles.paused}>
-      <rect x={x} width={width} y={y - height / 2} height={height} />
+    <g>
+      <rect
+        x={x}
+        width={width}
+        y={y - height / 2}
+        height={height}
+        className={how === 'down' ? marks.crashed : styles.paused}
+      />
       {width > 60 && (
-        <text x={Math.max(0, x) + 8} y={y + 5}>
+        <Label x={Math.max(0, x) + 8} y={y + 5} size={13}>
           {how}
-        </text>
+        </Label>
       )}
     </g>
   );
@@ -256,7 +270,7 @@ function Bar({ tenure: { process, token, from, until }, scale, y, height, truth 
   const width = Math.max(2, xOf(scale, until) - x);
   const room = Math.min(until, free) === until ? width : xOf(scale, free) - x;
   const [said, short] = truth ? [`${process} has the lease`, process] : ['“I have the lease”', ''];
-  const ink = truth ? styles.hasWord : styles.holdsWord;
+  const ink = truth ? 'inverse' : 'epoch';
   return (
     <g className={epochClass(token)}>
       <rect
@@ -265,17 +279,17 @@ function Bar({ tenure: { process, token, from, until }, scale, y, height, truth 
         width={width}
         height={height}
         rx={5}
-        className={truth ? styles.has : styles.holds}
+        className={truth ? marks.epoch : marks.epochSoft}
       />
       {room > 30 && (
-        <text x={x + 9} y={y + 5} className={ink}>
+        <Label x={x + 9} y={y + 5} ink={ink} size={14}>
           {token}
-        </text>
+        </Label>
       )}
       {room > 62 && (
-        <text x={x + 38} y={y + 5} className={ink}>
+        <Label x={x + 38} y={y + 5} ink={ink} size={14}>
           {room > 170 ? said : short}
-        </text>
+        </Label>
       )}
     </g>
   );

@@ -1,9 +1,12 @@
 /** The resource as a gate: it remembers the highest token that it has seen and turns lower ones away. */
+
 import { epochClass } from '../../marks/epoch-colour.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
+import marks from '../../views/figure/marks.module.css';
+import { boxAround, Label, Note, shareGone, Tile } from '../../views/figure/parts.ts';
 import { type TimeScale, xOf } from '../../views/ui/scale.ts';
 import styles from './figures.module.css';
 import type { Write } from './messages.ts';
@@ -68,15 +71,16 @@ export function Gate({ world, ownership, scale, y, from, onSelect }: GateProps) 
       )}
       {world.flights
         .filter(({ type }) => type === 'Write')
-        .map(({ message, copy, from: process, payload, sentAt, arrivesAt }) => {
+        .map((flight) => {
+          const { message, copy, from: process, payload, sentAt } = flight;
           const start = from(process) - y;
-          const way = (world.at - sentAt) / Math.max(1, arrivesAt - sentAt);
-          const end = start + (REFUSED - start) * way;
+
+          const end = start + (REFUSED - start) * shareGone(flight, world.at);
           const { token } = payload as Write; // sent by a holder
           return (
             <g key={`${message}/${copy}`} className={epochClass(token)}>
               <line x1={xOf(scale, sentAt)} y1={start} x2={now} y2={end} className={styles.way} />
-              <Pin x={now} y={end} token={token} look={styles.pin} />
+              <Pin x={now} y={end} token={token} look={marks.epoch} />
             </g>
           );
         })}
@@ -107,15 +111,17 @@ interface RuleProps {
 function Rule({ now, room, token, words }: RuleProps) {
   const isNarrow = room < RULE;
   const atEnd = token === undefined ? isNarrow : room < SIGN;
-  const look = token === undefined ? styles.openWord : `${epochClass(token)} ${styles.gateWord}`;
   return (
-    <text
-      x={atEnd ? now - 8 : now + 8}
-      y={atEnd ? LINE - 7 : LINE + 5}
-      className={`${look} ${atEnd ? styles.before : ''}`}
-    >
-      {words ?? (isNarrow ? `≥ ${token}` : `token ${token} or higher`)}
-    </text>
+    <g className={epochClass(token ?? 0)}>
+      <Note
+        x={atEnd ? now - 8 : now + 8}
+        y={atEnd ? LINE - 7 : LINE + 5}
+        anchor={atEnd ? 'end' : 'start'}
+        ink={token === undefined ? 'muted' : 'epoch'}
+      >
+        {words ?? (isNarrow ? `≥ ${token}` : `token ${token} or higher`)}
+      </Note>
+    </g>
   );
 }
 
@@ -135,18 +141,21 @@ function Attempt({ write, large, start, scale, onSelect }: AttemptProps) {
     <g className={epochClass(token)} onPointerDown={() => onSelect(event)}>
       <line x1={xOf(scale, sentAt)} y1={start} x2={x} y2={y} className={late ? styles.lateWay : styles.way} />
       {large ? (
-        <Pin x={x} y={y} token={token} look={late ? styles.late : styles.pin} />
+        <Pin x={x} y={y} token={token} look={late ? marks.fault : marks.epoch} />
       ) : (
-        <circle cx={x} cy={y} r={4} className={styles.pin} />
+        <circle cx={x} cy={y} r={4} className={marks.epoch} />
       )}
       {late && (
-        <text
+        <Label
           x={isAtEnd ? x - PIN - 6 : x + PIN + 6}
           y={y + 5}
-          className={`${styles.lateWord} ${isAtEnd ? styles.before : ''}`}
+          size={14}
+          ink="fault"
+          anchor={isAtEnd ? 'end' : 'start'}
+          halo
         >
           {accepted ? `after ${highest}: overwrites` : `refused: ${token} < ${highest}`}
-        </text>
+        </Label>
       )}
     </g>
   );
@@ -160,12 +169,5 @@ interface PinProps {
 }
 
 function Pin({ x, y, token, look }: PinProps) {
-  return (
-    <>
-      <circle cx={x} cy={y} r={PIN} className={look} />
-      <text x={x} y={y + 4} className={styles.token}>
-        {token}
-      </text>
-    </>
-  );
+  return <Tile {...boxAround({ x, y }, 2 * PIN, 2 * PIN)} look={look} words={token} size={12} isRound />;
 }

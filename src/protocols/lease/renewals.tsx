@@ -1,7 +1,9 @@
 /** When the lease ends if nobody renews it, and how each renewal has pushed that end further. */
+
 import { timeText } from '../../base/words.ts';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import marks from '../../views/figure/marks.module.css';
+import { Label } from '../../views/figure/parts.ts';
 import { type TimeScale, xOf } from '../../views/ui/scale.ts';
 import styles from './figures.module.css';
 import type { Ownership, Renewal } from './ownership.ts';
@@ -31,9 +33,9 @@ export function Renewals({ ownership: { granted, renewals, expiresAt }, now, sca
         <g className={epochClass(last.token)}>
           <rect x={x} y={row * 0.2} width={end - x} height={row * 0.6} rx={5} className={styles.remaining} />
           {scale.width - end > WORDS && (
-            <text x={end + 8} y={row / 2 + 5} className={`${styles.holdsWord} ${marks.halo}`}>
+            <Label x={end + 8} y={row / 2 + 5} size={14} ink="epoch" halo>
               {`${isRenewed ? 'renewed until' : 'until'} ${timeText(expiresAt, 1)}`}
-            </text>
+            </Label>
           )}
         </g>
       )}
@@ -58,7 +60,7 @@ function Arc({ renewal: { at, until, token }, scale, top, latest }: ArcProps) {
     <g className={`${epochClass(token)} ${latest ? styles.renewal : styles.renewedBefore}`}>
       <path d={`M${from} ${top}C${from} ${pull} ${to} ${pull} ${to} ${top}`} />
       <circle cx={from} cy={top} r={4} />
-      {latest && <path className={styles.tip} d={`M${to} ${top}l-5 -8h10z`} />}
+      {latest && <path className={marks.epoch} d={`M${to} ${top}l-5 -8h10z`} />}
     </g>
   );
 }

@@ -1,10 +1,9 @@
 /** Numbered items: a row of what was sent, and under it what arrived, with holes and duplicates in their places. */
+
 import { useMemo } from 'react';
 import type { ProcessId } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { shareGone } from '../../views/stage/scene.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { type FigureProps, type Figures, Name, Note, Panel, shareGone, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { FORGED_FROM } from './messages.ts';
 import { type ItemState, type SentItem, streamOf } from './streams.ts';
@@ -15,10 +14,10 @@ const BOX = 32;
 const LEFT = 44;
 
 /** Others wait for it. */
-const MISSING = { look: styles.lost, words: 'missing' };
+const MISSING = { look: marks.crashed, words: 'missing' };
 const LOOKS: Readonly<Record<ItemState, { readonly look: string | undefined; readonly words: string }>> = {
   'on its way': { look: marks.track, words: '' },
-  lost: { look: styles.lost, words: 'lost' },
+  lost: { look: marks.crashed, words: 'lost' },
   held: { look: marks.held, words: 'waits' },
   delivered: { look: marks.full, words: '' },
   late: { look: marks.wrong, words: 'late' },
@@ -43,7 +42,7 @@ export function Items({ world, trace, scenario, onSelect }: FigureProps) {
     return `${receiver} has ${arrived} of ${items.length} items that ${sender} sent.`;
   });
   return (
-    <Fitted label={label.join(' ')} least={110 * streams.length} usual={{ width: 620, height: 250 * streams.length }}>
+    <Panel label={label.join(' ')} least={110 * streams.length} usual={{ width: 620, height: 250 * streams.length }}>
       {({ width, height }) =>
         streams.map(({ sender, items }, place) => (
           <g key={sender} transform={`translate(0 ${(place * height) / streams.length})`}>
@@ -51,7 +50,7 @@ export function Items({ world, trace, scenario, onSelect }: FigureProps) {
           </g>
         ))
       }
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -69,13 +68,13 @@ function Stream({ sender, receiver, items, world, width, height, onSelect }: Str
   const [top, bottom] = [10, height - BOX - 22];
   const isMissing = ({ state, number }: SentItem) =>
     state === 'on its way' && items.some((other) => other.state === 'held' && other.number > number);
-  const box = { x: -CELL / 2 + 3, width: CELL - 6, height: BOX, rx: 6 };
+  const box = { x: -CELL / 2 + 3, width: CELL - 6, height: BOX, mono: true };
   return (
     <>
       {[sender, receiver].map((process, place) => (
-        <text key={process} x={8} y={(place === 0 ? top : bottom) + 21} className={marks.name}>
+        <Name key={process} x={8} y={(place === 0 ? top : bottom) + 21}>
           {process}
-        </text>
+        </Name>
       ))}
       {shown.map((item, place) => {
         const { send, number, state, transmissions, event } = item;
@@ -87,27 +86,24 @@ function Stream({ sender, receiver, items, world, width, height, onSelect }: Str
             key={send}
             transform={`translate(${LEFT + (place + 0.5) * CELL} 0)`}
             textAnchor="middle"
-            className={styles.item}
+            className={marks.pressable}
             onPointerDown={() => onSelect({ kind: 'event', event })}
           >
             <Ways item={item} top={top + BOX} bottom={bottom} />
-            <rect {...box} y={top} className={marks.good} />
-            <text y={top + 21} className={styles.number}>
-              {name}
-            </text>
-            <rect {...box} y={bottom} className={look} />
-            <text y={bottom + 21} className={state === 'delivered' ? styles.onFull : styles.number}>
-              {look === MISSING.look ? '×' : state === 'on its way' ? '' : name}
-            </text>
-            <text y={bottom + BOX + 16} className={marks.small}>
-              {words || (transmissions > 1 && `sent ${transmissions}×`)}
-            </text>
+            <Tile {...box} y={top} look={marks.good} words={name} />
+            <Tile
+              {...box}
+              y={bottom}
+              look={look}
+              words={look === MISSING.look ? '×' : state === 'on its way' ? '' : name}
+            />
+            <Note y={bottom + BOX + 16}>{words || (transmissions > 1 && `sent ${transmissions}×`)}</Note>
             {flights.map((flight) => (
               <circle
                 key={`${flight.message}/${flight.copy}`}
                 cy={top + BOX + 12 + shareGone(flight, world.at) * Math.max(0, bottom - top - BOX - 24)}
                 r={9}
-                className={styles.flight}
+                className={marks.belief}
               />
             ))}
           </g>
@@ -134,7 +130,7 @@ function Ways({ item, top, bottom }: { readonly item: SentItem; readonly top: nu
         // biome-ignore lint/suspicious/noArrayIndexKey: a copy is its place
         key={copy}
         d={`M${x},${top}${end}`}
-        className={!arrives || refused ? styles.wayLost : received > 1 ? styles.wayTwice : styles.way}
+        className={!arrives || refused ? marks.lost : received > 1 ? styles.wayTwice : styles.way}
       />
     );
   });

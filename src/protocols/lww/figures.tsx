@@ -1,9 +1,18 @@
 /** Writes in the order in which they were accepted, above the order of their timestamps: crossed lines are clocks that disagree. */
+
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import {
+  Empty,
+  type FigureProps,
+  type Figures,
+  Label,
+  Note,
+  Panel,
+  type Point,
+  Tile,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { type Discard, isLater, stampText, type Version } from './messages.ts';
 
@@ -22,9 +31,9 @@ interface Write extends Version {
 
 export function TwoOrders({ world, trace, selection, onSelect }: FigureProps) {
   const all = writesOf(trace, world.events);
-  if (all.length === 0) return <p className={marks.empty}>No client has written yet. Press Play.</p>;
+  if (all.length === 0) return <Empty>No client has written yet. Press Play.</Empty>;
   return (
-    <Fitted label={inWords(all)} least={200} usual={{ width: 560, height: 250 }}>
+    <Panel label={inWords(all)} least={200} usual={{ width: 560, height: 250 }}>
       {({ width, height }) => {
         const writes = all.slice(-Math.max(Math.floor((width - 2 * SIDE) / COLUMN.least), 2));
         const column = Math.min(Math.max((width - 2 * SIDE) / writes.length, COLUMN.least), COLUMN.most);
@@ -34,12 +43,12 @@ export function TwoOrders({ world, trace, selection, onSelect }: FigureProps) {
         const x = (index: number) => left + (index + 0.5) * column;
         return (
           <>
-            <text className={styles.head} x={SIDE} y={16}>
+            <Note x={SIDE} y={16}>
               accepted in this order →
-            </text>
-            <text className={styles.head} x={SIDE} y={bottom + CARD.height + 18}>
+            </Note>
+            <Note x={SIDE} y={bottom + CARD.height + 18}>
               order of the timestamps → the last one wins
-            </text>
+            </Note>
             {writes.map((write, index) => (
               <Written
                 key={write.write}
@@ -53,13 +62,8 @@ export function TwoOrders({ world, trace, selection, onSelect }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
-}
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
 }
 
 interface WrittenProps {
@@ -74,34 +78,45 @@ interface WrittenProps {
 function Written({ write, from, to, isChosen, onPress }: WrittenProps) {
   const [top, bottom] = [from.y + CARD.height + 2, to.y - 2];
   const middle = (top + bottom) / 2;
-  const title = `${write.key}=${write.value}`;
+  const card = { title: `${write.key}=${write.value}`, fate: write.fate, isChosen };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut; the list of events has buttons
-    <g className={styles.write} data-fate={write.fate} data-chosen={isChosen || undefined} onClick={onPress}>
-      <path d={`M${from.x},${top}C${from.x},${middle} ${to.x},${middle} ${to.x},${bottom}`} />
-      <Card {...from} title={title} note={`at ${write.replica}`} />
-      <Card {...to} title={title} note={stampText(write.stamp)} />
+    <g className={marks.pressable} onClick={onPress}>
+      <path
+        className={FATES[write.fate].line}
+        d={`M${from.x},${top}C${from.x},${middle} ${to.x},${middle} ${to.x},${bottom}`}
+      />
+      <Card {...from} {...card} note={`at ${write.replica}`} />
+      <Card {...to} {...card} note={stampText(write.stamp)} />
     </g>
   );
 }
 
-interface CardProps {
-  readonly x: number;
-  readonly y: number;
+const LOST = { line: marks.lost, card: marks.wrong, ink: 'fault' } as const;
+const FATES = {
+  kept: { line: styles.kept, card: marks.beliefSoft, ink: 'plain' },
+  replaced: { line: marks.open, card: marks.open, ink: 'muted' },
+  lost: LOST,
+  wrong: LOST,
+} as const;
+
+interface CardProps extends Point {
+  readonly fate: Write['fate'];
+  readonly isChosen: boolean;
   readonly title: string;
   readonly note: string;
 }
 
-function Card({ x, y, title, note }: CardProps) {
+function Card({ x, y, title, note, fate, isChosen }: CardProps) {
   return (
     <g transform={`translate(${x} ${y})`}>
-      <rect x={-CARD.width / 2} width={CARD.width} height={CARD.height} rx={7} />
-      <text className={styles.title} y={22}>
+      <Tile x={-CARD.width / 2} y={0} {...CARD} look={FATES[fate].card} isLatest={isChosen} />
+      <Label y={22} size={18} anchor="middle" ink={FATES[fate].ink} struck={fate !== 'kept'} mono>
         {title}
-      </text>
-      <text className={styles.note} y={40}>
+      </Label>
+      <Note y={40} size={12} anchor="middle" mono>
         {note}
-      </text>
+      </Note>
     </g>
   );
 }

@@ -5,8 +5,7 @@ import { timeText } from '../../base/words.ts';
 import { signed } from '../../views/clocks/clock-track.ts';
 import { courseOf, pointAt } from '../../views/clocks/course.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { Empty, type FigureProps, Name, Note, Panel, Reading, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { type Job, jobsOf, misleads, workersOf } from './jobs.ts';
 
@@ -15,19 +14,16 @@ const NAMES = 132;
 const NARROW_NAMES = 104;
 const JOBS = 66;
 
-const LENGTH = `${styles.length} ${marks.middle} ${marks.halo}`;
-const CHIP = `${marks.value} ${marks.middle}`;
-
 export function Rulers({ world, trace, selection }: FigureProps) {
   const [worker] = workersOf(world, selection?.kind === 'process' ? selection.process : undefined);
   const jobs = worker === undefined ? [] : jobsOf(trace, worker.id, world.events);
   const job = jobs.at(-1);
-  if (worker === undefined || job === undefined) return <p className={marks.empty}>No job is done yet.</p>;
+  if (worker === undefined || job === undefined) return <Empty>No job is done yet.</Empty>;
   const { limit } = worker.state.options;
   const uptime = pointAt(courseOf(trace, worker.id, job.to), job.to).monotonic;
   const label = `${worker.id}: the last job took ${signed(job.monotonic)} on the monotonic clock, ${signed(job.wall)} by the time of day`;
   return (
-    <Fitted label={label} least={200} usual={{ width: 620, height: 290 }}>
+    <Panel label={label} least={200} usual={{ width: 620, height: 290 }}>
       {({ width, height }) => {
         const names = width > 560 ? NAMES : NARROW_NAMES;
         const row = (height - JOBS) / 2;
@@ -38,7 +34,7 @@ export function Rulers({ world, trace, selection }: FigureProps) {
           .range([names + 40, width - 50]);
         return (
           <>
-            <line className={styles.zero} x1={x(0)} x2={x(0)} y1={8} y2={height - JOBS - 4} />
+            <line className={marks.open} x1={x(0)} x2={x(0)} y1={8} y2={height - JOBS - 4} />
             <Ruler
               name={['Time of day', 'can be set']}
               span={job.wall}
@@ -59,7 +55,7 @@ export function Rulers({ world, trace, selection }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -83,28 +79,28 @@ function Ruler({ name: [name, what], span, end, wrong, x, y, width, names }: Rul
   const ticks = Array.from({ length: Math.floor((width - names) / 16) }, (_, place) => names + place * 16);
   return (
     <g className={wrong ? styles.misleading : styles.measured}>
-      <text className={marks.name} x={12} y={y}>
+      <Name x={12} y={y}>
         {name}
-      </text>
-      <text className={marks.small} x={12} y={y + 18}>
+      </Name>
+      <Note x={12} y={y + 18}>
         {what}
-      </text>
+      </Note>
       <path
         className={marks.rule}
         d={`M${names},${y + 14}H${width - 8}${ticks.map((at) => `M${at},${y + 14}v6`).join('')}`}
       />
       <path className={styles.span} d={`M${from},${y}H${to + head / 2}`} />
-      <path className={styles.head} d={`M${to},${y}l${head},-11v22z`} />
-      <circle className={styles.head} cx={from} cy={y} r={6} />
-      <text className={LENGTH} x={(from + to) / 2} y={y - 14}>
+      <path className={marks.tone} d={`M${to},${y}l${head},-11v22z`} />
+      <circle className={marks.tone} cx={from} cy={y} r={6} />
+      <Reading x={(from + to) / 2} y={y - 14} size={20} ink={wrong ? 'fault' : 'accent'} anchor="middle" halo>
         {signed(span).replace('+', '')}
-      </text>
-      <text className={marks.small} x={from + (back ? 9 : -9)} y={y + 36} textAnchor={back ? 'start' : 'end'}>
+      </Reading>
+      <Note x={from + (back ? 9 : -9)} y={y + 36} anchor={back ? 'start' : 'end'}>
         {timeText(end - span)}
-      </text>
-      <text className={marks.small} x={to} y={y + 36} textAnchor={back ? 'end' : 'start'}>
+      </Note>
+      <Note x={to} y={y + 36} anchor={back ? 'end' : 'start'}>
         {timeText(end)}
-      </text>
+      </Note>
     </g>
   );
 }
@@ -124,26 +120,24 @@ function Jobs({ jobs, limit, process, width, names, top }: JobsProps) {
   const shown = jobs.slice(-Math.max(1, Math.floor((width - names - 8) / size)));
   return (
     <>
-      <text className={marks.name} x={12} y={top + 26}>
+      <Name x={12} y={top + 26}>
         Jobs of {process}
-      </text>
-      <text className={marks.small} x={12} y={top + 44}>
+      </Name>
+      <Note x={12} y={top + 44}>
         time of day
-      </text>
+      </Note>
       {shown.map((job, place) => (
         <g key={job.to} className={misleads(job, limit) ? styles.misleading : styles.measured}>
-          <rect
-            className={place === shown.length - 1 ? styles.latest : styles.chip}
+          <Tile
             x={names + place * size}
             y={top + 14}
             width={size - 6}
             height={30}
-            rx={6}
+            look={place === shown.length - 1 ? styles.latest : styles.chip}
+            words={`${job.wall < 0 ? '−' : ''}${Math.round(Math.abs(job.wall) / 1000)}`}
+            size={13}
+            mono
           />
-          <text className={CHIP} x={names + place * size + (size - 6) / 2} y={top + 34}>
-            {job.wall < 0 ? '−' : ''}
-            {Math.round(Math.abs(job.wall) / 1000)}
-          </text>
         </g>
       ))}
     </>

@@ -1,18 +1,15 @@
 /** Several servers: the interval that each one's answer leaves for the true offset, and where most of them meet. */
+
 import { scaleLinear } from 'd3';
 import { amount, signed } from '../../views/clocks/clock-track.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { Size } from '../../views/ui/use-size.ts';
+import { Label, Name, Reading, type Size } from '../../views/figure/parts.ts';
 import { type Agreement, intervalOf } from './agreement.ts';
-import styles from './figures.module.css';
 import type { Exchange } from './messages.ts';
 
 const NAMES = 60;
 const HEAD = 40;
 const FOOT = 44;
-
-const READING = `${marks.value} ${marks.halo}`;
-const REJECTED = `${styles.outvoted} ${marks.halo}`;
 
 export interface AgreementProps {
   readonly client: string;
@@ -39,17 +36,17 @@ export function AgreementFigure({ client, servers, exchanges, agreement, truth, 
     <>
       {agreement && <Shared agreement={agreement} x={x} bottom={bottom} />}
       <line className={marks.truth} x1={x(truth)} x2={x(truth)} y1={HEAD - 8} y2={bottom} />
-      <text className={READING} x={x(truth)} y={HEAD - 16} textAnchor="middle">
+      <Reading x={x(truth)} y={HEAD - 16} anchor="middle" halo>
         true time
-      </text>
+      </Reading>
       {servers.map((server, place) => {
         const y = HEAD + row * (place + 0.5);
         const exchange = exchanges.find((one) => one.server === server);
         return (
           <g key={server}>
-            <text className={marks.name} x={14} y={y + 5}>
+            <Name x={14} y={y + 5}>
               {server}
-            </text>
+            </Name>
             <line className={marks.rule} x1={NAMES} x2={width - 10} y1={y} y2={y} />
             {exchange && (
               <Answer exchange={exchange} outvoted={agreement?.left.includes(server) ?? false} {...{ x, y }} />
@@ -57,13 +54,13 @@ export function AgreementFigure({ client, servers, exchanges, agreement, truth, 
           </g>
         );
       })}
-      <text className={styles.believed} x={width / 2} y={bottom + 28} textAnchor="middle">
+      <Label x={width / 2} y={bottom + 28} anchor="middle" ink="accent">
         {agreement === null
           ? `${client} has ${exchanges.length} of ${servers.length} answers`
           : agreement === undefined
             ? `No majority agrees: ${client} leaves its clock alone`
             : `${agreement.agreeing.length} of ${servers.length} agree: ${client} corrects its clock by ${signed(agreement.by)}`}
-      </text>
+      </Label>
     </>
   );
 }
@@ -94,17 +91,17 @@ function Answer({ exchange, outvoted, x, y }: AnswerProps) {
   return (
     <>
       <rect
-        className={outvoted ? styles.outvoted : marks.belief}
+        className={outvoted ? marks.fault : marks.belief}
         x={middle - width / 2}
         width={width}
         y={y - 10}
         height={20}
         rx={5}
       />
-      <text className={outvoted ? REJECTED : READING} x={middle} y={y - 15} textAnchor="middle">
+      <Reading x={middle} y={y - 15} anchor="middle" ink={outvoted ? 'fault' : 'plain'} halo>
         {outvoted ? '✗ ' : ''}
         {signed(exchange.offset)} ±{amount((high - low) / 2)}
-      </text>
+      </Reading>
     </>
   );
 }

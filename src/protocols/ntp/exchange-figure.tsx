@@ -1,8 +1,9 @@
 /** One exchange: two clocks, two messages, four timestamps, and below them the offset that they give against the true one. */
+
 import { scaleLinear } from 'd3';
 import { amount, signed } from '../../views/clocks/clock-track.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { Size } from '../../views/ui/use-size.ts';
+import { Label, Name, Reading, type Size } from '../../views/figure/parts.ts';
 import type { ExchangeReading, Timestamp } from './exchange-reading.ts';
 import styles from './figures.module.css';
 import { delayOf } from './messages.ts';
@@ -12,9 +13,6 @@ const NAMES = 104;
 const SERVER = 50;
 /** From the client's line to the foot: its timestamps, and the offset. */
 const FOOT = 118;
-
-const READING = `${marks.value} ${marks.halo}`;
-const BELIEVED = `${styles.believed} ${marks.halo}`;
 
 export interface ExchangeProps {
   readonly reading: ExchangeReading;
@@ -100,12 +98,12 @@ interface LaneProps {
 function Lane({ name, clock, y, width }: LaneProps) {
   return (
     <>
-      <text className={marks.name} x={14} y={y - 2}>
+      <Name x={14} y={y - 2}>
         {name}
-      </text>
-      <text className={marks.value} x={14} y={y + 16}>
+      </Name>
+      <Reading x={14} y={y + 16}>
         {(clock / 1_000_000).toFixed(3)} s
-      </text>
+      </Reading>
       <line className={marks.rule} x1={NAMES} x2={width - 10} y1={y} y2={y} />
     </>
   );
@@ -146,14 +144,9 @@ function Mark({ name, at: { reading }, x, y, label, aside = 'middle' }: MarkProp
   return (
     <>
       <circle className={marks.belief} cx={x} cy={y} r={6} />
-      <text
-        className={READING}
-        x={aside === 'end' ? x + 4 : aside === 'start' ? x + 8 : x}
-        y={label}
-        textAnchor={aside}
-      >
+      <Reading x={aside === 'end' ? x + 4 : aside === 'start' ? x + 8 : x} y={label} anchor={aside} halo>
         <tspan>{name}</tspan> {(reading / 1000).toFixed(1)}
-      </text>
+      </Reading>
     </>
   );
 }
@@ -168,14 +161,14 @@ interface DifferenceProps {
 
 function Difference({ name, value, x, y, anchor }: DifferenceProps) {
   return (
-    <text textAnchor={anchor} className={READING}>
+    <Reading anchor={anchor} halo>
       <tspan x={x} y={y - 4}>
         {name}
       </tspan>
       <tspan x={x} y={y + 15}>
         {signed(value)}
       </tspan>
-    </text>
+    </Reading>
   );
 }
 
@@ -201,9 +194,9 @@ function Offset({ sum, believed, delay, truth, width, y }: OffsetProps) {
   const anchor = wrong < reach / 3 ? 'middle' : truth > believed ? 'end' : 'start';
   return (
     <>
-      <text className={marks.name} x={14} y={y + 5}>
+      <Name x={14} y={y + 5}>
         Offset
-      </text>
+      </Name>
       <rect
         className={marks.room}
         x={x(believed - half)}
@@ -215,13 +208,13 @@ function Offset({ sum, believed, delay, truth, width, y }: OffsetProps) {
       <line className={beyond ? styles.beyond : styles.error} x1={x(believed)} x2={x(truth)} y1={y} y2={y} />
       <line className={marks.truth} x1={x(truth)} x2={x(truth)} y1={y - 13} y2={y + 13} />
       <circle className={marks.belief} cx={x(believed)} cy={y} r={8} />
-      <text className={BELIEVED} x={x(believed)} y={y - 15} textAnchor="middle">
+      <Label x={x(believed)} y={y - 15} anchor="middle" ink="accent" halo>
         computed {width > 640 && !beyond ? `${sum} = ` : ''}
         {signed(believed)}
-      </text>
-      <text className={READING} x={x(truth)} y={y + 28} textAnchor={anchor}>
+      </Label>
+      <Reading x={x(truth)} y={y + 28} anchor={anchor} halo>
         true {signed(truth)}, error {amount(wrong)}
-      </text>
+      </Reading>
     </>
   );
 }

@@ -1,4 +1,5 @@
 /** Two drawings: the last exchange with its arithmetic, and the clocks with what their processes believe. */
+
 import { inMs } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { FoundStep } from '../../sim/define/reader.ts';
@@ -8,9 +9,7 @@ import type { ProcessState, World } from '../../sim/world.ts';
 import { amount, type Certainty, type ClockMark } from '../../views/clocks/clock-track.ts';
 import { type ClockDescription, Clocks } from '../../views/clocks/clocks.tsx';
 import { courseOf, pointAt } from '../../views/clocks/course.ts';
-import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { Empty, type FigureProps, type Figures, Panel } from '../../views/figure/parts.ts';
 import { agreementOf } from './agreement.ts';
 import { AgreementFigure } from './agreement-figure.tsx';
 import { ExchangeFigure } from './exchange-figure.tsx';
@@ -24,8 +23,7 @@ export function NtpExchange({ world, trace, selection }: FigureProps) {
   const selected = selection?.kind === 'process' ? clientOf(world, selection.process) : undefined;
   const client = selected ?? clientOf(world, latestClient(trace, world.events));
   const request = client && latestRequest(trace, world.events, client.id);
-  if (client === undefined || request === undefined)
-    return <p className={marks.empty}>No client has asked for the time yet.</p>;
+  if (client === undefined || request === undefined) return <Empty>No client has asked for the time yet.</Empty>;
   const { state, id, asking } = client;
   // What must be added to the client's clock for true time, as it was when it asked.
   const truth = trace.at(request) - trace.clock(request);
@@ -35,9 +33,9 @@ export function NtpExchange({ world, trace, selection }: FigureProps) {
       : agreementOf(state.exchanges, state.servers.length);
     const agreement = asking ? null : settled;
     return (
-      <Fitted label={`What the servers answered ${id}`} least={HEIGHT}>
+      <Panel label={`What the servers answered ${id}`} least={HEIGHT}>
         {(size) => <AgreementFigure client={id} {...state} {...{ agreement, truth, size }} />}
-      </Fitted>
+      </Panel>
     );
   }
   const reading = readExchange(trace, request);
@@ -45,7 +43,7 @@ export function NtpExchange({ world, trace, selection }: FigureProps) {
   const clocks = { client: clockOf(reading.client), server: clockOf(reading.server) };
   const end = reading.timestamps[3];
   return (
-    <Fitted label={inWords(reading)} least={HEIGHT} usual={{ width: 660, height: 330 }}>
+    <Panel label={inWords(reading)} least={HEIGHT} usual={{ width: 660, height: 330 }}>
       {(size) => (
         <ExchangeFigure
           {...{ reading, clocks, size }}
@@ -55,7 +53,7 @@ export function NtpExchange({ world, trace, selection }: FigureProps) {
           truth={end === undefined ? truth : aheadAt(trace, reading.server, end)}
         />
       )}
-    </Fitted>
+    </Panel>
   );
 }
 

@@ -1,10 +1,22 @@
 /** φ climbs with silence and falls with each heartbeat; beside it, how long the silence usually is. */
+
 import { area, line, scaleLinear } from 'd3';
 import { useId, useMemo } from 'react';
 import { stateOf } from '../../sim/define/kind.ts';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
-import { TICKS, type TimeToX, TimeTrack, timeToX } from '../../views/ui/time-track.tsx';
+import marks from '../../views/figure/marks.module.css';
+import {
+  type FigureProps,
+  type Figures,
+  Label,
+  Panel,
+  Phrase,
+  Reading,
+  type Size,
+  TICKS,
+  TimeStrip,
+  type TimeToX,
+  timeToX,
+} from '../../views/figure/parts.ts';
 import { type Course, coursesOf } from './courses.ts';
 import { type Accrual, detector } from './detector.ts';
 import styles from './figures.module.css';
@@ -42,7 +54,7 @@ function Phi({ world, trace, scenario, onSeek, whole }: FigureProps & { readonly
   const until = Math.min(scenario.duration, Math.max(from + span, at + period));
   const now = levelAt(main, at);
   return (
-    <Fitted
+    <Panel
       label={`φ of ${main.subject} for ${main.observer} is ${now.toFixed(1)}, the threshold is ${threshold}.`}
       least={LEAST}
       usual={{ width: 640, height: 290 }}
@@ -53,14 +65,14 @@ function Phi({ world, trace, scenario, onSeek, whole }: FigureProps & { readonly
           until={whole ? scenario.duration : until}
         />
       )}
-    </Fitted>
+    </Panel>
   );
 }
 interface PictureProps extends Pick<FigureProps, 'onSeek'> {
   readonly courses: readonly Course[];
   readonly main: Course;
   readonly state: Accrual;
-  readonly size: { readonly width: number; readonly height: number };
+  readonly size: Size;
   readonly whole: boolean;
   readonly at: number;
   /** What is in view. */
@@ -82,18 +94,18 @@ function Picture({ courses, main, state, size: { width, height }, whole, at, fro
       {!whole &&
         main.arrivals
           .filter((time) => time >= from && time <= until)
-          .map((time) => <circle key={time} className={styles.arrival} cx={x(time)} cy={y(0)} r={4.5} />)}
+          .map((time) => <circle key={time} className={marks.full} cx={x(time)} cy={y(0)} r={4.5} />)}
       <path className={styles.threshold} d={`M${LEFT} ${y(threshold)}H${right}`} />
-      <text className={styles.thresholdWord} x={LEFT + 4} y={y(threshold) - 6}>
+      <Label x={LEFT + 4} y={y(threshold) - 6} size={14} ink="fault" halo>
         threshold {threshold}: suspect
-      </text>
-      <TimeTrack x={x} bottom={bottom} at={at} onSeek={onSeek} />
-      <text className={styles.now} x={14} y={24}>
+      </Label>
+      <TimeStrip x={x} bottom={bottom} at={at} onSeek={onSeek} />
+      <Reading x={14} y={24} size={22}>
         φ {levelText(levelAt(main, at))}
-        <tspan className={styles.who} dx={12}>
+        <Phrase ink="muted" size={13} dx={12}>
           how suspect {main.subject} is to {courses.map((course) => course.observer).join(', ')}
-        </tspan>
-      </text>
+        </Phrase>
+      </Reading>
       {(beside || below) && (
         <Intervals
           state={state}
@@ -139,7 +151,7 @@ function Levels({ courses, main, threshold, x, y, from, until }: LevelsProps) {
       {courses.map((course) => (
         <path
           key={course.observer}
-          className={course === main ? styles.level : styles.other}
+          className={course === main ? styles.level : marks.open}
           d={path(inView(course, from, until)) ?? ''}
         />
       ))}

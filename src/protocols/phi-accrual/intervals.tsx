@@ -1,6 +1,9 @@
 /** What an observer has learnt: how long the silence between two heartbeats usually is, and how long it is now. */
+
 import { area, scaleLinear } from 'd3';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
+import marks from '../../views/figure/marks.module.css';
+import { Note } from '../../views/figure/parts.ts';
 import type { Course } from './courses.ts';
 import { type Accrual, learntOf } from './detector.ts';
 import styles from './figures.module.css';
@@ -38,20 +41,15 @@ export function Intervals({ state, course, at, box: { left, right, top, bottom }
   const now = x(silence);
   return (
     <g>
-      <text className={styles.who} x={left} y={top + 15}>
+      <Note x={left} y={top + 15}>
         Usual silence {Math.round(learnt.mean / MS)} ± {Math.round(learnt.deviation / MS)} ms
-      </text>
-      <path className={styles.usual} d={shape(curve) ?? ''} />
-      <path className={styles.base} d={`M${left} ${y(0)}H${right}`} />
+      </Note>
+      <path className={marks.good} d={shape(curve) ?? ''} />
+      <path className={marks.axis} d={`M${left} ${y(0)}H${right}`} />
       <path className={styles.silence} d={`M${now} ${top + HEAD - 4}V${y(0)}`} />
-      <text
-        className={styles.silenceWord}
-        x={now}
-        y={bottom - 6}
-        textAnchor={now > (left + right) / 2 ? 'end' : 'start'}
-      >
+      <Note x={now} y={bottom - 6} anchor={now > (left + right) / 2 ? 'end' : 'start'} ink="accent">
         now {Math.round(silence / MS)} ms
-      </text>
+      </Note>
     </g>
   );
 }

@@ -1,12 +1,23 @@
 /** What each process is, and under it what the others take it for: where the two differ is the price of the timeout. */
+
 import { useMemo } from 'react';
 import { count } from '../../base/words.ts';
+import { toneClass } from '../../marks/tone.ts';
 import type { Micros } from '../../sim/scenario.ts';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
-import { TICKS, type TimeToX, TimeTrack, timeToX } from '../../views/ui/time-track.tsx';
+import marks from '../../views/figure/marks.module.css';
+import {
+  type FigureProps,
+  type Figures,
+  Label,
+  Name,
+  Note,
+  Panel,
+  TICKS,
+  TimeStrip,
+  type TimeToX,
+  timeToX,
+} from '../../views/figure/parts.ts';
 import { type Belief, beliefSpans, type Span, type SubjectSpans, type Truth } from './belief-spans.ts';
-import styles from './figures.module.css';
 
 /** px */
 const TOP = 10;
@@ -25,7 +36,7 @@ export function TruthAndBelief({ world, trace, scenario, onSeek }: FigureProps) 
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const around = TOP + GAP * subjects.length + TICKS + SUMMARY;
   return (
-    <Fitted
+    <Panel
       label={`Truth and belief over time: ${summaryOf(subjects)}`}
       least={around + LEAST * total}
       usual={{ width: 620, height: around + 34 * total }}
@@ -39,20 +50,20 @@ export function TruthAndBelief({ world, trace, scenario, onSeek }: FigureProps) 
         });
         const bottom = total * unit + GAP * subjects.length;
         return (
-          <g transform={`translate(0 ${TOP})`}>
+          <g className={toneClass('following')} transform={`translate(0 ${TOP})`}>
             {subjects.map((one, index) => (
               <g key={one.subject} transform={`translate(0 ${tops[index]})`}>
                 <Subject one={one} unit={unit} x={x} />
               </g>
             ))}
-            <TimeTrack x={x} bottom={bottom} at={world.at} onSeek={onSeek} />
-            <text className={styles.summary} x={14} y={bottom + TICKS + 17}>
+            <TimeStrip x={x} bottom={bottom} at={world.at} onSeek={onSeek} />
+            <Label x={14} y={bottom + TICKS + 17} size={14}>
               {summaryOf(subjects)}
-            </text>
+            </Label>
           </g>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -61,9 +72,9 @@ function Subject({ one, unit, x }: { readonly one: SubjectSpans; readonly unit: 
   const height = (quiet ? QUIET : TRUTH) * unit;
   return (
     <>
-      <text className={styles.subject} x={14} y={height / 2 + 5.5}>
+      <Name x={14} y={height / 2 + 5.5}>
         {one.subject}
-      </text>
+      </Name>
       {one.truth.map((span) => (
         <Bar key={span.from} span={span} x={x} y={0} height={height} text={quiet ? 'up, and trusted' : span.state} />
       ))}
@@ -71,9 +82,9 @@ function Subject({ one, unit, x }: { readonly one: SubjectSpans; readonly unit: 
         one.beliefs.map(({ observer, spans }, row) => (
           <g key={observer} transform={`translate(0 ${height + row * unit})`}>
             {unit >= 12 && (
-              <text className={styles.observer} x={14} y={unit / 2 + 5}>
+              <Note x={14} y={unit / 2 + 5} size={12}>
                 {observer} thinks
-              </text>
+              </Note>
             )}
             {spans.map((span, place) => (
               <Bar
@@ -99,15 +110,34 @@ interface BarProps {
   readonly text: string;
 }
 
+/** Filled: up. Hollow: down. The colour of faults: belief is not the truth. */
+const LOOKS = {
+  up: [marks.tone, 'inverse'],
+  paused: [marks.toneSoft, 'plain'],
+  crashed: [marks.open, 'plain'],
+  down: [marks.open, 'plain'],
+  late: [marks.fault, 'inverse'],
+  false: [marks.wrong, 'fault'],
+} as const;
+
 function Bar({ span: { from, until, state }, x, y, height, text }: BarProps) {
+  if (state === 'none') return null;
+  const [look, ink] = LOOKS[state];
   const width = x(until) - x(from);
   return (
-    <g data-state={state} className={styles.bar}>
-      <rect x={x(from) + 0.5} y={y + 0.5} width={Math.max(1, width - 1)} height={Math.max(1, height - 1)} rx={3} />
+    <g>
+      <rect
+        className={look}
+        x={x(from) + 0.5}
+        y={y + 0.5}
+        width={Math.max(1, width - 1)}
+        height={Math.max(1, height - 1)}
+        rx={3}
+      />
       {height >= 14 && width > text.length * LETTER + 12 && (
-        <text x={x(from) + 8} y={y + height / 2 + 5}>
+        <Note x={x(from) + 8} y={y + height / 2 + 5} ink={ink}>
           {text}
-        </text>
+        </Note>
       )}
     </g>
   );

@@ -1,13 +1,20 @@
 /** The server as two halves, memory and disk: a crash empties one, a restart fills it from the other. Beside it what its client was told. */
+
 import type { Trace } from '../../sim/trace.ts';
 import type { World } from '../../sim/world.ts';
-import { MessageMark } from '../../views/figure/message-mark.tsx';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import {
+  type Box,
+  type FigureProps,
+  type Figures,
+  Label,
+  MessageMark,
+  Panel,
+  Reading,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { messageOf, stepAt } from './messages.ts';
 import type { Counter } from './process.ts';
-import { type Box, Server, type ServerProps } from './server.tsx';
+import { Server, type ServerProps } from './server.tsx';
 import { counters } from './tell.ts';
 
 /** Below this width the client stands under the server, px. */
@@ -20,7 +27,7 @@ export function MemoryAndDisk({ world, trace }: FigureProps) {
   if (server === undefined || client === undefined) return null;
   const isUp = first?.status !== 'crashed';
   return (
-    <Fitted label={inWords(server, client, isUp)} least={200} usual={{ width: 620, height: 290 }}>
+    <Panel label={inWords(server, client, isUp)} least={200} usual={{ width: 620, height: 290 }}>
       {({ width, height }) => {
         const { frame, told, from, to } = placeAll(width, height);
         return (
@@ -51,7 +58,7 @@ export function MemoryAndDisk({ world, trace }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -92,15 +99,15 @@ function Told({ id, server, client: { told }, isUp, box }: ToldProps) {
   return (
     <g>
       <rect {...box} rx={14} className={styles.frame} />
-      <text x={x + 16} y={y + 24} className={styles.title}>
+      <Label x={x + 16} y={y + 24} size={18}>
         {id}
-      </text>
-      <text x={middle} y={y + height / 2 + 22} className={excess > 0 ? styles.numberWrong : styles.number}>
+      </Label>
+      <Reading x={middle} y={y + height / 2 + 22} size={54} ink={excess > 0 ? 'fault' : 'plain'} anchor="middle">
         {told}
-      </text>
-      <text x={middle} y={y + height - 14} className={excess > 0 ? styles.wrongWord : styles.label}>
+      </Reading>
+      <Label x={middle} y={y + height - 14} ink={excess > 0 ? 'fault' : 'muted'} anchor="middle">
         {excess > 0 ? `${excess} too many` : 'was told'}
-      </text>
+      </Label>
     </g>
   );
 }

@@ -1,14 +1,9 @@
 /** The server of the figure: memory and disk, and what flows between them. */
+
 import marks from '../../views/figure/marks.module.css';
+import { type Box, Label, Reading } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import type { Counter } from './process.ts';
-
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
 
 export interface ServerProps {
   readonly id: string;
@@ -28,33 +23,26 @@ export function Server({ id, server: { memory, disk }, isUp, box, flow }: Server
   return (
     <g>
       <rect {...box} rx={14} className={styles.frame} />
-      <text x={x + 16} y={y + 24} className={styles.title}>
+      <Label x={x + 16} y={y + 24} size={18}>
         {id}
         {isUp ? '' : ' is down'}
-      </text>
+      </Label>
       <Cylinder x={left.x} y={top} width={wide} height={tall} isBehind={isBehind} />
-      <text x={left.middle} y={centre + 22} className={styles.number}>
+      <Reading x={left.middle} y={centre + 22} size={54} anchor="middle">
         {disk.count}
-      </text>
-      <text x={left.middle} y={top + tall - 12} className={styles.label}>
+      </Reading>
+      <Label x={left.middle} y={top + tall - 12} ink="muted" anchor="middle">
         disk
-      </text>
-      <rect
-        x={right.x}
-        y={top}
-        width={wide}
-        height={tall}
-        rx={8}
-        className={isUp ? `${marks.good} ${styles.shape}` : marks.crashed}
-      />
+      </Label>
+      <rect x={right.x} y={top} width={wide} height={tall} rx={8} className={isUp ? marks.good : marks.crashed} />
       {isUp && (
-        <text x={right.middle} y={centre + 22} className={styles.number}>
+        <Reading x={right.middle} y={centre + 22} size={54} anchor="middle">
           {memory.count}
-        </text>
+        </Reading>
       )}
-      <text x={right.middle} y={isUp ? top + tall - 12 : centre + 6} className={isUp ? styles.label : styles.wrongWord}>
+      <Label x={right.middle} y={isUp ? top + tall - 12 : centre + 6} ink={isUp ? 'muted' : 'fault'} anchor="middle">
         {isUp ? 'memory' : 'memory lost'}
-      </text>
+      </Label>
       {flow !== undefined && <Flow from={left.x + wide} to={right.x} y={centre} flow={flow} />}
     </g>
   );
@@ -67,7 +55,7 @@ function Cylinder({ x, y, width, height, isBehind }: Box & { readonly isBehind: 
     <path
       transform={`translate(${x} ${y + ry})`}
       d={`M0,0${lid} 1 ${width},0v${height - 2 * ry}${lid} 1 ${-width},0zM0,0${lid} 0 ${width},0`}
-      className={`${isBehind ? marks.held : marks.good} ${styles.shape}`}
+      className={isBehind ? marks.held : marks.good}
     />
   );
 }
@@ -87,9 +75,9 @@ function Flow({
   return (
     <g>
       <path d={`M${start},${y}H${end}m${10 * way},-10l${-10 * way},10l${10 * way},10`} className={styles.arrow} />
-      <text x={(from + to) / 2} y={y - 18} className={styles.arrowWord}>
+      <Label x={(from + to) / 2} y={y - 18} size={14} ink="accent" anchor="middle">
         {flow}
-      </text>
+      </Label>
     </g>
   );
 }

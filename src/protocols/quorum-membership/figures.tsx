@@ -1,25 +1,19 @@
 /** Who hears whom as a matrix, under it the verdict of the majority; on the diagonal what a process thinks of itself. */
+
 import { useMemo } from 'react';
 import { listOf } from '../../base/words.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { type Box, type FigureProps, type Figures, Label, Name, Panel, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { type Belief, lastHeartbeats, type Opinion, opinionsOf, type Standing, standingsOf } from './opinions.ts';
 
 const HEAD = 28;
 const NAMES = { wide: 104, narrow: 64 };
 const WIDE = 520;
+const WORDS = 17;
 /** Most height of a row, px. */
 const ROW = 92;
-
-interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
 
 export function Membership({ world, trace }: FigureProps) {
   const standings = standingsOf(world);
@@ -27,7 +21,7 @@ export function Membership({ world, trace }: FigureProps) {
   const last = useMemo(() => lastHeartbeats(trace, world.events, size), [trace, world.events, size]);
   const opinions = opinionsOf(world, last);
   return (
-    <Fitted label={inWords(standings)} least={HEAD + 26 * (size + 1)}>
+    <Panel label={inWords(standings)} least={HEAD + 26 * (size + 1)}>
       {({ width, height }) => {
         const names = width < WIDE ? NAMES.narrow : NAMES.wide;
         const column = (width - names - 8) / size;
@@ -43,12 +37,12 @@ export function Membership({ world, trace }: FigureProps) {
           <>
             {standings.map((one, index) => (
               <g key={one.process}>
-                <text className={styles.head} x={names + (index + 0.5) * column} y={20}>
+                <Label x={names + (index + 0.5) * column} y={20} size={18} anchor="middle">
                   {one.process}
-                </text>
-                <text className={marks.name} x={12} y={HEAD + (index + 0.5) * row + 5}>
+                </Label>
+                <Name x={12} y={HEAD + (index + 0.5) * row + 5}>
                   {one.process} {width >= WIDE && 'hears'}
-                </text>
+                </Name>
                 <Self standing={one} box={boxOf(index, index)} />
                 <Verdict standing={one} size={size} box={boxOf(index, size)} />
               </g>
@@ -56,38 +50,23 @@ export function Membership({ world, trace }: FigureProps) {
             {opinions.map((one) => (
               <Cell key={`${one.of} ${one.about}`} opinion={one} box={boxOf(place(one.about), place(one.of))} />
             ))}
-            <text className={marks.name} x={12} y={HEAD + (size + 0.5) * row + 14}>
+            <Name x={12} y={HEAD + (size + 0.5) * row + 14}>
               {width < WIDE ? 'all' : 'majority'}
-            </text>
+            </Name>
           </>
         );
       }}
-    </Fitted>
-  );
-}
-
-interface WordProps {
-  readonly box: Box;
-  readonly words: string;
-  readonly onDark?: boolean;
-}
-
-function Word({ box: { x, y, width, height }, words, onDark = false }: WordProps) {
-  if (height < 15) return null;
-  return (
-    <text className={onDark ? styles.onDark : styles.word} x={x + width / 2} y={y + height / 2 + 5}>
-      {words}
-    </text>
+    </Panel>
   );
 }
 
 /** Full when a heartbeat arrives; empty: time to vote. */
 function Cell({ opinion: { left, votesDead }, box }: { readonly opinion: Opinion; readonly box: Box }) {
+  if (votesDead) return <Tile {...box} look={marks.fault} words="dead" size={WORDS} />;
   return (
     <>
-      <rect {...box} rx={6} className={votesDead ? styles.dead : styles.cell} />
-      {!votesDead && <rect {...box} width={box.width * left} rx={6} className={styles.heard} />}
-      {votesDead && <Word box={box} words="dead" onDark />}
+      <rect {...box} rx={6} className={marks.track} />
+      <rect {...box} width={box.width * left} rx={6} className={styles.heard} />
     </>
   );
 }
@@ -103,12 +82,8 @@ const BELIEFS: Readonly<Record<Belief, string>> = {
 /** What it thinks of itself does not count. */
 function Self({ standing: { belief, isDeclaredDead }, box }: { readonly standing: Standing; readonly box: Box }) {
   const isWrong = belief === 'acts' && isDeclaredDead;
-  return (
-    <>
-      <rect {...box} rx={6} className={belief === 'down' ? marks.crashed : isWrong ? styles.wrong : styles.self} />
-      <Word box={box} words={BELIEFS[belief]} />
-    </>
-  );
+  const look = belief === 'down' ? marks.crashed : isWrong ? marks.wrong : marks.open;
+  return <Tile {...box} look={look} words={BELIEFS[belief]} size={WORDS} />;
 }
 
 interface VerdictProps {
@@ -122,16 +97,8 @@ function Verdict({ standing: { against, isDeclaredDead }, size, box }: VerdictPr
   const isAccused = against.length > 0 && !isDeclaredDead;
   const verdict = isDeclaredDead ? 'dead' : isAccused ? 'dead?' : 'alive';
   const votes = isAccused ? `${count} vote dead` : against.length > 0 ? `dead: ${count} votes` : verdict;
-  return (
-    <>
-      <rect
-        {...box}
-        rx={box.height / 2}
-        className={isDeclaredDead ? styles.dead : isAccused ? styles.accused : styles.member}
-      />
-      <Word box={box} words={box.width > 130 ? votes : verdict} onDark />
-    </>
-  );
+  const look = isDeclaredDead ? marks.fault : isAccused ? marks.waiting : marks.full;
+  return <Tile {...box} look={look} words={box.width > 130 ? votes : verdict} size={WORDS} isRound />;
 }
 
 function inWords(standings: readonly Standing[]): string {

@@ -1,9 +1,10 @@
 /** Raft's logs side by side, with what the leader believes about each follower. */
+
 import * as strings from '#strings/log-grid.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Role } from '../../sim/protocol.ts';
 import type { ProcessState } from '../../sim/world.ts';
-import type { FigureProps, Figures } from '../../views/figure.ts';
+import type { FigureProps, Figures } from '../../views/figure/parts.ts';
 import { LogGrid } from '../../views/log-grid/log-grid.tsx';
 import type { LogRow } from '../../views/log-grid/log-row.ts';
 import { EMPTY_LOG, entryAt, lastIndex, termAt } from './log.ts';

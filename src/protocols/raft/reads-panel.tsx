@@ -1,11 +1,13 @@
 /** The run that is open under each way to read: how long reads take, how many are answered, whether time runs backwards. */
+
 import { scaleLinear } from 'd3';
 import { useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/reads.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { advance, begin, type Simulation } from '../../sim/simulation.ts';
-import type { FigureProps } from '../../views/figure.ts';
+import marks from '../../views/figure/marks.module.css';
+import { Empty, type FigureProps, Table } from '../../views/figure/parts.ts';
 import { useSize } from '../../views/ui/use-size.ts';
 import { type Latencies, quantile, readLatencies } from './latencies.ts';
 import { READ_POLICIES, type ReadPolicy } from './options.ts';
@@ -38,47 +40,41 @@ export function RaftReads({ scenario, protocol }: FigureProps) {
   const outcomes = useOutcomes(scenario, protocol);
   const chosen = scenario.options.reads ?? 'log';
   const slowest = Math.max(1, ...outcomes.flatMap(({ spent }) => spent.at(-1) ?? 0));
-  if (outcomes.length > 0 && outcomes.every(({ asked }) => asked === 0))
-    return <p className={styles.empty}>{strings.noReads}</p>;
+  if (outcomes.length > 0 && outcomes.every(({ asked }) => asked === 0)) return <Empty>{strings.noReads}</Empty>;
   return (
     <div className={styles.panel}>
       <p className={styles.say}>{strings.sameRunUnderEach}</p>
-      <table className={styles.table}>
-        <thead>
-          <tr>
-            <th scope="col">{strings.reads}</th>
-            <th scope="col" className={styles.wide}>
-              {strings.timeToAnswer(milliseconds(slowest))}
-            </th>
-            <th scope="col">{strings.median}</th>
-            <th scope="col">{strings.longest}</th>
-            <th scope="col">{strings.answered}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {READ_POLICIES.map((policy) => {
-            const outcome = outcomes.find((one) => one.policy === policy);
-            return (
-              <tr key={policy} className={policy === chosen ? styles.chosen : undefined}>
-                <th scope="row">
-                  {TITLES[policy]}
-                  {outcome?.linearizable === true && <span className={styles.kept}> {strings.linearizable}</span>}
-                  {outcome?.linearizable === false && <span className={styles.broken}> {strings.notLinearizable}</span>}
-                  {outcome !== undefined && outcome.backwards > 0 && (
-                    <span className={styles.broken}> {strings.backwards(outcome.backwards)}</span>
-                  )}
-                </th>
-                <td>{outcome !== undefined && <Strip outcome={outcome} slowest={slowest} />}</td>
-                <td className={styles.number}>{milliseconds(outcome && quantile(outcome.spent, 0.5))}</td>
-                <td className={styles.number}>{milliseconds(outcome?.spent.at(-1))}</td>
-                <td className={styles.number}>
-                  {outcome === undefined ? '…' : `${outcome.spent.length}/${outcome.asked}`}
-                </td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+      <Table
+        columns={[
+          strings.reads,
+          strings.timeToAnswer(milliseconds(slowest)),
+          strings.median,
+          strings.longest,
+          strings.answered,
+        ]}
+      >
+        {READ_POLICIES.map((policy) => {
+          const outcome = outcomes.find((one) => one.policy === policy);
+          return (
+            <tr key={policy} data-chosen={policy === chosen}>
+              <th scope="row">
+                {TITLES[policy]}
+                {outcome?.linearizable === true && <span className={styles.kept}> {strings.linearizable}</span>}
+                {outcome?.linearizable === false && <span className={styles.broken}> {strings.notLinearizable}</span>}
+                {outcome !== undefined && outcome.backwards > 0 && (
+                  <span className={styles.broken}> {strings.backwards(outcome.backwards)}</span>
+                )}
+              </th>
+              <td className={styles.wide}>{outcome !== undefined && <Strip outcome={outcome} slowest={slowest} />}</td>
+              <td className={styles.number}>{milliseconds(outcome && quantile(outcome.spent, 0.5))}</td>
+              <td className={styles.number}>{milliseconds(outcome?.spent.at(-1))}</td>
+              <td className={styles.number}>
+                {outcome === undefined ? '…' : `${outcome.spent.length}/${outcome.asked}`}
+              </td>
+            </tr>
+          );
+        })}
+      </Table>
     </div>
   );
 }
@@ -98,7 +94,7 @@ function Strip({ outcome, slowest }: { readonly outcome: Outcome; readonly slowe
           role="img"
           aria-label={strings.timesOf(TITLES[outcome.policy], milliseconds(median), milliseconds(late))}
         >
-          <line x1={EDGE} x2={width - EDGE} y1={HEIGHT / 2} y2={HEIGHT / 2} className={styles.base} />
+          <line x1={EDGE} x2={width - EDGE} y1={HEIGHT / 2} y2={HEIGHT / 2} className={marks.rule} />
           {outcome.spent.map((spent, index) => (
             // Equal times lie side by side: the height goes through three rows.
             // biome-ignore lint/suspicious/noArrayIndexKey: a dot has no other name, and never moves

@@ -1,10 +1,22 @@
 /** What waits at the port, and whether anybody still wants it; below, new requests and retries against useful replies. */
+
 import { area, line, scaleLinear, stack } from 'd3';
 import { useMemo } from 'react';
 import { resolveOptions } from '../../sim/resolve-options.ts';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
-import { TICKS, TimeTrack, timeToX } from '../../views/ui/time-track.tsx';
+import marks from '../../views/figure/marks.module.css';
+import {
+  Cross,
+  type FigureProps,
+  type Figures,
+  Name,
+  Note,
+  Panel,
+  Phrase,
+  swatch,
+  TICKS,
+  TimeStrip,
+  timeToX,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { type Slice, slices } from './flow.ts';
 import { queueOf, type Waiting } from './queue-state.ts';
@@ -18,6 +30,12 @@ const PLOT = 82;
 const KEY = 18;
 const LEFT = 40;
 
+const LEGEND = [
+  swatch('new requests', styles.fresh),
+  swatch('retries', styles.retries),
+  swatch('replies in time', styles.useful, 'line'),
+];
+
 export function QueueAndLoad({ world, trace, protocol, scenario, onSeek }: FigureProps) {
   const { duration } = scenario;
   const length = Math.max(SHORTEST, Math.ceil(duration / MOST_SLICES));
@@ -27,30 +45,29 @@ export function QueueAndLoad({ world, trace, protocol, scenario, onSeek }: Figur
   const stale = queue.filter(({ wanted }) => !wanted).length;
   const label = `${queue.length} requests in the queue, ${stale} timed out`;
   return (
-    <Fitted label={label} least={180} usual={{ width: 680, height: 330 }}>
+    <Panel label={label} least={160} usual={{ width: 680, height: 330 }} legend={LEGEND}>
       {({ width, height }) => (
         <>
-          <text className={styles.head} x={14} y={18}>
+          <Name x={14} y={18}>
             Queue: {queue.length} of {capacity}
             {stale > 0 && (
-              <tspan className={styles.stale} dx={10}>
+              <Phrase ink="fault" dx={10}>
                 {stale} timed out
-              </tspan>
+              </Phrase>
             )}
-          </text>
+          </Name>
           <Queue queue={queue} capacity={capacity} width={width} />
           <Load flow={flow} length={length} width={width} bottom={height - TICKS - 4} />
-          <g transform={`translate(0 ${PLOT + KEY})`}>
-            <TimeTrack
-              x={timeToX(duration, LEFT, width - 14)}
-              bottom={height - TICKS - 4 - PLOT - KEY}
-              at={world.at}
-              onSeek={onSeek}
-            />
-          </g>
+          <TimeStrip
+            x={timeToX(duration, LEFT, width - 14)}
+            top={PLOT + KEY}
+            bottom={height - TICKS - 4}
+            at={world.at}
+            onSeek={onSeek}
+          />
         </>
       )}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -68,13 +85,13 @@ function Queue({ queue, capacity, width }: QueueProps) {
     <g transform={`translate(14 ${QUEUE.top})`}>
       {Array.from({ length: places }, (_, place) => {
         const one = queue[place];
-        const look = one === undefined ? 'free' : one.wanted ? 'wanted' : 'stale';
+        const look = one === undefined ? marks.track : one.wanted ? marks.good : marks.wrong;
         const size = Math.max(1, each - (each > 8 ? 3 : 0));
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: a place in the queue is its index
-          <g key={place} data-look={look} className={styles.slot} transform={`translate(${place * each} 0)`}>
-            <rect width={size} height={QUEUE.height} rx={each > 8 ? 4 : 0} />
-            {look === 'stale' && each > 12 && <path d={`M${size / 2 - 5} 12l10 10m0 -10l-10 10`} />}
+          <g key={place} transform={`translate(${place * each} 0)`}>
+            <rect className={look} width={size} height={QUEUE.height} rx={each > 8 ? 4 : 0} />
+            {one?.wanted === false && each > 12 && <Cross x={size / 2} y={QUEUE.height / 2} arm={4} />}
           </g>
         );
       })}
@@ -108,29 +125,26 @@ function Load({ flow, length, width, bottom }: LoadProps) {
           ([low]) => y(perSecond(low)),
           ([, high]) => y(perSecond(high)),
         );
-        return <path key={layer.key} data-layer={layer.key} className={styles.layer} d={shape(layer) ?? ''} />;
+        return (
+          <path
+            key={layer.key}
+            className={layer.key === 'fresh' ? styles.fresh : styles.retries}
+            d={shape(layer) ?? ''}
+          />
+        );
       })}
       <path className={styles.useful} d={useful(flow) ?? ''} />
       {y
         .ticks(3)
         .filter((tick) => tick > 0)
         .map((tick) => (
-          <text key={tick} className={styles.tick} x={LEFT - 6} y={y(tick) + 4}>
+          <Note key={tick} x={LEFT - 6} y={y(tick) + 4} size={12} anchor="end" mono>
             {tick}
-          </text>
+          </Note>
         ))}
-      <text className={styles.key} x={14} y={PLOT + 10}>
-        per second:
-        <tspan className={styles.freshWord} dx={8}>
-          ■ new requests
-        </tspan>
-        <tspan className={styles.retriesWord} dx={8}>
-          ■ retries
-        </tspan>
-        <tspan className={styles.usefulWord} dx={8}>
-          ━ replies in time
-        </tspan>
-      </text>
+      <Note x={14} y={PLOT + 10}>
+        per second
+      </Note>
     </>
   );
 }

@@ -1,8 +1,19 @@
 /** What the client believes beside what was booked: a line from each try to its effect. */
+
 import { useMemo } from 'react';
 import { stateOf } from '../../sim/define/kind.ts';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import marks from '../../views/figure/marks.module.css';
+import {
+  type FigureProps,
+  type Figures,
+  type Ink,
+  Label,
+  Note,
+  Panel,
+  Phrase,
+  Reading,
+  type Size,
+} from '../../views/figure/parts.ts';
 import { broker, heldBy } from './broker.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import styles from './figures.module.css';
@@ -22,7 +33,7 @@ export function TriesAndEffects({ world, trace, scenario, onSelect }: FigureProp
   const middle = brokerOf(scenario.processes);
   const held = world.processes.flatMap(({ snapshot }) => stateOf(broker, snapshot) ?? []).map(heldBy)[0];
   return (
-    <Fitted label={stories.map(describe).join(' ') || 'No payment yet.'} least={HEAD + 2 * ROW.least} usual={USUAL}>
+    <Panel label={stories.map(describe).join(' ') || 'No payment yet.'} least={HEAD + 2 * ROW.least} usual={USUAL}>
       {(size) => (
         <>
           <Payments
@@ -32,19 +43,19 @@ export function TriesAndEffects({ world, trace, scenario, onSelect }: FigureProp
             onEvent={(event) => onSelect({ kind: 'event', event })}
           />
           {middle !== undefined && (
-            <text className={styles.broker} x={size.width / 2} y={20}>
+            <Label x={size.width / 2} y={20} ink="held" anchor="middle">
               {middle} holds {held ?? 0}
-            </text>
+            </Label>
           )}
         </>
       )}
-    </Fitted>
+    </Panel>
   );
 }
 
 interface PaymentsProps {
   readonly stories: readonly PaymentStory[];
-  readonly size: { readonly width: number; readonly height: number };
+  readonly size: Size;
   readonly server: string;
   readonly onEvent: (event: number) => void;
 }
@@ -65,12 +76,12 @@ function Payments({ stories, size: { width, height }, server, onEvent }: Payment
   const box = { width: column - 14, height: row, wide, onEvent };
   return (
     <>
-      <text className={styles.head} x={left} y={20}>
+      <Note x={left} y={20} size={14}>
         {wide ? 'What the client knows' : 'Client knows'}
-      </text>
-      <text className={styles.head} x={right} y={20}>
+      </Note>
+      <Note x={right} y={20} size={14}>
         {wide ? `Ledger of ${server}` : 'Ledger'}
-      </text>
+      </Note>
       {tries.map(({ story, send }, place) => (
         <Line
           key={send}
@@ -92,9 +103,9 @@ function Payments({ stories, size: { width, height }, server, onEvent }: Payment
         <Entry key={one.event} {...one} {...box} x={right} y={y(place)} />
       ))}
       {entries.length === 0 && (
-        <text className={styles.empty} x={right + 9} y={y(0) + 5}>
+        <Note x={right + 9} y={y(0) + 5} size={14}>
           empty
-        </text>
+        </Note>
       )}
     </>
   );
@@ -116,13 +127,20 @@ function Try({ story, send, number, x, y, width, height, wide, onEvent }: BoxPro
   // Who tries again has had no reply.
   const isLast = number === sends.length - 1;
   return (
-    <g className={styles.try} data-answered={isLast && answeredAt !== undefined} onPointerDown={() => onEvent(send)}>
-      <rect x={x} y={y - height / 2 + 3} width={width} height={height - 6} rx={5} />
+    <g onPointerDown={() => onEvent(send)}>
+      <rect
+        className={isLast && answeredAt !== undefined ? marks.plain : marks.held}
+        x={x}
+        y={y - height / 2 + 3}
+        width={width}
+        height={height - 6}
+        rx={5}
+      />
       <Words
         {...{ x, y, height, wide }}
         name={number === 0 ? `${account} ${amount}` : `try ${number + 1}`}
         state={!isLast ? 'no reply' : answeredAt === undefined ? 'no reply yet' : 'done ✓'}
-        look={isLast ? styles.state : styles.unanswered}
+        ink={isLast ? 'plain' : 'held'}
       />
     </g>
   );
@@ -131,21 +149,21 @@ function Try({ story, send, number, x, y, width, height, wide, onEvent }: BoxPro
 interface WordsProps extends Pick<BoxProps, 'x' | 'y' | 'height' | 'wide'> {
   readonly name: string;
   readonly state: string;
-  readonly look: string | undefined;
+  readonly ink: Ink;
 }
 
 /** What became of it stands under its name; in a low box beside it, if that is wide. */
-function Words({ x, y, height, wide, name, state, look }: WordsProps) {
+function Words({ x, y, height, wide, name, state, ink }: WordsProps) {
   const below = height >= TALL && state !== '';
   return (
-    <text x={x + 12} y={below ? y - 5 : y + 6}>
+    <Reading size={wide ? 21 : 15} x={x + 12} y={below ? y - 5 : y + 6}>
       {name}
       {(below || wide) && (
-        <tspan className={look} {...(below ? { x: x + 12, dy: 25 } : { dx: 10 })}>
+        <Phrase size={16} ink={ink} {...(below ? { x: x + 12, dy: 25 } : { dx: 10 })}>
           {state}
-        </tspan>
+        </Phrase>
       )}
-    </text>
+    </Reading>
   );
 }
 
@@ -158,13 +176,20 @@ interface EntryProps extends BoxProps {
 
 function Entry({ story, event, receipt, again, x, y, width, height, wide, onEvent }: EntryProps) {
   return (
-    <g className={styles.entry} data-again={again} onPointerDown={() => onEvent(event)}>
-      <rect x={x} y={y - height / 2 + 3} width={width} height={height - 6} rx={5} />
+    <g onPointerDown={() => onEvent(event)}>
+      <rect
+        className={again ? marks.wrong : marks.good}
+        x={x}
+        y={y - height / 2 + 3}
+        width={width}
+        height={height - 6}
+        rx={5}
+      />
       <Words
         {...{ x, y, height, wide }}
         name={`${receipt}. ${story.account} ${story.amount}`}
         state={again ? 'booked again!' : ''}
-        look={styles.state}
+        ink="fault"
       />
     </g>
   );
@@ -184,7 +209,7 @@ interface LineProps {
 function Line({ story, send, from, to, y, ends }: LineProps) {
   const middle = (from + to) / 2;
   if (story.lost.includes(send) && ends.length === 0)
-    return <path className={styles.lost} d={`M${from} ${y}H${middle}m-8 -8l16 16m0 -16l-16 16`} />;
+    return <path className={marks.lost} d={`M${from} ${y}H${middle}m-8 -8l16 16m0 -16l-16 16`} />;
   if (ends.length === 0) return <path className={styles.open} d={`M${from} ${y}H${middle}`} />;
   return ends.map((end) => (
     <path

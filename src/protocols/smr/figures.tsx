@@ -7,8 +7,19 @@ import { stateOf } from '../../sim/define/kind.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { ProcessState, World } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import {
+  type Box,
+  type FigureProps,
+  type Figures,
+  Label,
+  Name,
+  Note,
+  Panel,
+  Phrase,
+  Reading,
+  shareGone,
+  Tile,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { commandText, type Entries, type Entry, nameOf } from './messages.ts';
 import { replica } from './replica.ts';
@@ -20,8 +31,10 @@ const COLUMN = 64;
 /** Width of the states at the right. */
 const STATE = { wide: 206, narrow: 100 };
 const WIDE = 520;
-/** Characters of a text that are shown: its end, where things change. */
-const TEXT = { wide: 12, narrow: 4 };
+/** Characters that a state has room for: of a longer text its end is shown, where things change. */
+const TEXT = { wide: 16, narrow: 8 };
+/** What stands around each text: `x=…` and a space. */
+const AROUND = 4;
 
 export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
   const states = useMemo(() => statesOf(trace, world.events), [trace, world.events]);
@@ -33,7 +46,7 @@ export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
   const marked = selection?.kind === 'event' ? selection.event : last;
   const differs = [...states.values()].some((cells) => cells.some((cell) => cell.differs));
   return (
-    <Fitted label={describe(replicas, log.length, differs)} least={HEAD + 34 * replicas.length}>
+    <Panel label={describe(replicas, log.length, differs)} least={HEAD + 34 * replicas.length}>
       {({ width, height }) => {
         const wide = width >= WIDE;
         const right = width - (wide ? STATE.wide : STATE.narrow);
@@ -52,9 +65,9 @@ export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
             ))}
             {replicas.map((one, place) => (
               <g key={one.id}>
-                <text x={12} y={y(place) + 5} className={one.status === 'crashed' ? marks.nameDown : marks.name}>
+                <Name x={12} y={y(place) + 5} isDown={one.status === 'crashed'}>
                   {one.id}
-                </text>
+                </Name>
                 {shown.map((index) => (
                   <Cell
                     key={index}
@@ -88,24 +101,24 @@ export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
 function Titles({ right, isEmpty }: { readonly right: number; readonly isEmpty: boolean }) {
   return (
     <>
-      <text x={12} y={46} className={styles.title}>
+      <Name x={12} y={46}>
         log
-      </text>
+      </Name>
       {isEmpty && (
-        <text x={NAMES + 4} y={46} className={styles.small}>
+        <Note x={NAMES + 4} y={46} mono>
           empty
-        </text>
+        </Note>
       )}
-      <text x={right} y={46} className={styles.title}>
+      <Name x={right} y={46}>
         state
-      </text>
+      </Name>
     </>
   );
 }
@@ -135,13 +148,19 @@ interface LogEntryProps {
 function LogEntry({ index, entry, x, colour }: LogEntryProps) {
   return (
     <g className={colour(entry)}>
-      <text x={x + COLUMN / 2 - 2} y={16} className={styles.index}>
+      <Note x={x + COLUMN / 2 - 2} y={16} anchor="middle" mono>
         {index}
-      </text>
-      <rect x={x} y={24} width={COLUMN - 4} height={34} rx={6} className={styles.applied} />
-      <text x={x + COLUMN / 2 - 2} y={46} className={styles.command}>
-        {entry === undefined ? '' : commandText(entry)}
-      </text>
+      </Note>
+      <Tile
+        x={x}
+        y={24}
+        width={COLUMN - 4}
+        height={34}
+        look={marks.epoch}
+        words={entry && commandText(entry)}
+        size={14}
+        mono
+      />
     </g>
   );
 }
@@ -165,24 +184,19 @@ function isElsewhere(own: Entry | undefined, usual: Entry | undefined): boolean 
 function Cell({ cell, own, usual, box, colour, marked, isFirst, onSelect }: CellProps) {
   const elsewhere = isElsewhere(own, usual);
   const wrong = cell?.differs === true || elsewhere;
-  const look = own === undefined ? styles.missing : cell === undefined ? styles.logged : styles.applied;
+  const look = own === undefined ? marks.rule : cell === undefined ? marks.epochSoft : marks.epoch;
   const word = wrong ? (isFirst ? '≠' : '') : cell?.effective === false ? 'again' : '';
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut; the list of events is the way by key
     <g className={colour(own)} onClick={() => cell !== undefined && onSelect(cell.event)}>
-      <rect
+      <Tile
         {...box}
         width={COLUMN - 4}
-        rx={6}
-        className={`${wrong ? (isFirst ? styles.firstWrong : styles.wrong) : look} ${cell?.event === marked ? styles.latest : ''}`}
+        {...(wrong ? { look: marks.wrong, ink: 'fault', size: 18 } : { look, size: 14 })}
+        words={elsewhere && own !== undefined ? commandText(own) : word}
+        isLatest={cell?.event === marked}
+        mono
       />
-      <text
-        x={box.x + COLUMN / 2 - 2}
-        y={box.y + box.height / 2 + 6}
-        className={wrong ? styles.wrongWord : styles.command}
-      >
-        {elsewhere && own !== undefined ? commandText(own) : word}
-      </text>
     </g>
   );
 }
@@ -193,7 +207,8 @@ function firstWrong(cells: readonly StateCell[], own: Log, usual: Log): number {
   return cells.find(isWrong)?.index ?? 0;
 }
 
-type Look = 'same' | 'behind' | 'different';
+const LOOKS = { same: marks.good, behind: marks.open, different: marks.wrong };
+type Look = keyof typeof LOOKS;
 
 /** How a replica's state stands to that of the others. */
 function lookOf(cells: readonly StateCell[], length: number): Look {
@@ -204,7 +219,7 @@ function lookOf(cells: readonly StateCell[], length: number): Look {
 interface StateProps {
   readonly one: ProcessState;
   readonly look: Look;
-  readonly box: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
+  readonly box: Box;
   readonly wide: boolean;
   /** Somewhere states differ after the same log: the times of the last changes tell why. */
   readonly timed: boolean;
@@ -215,23 +230,25 @@ function State({ one, look, box, wide, timed }: StateProps) {
   const [x, y] = [box.x + 9, box.y + box.height / 2];
   if (one.status === 'crashed')
     return (
-      <text x={x} y={y + 6} className={styles.lost}>
+      <Label x={x} y={y + 6} ink="fault">
         {wide ? 'state lost' : 'lost'}
-      </text>
+      </Label>
     );
-  const most = Math.floor((wide ? TEXT.wide : TEXT.narrow) / Math.max(1, items.length));
+  const room = wide ? TEXT.wide : TEXT.narrow;
+  const shown = items.slice(0, Math.floor(room / (AROUND + 1)));
+  const most = Math.floor(room / Math.max(1, shown.length)) - AROUND;
   return (
     <>
-      <rect {...box} rx={8} className={styles[look]} />
-      <text x={x} y={y + (timed ? -1 : 6)} className={styles.state}>
-        {items.map(([key, { text }]) => `${key}=${text.length > most ? `…${text.slice(-most)}` : text}`).join(' ') ||
+      <rect {...box} rx={8} className={LOOKS[look]} />
+      <Reading x={x} y={y + (timed ? -1 : 6)} size={wide ? 19 : 15}>
+        {shown.map(([key, { text }]) => `${key}=${text.length > most ? `…${text.slice(-most)}` : text}`).join(' ') ||
           '–'}
         {timed && items[0] !== undefined && (
-          <tspan x={x} dy={16} className={styles.small}>
+          <Phrase x={x} dy={16} size={13} ink="muted" mono>
             at {timeText(items[0][1].changed)}
-          </tspan>
+          </Phrase>
         )}
-      </text>
+      </Reading>
     </>
   );
 }
@@ -247,12 +264,13 @@ interface TravellingProps {
 
 /** Entries on their way from the log to a replica. */
 function Travelling({ world, replicas, x, y, first, colour }: TravellingProps) {
-  return world.flights.map(({ message, copy, to, type, payload, sentAt, arrivesAt }) => {
+  return world.flights.map((flight) => {
+    const { message, copy, to, type, payload } = flight;
     if (type !== 'Entries') return null;
     const { after, entries } = payload as Entries; // what `messages.ts` says of this type
     if (after + 1 < first) return null;
-    const way = (world.at - sentAt) / Math.max(1, arrivesAt - sentAt);
-    const top = 41 + (y(replicas.indexOf(to)) - 41) * way;
+
+    const top = 41 + (y(replicas.indexOf(to)) - 41) * shareGone(flight, world.at);
     return (
       <circle
         key={`${message}/${copy}`}

@@ -1,11 +1,12 @@
 /** The saw-tooth: the congestion window grows until a segment is lost, and is halved. */
+
 import { line, scaleLinear } from 'd3';
 import { useId, useMemo } from 'react';
 import { listOf } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
-import type { FigureProps } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import marks from '../../views/figure/marks.module.css';
+import { Cross, type FigureProps, Label, Note, Panel, type Size } from '../../views/figure/parts.ts';
 import styles from './congestion-figure.module.css';
 import { tcpProcess } from './machine.ts';
 import type { TcpContext } from './state.ts';
@@ -34,7 +35,7 @@ export function CongestionWindow({ world, trace, scenario }: FigureProps) {
   const last = Math.max(...courses.map(({ points }) => points.at(-1)?.at ?? 0));
   const end = last > 0 && last < scenario.duration * 0.8 ? last * 1.04 : scenario.duration;
   return (
-    <Fitted label={describe(courses, world.at)} least={150 * courses.length}>
+    <Panel label={describe(courses, world.at)} least={150 * courses.length}>
       {({ width, height }) =>
         courses.map((course, place) => (
           <g key={course.sender.id} transform={`translate(0 ${(place * height) / courses.length})`}>
@@ -48,7 +49,7 @@ export function CongestionWindow({ world, trace, scenario }: FigureProps) {
           </g>
         ))
       }
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -62,7 +63,7 @@ function courseOf(trace: FigureProps['trace'], sender: TcpContext): Course {
 
 interface ChartProps {
   readonly course: Course;
-  readonly size: { readonly width: number; readonly height: number };
+  readonly size: Size;
   readonly now: TrueTime;
   readonly end: TrueTime;
   /** Whether there are several, so that each needs its name. */
@@ -90,22 +91,22 @@ function Chart({ course, size: { width, height }, now, end, named }: ChartProps)
         <rect x={left} y={0} width={Math.max(0, x(now) - left)} height={height} />
       </clipPath>
       {slowStarts.map(({ from, to }) => (
-        <rect key={from} x={x(from)} y={top} width={x(to) - x(from)} height={bottom - top} className={styles.phase} />
+        <rect key={from} x={x(from)} y={top} width={x(to) - x(from)} height={bottom - top} className={marks.track} />
       ))}
       {y.ticks(height > 200 ? 4 : 2).map((tick) => (
-        <text key={tick} x={left - 8} y={y(tick) + 4} className={styles.bytes}>
+        <Note key={tick} x={left - 8} y={y(tick) + 4} size={12} anchor="end" mono>
           {tick}
-        </text>
+        </Note>
       ))}
       {x.ticks(Math.floor(width / 130)).map((tick) => (
-        <text key={tick} x={x(tick)} y={height - 8} className={styles.time}>
+        <Note key={tick} x={x(tick)} y={height - 8} size={12} anchor="middle" mono>
           {tick / 1e6} s
-        </text>
+        </Note>
       ))}
-      <text x={8} y={16} className={styles.title}>
+      <Note x={8} y={16}>
         {named ? `${sender.id} to ${sender.peer}, bytes` : 'bytes in flight allowed'}
-      </text>
-      <path d={`M${left} ${top}V${bottom}H${right}`} className={styles.axis} />
+      </Note>
+      <path d={`M${left} ${top}V${bottom}H${right}`} className={marks.axis} />
       {capacity !== undefined && (
         <Capacity bytes={capacity} y={y(capacity)} left={left} right={right} beside={beside > 0} />
       )}
@@ -142,7 +143,7 @@ function Capacity({ bytes, y, left, right, beside }: CapacityProps) {
   return (
     <>
       <path d={`M${left} ${y}H${right}`} className={styles.capacity} />
-      <text className={styles.capacityWords} y={beside ? y - 2 : 16} x={right + 8}>
+      <Note y={beside ? y - 2 : 16} x={right + 8} ink="good">
         {beside ? (
           <>
             <tspan x={right + 8}>the path can</tspan>
@@ -151,11 +152,11 @@ function Capacity({ bytes, y, left, right, beside }: CapacityProps) {
             </tspan>
           </>
         ) : (
-          <tspan x={right} className={styles.end}>
+          <tspan x={right} textAnchor="end">
             path holds {Math.round(bytes)}
           </tspan>
         )}
-      </text>
+      </Note>
     </>
   );
 }
@@ -178,15 +179,14 @@ interface CutProps {
 }
 
 function CutMark({ cut, x, y, latest, right }: CutProps) {
-  const size = latest ? 8 : 6;
   const words = cut.reason === 'timeout' ? 'timeout' : cut.lost ? 'segment lost' : 'no segment was lost';
   return (
-    <g transform={`translate(${x} ${y - 13})`} className={latest ? styles.latest : styles.cut}>
-      <path d={`M${-size} ${-size}L${size} ${size}M${size} ${-size}L${-size} ${size}`} />
+    <g transform={`translate(${x} ${y - 13})`}>
+      <Cross x={0} y={0} arm={latest ? 8 : 5} />
       {latest && (
-        <text x={Math.min(0, right - x - 10)} y={-14} className={styles.middle}>
+        <Label x={Math.min(0, right - x - 10)} y={-14} anchor="middle" ink="fault">
           {words}
-        </text>
+        </Label>
       )}
     </g>
   );
@@ -210,13 +210,13 @@ function Phases({ course: { slowStarts, points }, x, bottom, now }: PhasesProps)
   const isFree = room > 250 && middle - 80 > x(0) + 80;
   return (
     <>
-      <text x={x(first.to) - 6 < x(0) + 76 ? x(0) + 6 : x(first.to) - 76} y={bottom - 8} className={styles.phaseName}>
+      <Label x={x(first.to) - 6 < x(0) + 76 ? x(0) + 6 : x(first.to) - 76} y={bottom - 8} ink="muted">
         slow start
-      </text>
+      </Label>
       {now > first.to && isFree && (
-        <text x={middle} y={bottom - 8} className={`${styles.phaseName} ${styles.middle}`}>
+        <Label x={middle} y={bottom - 8} ink="muted" anchor="middle">
           congestion avoidance
-        </text>
+        </Label>
       )}
     </>
   );

@@ -1,12 +1,11 @@
 /** A drawing for each way in which a stream flows: from S1 to S2, and back where both send. */
+
 import type { ReactNode } from 'react';
 import { listOf } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { World } from '../../sim/world.ts';
-import type { FigureProps } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
-import type { Size } from '../../views/ui/use-size.ts';
+import { type FigureProps, Panel, type Size } from '../../views/figure/parts.ts';
 import { tcpProcess } from './machine.ts';
 import type { TcpContext } from './state.ts';
 
@@ -36,7 +35,7 @@ export function Directions({ world, selection, describe, draw }: DirectionsProps
   const directions = directionsOf(world, selection?.kind === 'process' ? selection.process : undefined);
   const label = listOf(directions.map(describe)) || 'No end has anything to send in this run.';
   return (
-    <Fitted label={label} least={170 * directions.length}>
+    <Panel label={label} least={170 * directions.length}>
       {({ width, height }) =>
         directions.map((direction, place) => (
           <g key={direction.sender.id} transform={`translate(0 ${(place * height) / directions.length})`}>
@@ -44,6 +43,6 @@ export function Directions({ world, selection, describe, draw }: DirectionsProps
           </g>
         ))
       }
-    </Fitted>
+    </Panel>
   );
 }

@@ -1,5 +1,5 @@
 /** The drawings of the four protocols, by name. */
-import type { Figures } from '../../views/figure.ts';
+import type { Figures } from '../../views/figure/parts.ts';
 import { CongestionWindow } from './congestion-figure.tsx';
 import { FlowTank } from './flow-figure.tsx';
 import { ConnectionLadder } from './ladder-figure.tsx';

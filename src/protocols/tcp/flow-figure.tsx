@@ -1,8 +1,8 @@
 /** Flow control as a tank: segments fill the receiver's buffer, its application empties it, and the room left is announced. */
+
 import type { World } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import { MessageMark } from '../../views/figure/message-mark.tsx';
-import type { FigureProps } from '../../views/figure.ts';
+import { type FigureProps, Label, MessageMark, Name, Note } from '../../views/figure/parts.ts';
 import { type Direction, Directions } from './directions.tsx';
 import styles from './flow-figure.module.css';
 import { messageOf } from './messages.ts';
@@ -50,32 +50,32 @@ function Tank({ sender, receiver, world, width, height }: TankProps) {
         rx={10}
         className={room === 0 ? marks.crashed : styles.sender}
       />
-      <text x={12 + box / 2} y={22} textAnchor="middle" className={marks.name}>
+      <Name x={12 + box / 2} y={22} anchor="middle">
         {sender.id}
-      </text>
-      <text x={12 + box / 2} y={(TOP + bottom) / 2 + 4} className={room === 0 ? styles.bigStopped : styles.big}>
+      </Name>
+      <Label x={12 + box / 2} y={(TOP + bottom) / 2 + 4} size={34} ink={room === 0 ? 'fault' : 'plain'} anchor="middle">
         {room}
-      </text>
-      <text x={12 + box / 2} y={(TOP + bottom) / 2 + 26} className={styles.words}>
+      </Label>
+      <Note x={12 + box / 2} y={(TOP + bottom) / 2 + 26} anchor="middle">
         {room === 0 ? (wide ? 'window closed: it waits' : 'waits') : wide ? 'bytes it may still send' : 'may send'}
-      </text>
-      <text x={left + tank / 2} y={22} textAnchor="middle" className={marks.name}>
+      </Note>
+      <Name x={left + tank / 2} y={22} anchor="middle">
         {receiver.id}
         {wide && `: buffer of ${buffer} bytes`}
-      </text>
+      </Name>
       <rect x={left} y={bottom - level} width={tank} height={level} className={styles.water} />
       <path d={`M${left} ${TOP}V${bottom}H${left + tank}V${TOP}`} className={styles.tank} />
-      <text x={left + tank / 2} y={Math.min(bottom - 10, bottom - level + 42)} className={styles.big}>
+      <Label x={left + tank / 2} y={Math.min(bottom - 10, bottom - level + 42)} size={34} anchor="middle">
         {filled}
-      </text>
+      </Label>
       <path d={`M${left + tank / 2} ${bottom}v14`} className={styles.tap} />
-      <text x={Math.min(left + tank / 2, width - (wide ? 130 : 62))} y={height - 10} className={styles.words}>
+      <Note x={Math.min(left + tank / 2, width - (wide ? 130 : 62))} y={height - 10} anchor="middle">
         {readEvery === 0
           ? 'read at once'
           : wide
             ? `application reads ${readBytes} every ${readEvery / 1000} ms`
             : `${readBytes} / ${readEvery / 1000} ms`}
-      </text>
+      </Note>
       <Ways from={12 + box} to={left} bottom={bottom} isShut={room === 0} wide={wide} />
       {world.flights.map((flight) => {
         const segment = messageOf(flight)?.payload;
@@ -108,15 +108,21 @@ function Ways({ from, to, bottom, isShut, wide }: WaysProps) {
   return (
     <>
       <path d={`M${from} ${TOP + 26}H${to}`} className={isShut ? styles.shut : styles.pipe} />
-      <path d={`M${to} ${bottom - 26}H${from + 3}m9 -6l-9 6l9 6`} className={styles.back} />
+      <path d={`M${to} ${bottom - 26}H${from + 3}m9 -6l-9 6l9 6`} className={marks.axis} />
       {wide && (
         <>
-          <text x={(from + to) / 2} y={TOP + 62} className={isShut ? styles.stopped : styles.words}>
+          <Label
+            x={(from + to) / 2}
+            y={TOP + 62}
+            size={isShut ? 16 : 13}
+            ink={isShut ? 'fault' : 'muted'}
+            anchor="middle"
+          >
             {isShut ? '× nothing may be sent' : 'data'}
-          </text>
-          <text x={(from + to) / 2} y={bottom - 48} className={styles.words}>
+          </Label>
+          <Note x={(from + to) / 2} y={bottom - 48} anchor="middle">
             room that is left
-          </text>
+          </Note>
         </>
       )}
     </>

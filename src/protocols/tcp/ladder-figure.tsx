@@ -1,11 +1,10 @@
 /** A connection from top to bottom: the states of both ends, the segments between them, and the time before any data travels. */
+
 import { useMemo } from 'react';
 import { count, lengthText } from '../../base/words.ts';
 import type { World } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps } from '../../views/figure.ts';
-import { shareGone } from '../../views/stage/scene.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { type FigureProps, Label, Name, Panel, shareGone, Tile } from '../../views/figure/parts.ts';
 import { type Exchange, type Ladder, ladderOf, type StateChange } from './ladder.ts';
 import styles from './ladder-figure.module.css';
 import { wordsOf } from './messages.ts';
@@ -39,7 +38,7 @@ export function ConnectionLadder({ world, trace, selection }: FigureProps) {
   const ladder = useMemo(() => ladderOf(trace, world.events, names.split(',')), [trace, world.events, names]);
   const [first = '', second = ''] = names.split(',');
   return (
-    <Fitted label={describe(ladder)} least={HEAD + 5 * ROWS.least}>
+    <Panel label={describe(ladder)} least={HEAD + 5 * ROWS.least}>
       {({ width, height }) => {
         // A connection is seen whole as long as its rows can be read.
         const needed = rowsOf(ladder);
@@ -59,9 +58,9 @@ export function ConnectionLadder({ world, trace, selection }: FigureProps) {
             <NoData ladder={ladder} places={places} isShown={isShown} />
             {[first, second].map((id, side) => (
               <g key={id}>
-                <text x={side === 0 ? 14 : places.right + 4} y={20} className={marks.name}>
+                <Name x={side === 0 ? 14 : places.right + 4} y={20}>
                   {id}
-                </text>
+                </Name>
                 <path d={`M${side === 0 ? places.left : places.right} ${HEAD}V${height - 4}`} className={marks.rule} />
               </g>
             ))}
@@ -85,7 +84,7 @@ export function ConnectionLadder({ world, trace, selection }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -105,24 +104,15 @@ interface StateProps {
 
 function State({ one: { at, states }, x, width, places: { y, row }, isLast }: StateProps) {
   return (
-    <g>
-      <rect
-        x={x}
-        y={y(at) - row / 2 + 2}
-        width={width}
-        height={row - 4}
-        rx={6}
-        className={isLast ? marks.full : marks.track}
-      />
-      <text
-        x={x + width / 2}
-        y={y(at) + 5}
-        className={isLast ? styles.here : styles.state}
-        style={{ fontSize: Math.min(FONT, row * 0.7, width * 0.115) }}
-      >
-        {states.at(-1)}
-      </text>
-    </g>
+    <Tile
+      x={x}
+      y={y(at) - row / 2 + 2}
+      width={width}
+      height={row - 4}
+      look={isLast ? marks.full : marks.track}
+      words={states.at(-1)}
+      size={Math.min(FONT, row * 0.7, width * 0.115)}
+    />
   );
 }
 
@@ -153,9 +143,16 @@ function Segments({ one, goes, places: { y, left, right, row }, world }: Segment
         transform={`translate(${x2} ${y2}) rotate(${angle})`}
       />
       {Math.abs(x2 - from) > WORDS && (
-        <text x={from + (to - from) * middle} y={top + (bottom - top) * middle + 5} className={marks.halo}>
+        <Name
+          x={from + (to - from) * middle}
+          y={top + (bottom - top) * middle + 5}
+          anchor="middle"
+          ink={end === 'lost' ? 'fault' : 'plain'}
+          mono
+          halo
+        >
           {wordsOf(types)}
-        </text>
+        </Name>
       )}
     </g>
   );
@@ -180,10 +177,10 @@ function NoData({ ladder: { exchanges, moments }, places: { y, left, right, row 
     <g>
       <rect x={left} width={right - left} y={y(begun) - row / 2} height={y(until) - y(begun)} className={styles.wait} />
       {data !== undefined && hasRoom && (
-        <text x={right - 10} y={y(begun) + 5} className={styles.waited}>
+        <Label x={right - 10} y={y(begun) + 5} ink="held" anchor="end">
           {lengthText(data - begun)}
           {right - left > 260 && ' without data'}
-        </text>
+        </Label>
       )}
     </g>
   );

@@ -1,11 +1,10 @@
 /** Both ends on the picture of RFC 9293, figure 5: where they are, and which way they came. */
+
 import type { ProcessId } from '../../sim/scenario.ts';
 import { statechartOf } from '../../sim/statechart.ts';
 import type { Flight } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import { MessageMark } from '../../views/figure/message-mark.tsx';
-import type { FigureProps } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { type FigureProps, MessageMark, Name, Panel, Tile } from '../../views/figure/parts.ts';
 import { tcpProcess } from './machine.ts';
 import { stepsNamed, wordsOf } from './messages.ts';
 import { STATES, type StateName } from './state.ts';
@@ -65,7 +64,7 @@ export function TcpStates({ world, trace, selection }: FigureProps) {
     ({ id, state }, place) => `${id} is in ${STATES[state]} by way of ${paths[place]?.join(', ')}`,
   );
   return (
-    <Fitted label={`${label.join('; ')}.`} least={200}>
+    <Panel label={`${label.join('; ')}.`} least={200}>
       {({ width, height }) => {
         const stacked = width < 500;
         const between = stacked ? 0 : Math.min(BETWEEN, width * 0.16);
@@ -102,7 +101,7 @@ export function TcpStates({ world, trace, selection }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -144,9 +143,9 @@ function Chart({ end, path, x: left, y: top, width, height }: ChartProps) {
     path.some((state, index) => state === STATES[from] && path[index + 1] === STATES[to]);
   return (
     <>
-      <text x={left + width / 2} y={top + 19} textAnchor="middle" className={marks.name}>
+      <Name x={left + width / 2} y={top + 19} anchor="middle">
         {end.id}
-      </text>
+      </Name>
       <svg
         x={left}
         y={top + HEAD}
@@ -168,17 +167,15 @@ function Chart({ end, path, x: left, y: top, width, height }: ChartProps) {
             const [x, y] = corner(name);
             const here = name === end.state;
             return (
-              <g key={name}>
-                <rect x={x} y={y} {...BOX} rx={5} className={here ? styles.here : marks.plain} />
-                <text
-                  x={x + BOX.width / 2}
-                  y={y + 19}
-                  textAnchor="middle"
-                  className={here ? styles.hereName : styles.stateName}
-                >
-                  {STATES[name]}
-                </text>
-              </g>
+              <Tile
+                key={name}
+                x={x}
+                y={y}
+                {...BOX}
+                look={here ? marks.full : marks.plain}
+                words={STATES[name]}
+                size={13}
+              />
             );
           })}
       </svg>

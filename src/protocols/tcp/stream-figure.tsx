@@ -1,9 +1,18 @@
 /** A stream as segments on a ruler: what the sender has sent, what travels, what the receiver has, and the hole that holds back the rest. */
+
 import type { Trace } from '../../sim/trace.ts';
 import type { Flight, World } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps } from '../../views/figure.ts';
-import { shareGone } from '../../views/stage/scene.ts';
+import {
+  boxAround,
+  Cross,
+  type FigureProps,
+  Name,
+  Phrase,
+  Reading,
+  shareGone,
+  Tile,
+} from '../../views/figure/parts.ts';
 import { type Direction, Directions } from './directions.tsx';
 import { messageOf, stepsNamed } from './messages.ts';
 import { toOffset } from './sequence.ts';
@@ -19,7 +28,7 @@ const LETTERS = 30;
 const LEAST_CELL = 31;
 
 const SENT = { done: marks.full, flight: marks.good, rest: marks.track };
-const RECEIVED = { done: marks.full, held: marks.held, hole: styles.hole, rest: marks.track };
+const RECEIVED = { done: marks.full, held: marks.held, hole: marks.crashed, rest: marks.track };
 
 interface Cell {
   /** Offsets of its bytes, the first and one beyond the last. */
@@ -53,31 +62,26 @@ function Stream({ sender, receiver, world, trace, width, height }: StreamProps) 
   const travels = world.flights.filter(({ from, to }) => from === sender.id && to === receiver.id);
   const answers = world.flights.filter(({ from, to }) => from === receiver.id && to === sender.id);
   const covered = new Set(travels.map((flight) => offsetIn(flight, sender)));
+  const font = { mono: true, size: step > 40 ? 15 : 12 };
   const visible = (offset: number) => offset >= first && offset < (cells.at(-1)?.to ?? 0);
   return (
     <g>
-      <text x={8} y={top + row / 2 + 5.5} className={marks.name}>
+      <Name x={8} y={top + row / 2 + 5.5}>
         {sender.id}
-      </text>
-      <text x={8} y={bottom + row / 2 + 5.5} className={marks.name}>
+      </Name>
+      <Name x={8} y={bottom + row / 2 + 5.5}>
         {receiver.id}
-      </text>
+      </Name>
       {cells.map((cell) => {
         const [sent, got] = [sentState(sender, cell), receivedState(sender, receiver, cell)];
         const isLost = sent === 'flight' && (got === 'rest' || got === 'hole') && !covered.has(cell.from);
         const middle = x(cell.from) + step / 2;
-        const box = { x: x(cell.from) + 1.5, width: Math.max(2, x(cell.to) - x(cell.from) - 3), height: row, rx: 5 };
+        const box = { x: x(cell.from) + 1.5, width: Math.max(2, x(cell.to) - x(cell.from) - 3), height: row, ...font };
         return (
           <g key={cell.from}>
-            <rect {...box} y={top} className={SENT[sent]} />
-            <text x={middle} y={top + row / 2 + 5.5} className={sent === 'done' ? styles.onDone : styles.number}>
-              {cell.from}
-            </text>
-            <rect {...box} y={bottom} className={RECEIVED[got]} />
-            <text x={middle} y={bottom + row / 2 + 5.5} className={got === 'done' ? styles.onDone : styles.number}>
-              {got === 'hole' ? '?' : got === 'rest' ? '' : cell.from}
-            </text>
-            {isLost && <path d={cross(middle, (top + row + bottom) / 2)} className={styles.lost} />}
+            <Tile {...box} y={top} look={SENT[sent]} words={cell.from} />
+            <Tile {...box} y={bottom} look={RECEIVED[got]} words={got === 'hole' ? '?' : got !== 'rest' && cell.from} />
+            {isLost && <Cross x={middle} y={(top + row + bottom) / 2} arm={8} />}
           </g>
         );
       })}
@@ -87,10 +91,7 @@ function Stream({ sender, receiver, world, trace, width, height }: StreamProps) 
         const y = top + row + shareGone(flight, world.at) * (bottom - top - row - 24);
         return (
           <g key={`${flight.message}/${flight.copy}`}>
-            <rect x={x(offset) + 3} y={y} width={step - 6} height={24} rx={5} className={marks.good} />
-            <text x={x(offset) + step / 2} y={y + 17} className={styles.number}>
-              {offset}
-            </text>
+            <Tile x={x(offset) + 3} y={y} width={step - 6} height={24} look={marks.good} words={offset} {...font} />
           </g>
         );
       })}
@@ -102,10 +103,7 @@ function Stream({ sender, receiver, world, trace, width, height }: StreamProps) 
         const at = Math.min(width - 42, x(next));
         return (
           <g key={`${flight.message}/${flight.copy}`}>
-            <rect x={at - 38} y={y - 12} width={76} height={24} rx={12} className={marks.plain} />
-            <text x={at} y={y + 4.5} className={styles.number}>
-              ack {next}
-            </text>
+            <Tile {...boxAround({ x: at, y }, 76, 24)} look={marks.plain} words={`ack ${next}`} {...font} isRound />
           </g>
         );
       })}
@@ -146,10 +144,6 @@ function offsetIn(flight: Flight, { send, space }: TcpContext): number {
   return toOffset(messageOf(flight)?.payload.seq ?? 0, send.iss, send.una, space);
 }
 
-function cross(x: number, y: number): string {
-  return `M${x - 8} ${y - 8}l16 16m0 -16l-16 16`;
-}
-
 interface LettersProps extends Direction {
   readonly trace: Trace;
   readonly events: number;
@@ -166,8 +160,8 @@ function Letters({ sender, receiver, trace, events, width, y }: LettersProps) {
   const wrote = textOf(sender.id, numberOf(sender), from + 1, text.length);
   const same = receiver.receive.irs === sender.send.iss;
   return (
-    <text x={8} y={y} className={styles.letters}>
-      <tspan className={styles.reader}>application has read </tspan>
+    <Reading x={8} y={y} size={14}>
+      <Phrase ink="muted">application has read </Phrase>
       {text === '' ? 'nothing' : from > 0 ? '…' : ''}
       {[...text.slice(from)].map((letter, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a letter is its place in the stream
@@ -175,7 +169,7 @@ function Letters({ sender, receiver, trace, events, width, y }: LettersProps) {
           {letter}
         </tspan>
       ))}
-    </text>
+    </Reading>
   );
 }
 

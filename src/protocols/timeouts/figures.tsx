@@ -1,11 +1,22 @@
 /** What clients see of their requests beside what really happened, and what every other timeout would have meant. */
+
 import { useMemo, useState } from 'react';
 import { roundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
 import { resolveOptions } from '../../sim/resolve-options.ts';
 import type { Micros } from '../../sim/scenario.ts';
 import { LineChart } from '../../views/chart/line-chart.tsx';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import marks from '../../views/figure/marks.module.css';
+import {
+  Empty,
+  type FigureProps,
+  type Figures,
+  Label,
+  Name,
+  Note,
+  Panel,
+  Phrase,
+  Tile,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { outcomesOf, type RequestOutcome } from './outcomes.ts';
 import { Truth } from './truth.tsx';
@@ -35,7 +46,7 @@ export function Requests({ world, trace, protocol, scenario, onSelect }: FigureP
       >
         {hidden ? 'Show' : 'Hide'}
       </button>
-      <Fitted label={rows.map((one) => describe(one, hidden)).join(' ')} least={HEAD + 34 * count}>
+      <Panel label={rows.map((one) => describe(one, hidden)).join(' ')} least={HEAD + 34 * count}>
         {({ width, height }) => {
           const wide = width >= WIDE;
           const row = Math.min(64, (height - HEAD - 6) / count);
@@ -44,40 +55,47 @@ export function Requests({ world, trace, protocol, scenario, onSelect }: FigureP
           const view = { from: left, to: middle - 10 };
           return (
             <>
-              <text className={styles.head} x={left} y={17}>
+              <Note x={left} y={17}>
                 {wide ? 'What the client sees' : 'Client sees'}
-              </text>
-              <text className={styles.head} x={middle + 14} y={17}>
+              </Note>
+              <Note x={middle + 14} y={17}>
                 What happened
-              </text>
+              </Note>
               {rows.map((one, place) => (
                 <g
                   key={one.send}
                   transform={`translate(0 ${HEAD + place * row})`}
                   onPointerDown={() => onSelect({ kind: 'event', event: one.send })}
                 >
-                  <text className={styles.name} x={14} y={row / 2 + 5}>
+                  <Name x={14} y={row / 2 + 5}>
                     {one.client}
-                    {wide && <tspan className={styles.operation}> {one.op}</tspan>}
-                  </text>
+                    {wide && (
+                      <Phrase ink="muted" size={13} mono dx={5}>
+                        {one.op}
+                      </Phrase>
+                    )}
+                  </Name>
                   <Seen one={one} timeout={timeout} now={world.at} {...view} row={row} />
                   {hidden ? (
-                    <g className={styles.hidden}>
-                      <rect x={middle + 14} y={4} width={width - middle - 26} height={row - 8} rx={5} />
-                      <text x={(middle + width) / 2} y={row / 2 + 8}>
-                        ?
-                      </text>
-                    </g>
+                    <Tile
+                      x={middle + 14}
+                      y={4}
+                      width={width - middle - 26}
+                      height={row - 8}
+                      look={marks.track}
+                      words="?"
+                      size={22}
+                    />
                   ) : (
                     <Truth one={one} world={world} from={middle + 14} to={width - 12} row={row} />
                   )}
                 </g>
               ))}
-              <line className={styles.middle} x1={middle} x2={middle} y1={4} y2={HEAD + count * row} />
+              <line className={marks.rule} x1={middle} x2={middle} y1={4} y2={HEAD + count * row} />
             </>
           );
         }}
-      </Fitted>
+      </Panel>
     </div>
   );
 }
@@ -91,17 +109,26 @@ interface SeenProps {
   readonly row: number;
 }
 
+const WAITED = { waiting: styles.waiting, unknown: marks.held, failed: marks.held, answered: marks.good };
+
 /** The time that the client waits, against its timeout. */
 function Seen({ one, timeout, now, from, to, row }: SeenProps) {
   const waited = Math.min(one.after ?? now - one.sentAt, timeout * BEYOND);
   const x = (time: Micros) => from + ((to - from) * time) / (timeout * BEYOND);
   return (
-    <g data-seen={one.seen} className={styles.seen}>
-      <rect className={styles.track} x={from} y={5} width={x(timeout) - from} height={row - 10} rx={5} />
-      <rect className={styles.waited} x={from} y={5} width={Math.max(3, x(waited) - from)} height={row - 10} rx={5} />
-      <text x={from + 9} y={row / 2 + 5}>
+    <g>
+      <rect className={marks.track} x={from} y={5} width={x(timeout) - from} height={row - 10} rx={5} />
+      <rect
+        className={WAITED[one.seen]}
+        x={from}
+        y={5}
+        width={Math.max(3, x(waited) - from)}
+        height={row - 10}
+        rx={5}
+      />
+      <Label x={from + 9} y={row / 2 + 5} size={14}>
         {seenText(one, to - from > 190)}
-      </text>
+      </Label>
     </g>
   );
 }
@@ -142,7 +169,7 @@ export function HowLong({ trace, protocol, scenario }: FigureProps) {
     trips,
     Array.from({ length: CHOICES + 1 }, (_, index) => Math.round((index * most) / CHOICES)),
   );
-  if (took.length < 2) return <p className={styles.few}>This run has too few replies to compare timeouts.</p>;
+  if (took.length < 2) return <Empty>This run has too few replies to compare timeouts.</Empty>;
   const x = { title: 'timeout, ms', domain: [0, most / MS] as const };
   const references = [{ id: 'timeout', axis: 'x', value: timeout / MS, title: 'this run' } as const];
   const latest = Math.max(...choices.map(({ detection }) => detection)) / MS;

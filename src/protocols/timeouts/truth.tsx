@@ -1,5 +1,8 @@
 /** What happened to one request: on its way to the server, at the server, and on the way back. */
+
 import type { World } from '../../sim/world.ts';
+import marks from '../../views/figure/marks.module.css';
+import { Cross, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import type { RequestOutcome } from './outcomes.ts';
 
@@ -21,18 +24,21 @@ export function Truth({ one, world, from, to, row }: TruthProps) {
   const reply: Flight = !done ? 'ahead' : (REPLY[truth] ?? 'ahead');
   const arrow = Math.min(86, (to - from) * 0.22);
   const box = { from: from + arrow + 5, to: to - arrow - 5 };
-  const middle = (box.from + box.to) / 2;
+
   const long = box.to - box.from > 118;
   const word = done ? 'executed' : status === 'up' ? (truth === 'request lost' ? 'not executed' : 'works') : status;
   return (
     <g>
       <Arrow flight={request} from={from} to={from + arrow} y={row / 2} />
-      <g data-done={done} data-status={status} className={styles.server}>
-        <rect x={box.from} y={5} width={box.to - box.from} height={row - 10} rx={5} />
-        <text x={middle} y={row / 2 + 5}>
-          {long ? `${server} ${word}` : word === 'not executed' ? 'no' : word}
-        </text>
-      </g>
+      <Tile
+        x={box.from}
+        y={5}
+        width={box.to - box.from}
+        height={row - 10}
+        look={done ? marks.good : status === 'up' ? marks.plain : marks.crashed}
+        words={long ? `${server} ${word}` : word === 'not executed' ? 'no' : word}
+        size={14}
+      />
       <Arrow flight={reply} from={to - arrow} to={to} y={row / 2} />
     </g>
   );
@@ -58,11 +64,7 @@ function Arrow({ flight, from, to, y }: ArrowProps) {
   return (
     <g data-flight={flight} className={styles.arrow}>
       <path d={`M${from} ${y}H${end}`} />
-      {flight === 'lost' ? (
-        <path d={`M${end - 7} ${y - 7}l14 14m0 -14l-14 14`} />
-      ) : (
-        <path d={`M${end - 7} ${y - 5}l7 5l-7 5`} />
-      )}
+      {flight === 'lost' ? <Cross x={end} y={y} /> : <path d={`M${end - 7} ${y - 5}l7 5l-7 5`} />}
     </g>
   );
 }

@@ -1,12 +1,12 @@
 /** Each request as a stem that grows until its reply comes, against the timeout 2d + r: solid where delays have a bound. */
+
 import { scaleLinear } from 'd3';
 import { useMemo } from 'react';
 import { count } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Scenario, TrueTime } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import { Cross, type FigureProps, type Figures, Label, Name, Panel } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { timingProcess } from './process.ts';
 import { type Outage, outagesOf, type RoundTrip, roundTripsOf } from './round-trips.ts';
@@ -30,7 +30,7 @@ export function RoundTrips({ world, trace, scenario, onSelect }: FigureProps) {
   const end = Math.max(at, Math.min(scenario.duration, SPAN));
   const start = Math.max(0, end - SPAN);
   return (
-    <Fitted label={inWords(trips)} least={180} usual={{ width: 620, height: 290 }}>
+    <Panel label={inWords(trips)} least={180} usual={{ width: 620, height: 290 }}>
       {({ width, height }) => {
         const x = scaleLinear([start, end], [EDGE, width - EDGE]);
         const y = scaleLinear(
@@ -55,18 +55,18 @@ export function RoundTrips({ world, trace, scenario, onSelect }: FigureProps) {
                 />
               ),
             )}
-            <text x={width - EDGE - 4} y={y(bound) - 10} className={styles.limitWord}>
+            <Name x={width - EDGE - 4} y={y(bound) - 10} anchor="end" halo>
               2d + r = {Math.round(bound / 1000)} ms
-            </text>
+            </Name>
             {timeout < bound && (
-              <text x={width - EDGE - 4} y={y(timeout) - 8} className={`${styles.limitWord} ${styles.tooEarly}`}>
+              <Name x={width - EDGE - 4} y={y(timeout) - 8} ink="fault" anchor="end" halo>
                 timeout {Math.round(timeout / 1000)} ms
-              </text>
+              </Name>
             )}
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -88,13 +88,13 @@ function Limit({ scenario: { model }, x, y, bottom }: LimitProps) {
   return (
     <>
       <line x1={x(start)} x2={x(bounded)} y1={y} y2={y} className={styles.loose} />
-      {bounded < end && <line x1={x(bounded)} x2={x(end)} y1={y} y2={y} className={styles.limit} />}
+      {bounded < end && <line x1={x(bounded)} x2={x(end)} y1={y} y2={y} className={marks.truth} />}
       {bounded > start && bounded < end && (
         <>
           <line x1={x(bounded)} x2={x(bounded)} y1={4} y2={bottom} className={styles.gst} />
-          <text x={x(bounded) + 8} y={20} className={styles.gstWord}>
+          <Label x={x(bounded) + 8} y={20} ink="accent">
             {x(end) - x(bounded) > 220 ? 'GST: delays are bounded' : 'GST'}
-          </text>
+          </Label>
         </>
       )}
     </>
@@ -114,9 +114,9 @@ function Outages({ outages, name, now, x, height }: OutagesProps) {
   return outages.map(({ kind, from, to = now }) => (
     <g key={from}>
       <rect x={x(from)} y={0} width={Math.max(2, x(to) - x(from))} height={height - FOOT} className={styles.down} />
-      <text x={x(from)} y={height - 10} className={marks.name}>
+      <Name x={x(from)} y={height - 10}>
         {name} {kind === 'crash' ? 'has crashed' : 'is paused'}
-      </text>
+      </Name>
     </g>
   ));
 }
@@ -139,10 +139,10 @@ function Stem({ trip: { took, suspicion }, x, top, bottom, onPress }: StemProps)
         ? styles.wrong
         : styles.right;
   return (
-    <g className={`${look} ${styles.pressed}`} onPointerDown={onPress}>
+    <g className={`${look} ${marks.pressable}`} onPointerDown={onPress}>
       <line x1={x} x2={x} y1={bottom} y2={top} className={styles.stem} />
       {took !== undefined && <circle cx={x} cy={top} r={5} />}
-      {suspicion?.isFalse === false && <path d={`M${x - 5},${top - 5}l10,10m0,-10l-10,10`} className={styles.cross} />}
+      {suspicion?.isFalse === false && <Cross x={x} y={top} arm={5} look={styles.stem} />}
     </g>
   );
 }

@@ -1,10 +1,20 @@
 /** Each write on one axis of true time: what its server's clock said, the timestamp, and the wait until it has passed. */
+
 import { scaleLinear } from 'd3';
 import { inMs } from '../../base/words.ts';
 import { amount } from '../../views/clocks/clock-track.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import {
+  Cross,
+  Empty,
+  type FigureProps,
+  type Figures,
+  Label,
+  Name,
+  Note,
+  Panel,
+  Reading,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { inversionOf, type Write, writesOf } from './writes.ts';
 
@@ -15,18 +25,14 @@ const FOOT = 28;
 /** Height of a row that can be read, px. */
 const ROW = { least: 46, most: 104 };
 
-const TICK = `${marks.small} ${marks.middle}`;
-/** The timestamp, beside its mark. */
-const RIGHT = `${marks.value} ${marks.halo}`;
-const LEFT = `${RIGHT} ${marks.end}`;
+/** Room for the timestamp beside its mark, px. */
 const STAMP = 64;
-const WAITED = `${styles.waited} ${marks.halo}`;
 
 export function Intervals({ world, trace, selection, onSelect }: FigureProps) {
   const writes = writesOf(trace).filter(({ event }) => event < world.events);
-  if (writes.length === 0) return <p className={marks.empty}>No write has a timestamp yet.</p>;
+  if (writes.length === 0) return <Empty>No write has a timestamp yet.</Empty>;
   return (
-    <Fitted
+    <Panel
       label={writes.slice(-4).map(inWords).join('. ')}
       least={HEAD + FOOT + ROW.least * Math.min(2, writes.length)}
       usual={{ width: 600, height: HEAD + FOOT + 76 * Math.min(4, Math.max(2, writes.length)) }}
@@ -52,12 +58,12 @@ export function Intervals({ world, trace, selection, onSelect }: FigureProps) {
             {x.ticks(Math.max(2, Math.floor((width - NAMES) / 110))).map((tick) => (
               <g key={tick}>
                 <line className={marks.rule} x1={x(tick)} x2={x(tick)} y1={HEAD} y2={bottom} />
-                <text className={TICK} x={x(tick)} y={16}>
+                <Note x={x(tick)} y={16} anchor="middle">
                   {tick / 1000} ms
-                </text>
+                </Note>
               </g>
             ))}
-            {now < width && <line className={styles.now} x1={now} x2={now} y1={HEAD - 4} y2={bottom} />}
+            {now < width && <line className={marks.open} x1={now} x2={now} y1={HEAD - 4} y2={bottom} />}
             {shown.map((write, place) => (
               <Row
                 key={write.name}
@@ -75,7 +81,7 @@ export function Intervals({ world, trace, selection, onSelect }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -101,14 +107,14 @@ function Row({ write, x, right, top, height, now, isKnown, chosen, onSelect }: R
   const waited = end - at < 1000 && isKnown ? 'no wait' : `${isKnown ? 'waited' : 'waits'} ${amount(end - at)}`;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut; the list of events is the way by key
-    <g className={styles.write} onClick={onSelect}>
+    <g className={marks.pressable} onClick={onSelect}>
       <title>{inWords(write)}</title>
-      <text className={chosen ? styles.chosen : marks.name} x={12} y={interval + 5}>
+      <Name x={12} y={interval + 5} ink={chosen ? 'accent' : 'plain'}>
         {label}
-      </text>
-      <text className={marks.small} x={12} y={wait + 4}>
+      </Name>
+      <Note x={12} y={wait + 4}>
         {server}
-      </text>
+      </Note>
       <rect
         className={marks.room}
         x={x(earliest)}
@@ -121,14 +127,14 @@ function Row({ write, x, right, top, height, now, isKnown, chosen, onSelect }: R
       <line className={styles.wait} x1={x(at)} x2={x(end)} y1={wait} y2={wait} />
       <line className={styles.passed} x1={x(timestamp)} x2={x(timestamp)} y1={interval} y2={wait + 8} />
       <path className={marks.belief} d={`M${x(timestamp)} ${interval - 11}l11 11l-11 11l-11 -11z`} />
-      <text className={isRight ? RIGHT : LEFT} x={x(timestamp) + (isRight ? 16 : -16)} y={interval + 5}>
+      <Reading x={x(timestamp) + (isRight ? 16 : -16)} y={interval + 5} anchor={isRight ? 'start' : 'end'} halo>
         {(timestamp / 1000).toFixed(1)}
-      </text>
-      {isLost && <path className={styles.lost} d={`M${x(end) - 8} ${wait - 8}l16 16m0 -16l-16 16`} />}
+      </Reading>
+      {isLost && <Cross x={x(end)} y={wait} arm={8} />}
       {isKnown && <circle className={marks.full} cx={x(end)} cy={wait} r={8} />}
-      <text className={WAITED} x={x(at) + 8} y={wait - 8}>
+      <Note x={x(at) + 8} y={wait - 8} ink="held" halo>
         {isLost ? 'lost' : waited}
-      </text>
+      </Note>
     </g>
   );
 }
@@ -145,11 +151,11 @@ function Verdict({ writes, events, x, y }: VerdictProps) {
   const inverted = inversionOf(writes, known);
   if (inverted === undefined && (writes.length < 2 || known.length === 0)) return null;
   return (
-    <text className={inverted ? styles.wrong : styles.right} x={x} y={y} textAnchor="middle">
+    <Label x={x} y={y} anchor="middle" ink={inverted ? 'fault' : 'good'}>
       {inverted
         ? `✗ ${inverted[1].label} came after ${inverted[0].label}, but has the lower timestamp`
         : '✓ Later writes have higher timestamps'}
-    </text>
+    </Label>
   );
 }
 

@@ -1,15 +1,26 @@
 /** The transaction under way: who has voted what, what is on disk, and who waits for the coordinator to decide. */
 
 import { useMemo } from 'react';
-import { own } from '../../base/own.ts';
 import { toneClass } from '../../marks/tone.ts';
 import { stateOf } from '../../sim/define/kind.ts';
+import type { Tone } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
-import type { ProcessState, World } from '../../sim/world.ts';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
+import type { Flight, ProcessState, World } from '../../sim/world.ts';
+import marks from '../../views/figure/marks.module.css';
+import {
+  type Box,
+  type FigureProps,
+  type Figures,
+  Label,
+  MessageMark,
+  Name,
+  Note,
+  Panel,
+  type Point,
+  Tile,
+} from '../../views/figure/parts.ts';
 import { coordinator, coordinatorStorage } from './coordinator.ts';
-import styles from './figures.module.css';
+import { messageOf } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant, participantStorage } from './participant.ts';
 import { type Transaction, transactionsOf } from './transactions.ts';
@@ -23,6 +34,7 @@ const COORDINATOR = { wide: 150, narrow: 88 };
 /** From this width on there is room for words and for earlier transactions. */
 const WIDE = 520;
 const BAR = 30;
+const ENDED = { commit: 'committed', abort: 'aborted' };
 
 export function Transactions({ world, trace }: FigureProps) {
   const all = useMemo(() => transactionsOf(trace, world.events), [trace, world.events]);
@@ -34,7 +46,7 @@ export function Transactions({ world, trace }: FigureProps) {
   );
   const doubtful = participants.filter((one) => now !== undefined && isInDoubt(one, now));
   return (
-    <Fitted label={describe(now, doubtful, manager)} least={40 * participants.length + HEAD}>
+    <Panel label={describe(now, doubtful, manager)} least={40 * participants.length + HEAD}>
       {({ width, height }) => {
         const wide = width >= WIDE;
         const row = Math.min(112, (height - HEAD - 8) / participants.length);
@@ -48,9 +60,9 @@ export function Transactions({ world, trace }: FigureProps) {
             {earlier.map((one, place) => (
               <Past key={one.txn} transaction={one} x={NAMES + place * EARLIER} middle={middle} of={participants} />
             ))}
-            <text x={first + 4} y={20} className={styles.title}>
+            <Name x={first + 4} y={20} mono>
               {now === undefined ? 'No transaction yet' : wide ? `Transaction ${now.txn}: ${now.write}` : now.write}
-            </text>
+            </Name>
             {participants.map((one, place) => (
               <Row key={one.id} one={one} now={now} world={world} y={middle(place)} first={first} lane={lane} />
             ))}
@@ -66,7 +78,7 @@ export function Transactions({ world, trace }: FigureProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -91,59 +103,50 @@ function Row({ one, now, world, y, first, lane }: RowProps) {
   const vote = now?.votes.get(one.id);
   const outcome = now?.decisions.get(one.id);
   const doubt = now !== undefined && isInDoubt(one, now);
+  const bar = { x: lane.from, y: y - BAR / 2, height: BAR };
+  const isLatest = now?.latest === one.id;
   const length = lane.to - lane.from;
   const isBusy = world.flights.some(({ from, to }) => [from, to].includes(one.id) && [from, to].some(isCoordinator));
   return (
     <g>
-      <text x={12} y={y + 5} className={down ? styles.nameDown : styles.name}>
+      <Name x={12} y={y + 5} isDown={down}>
         {one.id}
-      </text>
-      <line x1={lane.from} x2={lane.to} y1={y} y2={y} className={styles.lane} />
+      </Name>
+      <line x1={lane.from} x2={lane.to} y1={y} y2={y} className={marks.rule} />
       {vote !== undefined && (
         <g className={toneClass(vote.yes ? 'seeking' : 'neutral')}>
-          <rect
-            x={first}
-            y={y - BAR / 2}
-            width={VOTE}
-            height={BAR}
-            rx={7}
-            className={`${styles.vote} ${now?.latest === one.id && outcome === undefined ? styles.latest : ''}`}
-          />
+          <Tile {...bar} x={first} width={VOTE} look={marks.toneSoft} isLatest={isLatest && outcome === undefined} />
           {(doubt || outcome !== undefined) && <Disk x={first + 14} y={y} />}
-          <text x={first + VOTE / 2 + 8} y={y + 5} className={styles.voteWord}>
+          <Label x={first + VOTE / 2 + 8} y={y + 5} ink="tone" anchor="middle">
             {vote.yes ? 'yes' : 'no'}
-          </text>
+          </Label>
         </g>
       )}
       {doubt && vote !== undefined && outcome === undefined && (
         <g className={toneClass('seeking')}>
-          <rect x={lane.from} y={y - BAR / 2} width={length} height={BAR} className={styles.doubt} />
+          <rect {...bar} width={length} className={marks.toneSoft} />
           {!isBusy && (
-            <text x={lane.from + 12} y={y + 5} className={styles.word}>
+            <Label x={lane.from + 12} y={y + 5} ink="tone">
               {length > 260 ? 'in doubt for ' : ''}
               {Math.round((world.at - vote.at) / 1000)} ms
-            </text>
+            </Label>
           )}
           {!isBusy && length > 330 && (
-            <text x={lane.to - 14} y={y + 5} className={styles.wordEnd}>
+            <Label x={lane.to - 14} y={y + 5} ink="tone" anchor="end">
               {now?.write.split('=')[0]} locked
-            </text>
+            </Label>
           )}
         </g>
       )}
       {outcome !== undefined && (
         <g className={toneClass(outcome === 'commit' ? 'leading' : 'neutral')}>
-          <rect
-            x={lane.from}
-            y={y - BAR / 2}
+          <Tile
+            {...bar}
             width={Math.min(length - 14, 150)}
-            height={BAR}
-            rx={7}
-            className={`${styles.outcome} ${now?.latest === one.id ? styles.latest : ''}`}
+            look={marks.tone}
+            words={ENDED[outcome]}
+            isLatest={isLatest}
           />
-          <text x={lane.from + Math.min(length - 14, 150) / 2} y={y + 5} className={styles.outcomeWord}>
-            {outcome === 'commit' ? 'committed' : 'aborted'}
-          </text>
         </g>
       )}
     </g>
@@ -154,7 +157,7 @@ interface ManagerProps {
   readonly one: ProcessState;
   readonly now: Transaction | undefined;
   readonly clients: readonly ProcessId[];
-  readonly box: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
+  readonly box: Box;
 }
 
 function Manager({ one, now, clients, box }: ManagerProps) {
@@ -167,40 +170,40 @@ function Manager({ one, now, clients, box }: ManagerProps) {
   const collecting = !down && state?.current != null;
   const tone = outcome === 'commit' ? 'leading' : collecting ? 'seeking' : 'neutral';
   return (
-    <g className={`${toneClass(tone)} ${down ? styles.dead : ''}`}>
-      <rect {...box} rx={12} className={styles.manager} />
-      <text x={middle} y={centre - 22} className={styles.managerName}>
+    <g className={toneClass(tone)}>
+      <rect {...box} rx={12} className={down ? marks.crashed : marks.toneSoft} />
+      <Label x={middle} y={centre - 22} size={20} anchor="middle">
         {one.id}
-      </text>
-      <text x={middle} y={centre + 6} className={styles.managerWord}>
+      </Label>
+      <Name x={middle} y={centre + 6} anchor="middle" ink={down ? 'fault' : 'tone'}>
         {down
           ? 'down'
           : (outcome ?? (collecting ? `${state?.yes.length} of ${state?.participants.length} yes` : 'idle'))}
-      </text>
+      </Name>
       {kept.length > 0 && (
         <>
           <Disk x={middle - 40} y={centre + 28} />
-          <text x={middle + 8} y={centre + 33} className={styles.small}>
+          <Label x={middle + 8} y={centre + 33} size={13} anchor="middle">
             commit {kept.map(({ txn }) => txn).join(' ')}
-          </text>
+          </Label>
         </>
       )}
       {clients.length > 0 && box.height > 150 && (
-        <text x={middle} y={box.y + box.height - 12} className={styles.small}>
+        <Label x={middle} y={box.y + box.height - 12} size={13} anchor="middle">
           {clients.join(', ')} waits
-        </text>
+        </Label>
       )}
     </g>
   );
 }
 
 /** A cylinder: this is on stable storage. */
-function Disk({ x, y }: { readonly x: number; readonly y: number }) {
+function Disk({ x, y }: Point) {
   return (
     <path
       transform={`translate(${x} ${y})`}
       d="M-6,-5a6,2.6 0 0 1 12,0v10a6,2.6 0 0 1 -12,0zM-6,-5a6,2.6 0 0 0 12,0"
-      className={styles.disk}
+      className={marks.message}
     />
   );
 }
@@ -215,17 +218,22 @@ interface PastProps {
 function Past({ transaction: { write, decisions }, x, middle, of }: PastProps) {
   return (
     <g>
-      <text x={x + EARLIER / 2 - 4} y={20} className={styles.pastTitle}>
+      <Note x={x + EARLIER / 2 - 4} y={20} anchor="middle" mono>
         {write}
-      </text>
+      </Note>
       {of.map(({ id }, place) => {
         const outcome = decisions.get(id);
+        const sign = outcome === undefined ? '?' : outcome === 'commit' ? '✓' : '✗';
         return (
           <g key={id} className={toneClass(outcome === 'commit' ? 'leading' : 'neutral')}>
-            <rect x={x} y={middle(place) - BAR / 2} width={EARLIER - 8} height={BAR} rx={7} className={styles.past} />
-            <text x={x + EARLIER / 2 - 4} y={middle(place) + 6} className={styles.pastSign}>
-              {outcome === undefined ? '?' : outcome === 'commit' ? '✓' : '✗'}
-            </text>
+            <Tile
+              x={x}
+              y={middle(place) - BAR / 2}
+              width={EARLIER - 8}
+              height={BAR}
+              look={marks.toneSoft}
+              words={sign}
+            />
           </g>
         );
       })}
@@ -233,35 +241,30 @@ function Past({ transaction: { write, decisions }, x, middle, of }: PastProps) {
   );
 }
 
-const WORDS: Readonly<Record<string, string>> = { Prepare: 'prepare', AskOutcome: 'outcome?' };
-
 interface MessagesProps extends Pick<RowProps, 'now' | 'world' | 'lane'>, Pick<PastProps, 'middle' | 'of'> {}
 
 /** What travels between a participant and the coordinator, along the participant's lane. */
 function Messages({ world, now, lane, of, middle }: MessagesProps) {
-  return world.flights.map(({ message, copy, from, to, type, payload, sentAt, arrivesAt }) => {
+  return world.flights.map((flight) => {
+    const { message, copy, from, to } = flight;
     const place = of.findIndex(({ id }) => id === from || id === to);
-    const { txn, yes, outcome } = payload as {
-      readonly txn?: number;
-      readonly yes?: boolean;
-      readonly outcome?: string;
-    };
-    if (place < 0 || txn !== now?.txn || !(isCoordinator(from) || isCoordinator(to)) || type === 'Ack') return null;
-    const way = (world.at - sentAt) / Math.max(1, arrivesAt - sentAt);
-    const part = isCoordinator(from) ? 1 - way : way;
-    const word = own(WORDS, type) ?? outcome ?? (yes === true ? 'yes' : 'no');
-    const half = word.length * 4.4 + 9;
-    const x = lane.from + half + part * (lane.to - lane.from - 2 * half);
-    const tone = outcome === 'commit' ? 'leading' : type === 'Vote' && yes ? 'seeking' : 'following';
+    const said = wordsOf(flight, now?.txn);
+    if (place < 0 || said === undefined || ![from, to].some(isCoordinator)) return null;
+    const end = (process: ProcessId) => ({ x: isCoordinator(process) ? lane.to : lane.from, y: middle(place) });
     return (
-      <g key={`${message}/${copy}`} className={toneClass(tone)}>
-        <rect x={x - half} y={middle(place) - 11} width={2 * half} height={22} rx={11} className={styles.message} />
-        <text x={x} y={middle(place) + 4.5} className={styles.messageWord}>
-          {word}
-        </text>
-      </g>
+      <MessageMark key={`${message}/${copy}`} flight={flight} now={world.at} from={end(from)} to={end(to)} {...said} />
     );
   });
+}
+
+function wordsOf(flight: Flight, txn: number | undefined): { words: string; tone: Tone } | undefined {
+  const said = messageOf(flight);
+  if (said === undefined || !('txn' in said.payload) || said.payload.txn !== txn || said.type === 'Ack')
+    return undefined;
+  if (said.type === 'Vote')
+    return said.payload.yes ? { words: 'yes', tone: 'seeking' } : { words: 'no', tone: 'following' };
+  if (said.type !== 'Decision') return { words: said.type === 'Prepare' ? 'prepare' : 'outcome?', tone: 'following' };
+  return { words: said.payload.outcome, tone: said.payload.outcome === 'commit' ? 'leading' : 'following' };
 }
 
 function describe(now: Transaction | undefined, doubtful: readonly ProcessState[], manager?: ProcessState): string {

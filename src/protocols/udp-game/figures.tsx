@@ -1,4 +1,5 @@
 /** The screen of each player: where it shows everybody, and where they really are; under it how old the picture was. */
+
 import { scaleLinear } from 'd3';
 import { useId, useMemo } from 'react';
 import { inMs } from '../../base/words.ts';
@@ -6,9 +7,20 @@ import { stateOf } from '../../sim/define/kind.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { ProcessState } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
-import type { FigureProps, Figures } from '../../views/figure.ts';
-import { Fitted } from '../../views/ui/fitted.tsx';
-import { TICKS, type TimeToX, TimeTrack, timeToX } from '../../views/ui/time-track.tsx';
+import {
+  type Box,
+  Cross,
+  type FigureProps,
+  type Figures,
+  Label,
+  Name,
+  Note,
+  Panel,
+  TICKS,
+  TimeStrip,
+  type TimeToX,
+  timeToX,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { ageLine, type Screen, screens } from './freshness.ts';
 import type { Snapshot } from './messages.ts';
@@ -47,7 +59,7 @@ export function Screens({ world, trace, scenario, onSeek }: FigureProps) {
   const from = Math.max(0, Math.min(world.at - PAST * span, scenario.duration - span));
   const label = players.map(({ state, screen }) => `${state.id} sees a picture ${ageText(screen, world.at)} old.`);
   return (
-    <Fitted label={label.join(' ')} least={190}>
+    <Panel label={label.join(' ')} least={190}>
       {({ width, height }) => {
         const shown = players.slice(0, Math.max(1, Math.floor(width / NARROW)));
         const column = (width - 12) / shown.length;
@@ -75,14 +87,12 @@ export function Screens({ world, trace, scenario, onSeek }: FigureProps) {
                   bottom={height - TICKS}
                 />
               )}
-              <g transform={`translate(0 ${split})`}>
-                <TimeTrack x={x} bottom={height - split - TICKS} at={world.at} onSeek={onSeek} />
-              </g>
+              <TimeStrip x={x} top={split} bottom={height - TICKS} at={world.at} onSeek={onSeek} />
             </g>
           );
         });
       }}
-    </Fitted>
+    </Panel>
   );
 }
 
@@ -109,12 +119,12 @@ function Head({ process: { id }, screen, now, left, right }: HeadProps) {
   const isOld = (ageOf(screen, now) ?? 0) > OLD;
   return (
     <>
-      <text className={styles.title} x={left} y={19}>
+      <Label x={left} y={19} size={18}>
         {right - left > 240 ? `Screen of ${id}` : id}
-      </text>
-      <text className={isOld ? styles.ageOld : styles.age} x={right} y={19}>
+      </Label>
+      <Name x={right} y={19} ink={isOld ? 'fault' : 'muted'} anchor="end" mono>
         {ageText(screen, now)} old
-      </text>
+      </Name>
     </>
   );
 }
@@ -122,7 +132,7 @@ function Head({ process: { id }, screen, now, left, right }: HeadProps) {
 interface PictureProps {
   readonly state: Player;
   readonly truth: Snapshot['places'];
-  readonly box: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
+  readonly box: Box;
 }
 
 /** A disc where the screen shows a player, a ring where it really is. */
@@ -135,9 +145,9 @@ function Picture({ state, truth, box }: PictureProps) {
     <>
       <rect className={styles.screen} {...box} rx={10} />
       {box.width > 240 && row > 70 && (
-        <text className={marks.small} x={box.x + 12} y={box.y + 18}>
+        <Note x={box.x + 12} y={box.y + 18}>
           dashed: where they really are
-        </text>
+        </Note>
       )}
       {lanes.map(([id, real], place) => {
         const y = box.y + (place + 0.5) * row;
@@ -147,15 +157,15 @@ function Picture({ state, truth, box }: PictureProps) {
             {seen !== undefined && <path className={styles.gap} d={`M${x(real)} ${y}H${x(seen)}`} />}
             <circle className={styles.real} cx={x(real)} cy={y} r={size} />
             {seen !== undefined && size > 9 && Math.abs(x(real) - x(seen)) > 2 * size && (
-              <text className={styles.realWord} x={x(real)} y={y + 4}>
+              <Label x={x(real)} y={y + 4} size={12} anchor="middle">
                 real
-              </text>
+              </Label>
             )}
-            {seen !== undefined && <circle className={styles.seen} cx={x(seen)} cy={y} r={size} />}
+            {seen !== undefined && <circle className={marks.belief} cx={x(seen)} cy={y} r={size} />}
             {seen !== undefined && size > 9 && (
-              <text className={styles.player} x={x(seen)} y={y + 4}>
+              <Label x={x(seen)} y={y + 4} size={12} ink="inverse" anchor="middle">
                 {id}
-              </text>
+              </Label>
             )}
           </g>
         );
@@ -197,30 +207,30 @@ function Ages({ screen, now, left: edge, x, most, top, bottom }: AgesProps) {
   const path = points.length === 0 ? '' : `M${left} ${bottom}L${points.join('L')}L${right} ${bottom}`;
   return (
     <>
-      <path className={styles.line} d={path} />
+      <path className={marks.beliefSoft} d={path} />
       <clipPath id={clip}>
         <rect x={left} width={Math.max(0, right - left)} y={top} height={Math.max(0, y(OLD) - top)} />
       </clipPath>
-      <path className={styles.old} d={path} clipPath={`url(#${clip})`} />
+      <path className={marks.fault} d={path} clipPath={`url(#${clip})`} />
       <path className={marks.rule} d={`M${x(0)} ${y(OLD)}H${x(Infinity)}`} />
       {lost.map((at) => (
-        <path key={at} className={styles.lost} d={`M${x(at) - 6} ${bottom - 18}l12 12m0 -12l-12 12`} />
+        <Cross key={at} x={x(at)} y={bottom - 12} arm={6} />
       ))}
       {lost[0] !== undefined && (
-        <text className={`${styles.lostWord} ${marks.halo}`} x={x(lost[0])} y={bottom - 26}>
+        <Note x={x(lost[0])} y={bottom - 26} ink="fault" anchor="middle" halo>
           lost
-        </text>
+        </Note>
       )}
-      <text className={styles.tooOld} x={edge} y={y(OLD) - 12}>
+      <Note x={edge} y={y(OLD) - 12} ink="fault">
         old
-      </text>
-      <text className={marks.small} x={edge} y={y(OLD) + 4}>
+      </Note>
+      <Note x={edge} y={y(OLD) + 4}>
         {inMs(OLD, 0)}
-      </text>
+      </Note>
       {bottom - y(OLD) > LINE && (
-        <text className={styles.fresh} x={edge} y={bottom - 2}>
+        <Note x={edge} y={bottom - 2} ink="accent">
           fresh
-        </text>
+        </Note>
       )}
     </>
   );

@@ -1,4 +1,5 @@
 /** Which events happened before the newest one, which are concurrent with it, and the components that decide. */
+
 import { compare } from '../../sim/causality.ts';
 import { clockText } from '../../sim/logical-clock.ts';
 import type { Trace } from '../../sim/trace.ts';
@@ -10,7 +11,8 @@ import {
   sentBy,
   stampedEvents,
 } from '../../views/event-cards/stamped-events.ts';
-import type { FigureProps, Figures } from '../../views/figure.ts';
+import marks from '../../views/figure/marks.module.css';
+import { type FigureProps, type Figures, Legend, swatch, Table } from '../../views/figure/parts.ts';
 import { isLess, type Vector } from './clock.ts';
 import styles from './figures.module.css';
 import { Growth } from './growth.tsx';
@@ -48,11 +50,13 @@ export function BeforeOrConcurrent({ world, trace, scenario, selection, onSelect
             chosen={chosen}
             onPress={(event) => onSelect(afterPress(selection, event))}
           />
-          <p className={styles.legend}>
-            <span>{first === undefined ? 'newest event' : 'chosen event'}</span>
-            <span className={styles.past}>happened before it</span>
-            <span className={styles.concurrent}>concurrent with it</span>
-          </p>
+          <Legend
+            entries={[
+              swatch(first === undefined ? 'newest event' : 'chosen event', marks.belief),
+              swatch('happened before it', styles.past),
+              swatch('concurrent with it', marks.open),
+            ]}
+          />
         </div>
         {focus !== undefined && other !== undefined && (
           <Comparison trace={trace} processes={processes} a={other} b={focus} />
@@ -90,26 +94,21 @@ function Comparison({ trace, processes, a, b }: ComparisonProps) {
   const [one, two] = [a, b].map(({ lane }) => processes[lane]);
   return (
     <div className={styles.comparison}>
-      <table className={styles.table} aria-label="The two vectors, component by component">
-        <thead>
-          <tr>
-            <td />
-            <th scope="col">{one}</th>
-            <td />
-            <th scope="col">{two}</th>
+      <Table
+        columns={[null, one, null, two]}
+        label="The two vectors, component by component"
+        className={styles.table}
+        isBare
+      >
+        {shown.map(({ process, left, right, sign }) => (
+          <tr key={process} data-sign={sign}>
+            <th scope="row">{process}</th>
+            <td>{left}</td>
+            <td className={styles.sign}>{sign}</td>
+            <td>{right}</td>
           </tr>
-        </thead>
-        <tbody>
-          {shown.map(({ process, left, right, sign }) => (
-            <tr key={process} data-sign={sign}>
-              <th scope="row">{process}</th>
-              <td>{left}</td>
-              <td className={styles.sign}>{sign}</td>
-              <td>{right}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       <p className={styles.verdict}>{VERDICTS[order](clockText(a.stamp), clockText(b.stamp))}</p>
       {truth !== order && <p className={styles.wrong}>✗ The vectors are wrong: {TRUTHS[truth]}.</p>}
     </div>

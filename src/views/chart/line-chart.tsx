@@ -2,7 +2,10 @@
  * A small line chart with axes, for panels: lines told apart by colour and dash, lines of reference with their names,
  * the playhead where the horizontal axis is time. Plain values in; it computes nothing but places.
  */
+
 import { type PointerEvent, useId, useRef } from 'react';
+import { swatch } from '../figure/swatch.tsx';
+import { Legend } from '../ui/legend.tsx';
 import { pointIn } from '../ui/on-screen.ts';
 import { useSize } from '../ui/use-size.ts';
 import styles from './line-chart.module.css';
@@ -48,7 +51,7 @@ export interface LineChartProps {
 
 const HEIGHT = 180;
 /** Radius in the key and in the chart, px. */
-const DOT = { key: 3.5, chart: 5 };
+const DOT = 5;
 
 export function LineChart(props: LineChartProps) {
   const place = useRef<HTMLDivElement>(null);
@@ -56,7 +59,7 @@ export function LineChart(props: LineChartProps) {
   const { lines, height = HEIGHT } = props;
   return (
     <figure>
-      {lines.length > 1 && <Key lines={lines} />}
+      {lines.length > 1 && <Legend entries={lines.map(entryOf)} className={styles.key} />}
       <div ref={place} className={styles.place} style={{ height }}>
         {size !== undefined && size.width > 0 && <Picture {...props} width={size.width} height={height} />}
       </div>
@@ -64,23 +67,8 @@ export function LineChart(props: LineChartProps) {
   );
 }
 
-function Key({ lines }: { readonly lines: readonly ChartLine[] }) {
-  return (
-    <figcaption className={styles.key}>
-      {lines.map(({ id, title, look, dotted }) => (
-        <span key={id} className={styles.entry}>
-          <svg width={dotted ? 9 : 22} height="9" aria-hidden="true">
-            {dotted ? (
-              <circle className={`${styles.dot} ${styles[look]}`} cx={4.5} cy={4.5} r={DOT.key} />
-            ) : (
-              <path className={`${styles.line} ${styles[look]}`} d="M1 4H21" />
-            )}
-          </svg>
-          {title}
-        </span>
-      ))}
-    </figcaption>
-  );
+function entryOf({ title, look, dotted }: ChartLine) {
+  return swatch(title, `${dotted ? styles.dot : styles.line} ${styles[look]}`, dotted ? 'dot' : 'line');
 }
 
 type PictureProps = LineChartProps & { readonly width: number; readonly height: number };
@@ -135,7 +123,7 @@ function Dots({ line: { look, points }, area, now = Number.POSITIVE_INFINITY }: 
         // biome-ignore lint/suspicious/noArrayIndexKey: points have no other name than their place
         <g key={index} opacity={x > now ? 0.35 : undefined}>
           <path className={styles.stem} d={`M${area.x(x)} ${area.bottom}V${area.y(y)}`} />
-          <circle cx={area.x(x)} cy={area.y(y)} r={DOT.chart} />
+          <circle cx={area.x(x)} cy={area.y(y)} r={DOT} />
         </g>
       ))}
     </g>

@@ -1,12 +1,13 @@
 /** All clocks in one picture: how far each is from true time, and around it what its process believes. */
+
 import { area, line, scaleLinear } from 'd3';
 import { useMemo } from 'react';
 import * as strings from '#strings/figures.ts';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { ProcessState } from '../../sim/world.ts';
-import type { FigureProps } from '../figure.ts';
-import { Fitted } from '../ui/fitted.tsx';
+import marks from '../figure/marks.module.css';
+import { type FigureProps, Label, Note, Panel, Phrase } from '../figure/parts.ts';
 import { ticksOf, timeScale, xOf } from '../ui/scale.ts';
 import {
   amount,
@@ -48,7 +49,7 @@ export function Clocks({ describe, ...props }: ClocksProps) {
     [trace, duration, describe],
   );
   return (
-    <Fitted label={tracks.map(inWords).join('. ')} least={130}>
+    <Panel label={tracks.map(inWords).join('. ')} least={130}>
       {({ width, height }) => {
         const time = timeScale({ from: 0, to: duration }, width - SCALE - NAMES);
         const x = (at: number) => SCALE + xOf(time, at);
@@ -62,23 +63,12 @@ export function Clocks({ describe, ...props }: ClocksProps) {
         return (
           <>
             {apart(y.ticks(5), y).map((value) => (
-              <g key={value}>
-                <line
-                  className={value === 0 ? styles.truth : styles.rule}
-                  x1={SCALE}
-                  x2={width - NAMES}
-                  y1={y(value)}
-                  y2={y(value)}
-                />
-                <text className={value === 0 ? styles.trueTime : styles.figure} x={SCALE - 8} y={y(value) + 5}>
-                  {value === 0 ? strings.trueTime : figure(value)}
-                </text>
-              </g>
+              <Level key={value} value={value} y={y(value)} right={width - NAMES} />
             ))}
             {ticksOf(time, duration).map(({ at, text }) => (
-              <text key={at} className={styles.time} x={x(at)} y={height - 7}>
+              <Note key={at} x={x(at)} y={height - 7} size={14} anchor="middle" mono>
                 {text}
-              </text>
+              </Note>
             ))}
             {whole.map(({ process, course }, place) => (
               <g key={process} className={epochClass(hueOf(place))}>
@@ -100,7 +90,24 @@ export function Clocks({ describe, ...props }: ClocksProps) {
           </>
         );
       }}
-    </Fitted>
+    </Panel>
+  );
+}
+
+/** One line of the scale; that of no error is true time. */
+function Level({ value, y, right }: { readonly value: number; readonly y: number; readonly right: number }) {
+  const place = { x: SCALE - 8, y: y + 5, anchor: 'end' } as const;
+  return (
+    <>
+      <line className={value === 0 ? styles.truth : marks.rule} x1={SCALE} x2={right} y1={y} y2={y} />
+      {value === 0 ? (
+        <Label {...place}>{strings.trueTime}</Label>
+      ) : (
+        <Note {...place} size={14} mono>
+          {figure(value)}
+        </Note>
+      )}
+    </>
   );
 }
 
@@ -146,17 +153,20 @@ function Clock({ track, hue, label, now, x, y }: ClockProps) {
       {track.marks.map((mark) => (
         <g
           key={`${mark.kind}/${mark.at}`}
-          className={mark.kind === 'early' || mark.kind === 'late' ? styles.off : styles.mark}
+          className={mark.kind === 'early' || mark.kind === 'late' ? marks.fault : marks.epoch}
         >
           <title>{mark.title}</title>
           <path d={signOf(mark.kind, x(mark.at), y(pointAt(track.course, mark.at).error))} />
         </g>
       ))}
-      <circle className={styles.now} cx={x(now)} cy={y(error)} r={6} />
+      <circle className={marks.epoch} cx={x(now)} cy={y(error)} r={6} />
       <rect className={styles.ground} x={x(now) + 9} width={NAMES - 12} y={label - 9} height={APART} />
-      <text className={styles.name} x={x(now) + 12} y={label + 5}>
-        {track.process} <tspan className={wrong ? styles.wrong : styles.error}>{signed(error)}</tspan>
-      </text>
+      <Label x={x(now) + 12} y={label + 5} size={18} halo>
+        {track.process}{' '}
+        <Phrase size={16} mono ink={wrong ? 'fault' : 'plain'}>
+          {signed(error)}
+        </Phrase>
+      </Label>
     </g>
   );
 }

@@ -4,12 +4,8 @@ import type { Tone } from '../../sim/protocol.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Flight } from '../../sim/world.ts';
 import { shareGone } from '../stage/scene.ts';
-import styles from './message-mark.module.css';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import marks from './marks.module.css';
+import { boxAround, type Point, Tile } from './shapes.tsx';
 
 export interface MessageMarkProps {
   readonly flight: Flight;
@@ -38,10 +34,15 @@ export function MessageMark({ flight, now, from, to, words, tone }: MessageMarkP
   const share = inset + shareGone(flight, now) * (1 - 2 * inset);
   return (
     <g className={toneClass(tone)} transform={`translate(${from.x + dx * share} ${from.y + dy * share})`}>
-      <rect x={-half} y={-HEIGHT / 2} width={2 * half} height={HEIGHT} rx={HEIGHT / 2} className={styles.pill} />
-      <text y={5} className={styles.words}>
-        {words}
-      </text>
+      <Tile
+        {...boxAround({ x: 0, y: 0 }, 2 * half, HEIGHT)}
+        look={marks.message}
+        words={words}
+        ink="tone"
+        size={13}
+        mono
+        isRound
+      />
     </g>
   );
 }

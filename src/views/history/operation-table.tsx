@@ -1,8 +1,10 @@
 /** The operations of a history as a table: the same as the lanes show, for reading and for screen readers. */
+
 import { useEffect, useMemo, useRef } from 'react';
 import * as strings from '#strings/history.ts';
 import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { Operation } from '../../sim/trace-event.ts';
+import { Table } from '../ui/table.tsx';
 import styles from './operation-table.module.css';
 import { wordsFor } from './operation-words.ts';
 
@@ -34,36 +36,25 @@ export function OperationTable({ operations, verdict, chosen, timeText }: Operat
       <summary>{strings.operationsAsTable}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keys */}
       <section className={styles.scroller} aria-label={strings.operations} tabIndex={0}>
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">{strings.client}</th>
-              <th scope="col">{strings.operation}</th>
-              <th scope="col">{strings.call}</th>
-              <th scope="col">{strings.answer}</th>
-              <th scope="col">{strings.placeInTheOrder}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {operations.slice(start, start + MOST_ROWS).map((operation, offset) => {
-              const index = start + offset;
-              return (
-                <tr
-                  key={index}
-                  ref={index === chosen ? row : null}
-                  data-chosen={index === chosen}
-                  data-conflict={conflict.has(index)}
-                >
-                  <td>{operation.client}</td>
-                  <td>{words(operation)}</td>
-                  <td>{timeText(operation.invoke)}</td>
-                  <td>{operation.return === null ? strings.none : timeText(operation.return)}</td>
-                  <td>{conflict.has(index) ? strings.cannotBeOrdered : (places.get(index) ?? '')}</td>
-                </tr>
-              );
-            })}
-          </tbody>
-        </table>
+        <Table columns={[strings.client, strings.operation, strings.call, strings.answer, strings.placeInTheOrder]}>
+          {operations.slice(start, start + MOST_ROWS).map((operation, offset) => {
+            const index = start + offset;
+            return (
+              <tr
+                key={index}
+                ref={index === chosen ? row : null}
+                data-chosen={index === chosen}
+                data-conflict={conflict.has(index)}
+              >
+                <td>{operation.client}</td>
+                <td>{words(operation)}</td>
+                <td>{timeText(operation.invoke)}</td>
+                <td>{operation.return === null ? strings.none : timeText(operation.return)}</td>
+                <td>{conflict.has(index) ? strings.cannotBeOrdered : (places.get(index) ?? '')}</td>
+              </tr>
+            );
+          })}
+        </Table>
       </section>
       {operations.length > MOST_ROWS && (
         <p>{strings.operationsShown(start + 1, Math.min(start + MOST_ROWS, operations.length), operations.length)}</p>

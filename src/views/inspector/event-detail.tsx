@@ -10,6 +10,7 @@ import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import controls from '../ui/controls.module.css';
 import { placeText } from '../ui/scale.ts';
+import { Table } from '../ui/table.tsx';
 import { compareEvents, countedAs, eventName } from './compare-words.ts';
 import styles from './event-detail.module.css';
 import { eventSentence, type Narrator } from './event-sentence.ts';
@@ -215,28 +216,16 @@ function Vectors({ trace, events, own }: VectorsProps) {
   );
   return (
     <div className={styles.scroll}>
-      <table className={styles.vectors} aria-label={strings.theTwoVectors}>
-        <thead>
-          <tr>
-            <td />
-            {trace.lanes.map((process) => (
-              <th key={process} scope="col">
-                {process}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {row(a, '>')}
-          <tr className={styles.signs}>
-            <th scope="row">{strings.is}</th>
-            {trace.lanes.map((process, lane) => (
-              <td key={process}>{signs[lane]}</td>
-            ))}
-          </tr>
-          {row(b, '<')}
-        </tbody>
-      </table>
+      <Table columns={[null, ...trace.lanes]} label={strings.theTwoVectors} className={styles.vectors} isBare>
+        {row(a, '>')}
+        <tr className={styles.signs}>
+          <th scope="row">{strings.is}</th>
+          {trace.lanes.map((process, lane) => (
+            <td key={process}>{signs[lane]}</td>
+          ))}
+        </tr>
+        {row(b, '<')}
+      </Table>
     </div>
   );
 }

@@ -1,9 +1,11 @@
 /** The logs of all processes side by side: who has what, of which term, and what of it is committed. */
+
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import * as strings from '#strings/log-grid.ts';
 import { LogCell } from '../../marks/log-cell.tsx';
 import { toneClass } from '../../marks/tone.ts';
 import controls from '../ui/controls.module.css';
+import { Legend } from '../ui/legend.tsx';
 import { useSize } from '../ui/use-size.ts';
 import styles from './log-grid.module.css';
 import { type Columns, columnsInView, type FollowerMark, type LogRow } from './log-row.ts';
@@ -84,7 +86,7 @@ function Grid({ rows, label = strings.logs, termName = 'term' }: LogGridProps) {
         </div>
       </section>
       <div className={styles.foot}>
-        <Legend marked={marks.size > 0} />
+        <LogLegend marked={marks.size > 0} />
         {!following && (
           <button type="button" className={controls.button} onClick={() => setFollowing(true)}>
             {strings.toTheEnd(longest)}
@@ -260,26 +262,16 @@ function Marks({ marks: { process, next, match } }: { marks: FollowerMark }) {
   );
 }
 
-function Legend({ marked }: { marked: boolean }) {
+function LogLegend({ marked }: { marked: boolean }) {
   return (
-    <ul className={controls.legend} aria-label={strings.legend}>
-      <li>
-        <span className={styles.commitSign} /> {strings.committedUpTo}
-      </li>
-      <li>
-        <span className={`${styles.swatch} ${styles.overwritten}`} /> {strings.willBeOverwritten}
-      </li>
-      {marked && (
-        <>
-          <li>
-            <span className={styles.matchSign} /> {strings.matchIndex}
-          </li>
-          <li>
-            <span className={styles.nextSign} /> {strings.nextIndex}
-          </li>
-        </>
-      )}
-    </ul>
+    <Legend
+      entries={[
+        { sign: <span className={styles.commitSign} />, words: strings.committedUpTo },
+        { sign: <span className={`${styles.swatch} ${styles.overwritten}`} />, words: strings.willBeOverwritten },
+        marked && { sign: <span className={styles.matchSign} />, words: strings.matchIndex },
+        marked && { sign: <span className={styles.nextSign} />, words: strings.nextIndex },
+      ]}
+    />
   );
 }
 

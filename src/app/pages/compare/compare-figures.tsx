@@ -8,6 +8,7 @@ import { durationOf, type SideBySideStore, seek } from '../../../store/side-by-s
 import { LineChart } from '../../../views/chart/line-chart.tsx';
 import { type RunFigures, runFigures, throughput } from '../../../views/measures/run-figures.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Table } from '../../../views/ui/table.tsx';
 import { RUN_NAMES, useStill } from './compare.ts';
 import styles from './compare-page.module.css';
 
@@ -58,7 +59,7 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
         y={{ title: strings.latencyMs, domain: [0, slowest * 1.05] }}
         lines={lines(figures.map(answers), names).map((line) => ({ ...line, dotted: true }))}
       />
-      <Table figures={figures} names={names} />
+      <Measures figures={figures} names={names} />
       <h3>{strings.throughput}</h3>
       <LineChart
         {...common}
@@ -78,39 +79,35 @@ function answers({ writes }: RunFigures) {
   return writes.points.map(([at, took]) => [(at + took) / 1e6, took / 1000] as const);
 }
 
-interface TableProps {
+interface MeasuresProps {
   readonly figures: readonly [left: RunFigures, right: RunFigures];
   readonly names: Names;
 }
 
-function Table({ figures, names }: TableProps) {
+function Measures({ figures, names }: MeasuresProps) {
   return (
-    <table className={styles.figures}>
-      <thead>
-        <tr>
-          <th scope="col">{strings.overTheWholeRun}</th>
-          <th scope="col">
-            <span className={styles.mark} data-side="left" aria-hidden="true" />
-            {names[0]}
-          </th>
-          <th scope="col">
-            <span className={styles.mark} data-side="right" aria-hidden="true" />
-            {names[1]}
-          </th>
+    <Table
+      className={styles.figures}
+      columns={[
+        strings.overTheWholeRun,
+        ...['left', 'right'].map((side, place) => (
+          <span key={side}>
+            <span className={styles.mark} data-side={side} aria-hidden="true" />
+            {names[place]}
+          </span>
+        )),
+      ]}
+    >
+      {ROWS.map(([name, value]) => (
+        <tr key={name}>
+          <th scope="row">{name}</th>
+          {figures.map((one, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the first and the second, for good
+            <td key={index}>{value(one)}</td>
+          ))}
         </tr>
-      </thead>
-      <tbody>
-        {ROWS.map(([name, value]) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            {figures.map((one, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: the first and the second, for good
-              <td key={index}>{value(one)}</td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </Table>
   );
 }
 

@@ -12,6 +12,7 @@ import { parseScenario } from '../../../scenario/text.ts';
 import { divergenceOf } from '../../../sim/divergence.ts';
 import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Table } from '../../../views/ui/table.tsx';
 import { firstWords } from '../../workbench/divergence-words.ts';
 import { putOn, RUN_NAMES, useSides } from './compare.ts';
 import styles from './compare-page.module.css';
@@ -68,34 +69,31 @@ export function ComparedTexts({ store }: { readonly store: SideBySideStore }) {
   return (
     <section className={`${controls.card} ${styles.fact}`} aria-label={strings.scenarios}>
       <h2>{strings.scenarios}</h2>
-      <table className={styles.texts}>
-        <thead>
-          <tr>
-            {(['left', 'right'] as const).map((side) => (
-              <th key={side} scope="col">
-                <span className={styles.mark} data-side={side} aria-hidden="true" /> {strings.run(RUN_NAMES[side])}{' '}
-                <button
-                  type="button"
-                  className={controls.button}
-                  aria-label={strings.editTheText(RUN_NAMES[side])}
-                  onClick={() => setEditing(side)}
-                >
-                  {strings.edit}
-                </button>
-              </th>
-            ))}
+      <Table
+        className={styles.texts}
+        isBare
+        columns={(['left', 'right'] as const).map((side) => (
+          <span key={side}>
+            <span className={styles.mark} data-side={side} aria-hidden="true" /> {strings.run(RUN_NAMES[side])}{' '}
+            <button
+              type="button"
+              className={controls.button}
+              aria-label={strings.editTheText(RUN_NAMES[side])}
+              onClick={() => setEditing(side)}
+            >
+              {strings.edit}
+            </button>
+          </span>
+        ))}
+      >
+        {rows.map((row, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: lines have no other name than their place
+          <tr key={index} data-differs={row.left !== row.right}>
+            <td>{row.left}</td>
+            <td>{row.right}</td>
           </tr>
-        </thead>
-        <tbody>
-          {rows.map((row, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: lines have no other name than their place
-            <tr key={index} data-differs={row.left !== row.right}>
-              <td>{row.left}</td>
-              <td>{row.right}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       {editing !== undefined && (
         <TextEditor
           key={editing}

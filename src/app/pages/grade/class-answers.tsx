@@ -1,6 +1,8 @@
 /** Who solved what: the answers of a class to lessons, a row a learner, a column a step. */
+
 import * as strings from '#strings/grade.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Table } from '../../../views/ui/table.tsx';
 import { save } from '../../dialogs/svg-images.ts';
 import { type ClassTable, cellText, classTables, tablesToCsv } from '../../lessons/answers/answer-sheet.ts';
 import { collect, useCollected } from '../../lessons/answers/collected.ts';
@@ -53,36 +55,26 @@ function Lesson({ table }: { readonly table: ClassTable }) {
   const { lesson, steps, sheets } = table;
   return (
     <div className={styles.scroll}>
-      <table className={styles.table}>
-        <caption>{lesson}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{strings.learner}</th>
-            {steps.map((step) => (
-              <th key={step} scope="col">
-                {strings.step(step)}
-              </th>
-            ))}
-            <th scope="col">{strings.solved}</th>
+      <Table
+        className={styles.table}
+        caption={lesson}
+        columns={[strings.learner, ...steps.map((step) => strings.step(step)), strings.solved]}
+      >
+        {sheets.map((one) => (
+          <tr key={one.learner}>
+            <th scope="row">{one.learner}</th>
+            {steps.map((step) => {
+              const text = cellText(one, step);
+              return (
+                <td key={step} data-solved={text === 'yes'}>
+                  {text === 'yes' ? '✓ yes' : text === '' ? '–' : `✗ ${text}`}
+                </td>
+              );
+            })}
+            <td>{strings.of(one.steps.filter(({ solved }) => solved).length, one.steps.length)}</td>
           </tr>
-        </thead>
-        <tbody>
-          {sheets.map((one) => (
-            <tr key={one.learner}>
-              <th scope="row">{one.learner}</th>
-              {steps.map((step) => {
-                const text = cellText(one, step);
-                return (
-                  <td key={step} data-solved={text === 'yes'}>
-                    {text === 'yes' ? '✓ yes' : text === '' ? '–' : `✗ ${text}`}
-                  </td>
-                );
-              })}
-              <td>{strings.of(one.steps.filter(({ solved }) => solved).length, one.steps.length)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </div>
   );
 }

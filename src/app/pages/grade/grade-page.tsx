@@ -1,9 +1,11 @@
 /** Grade answers: each is run against the exercise, and what a learner wrote is shown as text alone. */
+
 import { useCallback, useState } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/grade.ts';
 import { answersIn, reasonOf, toCsv } from '../../../explore/grade-table.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { Table } from '../../../views/ui/table.tsx';
 import { save } from '../../dialogs/svg-images.ts';
 import { EXERCISES } from '../../exercises/exercises.ts';
 import { addressOpened, backToWork } from '../../shell/address.ts';
@@ -149,23 +151,15 @@ function Marks() {
       </div>
       {rows.length > 0 && (
         <div className={styles.scroll}>
-          <table className={styles.table}>
-            <thead>
-              <tr>
-                <th scope="col">{strings.answer}</th>
-                <th scope="col">{strings.solved}</th>
-                <th scope="col">{strings.claimsHold}</th>
-                <th scope="col">{strings.whyNot}</th>
-                <th scope="col">{strings.failingRun}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {rows.map((row, index) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: two answers may have one name, and none moves
-                <MarkRow key={index} row={row} />
-              ))}
-            </tbody>
-          </table>
+          <Table
+            className={styles.table}
+            columns={[strings.answer, strings.solved, strings.claimsHold, strings.whyNot, strings.failingRun]}
+          >
+            {rows.map((row, index) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: two answers may have one name, and none moves
+              <MarkRow key={index} row={row} />
+            ))}
+          </Table>
         </div>
       )}
     </section>

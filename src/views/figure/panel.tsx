@@ -1,32 +1,43 @@
 /** A drawing as large as its place: it is given the size and draws itself whole, without scrolling. */
 import { type ReactNode, useRef } from 'react';
-import styles from './fitted.module.css';
-import { type Size, useSize } from './use-size.ts';
+import { Legend, type LegendEntry } from '../ui/legend.tsx';
+import { type Size, useSize } from '../ui/use-size.ts';
+import styles from './panel.module.css';
 
-export interface FittedProps {
+export interface PanelProps {
   /** The picture as a sentence. */
   readonly label: string;
   /** Below this height it scrolls, px. */
   readonly least: number;
   /** In a larger place everything is drawn larger, words as well: the figure fills it and is read from far. */
   readonly usual?: Size;
+  /** Stands under the drawing. */
+  readonly legend?: readonly LegendEntry[];
   readonly children: (size: Size) => ReactNode;
 }
 
 /** Words larger than this would outweigh what they name. */
 const LARGEST = 1.6;
 
-export function Fitted({ label, least, usual, children }: FittedProps) {
+export function Panel({ label, least, usual, legend, children }: PanelProps) {
   const place = useRef<HTMLDivElement>(null);
   const size = useSize(place);
   return (
-    <div ref={place} className={styles.place} style={{ minHeight: least }}>
-      {size !== undefined && size.width > 0 && <Drawing {...{ size, usual, label, children }} />}
-    </div>
+    <>
+      <div ref={place} className={styles.place} style={{ minHeight: least }}>
+        {size !== undefined && size.width > 0 && <Drawing {...{ size, usual, label, children }} />}
+      </div>
+      {legend && <Legend entries={legend} className={styles.legend} />}
+    </>
   );
 }
 
-interface DrawingProps extends Pick<FittedProps, 'label' | 'children'> {
+/** Stands where there is nothing to draw yet. */
+export function Empty({ children }: { readonly children: string }) {
+  return <p className={styles.empty}>{children}</p>;
+}
+
+interface DrawingProps extends Pick<PanelProps, 'label' | 'children'> {
   readonly size: Size;
   readonly usual: Size | undefined;
 }

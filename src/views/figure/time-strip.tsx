@@ -4,8 +4,9 @@ import { type ScaleLinear, scaleLinear } from 'd3';
 import type { PointerEvent } from 'react';
 import { timeText } from '../../base/words.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
-import { pointIn } from './on-screen.ts';
-import styles from './time-track.module.css';
+import { pointIn } from '../ui/on-screen.ts';
+import { Note } from './label.tsx';
+import styles from './time-strip.module.css';
 
 /** Room for the ticks, px. */
 export const TICKS = 20;
@@ -18,16 +19,17 @@ export function timeToX(until: TrueTime, left: number, right: number, from: True
   return scaleLinear([from, until], [left, Math.max(left + 1, right)]).clamp(true);
 }
 
-export interface TimeTrackProps {
+export interface TimeStripProps {
   readonly x: TimeToX;
-  /** Lower edge of what is drawn above the ticks, px. */
+  /** Edges of what is drawn above the ticks, px. */
+  readonly top?: number;
   readonly bottom: number;
   readonly at: TrueTime;
   readonly onSeek: (at: TrueTime) => void;
 }
 
 /** Drawn last, over the picture. */
-export function TimeTrack({ x, bottom, at, onSeek }: TimeTrackProps) {
+export function TimeStrip({ x, top = 0, bottom, at, onSeek }: TimeStripProps) {
   const [left = 0, right = 0] = x.range();
   const seek = (event: PointerEvent<SVGRectElement>) => {
     const svg = event.currentTarget.ownerSVGElement;
@@ -35,18 +37,19 @@ export function TimeTrack({ x, bottom, at, onSeek }: TimeTrackProps) {
   };
   return (
     <>
-      <rect className={styles.future} x={x(at)} width={right - x(at) + 1} height={bottom} />
+      <rect className={styles.future} x={x(at)} width={right - x(at) + 1} y={top} height={bottom - top} />
       {x.ticks(Math.max(2, Math.floor((right - left) / SPACING))).map((tick) => (
-        <text key={tick} className={styles.tick} x={Math.min(x(tick), right - 14)} y={bottom + 15}>
+        <Note key={tick} mono size={12} anchor="middle" x={Math.min(x(tick), right - 14)} y={bottom + 15}>
           {timeText(tick, 1)}
-        </text>
+        </Note>
       ))}
-      <path className={styles.playhead} d={`M${x(at)} 0V${bottom + 2}`} />
+      <path className={styles.playhead} d={`M${x(at)} ${top}V${bottom + 2}`} />
       <rect
         className={styles.seek}
         x={left}
         width={right - left}
-        height={bottom + TICKS}
+        y={top}
+        height={bottom - top + TICKS}
         onPointerDown={seek}
         onPointerMove={seek}
       />

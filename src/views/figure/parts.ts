@@ -1,0 +1,12 @@
+/** What figures are made of, behind one import. */
+export type { FigureProps, Figures } from '../figure.ts';
+export { shareGone } from '../stage/scene.ts';
+export { Legend } from '../ui/legend.tsx';
+export { Table } from '../ui/table.tsx';
+export type { Size } from '../ui/use-size.ts';
+export { type Ink, Label, Name, Note, Phrase, Reading } from './label.tsx';
+export { MessageMark, markWidth } from './message-mark.tsx';
+export { Empty, Panel } from './panel.tsx';
+export { type Box, boxAround, Cross, type Point, Tile } from './shapes.tsx';
+export { swatch } from './swatch.tsx';
+export { TICKS, TimeStrip, type TimeToX, timeToX } from './time-strip.tsx';
