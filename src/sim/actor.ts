@@ -74,8 +74,12 @@ function compiledOf(
 }
 
 /** One transition by XState itself. */
-function interpret(machine: Chart, snapshot: Snapshot, event: ProcessEvent): readonly [Snapshot, readonly Effect[]] {
-  const kept = scopes.get(machine) ?? createScope(machine, undefined);
+export function interpret(
+  machine: Chart,
+  snapshot: Snapshot,
+  event: ProcessEvent,
+): readonly [Snapshot, readonly Effect[]] {
+  const kept = scopeOf(machine);
   kept.effects.length = 0;
   const next = machine.transition(snapshot, event, kept.scope) as Snapshot;
   if (next.status === 'error') throw next.error;
@@ -85,7 +89,7 @@ function interpret(machine: Chart, snapshot: Snapshot, event: ProcessEvent): rea
 /** The chart's first snapshot and the effects of entering it. */
 export function start(machine: Machine, input: unknown): readonly [Snapshot, readonly Effect[]] {
   if (!isChart(machine)) return stateOfReducer(machine, machine.start(input as ProcessInput)); // the kernel's own
-  const kept = scopes.get(machine) ?? createScope(machine, input);
+  const kept = scopeOf(machine, input);
   kept.effects.length = 0;
   const snapshot = machine.getInitialSnapshot(kept.scope, input) as Snapshot;
   if (snapshot.status === 'error') throw snapshot.error;
@@ -105,6 +109,10 @@ function stateOfReducer(
   [context, effects]: Outcome<unknown>,
 ): readonly [Snapshot, readonly Effect[]] {
   return [{ status: 'active', value: machine.id, context, machine } as unknown as Snapshot, effects];
+}
+
+export function scopeOf(machine: Chart, input?: unknown): Scope {
+  return scopes.get(machine) ?? createScope(machine, input);
 }
 
 function createScope(machine: Chart, input: unknown): Scope {

@@ -4,7 +4,7 @@ import { Queue } from '../base/queue.ts';
 import { start } from './actor.ts';
 import { type Clock, TRUE_CLOCK } from './clock.ts';
 import { NEW_PROCESS } from './lifecycle.ts';
-import type { ClockReading, Machine, ProcessInput, Snapshot } from './machine.ts';
+import type { ClockReading, Machine, ProcessEvent, ProcessInput, Snapshot } from './machine.ts';
 import type { MessageInFlight } from './message.ts';
 import { machineFor, type ProtocolDefinition, type RoleDetail } from './protocol.ts';
 import { resolveOptions } from './resolve-options.ts';
@@ -21,6 +21,9 @@ export interface ProcessRecord {
   life: Snapshot;
   status: ProcessStatus;
   snapshot: Snapshot;
+  /** What it handled last since it started, and how it stood before. */
+  lastEvent: ProcessEvent | undefined;
+  snapshotBefore: Snapshot | undefined;
   /** The role that was recorded last; undefined: none since it started. */
   role: RoleDetail | undefined;
   stable: unknown;
@@ -92,6 +95,8 @@ export function newRecord(
     status: 'up',
     // Only to fill the field: `step` starts every process anew and carries out the effects.
     snapshot: start(machine, inputOf({ scenario, protocol }, id, stable, 0, ZERO))[0],
+    lastEvent: undefined,
+    snapshotBefore: undefined,
     role: undefined,
     stable,
     incarnation: 0,

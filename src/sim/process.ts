@@ -20,6 +20,7 @@ export function startProcess(state: SimulationState, record: ProcessRecord, caus
   const input = inputOf(state, record.id, record.stable, record.incarnation, readClock(state, record));
   const [snapshot, effects] = start(record.machine, input);
   record.snapshot = snapshot;
+  record.lastEvent = undefined;
   record.born = true;
   record.incarnation += 1;
   record.role = undefined;
@@ -86,6 +87,8 @@ function withReading(event: ProcessEvent, reading: ClockReading): ProcessEvent {
 /** Hands one event to a process that is up and carries out what it does. */
 function react(state: SimulationState, record: ProcessRecord, event: ProcessEvent, cause: EventId): void {
   const [snapshot, effects] = transition(record.machine, record.snapshot, event);
+  record.lastEvent = event;
+  record.snapshotBefore = record.snapshot;
   if (snapshot !== record.snapshot) {
     record.snapshot = snapshot;
     recordRole(state, record, cause);

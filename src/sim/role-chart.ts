@@ -1,8 +1,9 @@
 /** The statechart of processes that have none of their own: the roles that were taken in a run, and what led from one to the next. */
-import type { MessageKind } from './protocol.ts';
+import type { MessageKind, ProtocolDefinition } from './protocol.ts';
 import type { ChartTransition, Statechart, Trigger } from './statechart.ts';
 import type { Trace } from './trace.ts';
 import type { EventId } from './trace-event.ts';
+import type { ProcessState } from './world.ts';
 
 /** `active` is to be `roleState` of the role that a process has. */
 export function roleState(role: string): string {
@@ -31,7 +32,7 @@ export function roleChartOf(trace: Trace, messages: readonly MessageKind[]): Sta
     if (before === undefined || before === role) continue;
     const trigger = triggerOf(trace, trace.cause(id), titles);
     const [from, to] = [roleState(before), roleState(role)];
-    const key = `${from} ${to} ${trigger.kind === 'always' ? '' : trigger.name}`;
+    const key = `${from} ${to} ${nameOf(trigger)}`;
     if (!transitions.has(key)) transitions.set(key, { from, to, trigger, guard: undefined, actions: [] });
   }
   const key = JSON.stringify([[...roles], [...first], [...transitions.keys()]]);
@@ -39,6 +40,28 @@ export function roleChartOf(trace: Trace, messages: readonly MessageKind[]): Sta
   const states = [...roles].map((name) => ({ id: roleState(name), name, initial: first.has(name), final: false }));
   latest = { key, chart: { id: 'roles', states, transitions: [...transitions.values()] } };
   return latest.chart;
+}
+
+/** The change of role that the last event of a process led to; none where it kept its role. */
+export function roleChangeTaken(
+  { transitions }: Statechart,
+  { describe }: ProtocolDefinition,
+  trace: Trace,
+  process: ProcessState,
+): readonly ChartTransition[] {
+  const { lane, vector, lastEvent, snapshotBefore, snapshot } = process;
+  if (lastEvent === undefined || snapshotBefore === undefined) return [];
+  const [before, after] = [snapshotBefore, snapshot].map((one) => roleState(describe(one).role));
+  if (before === after) return [];
+  // Whatever the process did last, that event was its cause.
+  const cause = triggerOf(trace, trace.cause(trace.tick(lane, vector[lane] ?? 0)), new Map());
+  return transitions.filter(
+    ({ from, to, trigger }) => from === before && to === after && nameOf(trigger) === nameOf(cause),
+  );
+}
+
+function nameOf(trigger: Trigger): string {
+  return trigger.kind === 'always' ? '' : trigger.name;
 }
 
 function triggerOf(trace: Trace, cause: EventId, titles: ReadonlyMap<string, string>): Trigger {

@@ -42,6 +42,13 @@ type Edge = NonNullable<Node['always']>[number];
 /** What XState names the event of a delayed transition begins with. */
 const AFTER = 'xstate.after.';
 
+const edges = new WeakMap<ChartTransition, Edge>();
+
+/** XState's own transition, which this one was read off. */
+export function edgeOf(transition: ChartTransition): Edge | undefined {
+  return edges.get(transition);
+}
+
 /** Transitions of a compound state are listed at each state below it. A reducer has neither. */
 export function statechartOf(machine: Machine, messages: readonly MessageKind[] = []): Statechart {
   if (!isChart(machine)) return { id: machine.id, states: [], transitions: [] };
@@ -65,7 +72,13 @@ export function statechartOf(machine: Machine, messages: readonly MessageKind[] 
       final: node.type === 'final',
     })),
     transitions: leaves.flatMap((leaf) =>
-      ancestry(leaf).flatMap((node) => edgesOf(node).map((edge) => titled(transitionOf(edge, leaf, node)))),
+      ancestry(leaf).flatMap((node) =>
+        edgesOf(node).map((edge) => {
+          const transition = titled(transitionOf(edge, leaf, node));
+          edges.set(transition, edge);
+          return transition;
+        }),
+      ),
     ),
   };
 }

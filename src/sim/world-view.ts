@@ -51,7 +51,7 @@ function once<Value extends object>(make: () => Value): () => Value {
 }
 
 function processState(state: PastState, record: Readonly<ProcessRecord>, trace: Trace, at: TrueTime): ProcessState {
-  const { id, lane, status, snapshot, clock } = record;
+  const { id, lane, status, snapshot, lastEvent, snapshotBefore, clock } = record;
   const last = lastTick(trace, lane, state.events);
   return {
     id,
@@ -59,6 +59,8 @@ function processState(state: PastState, record: Readonly<ProcessRecord>, trace: 
     client: lane >= state.scenario.processes.length,
     status,
     snapshot,
+    lastEvent,
+    snapshotBefore,
     stable: status === 'crashed' ? record.stable : state.protocol.stable(snapshot),
     clock: { offset: clock.offset, drift: clock.drift, reading: reading(clock, at) },
     timers: record.timers.map(({ name, setAt, dueAt }) => ({ name, setAt, dueAt })),

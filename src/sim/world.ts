@@ -1,5 +1,5 @@
 /** The whole world as it stood at one moment; what the views draw. */
-import type { Snapshot } from './machine.ts';
+import type { ProcessEvent, Snapshot } from './machine.ts';
 import type { Address, Json, Micros, ProcessId, Range, TrueTime } from './scenario.ts';
 import type { EventId, LossReason } from './trace-event.ts';
 
@@ -20,6 +20,9 @@ export interface ProcessState {
   readonly status: ProcessStatus;
   /** The last one before the crash where it is down. */
   readonly snapshot: Snapshot;
+  /** What it handled last since it started, and how it stood before: `transitionsTaken` reads them. */
+  readonly lastEvent: ProcessEvent | undefined;
+  readonly snapshotBefore: Snapshot | undefined;
   readonly stable: unknown;
   /** Local clock: offset in µs, drift in ppm, and what it reads now. */
   readonly clock: { readonly offset: Micros; readonly drift: number; readonly reading: number };

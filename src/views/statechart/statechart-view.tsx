@@ -4,15 +4,15 @@ import * as strings from '#strings/statechart.ts';
 import { listOf } from '../../base/words.ts';
 import { toneClass } from '../../marks/tone.ts';
 import { type Machine, machineFor, type ProtocolDefinition, type Role } from '../../sim/protocol.ts';
-import { roleChartOf, roleState } from '../../sim/role-chart.ts';
+import { roleChangeTaken, roleChartOf, roleState } from '../../sim/role-chart.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { activeStates, type Statechart, statechartOf } from '../../sim/statechart.ts';
 import type { Trace } from '../../sim/trace.ts';
+import { transitionsTaken } from '../../sim/transitions-taken.ts';
 import type { ProcessState, World } from '../../sim/world.ts';
 import { Tabs } from '../ui/tabs.tsx';
 import { FONT, HANDLED_LINE, LINE, type PlacedArrow, type StateBox } from './chart-layout.ts';
 import { type Arrow, triggerText, wayOf, waysOf } from './edges.ts';
-import { lastTaken } from './last-taken.ts';
 import { isCrowded, layoutChart } from './layout-chart.ts';
 import { nameWithin, readableWords } from './readable-words.ts';
 import styles from './statechart.module.css';
@@ -21,7 +21,7 @@ export interface StatechartViewProps {
   readonly world: World;
   readonly protocol: ProtocolDefinition;
   readonly process: ProcessId;
-  /** Gives the transition taken last. */
+  /** Gives the chart of processes that have none of their own. */
   readonly trace?: Trace | undefined;
   readonly size: { readonly width: number; readonly height: number };
   readonly onPick: (process: ProcessId) => void;
@@ -64,7 +64,12 @@ export function StatechartView({ world, protocol, process, trace, size, onPick }
     scale,
   );
   if (state === undefined) return null;
-  const taken = trace === undefined ? undefined : lastTaken(chart, active, state, trace, world.events);
+  const taken =
+    state.status === 'crashed'
+      ? []
+      : ofRoles
+        ? roleChangeTaken(chart, protocol, trace, state)
+        : transitionsTaken(machine, chart.transitions, state);
   return (
     <div className={styles.place} data-narrow={narrow ? '' : undefined}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by key */}
@@ -101,15 +106,17 @@ interface MarksProps extends Pick<StatechartViewProps, 'protocol'> {
   readonly chart: Statechart;
   readonly state: ProcessState;
   readonly active: readonly string[];
-  /** The transition that was taken last. */
-  readonly taken: ReturnType<typeof lastTaken>;
+  /** For the event that was handled last. */
+  readonly taken: Statechart['transitions'];
   readonly at: number;
 }
 
 function Marks({ layout, chart, protocol, state, active, taken, at }: MarksProps) {
   // What was done last and what can be done now is said first; the rest where there is room, or under the pointer.
-  const takenWay = (arrow: Arrow) =>
-    taken !== undefined && arrow.transitions.includes(taken) ? wayOf(arrow, taken) : undefined;
+  const takenWay = (arrow: Arrow) => {
+    const way = taken.find((one) => arrow.transitions.includes(one));
+    return way && wayOf(arrow, way);
+  };
   const rank = ({ arrow }: PlacedArrow) => (takenWay(arrow) !== undefined ? 0 : active.includes(arrow.from) ? 1 : 2);
   const readable = readableWords(layout, rank);
   const crowded = isCrowded(chart) || layout.arrows.length > MOST_ARROWS;
