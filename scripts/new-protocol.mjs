@@ -24,6 +24,7 @@ for (const file of readdirSync(folder, { recursive: true }).filter((one) => /\.(
       .replace('export const skeleton', `export const ${camel}`),
   );
 }
+writeFileSync(join(folder, 'synonyms.txt'), `${name}: ${title}\n`);
 rewrite(join(root, 'src/protocols/registry.ts'), (text) => text.replace("['skeleton'", `['skeleton', '${name}'`));
 const golden = join(root, 'tests/runs', `${name}-first.scenario`);
 writeFileSync(
@@ -36,7 +37,7 @@ spawnSync('npx', ['vitest', 'run', 'tests/runs'], {
   env: { ...process.env, UPDATE_GOLDEN: '1' },
 });
 process.stdout.write(
-  `src/protocols/${name} runs: npm start, then #/${name}/start-up. Give it a section in src/protocols/registry.ts.\n`,
+  `src/protocols/${name} runs: npm start, then #/${name}/start-up. Move it to its section in src/protocols/registry.ts.\n`,
 );
 
 function rewrite(file, change) {

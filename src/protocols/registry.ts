@@ -37,8 +37,8 @@ export const sections: readonly Section[] = [
   },
 ];
 
-/** For what no section names. */
-export const rest: Section = { title: 'More', members: [] };
+/** The protocol to copy, and what is new: move it from here to its section. */
+export const rest: Section = { title: 'More', members: ['skeleton'] };
 
 /** Protocols that share a folder with another one; the others have one of their own name. */
 const FOLDERS = new Map([
@@ -69,13 +69,10 @@ export function idsIn(...texts: readonly string[]): readonly string[] {
   return protocolIds.filter((id) => speaks(id) || older.includes(id));
 }
 
-/** In no section: the protocol to copy, and what is new. */
-export const UNLISTED: readonly string[] = ['skeleton'];
-
 export const protocolIds: readonly string[] = [
   'raft',
   ...sections.flatMap(({ members }) => members).filter((member) => member !== 'raft' && !member.includes('/')),
-  ...UNLISTED,
+  ...rest.members,
 ];
 
 /** The folder that holds the protocol's code and figures. */

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { COMMAND_WORDS } from '#strings/synonyms.ts';
 import { type Entry, entriesOf, searched } from '../../src/app/dialogs/search-entries.ts';
 import { contents } from '../../src/protocols/contents.ts';
-import { UNLISTED } from '../../src/protocols/registry.ts';
+
 import { synonymKeys } from '../../src/protocols/synonyms.ts';
 
 const { protocols, lessons } = contents;
@@ -43,8 +43,8 @@ describe('the search', () => {
     expect(first('side by side')[0]).toBe('side-by-side');
   });
 
-  it('has synonyms for every protocol of a section, and none for what there is not', () => {
-    expect(protocols.map(({ id }) => id).filter((id) => ![...synonymKeys, ...UNLISTED].includes(id))).toEqual([]);
+  it('has synonyms for every protocol, and none for what there is not', () => {
+    expect(protocols.map(({ id }) => id).filter((id) => !synonymKeys.includes(id))).toEqual([]);
     const names = new Set(all.map(({ id }) => id.slice(id.indexOf(' ') + 1)));
     expect(synonymKeys.filter((key) => !names.has(key))).toEqual([]);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { idsIn, protocolIds, UNLISTED } from '../../src/protocols/registry.ts';
+import { idsIn, protocolIds, rest } from '../../src/protocols/registry.ts';
 import { bySection, sectionOf } from '../../src/protocols/sections.ts';
 import { parseText } from '../../src/scenario/text.ts';
 
@@ -15,7 +15,7 @@ describe('names that protocols had before', () => {
 describe('sections', () => {
   it('have a place for every protocol but the one to copy and its new copies', () => {
     const lost = protocolIds.filter((id) => sectionOf(id, '') === 'More');
-    expect(lost).toEqual(UNLISTED);
+    expect(lost).toEqual(rest.members);
   });
 
   it('part the gallery of one protocol where the books do', () => {
