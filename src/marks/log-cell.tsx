@@ -10,14 +10,16 @@ export interface LogCellProps {
   readonly overwritten: boolean;
   /** Differs from what was there a moment ago. */
   readonly changed: boolean;
+  /** There is room for one line: the colour says the term. */
+  readonly isLow?: boolean;
 }
 
-export function LogCell({ label, term, committed, overwritten, changed }: LogCellProps) {
+export function LogCell({ label, term, committed, overwritten, changed, isLow }: LogCellProps) {
   const looks = `${epochClass(term)} ${styles.cell} ${committed ? styles.committed : overwritten ? styles.overwritten : styles.open} ${changed ? styles.changed : ''}`;
   return (
     <div className={looks}>
       <span className={styles.label}>{label}</span>
-      <span className={styles.term}>t{term}</span>
+      {!isLow && <span className={styles.term}>t{term}</span>}
     </div>
   );
 }

@@ -22,7 +22,9 @@ export function runPlayback(session: SessionStore): () => void {
   let slice: ReturnType<typeof setTimeout> | undefined;
   let last: number | undefined;
   const wanted = () => {
-    const { playing, simulation, reference } = session.getState();
+    const { playing, simulation, reference, held, window, cursor } = session.getState();
+    // Under a hand that drags nothing is computed beyond the view.
+    if (held !== undefined && simulation.reached >= Math.max(window.to, cursor)) return playing;
     return playing || simulation.status === 'running' || reference?.simulation.status === 'running';
   };
   const tick = (now: number) => {

@@ -1,24 +1,46 @@
-/** Parts of a page that are drawn one after the other, each in a task of its own: between them the page hears keys and shows what it has. */
+/**
+ * A card of the desk, drawn in its turn: not in the task that computed the run, nor together with all other cards.
+ * Until then everything in it sees the session as it was. The card under the hand does not wait.
+ */
 import { type ReactNode, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { createStore } from 'zustand';
+import { createTurns } from '../../store/turns.ts';
+import { SeenSession, seenNow, session } from '../shell/session.ts';
 
-const waiting = new Set<() => void>();
+/** While a hand drags, the other cards follow it this often, real ms. */
+const DRAGGING_MS = 40;
 
-function drawNext(): void {
-  for (const draw of waiting) {
-    waiting.delete(draw);
-    if (waiting.size > 0) setTimeout(drawNext);
-    return flushSync(draw);
-  }
-}
+const turns = createTurns(flushSync);
+let touched: unknown;
 
 export function InTurn({ children }: { readonly children: ReactNode }) {
+  const [seen] = useState(() => createStore(seenNow));
   const [drawn, setDrawn] = useState(false);
   useEffect(() => {
-    const draw = () => setDrawn(true);
-    if (waiting.size === 0) setTimeout(drawNext);
-    waiting.add(draw);
-    return () => void waiting.delete(draw);
-  }, []);
-  return drawn ? children : null;
+    const show = () => {
+      turns.drop(show);
+      seen.setState(seenNow(), true);
+      setDrawn(true);
+    };
+    turns.ask(show);
+    const stop = session.subscribe(({ opening, held }) => {
+      const before = seen.getState();
+      const isPrompt = touched === seen || (seenNow().still === before.still && !turns.has(show));
+      if (isPrompt && opening === before.state.opening) show();
+      else turns.ask(show, held && DRAGGING_MS);
+    });
+    return () => {
+      stop();
+      turns.drop(show);
+    };
+  }, [seen]);
+  const touch = () => {
+    touched = seen;
+  };
+  return (
+    <div style={{ display: 'contents' }} onPointerDownCapture={touch} onFocusCapture={touch}>
+      <SeenSession value={seen}>{drawn && children}</SeenSession>
+    </div>
+  );
 }

@@ -25,7 +25,7 @@ const NAMES = 92;
 /** Heights, px: rows share what the header and the legend leave them. */
 const HEADER = 22;
 const FOOT = 30;
-const ROW = { least: 26, most: 58 };
+const ROW = { least: 26, low: 42, most: 58 };
 /** Empty columns after the last entry, so that the end can be seen to be the end. */
 const AFTER = 2;
 
@@ -70,19 +70,20 @@ function Grid({ rows, label = strings.logs, termName = 'term' }: LogGridProps) {
           style={{ width: NAMES + count * CELL }}
         >
           <Header columns={columns} />
-          {rows.map((row, index) => (
-            <Row
-              key={row.process}
-              row={row}
-              height={height}
-              place={index + 2}
-              columns={columns}
-              changed={changed}
-              marks={marks.get(row.process)}
-              termName={termName}
-              hidden={Math.floor((scroll + CELL / 2) / CELL)}
-            />
-          ))}
+          {size !== undefined &&
+            rows.map((row, index) => (
+              <Row
+                key={row.process}
+                row={row}
+                height={height}
+                place={index + 2}
+                columns={columns}
+                changed={changed}
+                marks={marks.get(row.process)}
+                termName={termName}
+                hidden={Math.floor((scroll + CELL / 2) / CELL)}
+              />
+            ))}
         </div>
       </section>
       <div className={styles.foot}>
@@ -183,12 +184,7 @@ function Row({ row, height, place, hidden, columns, changed, marks, termName }: 
       {indices(columns).map((index) => {
         const entry = row.entry(index);
         if (entry === undefined) return null;
-        const state = entry.committed
-          ? 'committed'
-          : entry.overwritten
-            ? strings.willBeOverwritten
-            : strings.notCommitted;
-        const name = strings.entryAt(index, entry.label, termName, entry.term, state);
+        const name = strings.entryAt(index, entry.label, termName, entry.term, stateOf(entry));
         return (
           // biome-ignore lint/a11y/useSemanticElements: as above
           // biome-ignore lint/a11y/useFocusableInteractive: as above
@@ -204,6 +200,7 @@ function Row({ row, height, place, hidden, columns, changed, marks, termName }: 
             <LogCell
               label={entry.label}
               term={entry.term}
+              isLow={height <= ROW.low}
               committed={entry.committed}
               overwritten={entry.overwritten === true}
               changed={changed.has(`${row.process}/${index}`)}
@@ -230,6 +227,10 @@ function Row({ row, height, place, hidden, columns, changed, marks, termName }: 
       ))}
     </div>
   );
+}
+
+function stateOf({ committed, overwritten }: NonNullable<ReturnType<LogRow['entry']>>): string {
+  return committed ? 'committed' : overwritten ? strings.willBeOverwritten : strings.notCommitted;
 }
 
 /** What is no longer there is said to be so, never merely left away. */

@@ -1,0 +1,28 @@
+/** Parts of a page take turns to show what has changed: between them the page hears keys and paints (docs/adr/0000). */
+
+/** A task that has drawn for this long leaves the next part to another one, real ms. */
+const TURN_MS = 6;
+
+/** `draw` runs a change and draws what follows from it before it returns. */
+export function createTurns(draw: (change: () => void) => void) {
+  const waiting = new Set<() => void>();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const drawSome = () => {
+    const end = performance.now() + TURN_MS;
+    for (const change of waiting) {
+      waiting.delete(change);
+      draw(change);
+      if (performance.now() > end) break;
+    }
+    timer = waiting.size > 0 ? setTimeout(drawSome) : undefined;
+  };
+  return {
+    has: (change: () => void) => waiting.has(change),
+    /** Whoever asks again before its turn keeps its place. `wait`: real ms before the first turn. */
+    ask(change: () => void, wait = 0): void {
+      waiting.add(change);
+      timer ??= setTimeout(drawSome, wait);
+    },
+    drop: (change: () => void) => waiting.delete(change),
+  };
+}
