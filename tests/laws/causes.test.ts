@@ -5,6 +5,7 @@ import { protocols } from '../../src/protocols/catalog.ts';
 import type { Fault, Scenario } from '../../src/sim/scenario.ts';
 import type { Simulation } from '../../src/sim/simulation.ts';
 import type { EventId } from '../../src/sim/trace-event.ts';
+import { eventsWhere } from '../support/run-queries.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { trials } from '../support/trials.ts';
 import { whole } from './run.ts';
@@ -52,10 +53,6 @@ function expectSameElsewhere(usual: Simulation, other: Simulation, first: EventI
     expect(before(other, index, border)).toEqual(events);
     return sum + events.length;
   }, 0);
-}
-
-function eventsWhere({ trace }: Simulation, holds: (id: EventId) => boolean): EventId[] {
-  return Array.from({ length: trace.length }, (_, id) => id).filter(holds);
 }
 
 describe.each(protocols)('a what-if of $id', (protocol) => {

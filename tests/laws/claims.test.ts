@@ -4,6 +4,7 @@ import { protocols } from '../../src/protocols/catalog.ts';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
 import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
 import type { Simulation } from '../../src/sim/simulation.ts';
+import { brokenClaims } from '../support/run-queries.ts';
 import { scenarioOf, whole } from './run.ts';
 
 const cases = protocols.flatMap((protocol) => protocol.flaws.map((flaw) => ({ id: flaw.id, protocol, flaw })));
@@ -13,10 +14,6 @@ const runs = protocols.flatMap((protocol) =>
 
 /** A flaw's run serves several laws: it is computed once. */
 const exposed = new Map<string, Simulation>();
-
-function broken({ verdicts }: Pick<Simulation, 'verdicts'>): string[] {
-  return verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
-}
 
 function exposing(protocol: ProtocolDefinition, path: string): Simulation {
   const name = `${protocol.id}/${path}`;
@@ -34,17 +31,17 @@ describe('a rule left out', () => {
       const simulation = exposing(protocol, flaw.exposedBy);
       const { scenario } = simulation;
       expect(scenario.flaws).toContain(flaw.id);
-      const found = broken(simulation);
+      const found = brokenClaims(simulation);
       expect(flaw.breaks.filter((claim) => found.includes(claim))).not.toEqual([]);
       const mended = { ...scenario, flaws: scenario.flaws.filter((id) => id !== flaw.id) };
-      expect(broken(whole(mended, protocol)).filter((claim) => flaw.breaks.includes(claim))).toEqual([]);
+      expect(brokenClaims(whole(mended, protocol)).filter((claim) => flaw.breaks.includes(claim))).toEqual([]);
     },
   );
 });
 
 describe.each(protocols)('$id', (protocol) => {
   it('has for each safety claim a run in which it breaks', () => {
-    const found = new Set(protocol.flaws.flatMap(({ exposedBy }) => broken(exposing(protocol, exposedBy))));
+    const found = new Set(protocol.flaws.flatMap(({ exposedBy }) => brokenClaims(exposing(protocol, exposedBy))));
     const safety = protocol.monitors.filter(({ type }) => type === 'safety').map(({ id }) => id);
     expect(safety.filter((claim) => !found.has(claim))).toEqual([]);
   });
@@ -78,6 +75,6 @@ describe('a run of the gallery', () => {
   it.each(runs)('$name breaks no safety claim unless a rule is left out', ({ protocol, run }) => {
     const { scenario } = scenarioOf(run.text);
     expect(scenario.title).not.toBe('');
-    if (scenario.flaws.length === 0) expect(broken(whole(scenario, protocol))).toEqual([]);
+    if (scenario.flaws.length === 0) expect(brokenClaims(whole(scenario, protocol))).toEqual([]);
   });
 });

@@ -7,19 +7,14 @@ import { parseLesson } from '../../src/lesson/parse-lesson.ts';
 import { printLesson } from '../../src/lesson/print-lesson.ts';
 import { runTextAt, sourceText } from '../../src/lesson/step-run.ts';
 import { choiceId, isSolved, selectedBy, truthOf } from '../../src/lesson/truth.ts';
-import { catalog, protocols } from '../../src/protocols/catalog.ts';
+import { protocols } from '../../src/protocols/catalog.ts';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
 import { ourLessons } from '../../src/protocols/lessons.ts';
 import type { Simulation } from '../../src/sim/simulation.ts';
 import { answersTo } from '../support/answers.ts';
-import { runText } from '../support/gallery-run.ts';
+import { findText as gallery, runText } from '../support/gallery-run.ts';
 
 const VIEWS = ['cluster', 'timeline', 'state', 'claims', 'events', 'scenario'];
-
-function gallery(path: string): string | undefined {
-  const [protocol = '', name] = path.split('/');
-  return catalog(protocol)?.gallery.find((run) => run.path === name)?.text;
-}
 
 function sure(text: ReturnType<typeof sourceText>): string {
   if (!text.ok) throw new Error(text.error);

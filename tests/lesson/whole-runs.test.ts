@@ -7,12 +7,7 @@ import { readEvent } from '../../src/lesson/read-query.ts';
 import { withShortRuns, withWholeRuns } from '../../src/lesson/whole-runs.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { ourLessons } from '../../src/protocols/lessons.ts';
-import { runText } from '../support/gallery-run.ts';
-
-function gallery(path: string): string | undefined {
-  const [protocol = '', name] = path.split('/');
-  return catalog(protocol)?.gallery.find((run) => run.path === name)?.text;
-}
+import { findText as gallery, runText } from '../support/gallery-run.ts';
 
 function pathOf(text: string): string | undefined {
   const protocol = /^[\w-]+/.exec(text)?.[0] ?? '';

@@ -10,6 +10,7 @@ import { scenarioOf, whole } from '../laws/run.ts';
 import { editArbitrary } from '../support/edit-arbitrary.ts';
 import { runText } from '../support/gallery-run.ts';
 import { HandTrace } from '../support/hand-trace.ts';
+import { eventsWhere } from '../support/run-queries.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 
 const DURATION = 700_000;
@@ -191,8 +192,4 @@ function expectInside({ places, onlyBefore, onlyNow }: Divergence, before: Simul
     });
   expect(outside(before.trace, onlyBefore, 'before')).toEqual([]);
   expect(outside(now.trace, onlyNow, 'now')).toEqual([]);
-}
-
-function eventsWhere({ trace }: Simulation, holds: (id: EventId) => boolean): EventId[] {
-  return Array.from({ length: trace.length }, (_, id) => id).filter(holds);
 }

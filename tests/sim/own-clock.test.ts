@@ -9,6 +9,7 @@ import type { Fault, Scenario } from '../../src/sim/scenario.ts';
 import { advance, amend, begin, runToEnd, type Simulation, worldAt } from '../../src/sim/simulation.ts';
 import type { TraceEvent } from '../../src/sim/trace-event.ts';
 import { printed, printedWorld, scenarioOf } from '../laws/run.ts';
+import { events } from '../support/run-queries.ts';
 
 interface Context {
   readonly id: string;
@@ -52,14 +53,13 @@ function scenarioWith(...lines: string[]): Scenario {
   return scenarioOf(['skeleton duration=1s', ...lines].join('\n')).scenario;
 }
 
-function events(simulation: Simulation, kind: TraceEvent['kind'], process = 'S1'): TraceEvent[] {
-  const all = Array.from({ length: simulation.trace.length }, (_, id) => simulation.trace.event(id));
-  return all.filter((event) => event.kind === kind && event.process === process);
+function eventsBy(simulation: Simulation, kind: TraceEvent['kind'], process = 'S1'): TraceEvent[] {
+  return events(simulation, kind).filter((event) => event.process === process);
 }
 
-const ringsOf = (simulation: Simulation, process = 'S1') => events(simulation, 'timer', process).map(({ at }) => at);
+const ringsOf = (simulation: Simulation, process = 'S1') => eventsBy(simulation, 'timer', process).map(({ at }) => at);
 const readings = (simulation: Simulation): ClockReading[] =>
-  events(simulation, 'step').map((event) => (event.kind === 'step' ? event.detail : {}) as unknown as ClockReading);
+  eventsBy(simulation, 'step').map((event) => (event.kind === 'step' ? event.detail : {}) as unknown as ClockReading);
 
 describe('a reading', () => {
   it('comes with every stimulus: the time of day with the skew, the monotonic clock without', () => {
@@ -91,7 +91,7 @@ describe('a step', () => {
   });
 
   it('is a clock event with its reason, caused by what the process reacted to', () => {
-    const [first] = events(run, 'clock');
+    const [first] = eventsBy(run, 'clock');
     expect(first).toMatchObject({ at: 200_000, reason: 'ntp', offset: -70_000, drift: 0, clock: 130_000 });
     expect(run.trace.kind(first?.cause ?? -1)).toBe('timer');
   });
@@ -117,7 +117,7 @@ describe('a slew', () => {
 
   it('comes on top of drift, and stays when the drift ends', () => {
     const run = runToEnd(scenarioWith('@150ms..250ms drift S1 ppm=1000'), reader({ 1: [slew(500)], 9: [slew(0)] }));
-    const rates = events(run, 'clock').map((event) => (event.kind === 'clock' ? [event.reason, event.drift] : []));
+    const rates = eventsBy(run, 'clock').map((event) => (event.kind === 'clock' ? [event.reason, event.drift] : []));
     expect(rates).toEqual([
       ['ntp', 500],
       ['drift', 1500],
@@ -127,12 +127,14 @@ describe('a slew', () => {
   });
 
   it('that changes nothing is not recorded', () => {
-    expect(events(runToEnd(scenarioWith(), reader({ 1: [slew(0)], 2: [slew(9), slew(9)] })), 'clock')).toHaveLength(1);
+    expect(eventsBy(runToEnd(scenarioWith(), reader({ 1: [slew(0)], 2: [slew(9), slew(9)] })), 'clock')).toHaveLength(
+      1,
+    );
   });
 
   it('ends with a crash, and the trace says so', () => {
     const run = runToEnd(scenarioWith('@250ms..300ms crash S1'), reader({ 1: [slew(100_000)] }));
-    const changes = events(run, 'clock').map((event) => [event.at, event.kind === 'clock' ? event.drift : NaN]);
+    const changes = eventsBy(run, 'clock').map((event) => [event.at, event.kind === 'clock' ? event.drift : NaN]);
     expect(changes[0]).toEqual([100_000, 100_000]);
     expect(changes[1]).toEqual([250_000, 0]);
     expect(worldAt(run, 280_000).processes[0]?.clock).toMatchObject({ drift: 0, reading: 280_000 + 15_000 });

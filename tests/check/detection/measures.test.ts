@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { measure } from '../../../src/check/detection/measures.ts';
-import { runText } from '../../protocols/ping-heartbeat/detector-run.ts';
+import { runText } from '../../support/gallery-run.ts';
 
 describe('the measures of a detector', () => {
   it('count a suspicion as wrong by whether its subject is down, and time a crash from its moment', () => {

@@ -1,31 +1,14 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { expect, it } from 'vitest';
 import { agree } from '../../../src/protocols/accidental-corruption/agree.ts';
-import { accidentalCorruption } from '../../../src/protocols/accidental-corruption/index.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
-import type { TraceEvent } from '../../../src/sim/trace-event.ts';
-import { scenarioOf } from '../../laws/run.ts';
+import type { Simulation } from '../../../src/sim/simulation.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims, steps } from '../../support/run-queries.ts';
 
-type Step = Extract<TraceEvent, { kind: 'step' }>;
-
-function run(path: string, ...changes: readonly (readonly [string, string])[]): Simulation {
-  const found = accidentalCorruption.gallery.find((one) => one.path === path);
-  if (found === undefined) throw new Error(`no run ${path}`);
-  const { scenario, protocol } = scenarioOf(
-    changes.reduce((text, [before, after]) => text.replace(before, after), found.text),
-  );
-  return runToEnd(scenario, protocol);
-}
-
-function steps({ trace }: Simulation, name: string): Step[] {
-  return Array.from({ length: trace.length }, (_, id) => trace.event(id)).filter(
-    (event): event is Step => event.kind === 'step' && event.name === name,
-  );
-}
+const { run, edited } = galleryOf('accidental-corruption');
 
 const worst = (simulation: Simulation) =>
   Math.max(...steps(simulation, 'accept').map(({ at, detail }) => Math.abs(Number(detail.time) - at)));
-const broken = ({ verdicts }: Simulation) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
 
 it.each([
   ['flipped-bit', 'checksum'],
@@ -45,16 +28,16 @@ it('one of five that is ahead is outvoted', () => {
 });
 
 it('three of five that are ahead are believed, and nothing is promised', () => {
-  const simulation = run('outvoted', ['@1s', '@1s skew S2 by=500ms\n@1s skew S3 by=500ms\n@1s']);
+  const simulation = edited('outvoted', ['@1s', '@1s skew S2 by=500ms\n@1s skew S3 by=500ms\n@1s']);
   expect(worst(simulation)).toBeGreaterThan(440_000);
-  expect(broken(simulation)).toEqual([]);
+  expect(brokenClaims(simulation)).toEqual([]);
 });
 
 it('the first server is believed only where the rule is left out', () => {
   const simulation = run('trust-the-first-server');
-  expect(broken(simulation)).toEqual(['valid-time']);
+  expect(brokenClaims(simulation)).toEqual(['valid-time']);
   expect(worst(simulation)).toBeGreaterThan(440_000);
-  expect(broken(run('trust-the-first-server', ['\nbreak trust-the-first-server', '']))).toEqual([]);
+  expect(brokenClaims(edited('trust-the-first-server', ['\nbreak trust-the-first-server', '']))).toEqual([]);
 });
 
 it('agreement needs more than half of those asked', () => {

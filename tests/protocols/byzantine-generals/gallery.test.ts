@@ -1,43 +1,18 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { describe, expect, it } from 'vitest';
-import { byzantineGenerals } from '../../../src/protocols/byzantine-generals/index.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
-import type { TraceEvent } from '../../../src/sim/trace-event.ts';
-import { scenarioOf } from '../../laws/run.ts';
+import type { Simulation } from '../../../src/sim/simulation.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { allEvents, brokenClaims, steps } from '../../support/run-queries.ts';
 
-type Step = Extract<TraceEvent, { kind: 'step' }>;
-
-function runText(text: string): Simulation {
-  const { scenario, protocol } = scenarioOf(text);
-  return runToEnd(scenario, protocol);
-}
-
-function run(path: string, ...changes: readonly (readonly [string, string])[]): Simulation {
-  const found = byzantineGenerals.gallery.find((one) => one.path === path);
-  if (found === undefined) throw new Error(`no run ${path}`);
-  for (const [before] of changes) if (!found.text.includes(before)) throw new Error(`${path} has no ${before}`);
-  return runText(changes.reduce((text, [before, after]) => text.replace(before, after), found.text));
-}
-
-function eventsOf({ trace }: Simulation): TraceEvent[] {
-  return Array.from({ length: trace.length }, (_, id) => trace.event(id));
-}
-
-function steps(simulation: Simulation, name: string): Step[] {
-  return eventsOf(simulation).filter((event): event is Step => event.kind === 'step' && event.name === name);
-}
+const { run, edited } = galleryOf('byzantine-generals');
 
 function decisions(simulation: Simulation): string[] {
   return steps(simulation, 'decide').map(({ process, detail }) => `${process} ${detail.value}`);
 }
 
-function broken({ verdicts }: Simulation): string[] {
-  return verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
-}
-
 /** What `from` really told others, as `S2 attack`. */
 function told(simulation: Simulation, from: string): string[] {
-  return eventsOf(simulation).flatMap((event) =>
+  return allEvents(simulation).flatMap((event) =>
     event.kind === 'send' && event.process === from
       ? [`${event.to} ${(event.payload as { value: string }).value}`]
       : [],
@@ -66,7 +41,7 @@ describe('oral messages', () => {
 
   it('whatever a random commander says, three loyal lieutenants agree', () => {
     for (let seed = 1; seed <= 60; seed += 1) {
-      const simulation = run('four-with-a-false-commander', ['lie-to-some', 'random'], ['seed=1', `seed=${seed}`]);
+      const simulation = edited('four-with-a-false-commander', ['lie-to-some', 'random'], ['seed=1', `seed=${seed}`]);
       expect(
         new Set(
           decisions(simulation)
@@ -74,7 +49,7 @@ describe('oral messages', () => {
             .map((word) => word.slice(3)),
         ).size,
       ).toBe(1);
-      expect(broken(simulation)).toEqual([]);
+      expect(brokenClaims(simulation)).toEqual([]);
     }
   });
 
@@ -86,7 +61,7 @@ describe('oral messages', () => {
       expect(events).toHaveLength(2);
       expect(message).toContain('3 generals are too few for 1 traitor, it takes 4');
     }
-    const signed = run('three-do-not-decide', ['@0s', 'set signed=true\n@0s']);
+    const signed = edited('three-do-not-decide', ['@0s', 'set signed=true\n@0s']);
     expect(decisions(signed).slice(0, 2)).toEqual(['S1 attack', 'S2 attack']);
   });
 
@@ -103,13 +78,13 @@ describe('oral messages', () => {
     const simulation = run('late-is-false');
     expect(steps(simulation, 'late').map(({ process, detail }) => `${process} ${detail.from}`)).toEqual(['S3 S2']);
     expect(new Set(decisions(simulation).map((word) => word.slice(3)))).toEqual(new Set(['attack']));
-    expect(steps(run('late-is-false', ['@0s', 'set round=120ms\n@0s']), 'late')).toEqual([]);
+    expect(steps(edited('late-is-false', ['@0s', 'set round=120ms\n@0s']), 'late')).toEqual([]);
   });
 
   it('promises nothing where more generals lie than it is prepared for', () => {
-    const both = run('four-with-a-false-lieutenant', ['@0s', '@0s corrupt S3 behaviour=lie-to-all\n@0s']);
+    const both = edited('four-with-a-false-lieutenant', ['@0s', '@0s corrupt S3 behaviour=lie-to-all\n@0s']);
     expect(decisions(both)).toContain('S2 retreat');
-    expect(broken(both)).toEqual([]);
+    expect(brokenClaims(both)).toEqual([]);
   });
 });
 
@@ -135,13 +110,13 @@ describe('rules left out', () => {
     ['accept-unsigned', ['agreement', 'validity'], ['S1 attack', 'S2 retreat']],
   ] as const)('%s breaks %s', (path, claims, decided) => {
     const simulation = run(path);
-    expect(broken(simulation)).toEqual(claims);
+    expect(brokenClaims(simulation)).toEqual(claims);
     expect(decisions(simulation)).toEqual(expect.arrayContaining([...decided]));
-    expect(broken(run(path, [`\nbreak ${path}`, '']))).toEqual([]);
+    expect(brokenClaims(edited(path, [`\nbreak ${path}`, '']))).toEqual([]);
   });
 
   it('a fourth general makes the lie of three-of-three harmless', () => {
-    const simulation = run('three-of-three', ['processes=3', 'processes=4']);
+    const simulation = edited('three-of-three', ['processes=3', 'processes=4']);
     expect(decisions(simulation).slice(0, 2)).toEqual(['S1 attack', 'S2 attack']);
   });
 });

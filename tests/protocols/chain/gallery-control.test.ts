@@ -1,6 +1,7 @@
 /** What the sentences of the runs with a replicated control plane say, read off the trace. */
 import { describe, expect, it } from 'vitest';
-import { answered, chains, edited, galleryRun, s, sends, steps } from './chain-run.ts';
+import { s, sends, steps } from '../../support/run-queries.ts';
+import { answered, chains, edited, galleryRun } from './chain-run.ts';
 
 const leaders = (run: Parameters<typeof steps>[0]) =>
   steps(run, 'role')
@@ -26,7 +27,7 @@ describe('control-agrees', () => {
   });
 
   it('does as well with two of three', () => {
-    const two = edited('control-agrees', '@1s crash S2', '@900ms crash M1\n@1s crash S2');
+    const two = edited('control-agrees', ['@1s crash S2', '@900ms crash M1\n@1s crash S2']);
     expect(chains(two)).toEqual(['1: S1 S2 S3', '2: S1 S3']);
   });
 });
@@ -45,7 +46,7 @@ describe('control-leader-crashes', () => {
   });
 
   it('waits longer where nothing had been proposed', () => {
-    const early = edited('control-leader-crashes', '@1.285s', '@1.275s');
+    const early = edited('control-leader-crashes', ['@1.285s', '@1.275s']);
     expect(decided(early, 2)?.at ?? 0).toBeGreaterThan(
       (decided(galleryRun('control-leader-crashes'), 2)?.at ?? 0) + 200_000,
     );
@@ -78,7 +79,7 @@ describe('control-no-majority', () => {
   });
 
   it('goes on soon where the majority is soon there', () => {
-    const soon = edited('control-no-majority', '@900ms..3s crash M1', '@900ms..1.1s crash M1');
+    const soon = edited('control-no-majority', ['@900ms..3s crash M1', '@900ms..1.1s crash M1']);
     expect(decided(soon, 2)?.at ?? Infinity).toBeLessThan(s(2));
   });
 });

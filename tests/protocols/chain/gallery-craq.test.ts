@@ -1,7 +1,11 @@
 /** What the sentences of CRAQ’s runs say, and of the run that is held against Raft. */
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../../src/protocols/catalog.ts';
-import { definition, edited, galleryRun, latenciesOf, runText, s, sends, steps } from './chain-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { s, sends, steps } from '../../support/run-queries.ts';
+import { edited, galleryRun, latenciesOf } from './chain-run.ts';
+
+const craq = galleryOf('craq');
 
 const share = (run: Parameters<typeof steps>[0]) => {
   const reads = steps(run, 'read');
@@ -9,7 +13,7 @@ const share = (run: Parameters<typeof steps>[0]) => {
 };
 
 describe('reads-everywhere', () => {
-  const run = galleryRun('reads-everywhere', 'craq');
+  const run = craq.run('reads-everywhere');
 
   it('has every server answer about a third of the reads, nearly all by itself', () => {
     for (const server of ['S1', 'S2', 'S3'])
@@ -18,12 +22,12 @@ describe('reads-everywhere', () => {
   });
 
   it('asks the tail more often where there are more writes', () => {
-    expect(share(edited('reads-everywhere', 'every=300ms', 'every=40ms', 'craq'))).toBeGreaterThan(share(run) * 2);
+    expect(share(craq.edited('reads-everywhere', ['every=300ms', 'every=40ms']))).toBeGreaterThan(share(run) * 2);
   });
 });
 
 describe('dirty-read-asks-tail', () => {
-  const run = galleryRun('dirty-read-asks-tail', 'craq');
+  const run = craq.run('dirty-read-asks-tail');
 
   it('asks for every read of a dirty object, and gives the version that the tail names', () => {
     const queries = steps(run, 'query');
@@ -44,7 +48,7 @@ describe('dirty-read-asks-tail', () => {
 
 describe('serve-dirty', () => {
   it('shows a version that the tail does not have, and asks nobody', () => {
-    const run = galleryRun('serve-dirty', 'craq');
+    const run = craq.run('serve-dirty');
     expect(sends(run, 'Query')).toEqual([]);
     const [verdict] = run.verdicts.filter(({ holds }) => holds === false);
     expect(verdict?.claim).toBe('linearizable');
@@ -54,7 +58,7 @@ describe('serve-dirty', () => {
 
 describe('chain-vs-raft', () => {
   const chain = galleryRun('chain-vs-raft');
-  const raft = runText(definition('raft').gallery.find(({ path }) => path === 'slow-follower')?.text ?? '');
+  const raft = galleryOf('raft').run('slow-follower');
   const median = (all: readonly number[]) => all[Math.floor(all.length / 2)] ?? 0;
 
   it('has the same workload and the same slow server', () => {
@@ -75,7 +79,7 @@ describe('chain-vs-raft', () => {
   });
 
   it('is quick again when the slow server is gone', () => {
-    const without = edited('chain-vs-raft', '@500ms', '@2s crash S2\n@500ms');
+    const without = edited('chain-vs-raft', ['@500ms', '@2s crash S2\n@500ms']);
     const late = without.trace.operations.filter(
       ({ op, invoke, return: end }) => op === 'write' && invoke > s(2.5) && end !== null,
     );
@@ -86,7 +90,7 @@ describe('chain-vs-raft', () => {
 
 describe('one-dies', () => {
   const chain = galleryRun('one-dies');
-  const raft = runText(definition('raft').gallery.find(({ path }) => path === 'one-dies')?.text ?? '');
+  const raft = galleryOf('raft').run('one-dies');
   const mended = steps(chain, 'configure').find(({ process, detail }) => process === 'M1' && detail.epoch === 2);
 
   it('has the same workload and the same dead server, and no claim breaks', () => {
@@ -108,7 +112,7 @@ describe('one-dies', () => {
 
   it('lets the reads at the tail go on', () => {
     expect(latenciesOf(chain, 'read').at(-1) ?? Infinity).toBeLessThan(20_000);
-    const tail = edited('one-dies', 'crash S2', 'crash S3');
+    const tail = edited('one-dies', ['crash S2', 'crash S3']);
     expect(latenciesOf(tail, 'read').at(-1) ?? 0).toBeGreaterThan(200_000);
   });
 });

@@ -1,7 +1,8 @@
 /** What the sentences of the gallery's runs on the chain and its failures say, read off the trace. */
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/sim/simulation.ts';
-import { answered, brokenClaims, chains, edited, galleryRun, historyAt, s, sends, steps } from './chain-run.ts';
+import { brokenClaims, s, sends, steps } from '../../support/run-queries.ts';
+import { answered, chains, edited, galleryRun, historyAt } from './chain-run.ts';
 
 describe('start-up', () => {
   it('has several updates under way at once, which reach the tail in the head’s order', () => {
@@ -30,7 +31,7 @@ describe('start-up', () => {
   });
 
   it('acknowledges nothing once S2 is cut from S3, and reads go on', () => {
-    const cut = edited('start-up', '@305ms', '@1s cut S2-S3\n@305ms');
+    const cut = edited('start-up', ['@305ms', '@1s cut S2-S3\n@305ms']);
     expect(answered(cut, 'write', s(1.1), s(3))).toEqual([]);
     expect(answered(cut, 'read', s(1.1), s(3)).length).toBeGreaterThan(20);
   });
@@ -39,7 +40,7 @@ describe('start-up', () => {
 describe('tail-replies', () => {
   it('has the tail answer every write, sooner than the head can', () => {
     const tail = galleryRun('tail-replies');
-    const head = edited('tail-replies', 'reply=tail', 'reply=head');
+    const head = edited('tail-replies', ['reply=tail', 'reply=head']);
     const answering = (simulation: Simulation) => new Set(sends(simulation, 'Reply').map(({ process }) => process));
     expect([answering(tail), answering(head)]).toEqual([new Set(['S3']), new Set(['S1'])]);
     const mean = ({ trace }: Simulation) =>
@@ -51,7 +52,7 @@ describe('tail-replies', () => {
 
   it('keeps every promise while servers fail', () => {
     for (const path of ['head-fails', 'middle-fails', 'tail-fails', 'new-tail-joins'])
-      expect(brokenClaims(edited(path, '\n@300ms', '\nset reply=tail\n@300ms')), path).toEqual([]);
+      expect(brokenClaims(edited(path, ['\n@300ms', '\nset reply=tail\n@300ms'])), path).toEqual([]);
   });
 });
 
@@ -95,7 +96,7 @@ describe('tail-fails', () => {
   });
 
   it('goes on with one server', () => {
-    const alone = edited('tail-fails', '@1.015s crash S3', '@1.015s crash S3\n@2s crash S2');
+    const alone = edited('tail-fails', ['@1.015s crash S3', '@1.015s crash S3\n@2s crash S2']);
     expect(chains(alone)).toEqual(['1: S1 S2 S3', '2: S1 S2', '3: S1']);
     expect(answered(alone, 'write', s(2.5), s(4)).length).toBeGreaterThan(10);
     expect(answered(alone, 'read', s(2.5), s(4)).length).toBeGreaterThan(10);
@@ -114,7 +115,7 @@ describe('new-tail-joins', () => {
   });
 
   it('is not missed where it comes back soon', () => {
-    const soon = edited('new-tail-joins', '@1s..2.5s crash S1', '@1s..1.1s crash S1');
+    const soon = edited('new-tail-joins', ['@1s..2.5s crash S1', '@1s..1.1s crash S1']);
     expect(chains(soon)).toEqual(['1: S1 S2 S3']);
     expect(answered(soon, 'write', s(1.5), s(5)).length).toBeGreaterThan(40);
   });
@@ -129,7 +130,7 @@ describe('slow-control-plane', () => {
   });
 
   it('stops for a fraction of that with a quicker one', () => {
-    const quick = edited('slow-control-plane', 'detectAfter=2s', 'detectAfter=250ms');
+    const quick = edited('slow-control-plane', ['detectAfter=2s', 'detectAfter=250ms']);
     expect(answered(quick, 'write', s(1.02), s(1.5)).length).toBeGreaterThan(0);
   });
 });

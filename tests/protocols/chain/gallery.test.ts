@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../../../src/sim/simulation.ts';
-import { brokenClaims, definition, events, galleryRun } from './chain-run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims, events } from '../../support/run-queries.ts';
+import { definition } from './chain-run.ts';
 
 describe.each(['chain', 'craq'].map((id) => definition(id)))('$id', (protocol) => {
   const paths = protocol.gallery.map(({ path }) => [path] as const);
-  const run = (path: string) => galleryRun(path, protocol.id);
+  const run = (path: string) => galleryOf(protocol.id).run(path);
 
   it.each(paths)('%s runs to its end, has a title, and no fault of it is moot', (path) => {
     const simulation = run(path);

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { consensus } from '../../../src/protocols/consensus/index.ts';
 import { whole } from '../../laws/run.ts';
-import { brokenClaims } from '../../support/clock-run.ts';
+import { brokenClaims } from '../../support/run-queries.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
 
 describe('consensus without flaws', () => {

@@ -3,9 +3,11 @@ import type { Acceptor } from '../../../src/protocols/consensus/acceptor.ts';
 import { consensus } from '../../../src/protocols/consensus/index.ts';
 import { type Ballot, ballotText } from '../../../src/protocols/consensus/messages.ts';
 import { type Simulation, worldAt } from '../../../src/sim/simulation.ts';
-import { brokenClaims, galleryRun, matches, mended, runText, s, steps } from '../../support/clock-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, matches, s, steps, stepsBy } from '../../support/run-queries.ts';
 
-const run = (path: string, ...changes: [string, string][]) => galleryRun('consensus', path, ...changes);
+const { run, edited, mended } = galleryOf('consensus');
+
 const decisions = (simulation: Simulation) =>
   steps(simulation, 'decide').map(({ process, detail }) => `${process} ${detail.value}`);
 const proposals = (simulation: Simulation) =>
@@ -18,7 +20,7 @@ describe('the flaws', () => {
   it.each(consensus.flaws)('$id breaks exactly what it names, and nothing with the rule', (flaw) => {
     expect(run(flaw.exposedBy).scenario.flaws).toEqual([flaw.id]);
     expect(new Set(brokenClaims(run(flaw.exposedBy)))).toEqual(new Set(flaw.breaks));
-    expect(brokenClaims(mended('consensus', flaw.exposedBy))).toEqual([]);
+    expect(brokenClaims(mended(flaw.exposedBy))).toEqual([]);
   });
 });
 
@@ -27,7 +29,7 @@ describe('one value', () => {
     const alone = run('one-proposer');
     expect(steps(alone, 'promise')).toHaveLength(3);
     expect(decisions(alone)).toEqual(['L1 red', 'P1 red', 'P2 red']);
-    const two = run('one-proposer', ['@100ms', '@0s crash A3\n@100ms']);
+    const two = edited('one-proposer', ['@100ms', '@0s crash A3\n@100ms']);
     expect(steps(two, 'accept').map(({ process }) => process)).not.toContain('A3');
     expect(decisions(two)).toHaveLength(3);
   });
@@ -39,7 +41,7 @@ describe('one value', () => {
       ['red', 'red'],
       ['blue', 'red'],
     ]);
-    const meeting = run('two-proposers', ['@220ms', '@110ms']);
+    const meeting = edited('two-proposers', ['@220ms', '@110ms']);
     expect(steps(meeting, 'refuse').length).toBeGreaterThan(0);
     expect(new Set(steps(meeting, 'decide').map(({ detail }) => detail.value)).size).toBe(1);
   });
@@ -53,7 +55,7 @@ describe('one value', () => {
     ).toEqual(['A1']);
     expect(proposals(half)).toEqual(['1.P1 red', '1.P2 red']);
     expect(matches(half, 'bound')).toHaveLength(1);
-    expect(proposals(run('half-way', ['@200ms', '@180ms crash A1\n@200ms']))).toEqual(['1.P1 red', '1.P2 blue']);
+    expect(proposals(edited('half-way', ['@200ms', '@180ms crash A1\n@200ms']))).toEqual(['1.P1 red', '1.P2 blue']);
   });
 });
 
@@ -64,8 +66,8 @@ describe('failures', () => {
       worldAt(back, at).processes.find(({ id }) => id === 'A2')?.snapshot.context as Acceptor;
     expect(heldBy(s(0.27)).accepted?.value).toBe('red');
     expect(proposals(back)).toEqual(['1.P1 red', '1.P2 red']);
-    const down = run('acceptor-restarts', ['200ms..260ms crash', '200ms crash']);
-    expect(steps(down, 'decide', 'P2')).toEqual([]);
+    const down = edited('acceptor-restarts', ['200ms..260ms crash', '200ms crash']);
+    expect(stepsBy(down, 'decide', 'P2')).toEqual([]);
     expect(terminates(down)?.holds).toBeNull();
     expect(terminates(down)?.message).toContain('majority of acceptors');
   });
@@ -73,14 +75,14 @@ describe('failures', () => {
   it('minority: P1 cannot decide before the partition ends, P2 can', () => {
     const parted = run('minority');
     expect(decisions(parted)).toEqual(['L1 blue', 'P2 blue', 'P1 blue']);
-    expect(steps(parted, 'decide', 'P2')[0]?.at).toBeLessThan(s(1.5));
-    expect(steps(parted, 'decide', 'P1')[0]?.at).toBeGreaterThan(s(1.5));
-    const before = steps(parted, 'role', 'P1').filter(({ at, detail }) => at < s(1.5) && detail.role === 'preparing');
+    expect(stepsBy(parted, 'decide', 'P2')[0]?.at).toBeLessThan(s(1.5));
+    expect(stepsBy(parted, 'decide', 'P1')[0]?.at).toBeGreaterThan(s(1.5));
+    const before = stepsBy(parted, 'role', 'P1').filter(({ at, detail }) => at < s(1.5) && detail.role === 'preparing');
     expect(before.length).toBeGreaterThan(5);
-    const other = run('minority', ['P1,A1,A2/P2,A3,A4,A5,L1', 'P1,A1,A2,A3/P2,A4,A5,L1']);
-    expect(steps(other, 'decide', 'P1')[0]?.detail.value).toBe('red');
-    expect(steps(other, 'decide', 'P1')[0]?.at).toBeLessThan(s(1.5));
-    expect(steps(other, 'decide', 'P2')[0]?.at).toBeGreaterThan(s(1.5));
+    const other = edited('minority', ['P1,A1,A2/P2,A3,A4,A5,L1', 'P1,A1,A2,A3/P2,A4,A5,L1']);
+    expect(stepsBy(other, 'decide', 'P1')[0]?.detail.value).toBe('red');
+    expect(stepsBy(other, 'decide', 'P1')[0]?.at).toBeLessThan(s(1.5));
+    expect(stepsBy(other, 'decide', 'P2')[0]?.at).toBeGreaterThan(s(1.5));
   });
 });
 
@@ -90,12 +92,12 @@ describe('whether it ends', () => {
     expect(firstDecision(kept)).toBeGreaterThan(s(0.715));
     expect(matches(kept, 'overtaken').length).toBeGreaterThan(4);
     expect(kept.trace.operations.every(({ status }) => status === 'ok')).toBe(true);
-    const fewer = run('kept-undecided', [lastTriggers(10), '']);
+    const fewer = edited('kept-undecided', [lastTriggers(10), '']);
     expect(firstDecision(fewer)).toBeLessThan(firstDecision(kept));
   });
 
   it('kept-undecided: while nobody bounds delays the claim is open and says who waits', () => {
-    const cut = run('kept-undecided', ['duration=2s', 'duration=715ms']);
+    const cut = edited('kept-undecided', ['duration=2s', 'duration=715ms']);
     expect(terminates(cut)).toMatchObject({ holds: null });
     expect(terminates(cut)?.message).toMatch(/P1, P2, L1.*Nobody says when delays are bounded/);
   });
@@ -105,7 +107,7 @@ describe('whether it ends', () => {
     expect(proposals(duel)).toEqual(['1.P1 red', '1.P2 blue', '2.P1 red', '3.P2 blue', '4.P1 red']);
     expect(matches(duel, 'overtaken')).toHaveLength(4);
     expect(new Set(decisions(duel))).toEqual(new Set(['P1 red', 'P2 red', 'L1 red']));
-    expect(decisions(run('back-off', ['@100ms', 'break no-back-off\n@100ms']))).toEqual([]);
+    expect(decisions(edited('back-off', ['@100ms', 'break no-back-off\n@100ms']))).toEqual([]);
   });
 
   it('stabilization: nothing before 1.5 s, a decision soon after; a longer patience is lucky', () => {
@@ -113,7 +115,7 @@ describe('whether it ends', () => {
     expect(firstDecision(stable)).toBeGreaterThan(s(1.5));
     expect(firstDecision(stable)).toBeLessThan(s(1.6));
     expect(terminates(stable)?.holds).toBe(true);
-    expect(firstDecision(run('stabilization', ['timeout=60ms', 'timeout=400ms']))).toBeLessThan(s(1.5));
+    expect(firstDecision(edited('stabilization', ['timeout=60ms', 'timeout=400ms']))).toBeLessThan(s(1.5));
   });
 });
 
@@ -122,14 +124,14 @@ describe('the parts', () => {
     const lives = runText(
       'consensus seed=1 duration=2s\n@0s isolate A1\n@0s isolate A2\n@50ms C1 write x=red\n@300ms..400ms crash P1',
     );
-    const rounds = steps(lives, 'role', 'P1').filter(({ detail }) => detail.role === 'preparing');
+    const rounds = stepsBy(lives, 'role', 'P1').filter(({ detail }) => detail.role === 'preparing');
     expect(rounds.length).toBeGreaterThan(4);
     expect(new Set(rounds.map(({ detail }) => detail.ballot)).size).toBe(rounds.length);
   });
 
   it('a learner that heard nothing asks and is told', () => {
     const late = runText('consensus seed=1 duration=2s\n@0s..1s isolate L1\n@50ms C1 write x=red');
-    expect(steps(late, 'decide', 'L1')[0]?.at).toBeGreaterThan(s(1));
+    expect(stepsBy(late, 'decide', 'L1')[0]?.at).toBeGreaterThan(s(1));
     expect(decisions(late)).toContain('L1 red');
   });
 

@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/sim/simulation.ts';
-import { brokenClaims, galleryRun, matches, mended, runText, s, steps } from '../../support/clock-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, matches, s, steps, stepsBy } from '../../support/run-queries.ts';
 
-const run = (path: string, ...changes: [string, string][]) => galleryRun('drift-skew', path, ...changes);
+const { run, edited, mended } = galleryOf('drift-skew');
+
 const bandsHold = (simulation: Simulation, process: string) =>
-  steps(simulation, 'read', process).map(
+  stepsBy(simulation, 'read', process).map(
     ({ at, detail }) => Number(detail.earliest) <= at && at <= Number(detail.latest),
   );
 const errorOf = (step: { readonly at: number; readonly detail: { readonly wall?: unknown } } | undefined) =>
@@ -13,15 +15,15 @@ const errorOf = (step: { readonly at: number; readonly detail: { readonly wall?:
 describe('quartz', () => {
   it('S1 gains 3 ms a second, S2 loses 4.5, and true time stays inside every band', () => {
     const clocks = run('quartz');
-    for (const { at, detail } of steps(clocks, 'read', 'S1'))
+    for (const { at, detail } of stepsBy(clocks, 'read', 'S1'))
       expect(Number(detail.wall) - at).toBe(Math.floor((at * 3) / 1000));
-    expect(Math.round(errorOf(steps(clocks, 'read', 'S2').at(-1)) / 1000)).toBe(-43);
+    expect(Math.round(errorOf(stepsBy(clocks, 'read', 'S2').at(-1)) / 1000)).toBe(-43);
     for (const process of ['S1', 'S2', 'S3']) expect(bandsHold(clocks, process)).not.toContain(false);
     expect(matches(clocks, 'surely-wrong')).toEqual([]);
   });
 
   it('with a bound of 4000 S2 is outside of what it believes possible, which breaks no promise of the rules', () => {
-    const clocks = run('quartz', ['bound=5000', 'bound=4000']);
+    const clocks = edited('quartz', ['bound=5000', 'bound=4000']);
     expect(bandsHold(clocks, 'S2').at(-1)).toBe(false);
     expect(bandsHold(clocks, 'S1')).not.toContain(false);
     expect(matches(clocks, 'surely-wrong')).toHaveLength(1);
@@ -32,18 +34,18 @@ describe('quartz', () => {
 describe('early-timers', () => {
   it('S1 looks seven times where S2 looks four, and each sees a second pass every time', () => {
     const clocks = run('early-timers');
-    const looks = (process: string) => steps(clocks, 'read', process).filter(({ at }) => at > s(2) && at <= s(8));
+    const looks = (process: string) => stepsBy(clocks, 'read', process).filter(({ at }) => at > s(2) && at <= s(8));
     expect([looks('S1').length, looks('S2').length, looks('S3').length]).toEqual([7, 4, 6]);
     for (const process of ['S1', 'S2', 'S3'])
-      for (const [index, { detail }] of steps(clocks, 'read', process).entries())
+      for (const [index, { detail }] of stepsBy(clocks, 'read', process).entries())
         expect(Math.abs(Number(detail.wall) - s(index + 1))).toBeLessThan(10);
     expect(matches(clocks, 'early-timer').length).toBeGreaterThan(5);
     expect(matches(clocks, 'late-timer').length).toBeGreaterThan(3);
   });
 
   it('with the same drift on both, both agree', () => {
-    const clocks = run('early-timers', ['S2 ppm=-200000', 'S2 ppm=200000']);
-    const at = (process: string) => steps(clocks, 'read', process).map((step) => step.at);
+    const clocks = edited('early-timers', ['S2 ppm=-200000', 'S2 ppm=200000']);
+    const at = (process: string) => stepsBy(clocks, 'read', process).map((step) => step.at);
     expect(at('S1')).toEqual(at('S2'));
   });
 });
@@ -51,17 +53,19 @@ describe('early-timers', () => {
 describe('skew', () => {
   it('moves the clock and the band of S2, not its timers', () => {
     const clocks = run('skew');
-    expect(steps(clocks, 'read', 'S2').map((step) => Math.round(errorOf(step) / 1000))).toEqual(
-      [0, 0, 0, 40, 40, 40, 40, -40, -40, -40, -40, -40].slice(0, steps(clocks, 'read', 'S2').length),
+    expect(stepsBy(clocks, 'read', 'S2').map((step) => Math.round(errorOf(step) / 1000))).toEqual(
+      [0, 0, 0, 40, 40, 40, 40, -40, -40, -40, -40, -40].slice(0, stepsBy(clocks, 'read', 'S2').length),
     );
     expect(bandsHold(clocks, 'S2').slice(3)).not.toContain(true);
-    expect(steps(clocks, 'read', 'S2').map(({ at }) => at)).toEqual(steps(clocks, 'read', 'S3').map(({ at }) => at));
+    expect(stepsBy(clocks, 'read', 'S2').map(({ at }) => at)).toEqual(
+      stepsBy(clocks, 'read', 'S3').map(({ at }) => at),
+    );
     expect(brokenClaims(clocks)).toEqual([]);
   });
 
   it('makes messages of S2 come from the future, by the clock of S3, until it is moved back', () => {
     const clocks = run('skew');
-    const took = steps(clocks, 'heard', 'S3').map(({ at, detail }) => [at, Number(detail.took)] as const);
+    const took = stepsBy(clocks, 'heard', 'S3').map(({ at, detail }) => [at, Number(detail.took)] as const);
     const [before, ahead, behind] = [
       took.filter(([at]) => at < s(2)),
       took.filter(([at]) => at > s(2.1) && at < s(4)),
@@ -76,7 +80,7 @@ describe('skew', () => {
   });
 
   it('a band that is wide enough covers it', () => {
-    const clocks = run('skew', ['\n@2s', '\nset accuracy=50ms\n@2s']);
+    const clocks = edited('skew', ['\n@2s', '\nset accuracy=50ms\n@2s']);
     expect(bandsHold(clocks, 'S2')).not.toContain(false);
   });
 });
@@ -84,10 +88,10 @@ describe('skew', () => {
 describe('paused', () => {
   it('S1 looks late with a clock that is right; S2 comes back knowing when its clock was set', () => {
     const clocks = run('paused');
-    expect(steps(clocks, 'read', 'S1').map(({ at }) => at)).toContain(s(3.8));
-    expect(errorOf(steps(clocks, 'read', 'S1').find(({ at }) => at === s(3.8)))).toBe(0);
+    expect(stepsBy(clocks, 'read', 'S1').map(({ at }) => at)).toContain(s(3.8));
+    expect(errorOf(stepsBy(clocks, 'read', 'S1').find(({ at }) => at === s(3.8)))).toBe(0);
     const half = (process: string, at: number) =>
-      steps(clocks, 'read', process)
+      stepsBy(clocks, 'read', process)
         .filter((step) => step.at <= at)
         .map(({ detail }) => Number(detail.latest) - Number(detail.wall))
         .at(-1) ?? 0;
@@ -98,8 +102,8 @@ describe('paused', () => {
   });
 
   it('one that crashes for good reads nothing any more', () => {
-    const clocks = run('paused', ['@1.5s..3.8s crash S2', '@1.5s crash S2']);
-    expect(steps(clocks, 'read', 'S2').map(({ at }) => at)).toEqual([s(1)]);
+    const clocks = edited('paused', ['@1.5s..3.8s crash S2', '@1.5s crash S2']);
+    expect(stepsBy(clocks, 'read', 'S2').map(({ at }) => at)).toEqual([s(1)]);
   });
 });
 
@@ -110,11 +114,11 @@ describe('ignore-drift', () => {
     expect(bandsHold(clocks, 'S1')[0]).toBe(false);
     expect(bandsHold(clocks, 'S3')).not.toContain(false);
     expect(brokenClaims(clocks)).toEqual(['within-band']);
-    expect(brokenClaims(mended('drift-skew', 'ignore-drift'))).toEqual([]);
+    expect(brokenClaims(mended('ignore-drift'))).toEqual([]);
   });
 
   it('a wider band only puts it off', () => {
-    const clocks = run('ignore-drift', ['set bound=5000', 'set bound=5000 accuracy=20ms']);
+    const clocks = edited('ignore-drift', ['set bound=5000', 'set bound=5000 accuracy=20ms']);
     expect(bandsHold(clocks, 'S2').indexOf(false)).toBe(8);
   });
 });

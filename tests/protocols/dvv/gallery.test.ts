@@ -4,9 +4,10 @@ import type { SchemeId } from '../../../src/protocols/dvv/messages.ts';
 import type { Replica } from '../../../src/protocols/dvv/replica.ts';
 import { noTally, tallyUpTo } from '../../../src/protocols/dvv/tally.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../src/sim/simulation.ts';
-import { brokenClaims, events, galleryOf, matches, runText } from '../../support/gallery-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, events, matches } from '../../support/run-queries.ts';
 
-const { run, edited } = galleryOf(dvv);
+const { run, edited } = galleryOf(dvv.id);
 
 /** What a replica holds of x, by value. */
 function values(simulation: Simulation, replica: string, scheme: SchemeId = 'dotted', at?: number): string[] {

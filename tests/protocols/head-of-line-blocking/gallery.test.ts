@@ -1,19 +1,11 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { describe, expect, it } from 'vitest';
-import { headOfLineBlocking } from '../../../src/protocols/head-of-line-blocking/index.ts';
 import { blockedFor, type Row, waterfall } from '../../../src/protocols/head-of-line-blocking/waterfall.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
-import { scenarioOf } from '../../laws/run.ts';
+import type { Simulation } from '../../../src/sim/simulation.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims } from '../../support/run-queries.ts';
 
-function run(path: string, ...changes: readonly (readonly [string, string])[]): Simulation {
-  const found = headOfLineBlocking.gallery.find((one) => one.path === path);
-  if (found === undefined) throw new Error(`no run ${path}`);
-  for (const [before] of changes) if (!found.text.includes(before)) throw new Error(`${path} has no ${before}`);
-  const { scenario, protocol } = scenarioOf(
-    changes.reduce((text, [before, after]) => text.replace(before, after), found.text),
-  );
-  return runToEnd(scenario, protocol);
-}
+const { run, edited } = galleryOf('head-of-line-blocking');
 
 function pageOf({ trace }: Simulation) {
   const page = waterfall(trace, trace.length);
@@ -36,7 +28,6 @@ const queued = (simulation: Simulation) =>
     .rows.filter(({ requested, discovered }) => (requested ?? 9e9) > discovered)
     .map(({ resource }) => resource);
 const isLoaded = (simulation: Simulation) => pageOf(simulation).until !== null;
-const broken = ({ verdicts }: Simulation) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
 const seen = ({ matches }: Simulation) => matches.map(({ situation }) => situation);
 
 describe('one lost packet', () => {
@@ -56,7 +47,7 @@ describe('one lost packet', () => {
     expect(queued(simulation)).toEqual([7, 8]);
     expect(blocked(simulation)).toEqual([]);
     expect(waitsOwn(simulation)).toHaveLength(1);
-    expect(queued(run('http1', ['version=http1', 'version=http1 connections=1']))).toEqual([2, 3, 4, 5, 6, 7, 8]);
+    expect(queued(edited('http1', ['version=http1', 'version=http1 connections=1']))).toEqual([2, 3, 4, 5, 6, 7, 8]);
   });
 
   it('over HTTP/2 holds up everything that comes behind it', () => {
@@ -65,7 +56,7 @@ describe('one lost packet', () => {
     expect(queued(simulation)).toEqual([]);
     expect(blocked(simulation).length).toBeGreaterThanOrEqual(6);
     expect(seen(simulation)).toContain('blocked');
-    expect(broken(simulation)).toEqual([]);
+    expect(brokenClaims(simulation)).toEqual([]);
   });
 
   it('over HTTP/3 holds up its own stream', () => {
@@ -74,7 +65,7 @@ describe('one lost packet', () => {
     expect(blocked(simulation)).toEqual([]);
     expect(waitsOwn(simulation)).toHaveLength(1);
     expect(seen(simulation)).not.toContain('blocked');
-    expect(waitsOwn(run('http3', ['@0s', '@0s drop S1-C1.25\n@0s']))).toEqual([2, 3]);
+    expect(waitsOwn(edited('http3', ['@0s', '@0s drop S1-C1.25\n@0s']))).toEqual([2, 3]);
   });
 });
 
@@ -83,7 +74,7 @@ describe('without loss, and with much', () => {
     const simulation = run('no-loss');
     expect([...blocked(simulation), ...waitsOwn(simulation), ...queued(simulation)]).toEqual([]);
     expect(isLoaded(simulation)).toBe(true);
-    expect(queued(run('no-loss', ['set', 'set version=http1']))).toEqual([7, 8]);
+    expect(queued(edited('no-loss', ['set', 'set version=http1']))).toEqual([7, 8]);
   });
 
   it('a lossy line blocks nearly everything over one ordered connection, and nothing across streams', () => {
@@ -99,25 +90,25 @@ describe('without loss, and with much', () => {
 describe('rules left out', () => {
   it('what is delivered as it comes is out of order', () => {
     const simulation = run('deliver-out-of-order');
-    expect(broken(simulation)).toEqual(['in-order']);
-    expect(broken(run('deliver-out-of-order', ['set', 'set version=http3']))).toEqual(['in-order']);
-    expect(broken(run('deliver-out-of-order', ['\nbreak deliver-out-of-order', '']))).toEqual([]);
+    expect(brokenClaims(simulation)).toEqual(['in-order']);
+    expect(brokenClaims(edited('deliver-out-of-order', ['set', 'set version=http3']))).toEqual(['in-order']);
+    expect(brokenClaims(edited('deliver-out-of-order', ['\nbreak deliver-out-of-order', '']))).toEqual([]);
   });
 
   it('what is counted twice is complete too early', () => {
     const simulation = run('no-de-duplication');
-    expect(broken(simulation).sort()).toEqual(['in-order', 'whole']);
-    const mended = run('no-de-duplication', ['\nbreak no-de-duplication', '']);
-    expect(broken(mended)).toEqual([]);
+    expect(brokenClaims(simulation).sort()).toEqual(['in-order', 'whole']);
+    const mended = edited('no-de-duplication', ['\nbreak no-de-duplication', '']);
+    expect(brokenClaims(mended)).toEqual([]);
     expect(isLoaded(mended)).toBe(true);
   });
 
   it('what is not sent again never comes', () => {
     const simulation = run('no-retransmission');
-    expect(broken(simulation)).toEqual(['page-loads']);
+    expect(brokenClaims(simulation)).toEqual(['page-loads']);
     expect(simulation.trace.operations.map(({ status }) => status)).toEqual(['fail']);
-    const third = run('no-retransmission', ['set', 'set version=http3']);
+    const third = edited('no-retransmission', ['set', 'set version=http3']);
     expect(pageOf(third).rows.filter(({ complete }) => complete === null)).toHaveLength(1);
-    expect(broken(run('no-retransmission', ['\nbreak no-retransmission', '']))).toEqual([]);
+    expect(brokenClaims(edited('no-retransmission', ['\nbreak no-retransmission', '']))).toEqual([]);
   });
 });

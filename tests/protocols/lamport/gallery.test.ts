@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { lamport } from '../../../src/protocols/lamport/index.ts';
 import { compare } from '../../../src/sim/causality.ts';
 import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
-import { brokenClaims, events, galleryOf, matches, runText, steps } from '../../support/gallery-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, events, matches, steps } from '../../support/run-queries.ts';
 
-const { run, edited } = galleryOf(lamport);
+const { run, edited } = galleryOf(lamport.id);
 
 const stamps = (simulation: Simulation, process?: string) =>
   steps(simulation, 'stamp').filter((step) => process === undefined || step.process === process);

@@ -1,6 +1,8 @@
 /** The gallery of fencing tokens, with the numbers of the figures. */
 import { describe, expect, it } from 'vitest';
-import { brokenClaims, edited, galleryRun, grants, mended, runText, s, steps, textOf, writes } from './lease-run.ts';
+import { edited, galleryRun, mended, runText, textOf } from '../../support/gallery-run.ts';
+import { brokenClaims, s, steps } from '../../support/run-queries.ts';
+import { grants, writes } from './lease-run.ts';
 
 describe('fencing', () => {
   it('33 is refused after 34', () => {

@@ -1,20 +1,8 @@
 /** The gallery of leases shows what its sentences say, each flaw only with the flaw. */
 import { describe, expect, it } from 'vitest';
-import {
-  beliefs,
-  brokenClaims,
-  edited,
-  galleryRun,
-  grants,
-  matches,
-  mended,
-  runText,
-  s,
-  sends,
-  steps,
-  textOf,
-  writes,
-} from './lease-run.ts';
+import { edited, galleryRun, mended, runText, textOf } from '../../support/gallery-run.ts';
+import { brokenClaims, matches, s, sends, steps } from '../../support/run-queries.ts';
+import { beliefs, grants, writes } from './lease-run.ts';
 
 describe('a lease', () => {
   it('is kept by renewal for the whole run, and the other is denied', () => {

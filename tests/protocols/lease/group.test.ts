@@ -1,6 +1,8 @@
 /** The store as a Raft group: it survives its leader, and a leader without a majority grants and renews nothing. */
 import { describe, expect, it } from 'vitest';
-import { beliefs, brokenClaims, edited, galleryRun, grants, runText, s, sends, steps, textOf } from './lease-run.ts';
+import { edited, galleryRun, runText, textOf } from '../../support/gallery-run.ts';
+import { brokenClaims, s, sends, steps } from '../../support/run-queries.ts';
+import { beliefs, grants } from './lease-run.ts';
 
 const leaders = (name: string) =>
   steps(galleryRun(name), 'role')

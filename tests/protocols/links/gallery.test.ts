@@ -1,34 +1,13 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { describe, expect, it } from 'vitest';
-import { links } from '../../../src/protocols/links/index.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
-import type { TraceEvent } from '../../../src/sim/trace-event.ts';
-import { scenarioOf } from '../../laws/run.ts';
+import type { Simulation } from '../../../src/sim/simulation.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims, steps } from '../../support/run-queries.ts';
 
-function runText(text: string): Simulation {
-  const { scenario, protocol } = scenarioOf(text);
-  return runToEnd(scenario, protocol);
-}
-
-function run(path: string, ...changes: readonly (readonly [string, string])[]): Simulation {
-  const found = links.gallery.find((one) => one.path === path);
-  if (found === undefined) throw new Error(`no run ${path}`);
-  for (const [before] of changes) if (!found.text.includes(before)) throw new Error(`${path} has no ${before}`);
-  return runText(changes.reduce((text, [before, after]) => text.replace(before, after), found.text));
-}
-
-function steps({ trace }: Simulation, name: string): Extract<TraceEvent, { kind: 'step' }>[] {
-  return Array.from({ length: trace.length }, (_, id) => trace.event(id)).filter(
-    (event): event is Extract<TraceEvent, { kind: 'step' }> => event.kind === 'step' && event.name === name,
-  );
-}
+const { run, edited } = galleryOf('links');
 
 const accepted = (simulation: Simulation) => steps(simulation, 'accept').map(({ detail }) => Number(detail.number));
 const upTo = (last: number) => Array.from({ length: last }, (_, index) => index + 1);
-
-function broken({ verdicts }: Simulation): string[] {
-  return verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
-}
 
 describe('kinds of links', () => {
   it('datagrams leave holes and make doubles', () => {
@@ -75,8 +54,8 @@ describe('rules left out', () => {
     ['no-retransmission', ['delivered']],
     ['accept-unsigned', ['no-forged-delivery']],
   ] as const)('%s breaks %s', (path, claims) => {
-    expect(broken(run(path))).toEqual(claims);
-    expect(broken(run(path, [`\nbreak ${path}`, '']))).toEqual([]);
+    expect(brokenClaims(run(path))).toEqual(claims);
+    expect(brokenClaims(edited(path, [`\nbreak ${path}`, '']))).toEqual([]);
   });
 
   it('without retransmission everything after the first hole is held', () => {

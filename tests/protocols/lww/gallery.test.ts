@@ -2,9 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Stamp } from '../../../src/protocols/lww/messages.ts';
 import type { Replica } from '../../../src/protocols/lww/replica.ts';
 import { type Simulation, worldAt } from '../../../src/sim/simulation.ts';
-import { brokenClaims, galleryRun, matches, mended, runText, s, steps } from '../../support/clock-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, matches, s, steps } from '../../support/run-queries.ts';
 
-const run = (path: string, ...changes: [string, string][]) => galleryRun('lww', path, ...changes);
+const { run, edited, mended } = galleryOf('lww');
+
 /** What each replica holds for `key` at the end. */
 const held = (simulation: Simulation, key = 'x') =>
   worldAt(simulation, simulation.scenario.duration)
@@ -28,7 +30,7 @@ describe('stamps-of-lamport', () => {
   });
 
   it('by the time of day x=2 wins only where the clock has caught up', () => {
-    const earlier = run('stamps-of-lamport', ['@0.6s', '@0.54s'], ['@0s', 'break wall-clock-stamps\n@0s']);
+    const earlier = edited('stamps-of-lamport', ['@0.6s', '@0.54s'], ['@0s', 'break wall-clock-stamps\n@0s']);
     expect(held(earlier)).toEqual(['1', '1', '1']);
   });
 });
@@ -47,7 +49,7 @@ describe('concurrent', () => {
   });
 
   it('under different keys nothing is lost', () => {
-    const writes = run('concurrent', ['C2 write x=2', 'C2 write y=2']);
+    const writes = edited('concurrent', ['C2 write x=2', 'C2 write y=2']);
     expect(steps(writes, 'discard')).toEqual([]);
     expect([held(writes)[0], held(writes, 'y')[0]]).toEqual(['1', '2']);
   });
@@ -60,7 +62,7 @@ describe('hybrid', () => {
     expect(first).toBeGreaterThan(s(2.5));
     expect(second).toBe(first + 1);
     expect(held(writes)).toEqual(['2', '2', '2']);
-    expect(stamps(run('hybrid', ['stamps=hybrid', 'stamps=lamport']))).toEqual([1, 2]);
+    expect(stamps(edited('hybrid', ['stamps=hybrid', 'stamps=lamport']))).toEqual([1, 2]);
   });
 });
 
@@ -77,7 +79,7 @@ describe('partitioned', () => {
   });
 
   it('a side that writes more often runs ahead and wins', () => {
-    const writes = run('partitioned', ['@0.6s C1 write x=1', '@0.6s..1.4s every=400ms C1 write x=1']);
+    const writes = edited('partitioned', ['@0.6s C1 write x=1', '@0.6s..1.4s every=400ms C1 write x=1']);
     expect(held(writes)).toEqual(['1', '1', '1']);
   });
 });
@@ -95,11 +97,11 @@ describe('wall-clock-stamps', () => {
   });
 
   it('100 ms later it wins by luck, with the rule it always does', () => {
-    const late = run('wall-clock-stamps', ['@0.54s', '@0.6s']);
+    const late = edited('wall-clock-stamps', ['@0.54s', '@0.6s']);
     expect(held(late)).toEqual(['2', '2', '2']);
     expect(brokenClaims(late)).toEqual([]);
-    expect(held(mended('lww', 'wall-clock-stamps'))).toEqual(['2', '2', '2']);
-    expect(brokenClaims(mended('lww', 'wall-clock-stamps'))).toEqual([]);
+    expect(held(mended('wall-clock-stamps'))).toEqual(['2', '2', '2']);
+    expect(brokenClaims(mended('wall-clock-stamps'))).toEqual([]);
   });
 });
 

@@ -1,16 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/sim/simulation.ts';
 import { worldAt } from '../../../src/sim/simulation.ts';
-import { brokenClaims, events, galleryRun, matches, mended, runText, s, steps } from '../../support/clock-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, events, matches, s, steps, stepsBy } from '../../support/run-queries.ts';
 
-const run = (path: string, ...changes: [string, string][]) => galleryRun('ntp', path, ...changes);
+const { run, edited, mended } = galleryOf('ntp');
+
 /** Clock − true time, µs. */
 const errorAt = (simulation: Simulation, process: string, at: number): number => {
   const state = worldAt(simulation, at).processes.find(({ id }) => id === process);
   return (state?.clock.reading ?? Number.NaN) - at;
 };
 const adjustments = (simulation: Simulation, process?: string) =>
-  steps(simulation, 'adjust', process).map(({ detail }) => [detail.mode, Number(detail.by)] as const);
+  stepsBy(simulation, 'adjust', process).map(({ detail }) => [detail.mode, Number(detail.by)] as const);
 const jumpsBack = (simulation: Simulation, process: string) => {
   let [last, back] = [Number.NEGATIVE_INFINITY, 0];
   for (let id = 0; id < simulation.trace.length; id += 1) {
@@ -34,7 +36,7 @@ describe('four-timestamps', () => {
   });
 
   it('is exact where both ways take equally long', () => {
-    const [first] = steps(run('four-timestamps', ['20..30ms', '25..25ms']), 'exchange');
+    const [first] = steps(edited('four-timestamps', ['20..30ms', '25..25ms']), 'exchange');
     expect(first?.detail).toMatchObject({ offset: 80_000, delay: 50_000 });
   });
 });
@@ -51,7 +53,7 @@ describe('asymmetric', () => {
   });
 
   it('with both ways slow the clock stays right', () => {
-    const clocks = run('asymmetric', ['\n@0s degrade', '\n@0s degrade S2->S1 delay=65..65ms\n@0s degrade']);
+    const clocks = edited('asymmetric', ['\n@0s degrade', '\n@0s degrade S2->S1 delay=65..65ms\n@0s degrade']);
     expect(errorAt(clocks, 'S2', s(3))).toBe(0);
   });
 });
@@ -73,7 +75,7 @@ describe('drifting', () => {
   it('polled every three seconds the teeth are about three times as high', () => {
     const worst = (clocks: Simulation) =>
       Math.max(...Array.from({ length: 110 }, (_, index) => Math.abs(errorAt(clocks, 'S2', s(1 + index / 10)))));
-    const slow = worst(run('drifting', ['tolerance=8000', 'tolerance=8000 poll=3s']));
+    const slow = worst(edited('drifting', ['tolerance=8000', 'tolerance=8000 poll=3s']));
     expect(slow / worst(run('drifting'))).toBeGreaterThan(2.2);
   });
 });
@@ -89,7 +91,7 @@ describe('slew and step', () => {
   });
 
   it('stepped instead, it is right at once and reads 100 ms twice', () => {
-    const clocks = run('slew', ['\n@0s', '\nset mode=step\n@0s']);
+    const clocks = edited('slew', ['\n@0s', '\nset mode=step\n@0s']);
     expect(Math.abs((adjustments(clocks)[0]?.[1] ?? 0) + 100_000)).toBeLessThan(5_000);
     expect(jumpsBack(clocks, 'S2')).toBeGreaterThan(0);
     expect(Math.abs(errorAt(clocks, 'S2', s(1.1)))).toBeLessThan(5_000);
@@ -101,7 +103,7 @@ describe('slew and step', () => {
     expect(adjustments(clocks)[0]?.[0]).toBe('step');
     expect(jumpsBack(clocks, 'S2')).toBe(1);
     expect(matches(clocks, 'steps-back')).toHaveLength(1);
-    const slewed = run('step', ['\n@0s', '\nset threshold=1s\n@0s']);
+    const slewed = edited('step', ['\n@0s', '\nset threshold=1s\n@0s']);
     expect(adjustments(slewed)[0]?.[0]).toBe('slew');
     expect(jumpsBack(slewed, 'S2')).toBe(0);
     expect(errorAt(slewed, 'S2', s(5))).toBeGreaterThan(100_000);
@@ -123,7 +125,7 @@ describe('several servers', () => {
     expect(steps(clocks, 'adjust')).toEqual([]);
     expect(matches(clocks, 'undecided').length).toBeGreaterThan(3);
     expect(errorAt(clocks, 'S4', s(6))).toBe(0);
-    const fooled = run('no-majority', ['by=-2s', 'by=3s']);
+    const fooled = edited('no-majority', ['by=-2s', 'by=3s']);
     expect(Math.abs(errorAt(fooled, 'S4', s(6)) - s(3))).toBeLessThan(20_000);
     expect(brokenClaims(fooled)).toEqual([]);
   });
@@ -134,24 +136,24 @@ describe('rules left out', () => {
     const clocks = run('step-always');
     expect(brokenClaims(clocks)).toEqual(['never-back']);
     expect(jumpsBack(clocks, 'S2')).toBeGreaterThan(0);
-    expect(brokenClaims(run('step-always', ['by=100ms', 'by=-100ms'])).length).toBeLessThan(2);
-    expect(brokenClaims(mended('ntp', 'step-always'))).toEqual([]);
+    expect(brokenClaims(edited('step-always', ['by=100ms', 'by=-100ms'])).length).toBeLessThan(2);
+    expect(brokenClaims(mended('step-always'))).toEqual([]);
   });
 
   it('trust-one-way: 45 ms of the question are taken for the offset', () => {
     const clocks = run('trust-one-way');
     expect(steps(clocks, 'exchange')[0]?.detail).toMatchObject({ offset: 45_000, delay: 50_000 });
     expect(brokenClaims(clocks)).toContain('error-bound');
-    expect(brokenClaims(run('trust-one-way', ['S2->S1', 'S1->S2']))).toEqual([]);
-    expect(brokenClaims(mended('ntp', 'trust-one-way'))).toEqual([]);
+    expect(brokenClaims(edited('trust-one-way', ['S2->S1', 'S1->S2']))).toEqual([]);
+    expect(brokenClaims(mended('trust-one-way'))).toEqual([]);
   });
 
   it('trust-first-server: S4 follows the first one to answer, three seconds off', () => {
     const clocks = run('trust-first-server');
     expect(Math.abs(errorAt(clocks, 'S4', s(3)) - s(3))).toBeLessThan(20_000);
     expect(brokenClaims(clocks)).toEqual(['majority-right']);
-    expect(brokenClaims(run('trust-first-server', ['1..1ms', '20..20ms']))).toEqual([]);
-    expect(brokenClaims(mended('ntp', 'trust-first-server'))).toEqual([]);
+    expect(brokenClaims(edited('trust-first-server', ['1..1ms', '20..20ms']))).toEqual([]);
+    expect(brokenClaims(mended('trust-first-server'))).toEqual([]);
   });
 });
 

@@ -4,11 +4,11 @@ import { measure } from '../../../src/check/detection/measures.ts';
 import { phiAccrual } from '../../../src/protocols/phi-accrual/index.ts';
 import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
 import { whole } from '../../laws/run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims } from '../../support/run-queries.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
-import { brokenClaims, edited as edit, runText, textOf } from '../ping-heartbeat/detector-run.ts';
 
-const run = (path: string) => runText(textOf(path, phiAccrual));
-const edited = (path: string, before: string, after: string) => edit(path, before, after, phiAccrual);
+const { run, edited } = galleryOf('phi-accrual');
 
 function mistakes({ trace }: Simulation, from = 0): number {
   return measure(trace).suspicions.filter((one) => one.wrong && one.from >= from * 1e6).length;
@@ -61,7 +61,7 @@ describe('the gallery of φ accrual', () => {
     expect(after.every((level, index) => index === 0 || level > (after[index - 1] ?? 0))).toBe(true);
     expect(noticed(simulation)).toBeLessThan(0.25);
     expect(mistakes(simulation)).toBe(0);
-    const patient = edited('crash', '@3s', 'set threshold=100\n@3s');
+    const patient = edited('crash', ['@3s', 'set threshold=100\n@3s']);
     expect(noticed(patient)).toBeGreaterThan(noticed(simulation));
     expect(levels(patient, 'S1', 0, 6)).toEqual(levels(simulation, 'S1', 0, 6));
   });
@@ -78,7 +78,7 @@ describe('the gallery of φ accrual', () => {
     const after = levels(simulation, 'S1', 3.2, 6);
     const rises = after.slice(1).map((level, index) => level - (after[index] ?? 0));
     expect(Math.max(...rises) - Math.min(...rises)).toBeLessThan(0.002);
-    expect(noticed(edited('exponential', 'model=exponential', 'model=exponential threshold=3'))).toBeLessThan(0.8);
+    expect(noticed(edited('exponential', ['model=exponential', 'model=exponential threshold=3']))).toBeLessThan(0.8);
   });
 
   it('slow-link: mistakes at first, none from 5 s on; with a sample of 3 they go on', () => {
@@ -86,19 +86,19 @@ describe('the gallery of φ accrual', () => {
     expect(mistakes(simulation)).toBeGreaterThan(0);
     expect(mistakes(simulation, 5)).toBe(0);
     expect(Math.max(...levels(simulation, 'S1', 8, 10))).toBeLessThan(8);
-    expect(mistakes(edited('slow-link', '@2s', 'set samples=3\n@2s'), 7)).toBeGreaterThan(0);
+    expect(mistakes(edited('slow-link', ['@2s', 'set samples=3\n@2s']), 7)).toBeGreaterThan(0);
   });
 
   it('each-link: whoever hears S3 evenly is sure of its crash first', () => {
     const simulation = run('each-link');
     expect(noticed(simulation, 'S2')).toBeLessThan(noticed(simulation, 'S1'));
-    const turned = edited('each-link', 'S1-S3', 'S2-S3');
+    const turned = edited('each-link', ['S1-S3', 'S2-S3']);
     expect(noticed(turned, 'S1')).toBeLessThan(noticed(turned, 'S2'));
   });
 
   it('eager: mistakes before the crash; with 8 none, and the crash some 100 ms later', () => {
     expect(mistakes(run('eager'))).toBeGreaterThan(1);
-    const calm = edited('eager', 'threshold=1', 'threshold=8');
+    const calm = edited('eager', ['threshold=1', 'threshold=8']);
     expect(mistakes(calm)).toBe(0);
     expect(noticed(calm) - noticed(run('eager'))).toBeGreaterThan(0.02);
     expect(noticed(calm) - noticed(run('eager'))).toBeLessThan(0.15);
@@ -107,7 +107,7 @@ describe('the gallery of φ accrual', () => {
   it('pause: remembered for 40 intervals, forgotten after 10', () => {
     expect(mistakes(run('pause'))).toBeGreaterThan(0);
     expect(noticed(run('pause'))).toBeGreaterThan(0.5);
-    expect(noticed(edited('pause', 'samples=40', 'samples=10'))).toBeLessThan(0.2);
+    expect(noticed(edited('pause', ['samples=40', 'samples=10']))).toBeLessThan(0.2);
   });
 
   it('learn-silence: φ never reaches the line; with the rule it does within a quarter of a second', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { beliefSpans } from '../../../src/protocols/ping-heartbeat/belief-spans.ts';
-import { runText } from './detector-run.ts';
+import { runText } from '../../support/gallery-run.ts';
 
 function beliefsAbout(subject: string, fault: string): readonly string[] | undefined {
   const { trace, scenario } = runText(`ping-heartbeat processes=2 seed=1 duration=3s\n${fault} ${subject}`);

@@ -2,9 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { measure } from '../../../src/check/detection/measures.ts';
 import { pingHeartbeat } from '../../../src/protocols/ping-heartbeat/index.ts';
 import { runToEnd } from '../../../src/sim/simulation.ts';
-import { brokenClaims, edited, opinions, runText, textOf } from './detector-run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims } from '../../support/run-queries.ts';
+import { opinions } from './detector-run.ts';
 
-const run = (path: string) => runText(textOf(path));
+const { run, edited } = galleryOf('ping-heartbeat');
+
 const mistakes = (simulation: ReturnType<typeof run>) =>
   measure(simulation.trace).suspicions.filter(({ wrong }) => wrong).length;
 
@@ -41,7 +44,7 @@ describe('the gallery of ping and heartbeat', () => {
       expect(at).toBeLessThan(verb === 'suspect' ? 1.26 : 2.61);
     }
     // The attempt: later to notice.
-    const patient = opinions(edited('heartbeats', '@1s', 'set timeout=500ms\n@1s'));
+    const patient = opinions(edited('heartbeats', ['@1s', 'set timeout=500ms\n@1s']));
     expect(patient.filter(({ verb }) => verb === 'suspect').map(({ at }) => at > 1.4)).toEqual([true, true]);
   });
 
@@ -58,7 +61,7 @@ describe('the gallery of ping and heartbeat', () => {
     expect(latest(told)).toBeLessThan(260_000);
     expect(latest(asked)).toBeGreaterThan(300_000);
     // The attempt: a round trip is enough to wait for.
-    const quick = edited('pings', 'style=ping', 'style=ping timeout=50ms');
+    const quick = edited('pings', ['style=ping', 'style=ping timeout=50ms']);
     expect(mistakes(quick)).toBe(0);
     expect(latest(measure(quick.trace))).toBeLessThan(latest(told));
   });
@@ -67,25 +70,25 @@ describe('the gallery of ping and heartbeat', () => {
     const said = opinions(run('pause')).map(({ verb, whom }) => `${verb} ${whom}`);
     expect(said).toEqual(['suspect S2', 'suspect S2', 'trust S2', 'trust S2']);
     expect(mistakes(run('pause'))).toBe(2);
-    expect(mistakes(edited('pause', '1s..1.8s', '1s..1.1s'))).toBe(0);
+    expect(mistakes(edited('pause', ['1s..1.8s', '1s..1.1s']))).toBe(0);
   });
 
   it('lossy-link: mistakes come and go, and a longer timeout makes fewer', () => {
     const here = mistakes(run('lossy-link'));
     expect(here).toBeGreaterThan(5);
-    expect(mistakes(edited('lossy-link', '@1s', 'set timeout=600ms\n@1s'))).toBeLessThan(here / 3);
+    expect(mistakes(edited('lossy-link', ['@1s', 'set timeout=600ms\n@1s']))).toBeLessThan(here / 3);
   });
 
   it('short-timeout: nothing fails, and still there are suspicions; with room for the delays there are none', () => {
     expect(mistakes(run('short-timeout'))).toBeGreaterThan(10);
-    expect(opinions(edited('short-timeout', 'timeout=130ms', 'timeout=185ms'))).toEqual([]);
+    expect(opinions(edited('short-timeout', ['timeout=130ms', 'timeout=185ms']))).toEqual([]);
   });
 
   it('bounded-delays: S1 alone is suspected, and only after its crash; a shorter timeout errs', () => {
     const said = opinions(run('bounded-delays'));
     expect(said.map(({ verb, whom }) => `${verb} ${whom}`)).toEqual(['suspect S1', 'suspect S1']);
     expect(Math.min(...said.map(({ at }) => at))).toBeGreaterThan(2);
-    expect(mistakes(edited('bounded-delays', '185ms', '130ms'))).toBeGreaterThan(0);
+    expect(mistakes(edited('bounded-delays', ['185ms', '130ms']))).toBeGreaterThan(0);
   });
 
   it('partition: every suspicion crosses the cut, and a short cut goes unnoticed', () => {
@@ -94,7 +97,7 @@ describe('the gallery of ping and heartbeat', () => {
     expect(said.filter(({ verb }) => verb === 'suspect')).toHaveLength(8);
     expect(said.filter(({ verb }) => verb === 'trust')).toHaveLength(8);
     expect(said.every(({ who, whom }) => side(who) !== side(whom))).toBe(true);
-    expect(opinions(edited('partition', '1s..2.5s', '1s..1.1s'))).toEqual([]);
+    expect(opinions(edited('partition', ['1s..2.5s', '1s..1.1s']))).toEqual([]);
   });
 
   it('never-trust-again: no suspicion is ever withdrawn', () => {
@@ -103,14 +106,14 @@ describe('the gallery of ping and heartbeat', () => {
 
   it('old-deadline: suspicions follow each other though nothing is late, in either style', () => {
     expect(mistakes(run('old-deadline'))).toBeGreaterThan(10);
-    const asking = edited('old-deadline', 'break', 'set style=ping\nbreak');
+    const asking = edited('old-deadline', ['break', 'set style=ping\nbreak']);
     expect(mistakes(asking)).toBeGreaterThan(10);
     expect(brokenClaims(asking)).toEqual(['no-false-suspicion']);
   });
 
   it('wait-for-first: S3 is never suspected, unless it was heard before it crashed', () => {
     expect(opinions(run('wait-for-first'))).toEqual([]);
-    expect(opinions(edited('wait-for-first', '@0s', '@1s')).map(({ whom }) => whom)).toEqual(['S3', 'S3']);
-    expect(brokenClaims(edited('wait-for-first', '@0s', 'set style=ping\n@0s'))).toEqual(['completeness']);
+    expect(opinions(edited('wait-for-first', ['@0s', '@1s'])).map(({ whom }) => whom)).toEqual(['S3', 'S3']);
+    expect(brokenClaims(edited('wait-for-first', ['@0s', 'set style=ping\n@0s']))).toEqual(['completeness']);
   });
 });

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pingHeartbeat } from '../../../src/protocols/ping-heartbeat/index.ts';
 import { whole } from '../../laws/run.ts';
+import { brokenClaims } from '../../support/run-queries.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
-import { brokenClaims } from './detector-run.ts';
 
 describe('a detector without flaws', () => {
   it('breaks no claim, whatever is done to it', () => {

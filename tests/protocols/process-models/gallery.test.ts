@@ -1,29 +1,11 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { expect, it } from 'vitest';
-import { processModels } from '../../../src/protocols/process-models/index.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
-import type { TraceEvent } from '../../../src/sim/trace-event.ts';
-import { scenarioOf } from '../../laws/run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims, type Step, steps } from '../../support/run-queries.ts';
 
-type Step = Extract<TraceEvent, { kind: 'step' }>;
-
-function run(path: string, ...changes: readonly (readonly [string, string])[]): Simulation {
-  const found = processModels.gallery.find((one) => one.path === path);
-  if (found === undefined) throw new Error(`no run ${path}`);
-  const { scenario, protocol } = scenarioOf(
-    changes.reduce((text, [before, after]) => text.replace(before, after), found.text),
-  );
-  return runToEnd(scenario, protocol);
-}
-
-function steps({ trace }: Simulation, name: string): Step[] {
-  return Array.from({ length: trace.length }, (_, id) => trace.event(id)).filter(
-    (event): event is Step => event.kind === 'step' && event.name === name,
-  );
-}
+const { run, edited } = galleryOf('process-models');
 
 const counts = (all: readonly Step[]) => all.map(({ detail }) => Number(detail.count));
-const broken = ({ verdicts }: Simulation) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
 
 it('under crash-stop nothing is heard after the crash', () => {
   const simulation = run('crash-stop');
@@ -50,9 +32,9 @@ it('under arbitrary faults what is told need not be what is counted', () => {
 
 it('an answer that leaves before the disk is written can be lost', () => {
   const simulation = run('reply-before-writing');
-  expect(broken(simulation)).toEqual(['nothing-lost']);
+  expect(brokenClaims(simulation)).toEqual(['nothing-lost']);
   const [, back] = steps(simulation, 'load');
   const told = counts(steps(simulation, 'acknowledged').filter(({ at }) => at < 1_500_000));
   expect(Number(back?.detail.count)).toBeLessThan(Math.max(...told));
-  expect(broken(run('reply-before-writing', ['\nbreak reply-before-writing', '']))).toEqual([]);
+  expect(brokenClaims(edited('reply-before-writing', ['\nbreak reply-before-writing', '']))).toEqual([]);
 });

@@ -3,22 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { sentenceOf } from '../../../src/model/moment.ts';
 import { standingsOf } from '../../../src/protocols/quorum-membership/opinions.ts';
 import { worldAt } from '../../../src/sim/simulation.ts';
-import {
-  brokenClaims,
-  galleryRun as byName,
-  edited as editedRun,
-  matches,
-  mended as mendedRun,
-  runText,
-  s,
-  steps,
-  textOf,
-} from '../lease/lease-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, matches, s, steps } from '../../support/run-queries.ts';
 
-const galleryRun = (path: string) => byName(`quorum-membership/${path}`);
-const mended = (path: string) => mendedRun(`quorum-membership/${path}`);
-const edited = (path: string, ...changes: readonly (readonly [string, string])[]) =>
-  editedRun(`quorum-membership/${path}`, ...changes);
+const { run: galleryRun, edited, mended, textOf } = galleryOf('quorum-membership');
+
 const acts = (run: ReturnType<typeof galleryRun>, process: string, from: number, until: number) =>
   steps(run, 'act', from, until).filter((step) => step.process === process);
 const roles = (run: ReturnType<typeof galleryRun>, process: string) =>
@@ -64,7 +53,7 @@ describe('the majority decides', () => {
     expect(new Set(steps(run, 'vote').map(({ detail }) => detail.dead)).size).toBe(5);
     for (const process of ['S3', 'S4', 'S5']) expect(acts(run, process, s(1.6), s(2.6)).length).toBeGreaterThan(3);
     for (const process of ['S1', 'S2']) expect(acts(run, process, s(1.6), s(2.6))).toEqual([]);
-    const fewer = runText(`${textOf('quorum-membership/minority')}\n@1.1s..2.6s crash S5`);
+    const fewer = runText(`${textOf('minority')}\n@1.1s..2.6s crash S5`);
     expect(steps(fewer, 'act', s(2), s(2.6))).toEqual([]);
   });
 });

@@ -1,12 +1,8 @@
 import '../../../src/protocols/catalog.ts'; // completes the gallery
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../../src/protocols/raft/index.ts';
-import { answeredIn, became, edited, galleryRun, logAt, matches, s, stateAt, steps } from './raft-run.ts';
-
-const mended = (path: string) => {
-  const [flaw] = galleryRun(path).scenario.flaws;
-  return edited(path, [`\nbreak ${flaw}`, '']);
-};
+import { matches, s, steps } from '../../support/run-queries.ts';
+import { answeredIn, became, galleryRun, logAt, mended, stateAt } from './raft-run.ts';
 
 it('every run in this section leaves out one rule', () => {
   const broken = raft.gallery.filter(({ section }) => section === 'Rules left out');

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { became, edited, galleryRun, matches, s, steps } from './raft-run.ts';
+import { matches, s, steps } from '../../support/run-queries.ts';
+import { became, edited, galleryRun } from './raft-run.ts';
 
 describe('start-up', () => {
   const run = galleryRun('start-up');

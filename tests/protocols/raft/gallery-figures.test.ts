@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { became, brokenClaims, edited, galleryRun, logAt, s, steps } from './raft-run.ts';
+import { brokenClaims, s, steps } from '../../support/run-queries.ts';
+import { became, edited, galleryRun, logAt } from './raft-run.ts';
 
 const all = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const logsAt = (run: ReturnType<typeof galleryRun>, at: number, processes = all) =>

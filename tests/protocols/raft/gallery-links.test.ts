@@ -1,18 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  answeredIn,
-  became,
-  brokenClaims,
-  edited,
-  events,
-  galleryRun,
-  logAt,
-  matches,
-  s,
-  sends,
-  stateAt,
-  steps,
-} from './raft-run.ts';
+import { brokenClaims, events, matches, s, sends, steps } from '../../support/run-queries.ts';
+import { answeredIn, became, edited, galleryRun, logAt, stateAt } from './raft-run.ts';
 
 describe('one-way-link', () => {
   it('S1 stands and unseats a leader that everybody else hears', () => {

@@ -1,7 +1,9 @@
 /** The section on consistency: what each way to read shows, and when it keeps silent. */
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/sim/simulation.ts';
-import { answeredIn, brokenClaims, edited, galleryRun, matches, runText, s, sends, steps, textOf } from './raft-run.ts';
+import { runText } from '../../support/gallery-run.ts';
+import { brokenClaims, matches, s, sends, steps } from '../../support/run-queries.ts';
+import { answeredIn, edited, galleryRun, textOf } from './raft-run.ts';
 
 const reads = (run: Simulation, client: string, from: number, until: number) =>
   answeredIn(run, client, from, until).filter(({ op }) => op === 'read');

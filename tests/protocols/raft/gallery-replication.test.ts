@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { answeredIn, became, edited, galleryRun, logAt, matches, s, sends, stateAt, steps } from './raft-run.ts';
+import { matches, s, sends, steps } from '../../support/run-queries.ts';
+import { answeredIn, became, edited, galleryRun, logAt, stateAt } from './raft-run.ts';
 
 type AppendEntriesReply = { readonly match: number; readonly success: boolean };
 type AppendEntries = { readonly entries: readonly unknown[]; readonly prevIndex: number };

@@ -2,7 +2,8 @@ import '../../../src/protocols/catalog.ts'; // completes the gallery
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../../src/protocols/raft/index.ts';
 import { runToEnd } from '../../../src/sim/simulation.ts';
-import { brokenClaims, events, galleryRun } from './raft-run.ts';
+import { brokenClaims, events } from '../../support/run-queries.ts';
+import { galleryRun } from './raft-run.ts';
 
 const paths = raft.gallery.map(({ path }) => [path] as const);
 

@@ -4,19 +4,11 @@ import { type Slice, slices } from '../../../src/protocols/retry-storm/flow.ts';
 import { retryStorm } from '../../../src/protocols/retry-storm/index.ts';
 import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
 import { whole } from '../../laws/run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims } from '../../support/run-queries.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
-import { brokenClaims, edited as edit, runText, textOf } from '../ping-heartbeat/detector-run.ts';
 
-const runs = new Map<string, Simulation>();
-
-/** A run of the gallery, once: tests only read it. */
-function run(path: string): Simulation {
-  const known = runs.get(path) ?? runText(textOf(path, retryStorm));
-  runs.set(path, known);
-  return known;
-}
-
-const edited = (path: string, before: string, after: string) => edit(path, before, after, retryStorm);
+const { run, edited } = galleryOf('retry-storm');
 
 function second({ trace }: Simulation, index: number): Slice {
   const found = slices(trace, 10_000_000, 1_000_000)[index];
@@ -81,13 +73,13 @@ describe('the gallery of retry storms', () => {
 
   it('pause: a standstill starts a storm that stays, a short one does not', () => {
     expect(second(run('pause'), 9).done).toBe(0);
-    expect(second(edited('pause', '2s..2.7s', '2s..2.1s'), 9).done).toBeGreaterThan(30);
+    expect(second(edited('pause', ['2s..2.7s', '2s..2.1s']), 9).done).toBeGreaterThan(30);
   });
 
   it('short-queue: what is served is in time; a queue of 17 is long enough for the storm', () => {
     for (const index of [2, 3, 6, 9]) expect(second(run('short-queue'), index).late).toBe(0);
     expect(second(run('short-queue'), 9).done).toBeGreaterThan(30);
-    expect(second(edited('short-queue', 'capacity=8', 'capacity=17'), 9).done).toBe(0);
+    expect(second(edited('short-queue', ['capacity=8', 'capacity=17']), 9).done).toBe(0);
   });
 
   it('no-back-off: nothing is answered in time in the last second', () => {

@@ -1,28 +1,19 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { describe, expect, it } from 'vitest';
-import { rpc } from '../../../src/protocols/rpc/index.ts';
 import { paymentStories } from '../../../src/protocols/rpc/ledger.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
-import { scenarioOf } from '../../laws/run.ts';
+import type { Simulation } from '../../../src/sim/simulation.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims } from '../../support/run-queries.ts';
+
+const { run, edited } = galleryOf('rpc');
 
 const MS = 1000;
-
-function run(path: string, ...changes: readonly (readonly [string, string])[]): Simulation {
-  const found = rpc.gallery.find((one) => one.path === path);
-  if (found === undefined) throw new Error(`no run ${path}`);
-  for (const [before] of changes) if (!found.text.includes(before)) throw new Error(`${path} has no ${before}`);
-  const { scenario, protocol } = scenarioOf(
-    changes.reduce((text, [before, after]) => text.replace(before, after), found.text),
-  );
-  return runToEnd(scenario, protocol);
-}
 
 const stories = ({ trace }: Simulation) => paymentStories(trace, trace.length);
 const effects = (simulation: Simulation) => stories(simulation).map((story) => story.effects.length);
 const attempts = (simulation: Simulation) => stories(simulation).map(({ sends }) => sends.length);
 const lastAnswer = (simulation: Simulation) =>
   Math.max(...stories(simulation).map(({ answeredAt = Number.POSITIVE_INFINITY }) => answeredAt));
-const broken = ({ verdicts }: Simulation) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
 const standing = ({ verdicts }: Simulation) => verdicts.map(({ holds }) => holds);
 
 describe('asked twice', () => {
@@ -32,7 +23,7 @@ describe('asked twice', () => {
     expect(effects(simulation)).toEqual([1, 1]);
     expect(stories(simulation)[0]?.repeats).toBe(1);
     expect(standing(simulation)).toEqual([true, true, true, true]);
-    const lostRequest = run('retried-with-key', ['drop S1-C1.1', 'drop C1-S1.1']);
+    const lostRequest = edited('retried-with-key', ['drop S1-C1.1', 'drop C1-S1.1']);
     expect(attempts(lostRequest)).toEqual([2, 1]);
     expect(effects(lostRequest)).toEqual([1, 1]);
     expect(stories(lostRequest)[0]?.repeats).toBe(0);
@@ -42,8 +33,8 @@ describe('asked twice', () => {
     const simulation = run('retried-without-key');
     expect(attempts(simulation)).toEqual([2, 1]);
     expect(effects(simulation)).toEqual([2, 1]);
-    expect(broken(simulation)).toEqual(['one-effect']);
-    const silent = run('retried-without-key', ['break no-key', 'break no-key no-retry']);
+    expect(brokenClaims(simulation)).toEqual(['one-effect']);
+    const silent = edited('retried-without-key', ['break no-key', 'break no-key no-retry']);
     expect(effects(silent)).toEqual([1]);
     expect(stories(silent)[0]?.answeredAt).toBeUndefined();
   });
@@ -51,8 +42,8 @@ describe('asked twice', () => {
   it('a key that a crash wipes out does not help', () => {
     const simulation = run('key-forgotten');
     expect(effects(simulation)).toEqual([2]);
-    expect(broken(simulation)).toEqual(['one-effect']);
-    const mended = run('key-forgotten', ['\nbreak key-in-memory', '']);
+    expect(brokenClaims(simulation)).toEqual(['one-effect']);
+    const mended = edited('key-forgotten', ['\nbreak key-in-memory', '']);
     expect(effects(mended)).toEqual([1]);
     expect(stories(mended)[0]?.repeats).toBe(1);
   });
@@ -61,19 +52,21 @@ describe('asked twice', () => {
     const simulation = run('answered-too-early');
     expect(effects(simulation)).toEqual([0]);
     expect(stories(simulation)[0]?.answeredAt).toBeDefined();
-    expect(broken(simulation)).toEqual(['answered-means-booked']);
-    const mended = run('answered-too-early', ['\nbreak answer-first', '']);
+    expect(brokenClaims(simulation)).toEqual(['answered-means-booked']);
+    const mended = edited('answered-too-early', ['\nbreak answer-first', '']);
     expect(effects(mended)).toEqual([1]);
     expect(attempts(mended)[0]).toBeGreaterThan(1);
-    expect(broken(mended)).toEqual([]);
+    expect(brokenClaims(mended)).toEqual([]);
   });
 
   it('who never asks again waits for ever, and a blocked client begins nothing else', () => {
     const simulation = run('never-again');
     expect(effects(simulation)).toEqual([0]);
-    expect(broken(simulation)).toEqual(['answered']);
-    expect(effects(run('never-again', ['break no-retry', 'set style=asynchronous\nbreak no-retry']))).toEqual([0, 1]);
-    expect(broken(run('never-again', ['\nbreak no-retry', '']))).toEqual([]);
+    expect(brokenClaims(simulation)).toEqual(['answered']);
+    expect(effects(edited('never-again', ['break no-retry', 'set style=asynchronous\nbreak no-retry']))).toEqual([
+      0, 1,
+    ]);
+    expect(brokenClaims(edited('never-again', ['\nbreak no-retry', '']))).toEqual([]);
   });
 });
 
@@ -91,7 +84,7 @@ describe('a slow server', () => {
   });
 
   it('is asked again and again by the impatient, and books once', () => {
-    const simulation = run('asynchronous', ['timeout=600ms', 'timeout=100ms']);
+    const simulation = edited('asynchronous', ['timeout=600ms', 'timeout=100ms']);
     expect(Math.min(...attempts(simulation))).toBeGreaterThan(1);
     expect(effects(simulation)).toEqual([1, 1, 1]);
   });
@@ -106,7 +99,7 @@ describe('through a broker', () => {
     const receipts = all.map((story) => story.effects.map(({ receipt }) => receipt));
     expect(receipts).toEqual([[1], [2], [3], [4], [5], [6], [7]]);
     expect(all.filter((story) => (story.effects[0]?.at ?? 0) > 2_000 * MS).length).toBeGreaterThanOrEqual(6);
-    const alone = stories(run('consumer-down', ['processes=2 ', '']));
+    const alone = stories(edited('consumer-down', ['processes=2 ', '']));
     expect(alone.filter(({ answeredAt = 9e9 }) => answeredAt < 2_000 * MS).length).toBeLessThan(2);
   });
 
@@ -120,7 +113,7 @@ describe('through a broker', () => {
     const simulation = run('delivered-twice');
     expect(effects(simulation)).toEqual([1, 1]);
     expect(stories(simulation)[0]?.repeats).toBe(1);
-    const keyless = run('delivered-twice', ['@0s drop', 'break no-key\n@0s drop']);
+    const keyless = edited('delivered-twice', ['@0s drop', 'break no-key\n@0s drop']);
     expect(effects(keyless)).toEqual([2, 1]);
   });
 
@@ -128,13 +121,17 @@ describe('through a broker', () => {
     const simulation = run('broker-forgets');
     expect(stories(simulation).filter(({ answeredAt }) => answeredAt !== undefined)).toHaveLength(5);
     expect(effects(simulation)).toEqual([0, 0, 0, 0, 0]);
-    expect(broken(simulation)).toEqual(['consumed']);
-    expect(effects(run('broker-forgets', ['\nbreak broker-in-memory', '']))).toEqual([1, 1, 1, 1, 1]);
+    expect(brokenClaims(simulation)).toEqual(['consumed']);
+    expect(effects(edited('broker-forgets', ['\nbreak broker-in-memory', '']))).toEqual([1, 1, 1, 1, 1]);
   });
 
   it('an early acknowledgement loses what a crash interrupts', () => {
-    const simulation = run('answered-too-early', ['rpc seed', 'rpc processes=2 seed'], ['duration=2s', 'duration=5s']);
+    const simulation = edited(
+      'answered-too-early',
+      ['rpc seed', 'rpc processes=2 seed'],
+      ['duration=2s', 'duration=5s'],
+    );
     expect(effects(simulation)).toEqual([0]);
-    expect(broken(simulation)).toEqual(['consumed']);
+    expect(brokenClaims(simulation)).toEqual(['consumed']);
   });
 });

@@ -3,9 +3,11 @@ import { smr } from '../../../src/protocols/smr/index.ts';
 import type { Replica } from '../../../src/protocols/smr/replica.ts';
 import { digestOf } from '../../../src/protocols/smr/state-machine.ts';
 import { type Simulation, worldAt } from '../../../src/sim/simulation.ts';
-import { brokenClaims, galleryRun, mended, runText, s, steps } from '../../support/clock-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, s, steps, stepsBy } from '../../support/run-queries.ts';
 
-const run = (path: string, ...changes: [string, string][]) => galleryRun('smr', path, ...changes);
+const { run, edited, mended } = galleryOf('smr');
+
 const replicas = (simulation: Simulation, at = simulation.scenario.duration) =>
   worldAt(simulation, at).processes.filter(({ client }) => !client);
 const contexts = (simulation: Simulation, at?: number) =>
@@ -19,7 +21,7 @@ describe('the flaws', () => {
   it.each(smr.flaws)('$id breaks exactly what it names, and nothing with the rule', (flaw) => {
     expect(run(flaw.exposedBy).scenario.flaws).toEqual([flaw.id]);
     expect(new Set(brokenClaims(run(flaw.exposedBy)))).toEqual(new Set(flaw.breaks));
-    expect(brokenClaims(mended('smr', flaw.exposedBy))).toEqual([]);
+    expect(brokenClaims(mended(flaw.exposedBy))).toEqual([]);
   });
 });
 
@@ -30,7 +32,7 @@ describe('the same log, the same state', () => {
     expect(new Set(texts(one)).size).toBe(1);
     expect(new Set(digests(one)).size).toBe(1);
     expect(texts(one)[0]).toHaveLength(one.trace.operations.length);
-    const orders = [1, 2, 3, 4].map((seed) => texts(run('same-log', ['seed=1', `seed=${seed}`])));
+    const orders = [1, 2, 3, 4].map((seed) => texts(edited('same-log', ['seed=1', `seed=${seed}`])));
     for (const order of orders) expect(new Set(order).size).toBe(1);
     expect(new Set(orders.map(([order]) => order)).size).toBeGreaterThan(1);
   });
@@ -39,22 +41,22 @@ describe('the same log, the same state', () => {
     const crashed = run('replay');
     const [, , lost] = replicas(crashed, s(1.3));
     expect(lost?.status).toBe('crashed');
-    const replayed = steps(crashed, 'apply', 'S3').filter(({ detail }) => detail.replayed === true);
+    const replayed = stepsBy(crashed, 'apply', 'S3').filter(({ detail }) => detail.replayed === true);
     expect(replayed.map(({ detail }) => detail.index)).toEqual(replayed.map((_, place) => place + 1));
     expect(replayed.length).toBeGreaterThan(5);
     expect(new Set(digests(crashed)).size).toBe(1);
     expect(brokenClaims(crashed)).toEqual([]);
-    expect(new Set(digests(run('replay', ['1s..1.7s', '1s..2.5s']))).size).toBe(1);
+    expect(new Set(digests(edited('replay', ['1s..1.7s', '1s..2.5s']))).size).toBe(1);
   });
 
   it('cut-off: S3 is behind for a while, in a state that the others had at the same index', () => {
     const parted = run('cut-off');
     const [first, , third] = contexts(parted, s(1.5));
     expect(third?.applied).toBeLessThan(first?.applied ?? 0);
-    const [then] = steps(parted, 'apply', 'S1').filter(({ detail }) => detail.index === third?.applied);
+    const [then] = stepsBy(parted, 'apply', 'S1').filter(({ detail }) => detail.index === third?.applied);
     expect(then?.detail.state).toBe(third === undefined ? '' : digestOf(third.state));
     expect(new Set(digests(parted)).size).toBe(1);
-    const turned = run('cut-off', ['S1,S2/S3', 'S1/S2,S3']);
+    const turned = edited('cut-off', ['S1,S2/S3', 'S1/S2,S3']);
     expect(answered(turned)).toBe(true);
     const [ahead, ...behind] = contexts(turned, s(1.5)).map(({ applied }) => applied);
     for (const one of behind) expect(one).toBeLessThan(ahead ?? 0);
@@ -66,7 +68,7 @@ describe('the same log, the same state', () => {
     const idle = steps(twice, 'apply').filter(({ detail }) => detail.effective === false);
     expect(new Set(idle.map(({ process }) => process))).toEqual(new Set(['S1', 'S2', 'S3']));
     expect(texts(twice)).toEqual(['a', 'a', 'a']);
-    expect(texts(run('asked-twice', ['@1s', 'break skip-duplicate-check\n@1s']))).toEqual(['aa', 'aa', 'aa']);
+    expect(texts(edited('asked-twice', ['@1s', 'break skip-duplicate-check\n@1s']))).toEqual(['aa', 'aa', 'aa']);
   });
 
   it('sequencer-down: no order and no answer without S1; without S2 all goes on', () => {
@@ -76,7 +78,7 @@ describe('the same log, the same state', () => {
     const answers = down.trace.operations.map((one) => ({ at: one.return ?? 0 }));
     expect(answers.filter(during)).toEqual([]);
     expect(answered(down)).toBe(true);
-    const other = run('sequencer-down', ['crash S1', 'crash S2']);
+    const other = edited('sequencer-down', ['crash S1', 'crash S2']);
     expect(steps(other, 'append').filter(during).length).toBeGreaterThan(3);
     expect(answered(other)).toBe(true);
   });
@@ -86,31 +88,31 @@ describe('rules left out', () => {
   it('operation-reads-local-clock: equal logs, three states, even without any skew', () => {
     for (const parted of [
       run('operation-reads-local-clock'),
-      run('operation-reads-local-clock', ['@0s skew S3 by=40ms\n', '']),
+      edited('operation-reads-local-clock', ['@0s skew S3 by=40ms\n', '']),
     ]) {
       expect(new Set(contexts(parted).map(({ logDigest }) => logDigest)).size).toBe(1);
       expect(new Set(digests(parted)).size).toBe(3);
     }
-    expect(new Set(digests(mended('smr', 'operation-reads-local-clock'))).size).toBe(1);
+    expect(new Set(digests(mended('operation-reads-local-clock'))).size).toBe(1);
   });
 
   it('replay-reads-clock: one replica disagrees with its former life', () => {
     expect(brokenClaims(run('replay-reads-clock'))).toEqual(['same-state']);
-    expect(brokenClaims(mended('smr', 'replay-reads-clock'))).toEqual([]);
+    expect(brokenClaims(mended('replay-reads-clock'))).toEqual([]);
   });
 
   it('skip-duplicate-check: aa is read; a write done twice goes unnoticed by its readers', () => {
     expect(run('skip-duplicate-check').trace.operations[1]?.result).toBe('aa');
-    const write = run('skip-duplicate-check', ['append x=a', 'write x=a']);
+    const write = edited('skip-duplicate-check', ['append x=a', 'write x=a']);
     expect(write.trace.operations[1]?.result).toBe('a');
     expect(brokenClaims(write)).toEqual(['once']);
   });
 
   it('apply-as-they-come: S3 applies b first, and C3 reads it', () => {
     const late = run('apply-as-they-come');
-    expect(steps(late, 'apply', 'S3')[0]?.detail.command).toBe('C2/1');
+    expect(stepsBy(late, 'apply', 'S3')[0]?.detail.command).toBe('C2/1');
     expect(late.trace.operations[2]?.result).toBe('b');
-    expect(mended('smr', 'apply-as-they-come').trace.operations[2]?.result).toBe('ab');
+    expect(mended('apply-as-they-come').trace.operations[2]?.result).toBe('ab');
   });
 });
 

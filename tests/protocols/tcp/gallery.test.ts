@@ -4,7 +4,8 @@ import { stepsNamed } from '../../../src/protocols/tcp/messages.ts';
 import { windowHistory } from '../../../src/protocols/tcp/window-history.ts';
 import type { Simulation } from '../../../src/sim/simulation.ts';
 import type { Trace } from '../../../src/sim/trace.ts';
-import { events, galleryOf } from '../../support/gallery-run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { events } from '../../support/run-queries.ts';
 
 const MS = 1000;
 
@@ -40,7 +41,7 @@ function discards({ trace }: Simulation, reason: string): number {
 }
 
 describe('the gallery of reliability', () => {
-  const { run, edited } = galleryOf(tcpReliability);
+  const { run, edited } = galleryOf(tcpReliability.id);
 
   it('clean: ten bytes a segment, nothing twice; with 30 bytes a quarter to a third of the segments', () => {
     expect(dataSegments(run('clean'), 'S1').map(({ detail }) => detail.length)).toEqual(new Array(12).fill(10));
@@ -85,7 +86,7 @@ describe('the gallery of reliability', () => {
 });
 
 describe('the gallery of connections', () => {
-  const { run, edited } = galleryOf(tcpConnection);
+  const { run, edited } = galleryOf(tcpConnection.id);
 
   it('handshake: no byte is read before one and a half round trips, and a tenth of it at a tenth of the distance', () => {
     const first = ({ trace }: Simulation) =>
@@ -160,7 +161,7 @@ describe('the gallery of connections', () => {
 });
 
 describe('the gallery of flow control', () => {
-  const { run, edited } = galleryOf(tcpFlow);
+  const { run, edited } = galleryOf(tcpFlow.id);
   const windows = ({ trace }: Simulation) =>
     stepsNamed(trace, 'segment', 'S2').map(({ detail }) => Number(detail.window));
 
@@ -204,7 +205,7 @@ describe('the gallery of flow control', () => {
 });
 
 describe('the gallery of congestion control', () => {
-  const { run, edited } = galleryOf(tcpCongestion);
+  const { run, edited } = galleryOf(tcpCongestion.id);
   const windows = ({ trace }: Simulation, process = 'S1') =>
     stepsNamed(trace, 'window', process).map(({ at, detail }) => ({
       at,

@@ -2,13 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { runToEnd } from '../../../src/sim/simulation.ts';
-import { brokenClaims, events, galleryOf } from '../../support/gallery-run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims, events } from '../../support/run-queries.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
 
 const mine = protocols.filter(({ id }) => id.startsWith('tcp-'));
 
 describe.each(mine)('$id', (protocol) => {
-  const { run } = galleryOf(protocol);
+  const { run } = galleryOf(protocol.id);
   const paths = protocol.gallery.map(({ path }) => [path] as const);
 
   it.each(paths)('%s runs to its end, moot in nothing, and breaks a claim only where a rule is left out', (path) => {

@@ -5,11 +5,13 @@ import { timeouts } from '../../../src/protocols/timeouts/index.ts';
 import { outcomesOf } from '../../../src/protocols/timeouts/outcomes.ts';
 import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
 import { whole } from '../../laws/run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims } from '../../support/run-queries.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
-import { brokenClaims, edited as edit, opinions, runText, textOf } from '../ping-heartbeat/detector-run.ts';
+import { opinions } from '../ping-heartbeat/detector-run.ts';
 
-const run = (path: string) => runText(textOf(path, timeouts));
-const edited = (path: string, before: string, after: string) => edit(path, before, after, timeouts);
+const { run, edited } = galleryOf('timeouts');
+
 const all = ({ trace }: Simulation) => outcomesOf(trace, Number.POSITIVE_INFINITY);
 const outcome = (simulation: Simulation, request: number) => all(simulation).find((one) => one.request === request);
 const suspicions = (simulation: Simulation) => opinions(simulation).filter(({ verb }) => verb === 'suspect');
@@ -72,14 +74,16 @@ describe('the gallery of timeouts', () => {
   });
 
   it('the attempts at the four do what they say', () => {
-    expect(suspicions(edited('slow', '1.5s', '1.2s'))).toEqual([]);
-    expect(outcome(edited('request-lost', 'drop C1-S1.2', 'drop C1-S1.2\n@0s drop C1-S1.3'), 3)?.seen).toBe('unknown');
-    const crashed = edited('reply-lost', '@0s drop S1-C1.2', '@1.1s..1.5s crash S1');
+    expect(suspicions(edited('slow', ['1.5s', '1.2s']))).toEqual([]);
+    expect(outcome(edited('request-lost', ['drop C1-S1.2', 'drop C1-S1.2\n@0s drop C1-S1.3']), 3)?.seen).toBe(
+      'unknown',
+    );
+    const crashed = edited('reply-lost', ['@0s drop S1-C1.2', '@1.1s..1.5s crash S1']);
     expect(crashed.trace.operations[2]?.result).toBe('2');
   });
 
   it('how-long: some answers come too late for 150 ms, none for 240 ms, and the crash is told 90 ms later', () => {
-    const [short, long] = [run('how-long'), edited('how-long', 'timeout=150ms', 'timeout=240ms')];
+    const [short, long] = [run('how-long'), edited('how-long', ['timeout=150ms', 'timeout=240ms'])];
     const late = (simulation: Simulation) => suspicions(simulation).filter(({ at }) => at < 7);
     expect(late(short).length).toBeGreaterThan(3);
     expect(late(long)).toEqual([]);
@@ -92,18 +96,18 @@ describe('the gallery of timeouts', () => {
     const wrong = suspicions(run('slow-spell'));
     expect(wrong.length).toBeGreaterThan(5);
     expect(wrong.every(({ at }) => at > 3 && at < 5.3)).toBe(true);
-    expect(suspicions(edited('slow-spell', 'timeout=100ms', 'timeout=250ms'))).toEqual([]);
+    expect(suspicions(edited('slow-spell', ['timeout=100ms', 'timeout=250ms']))).toEqual([]);
   });
 
   it('timeout-means-failure: x=2 is reported as failed and read all the same; where the request is lost the guess is right', () => {
     const { trace } = run('timeout-means-failure');
     expect(trace.operations[1]?.status).toBe('fail');
     expect(trace.operations[2]?.result).toBe('2');
-    expect(brokenClaims(edited('timeout-means-failure', 'drop S1-C1.2', 'drop C1-S1.2'))).toEqual([]);
+    expect(brokenClaims(edited('timeout-means-failure', ['drop S1-C1.2', 'drop C1-S1.2']))).toEqual([]);
   });
 
   it('wait-for-ever: nobody is suspected and the read is never sent, even where the server comes back', () => {
-    for (const simulation of [run('wait-for-ever'), edited('wait-for-ever', '@900ms', '@900ms..1.5s')]) {
+    for (const simulation of [run('wait-for-ever'), edited('wait-for-ever', ['@900ms', '@900ms..1.5s'])]) {
       expect(suspicions(simulation)).toEqual([]);
       expect(all(simulation)).toHaveLength(2);
     }

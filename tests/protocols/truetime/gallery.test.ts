@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/sim/simulation.ts';
-import { brokenClaims, events, galleryRun, matches, mended, runText, s, steps } from '../../support/clock-run.ts';
+import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { brokenClaims, events, matches, s, steps } from '../../support/run-queries.ts';
 
-const run = (path: string, ...changes: [string, string][]) => galleryRun('truetime', path, ...changes);
+const { run, edited, mended } = galleryOf('truetime');
+
 const stamp = (simulation: Simulation, key: string) =>
   Number(steps(simulation, 'commit').find(({ detail }) => detail.key === key)?.detail.timestamp);
 /** True time from the timestamp to the moment when it was made known, of each write. */
@@ -31,7 +33,7 @@ describe('commit-wait', () => {
   });
 
   it("with Spanner's ε these clocks are too bad, and the order is wrong", () => {
-    const clocks = run('commit-wait', ['epsilon=40ms', 'epsilon=7ms']);
+    const clocks = edited('commit-wait', ['epsilon=40ms', 'epsilon=7ms']);
     expect(stamp(clocks, 'y')).toBeLessThan(stamp(clocks, 'x'));
     expect(matches(clocks, 'beyond-epsilon').length).toBeGreaterThan(0);
   });
@@ -42,7 +44,7 @@ describe('overlapping', () => {
     const clocks = run('overlapping');
     expect(matches(clocks, 'overlapping')).toHaveLength(1);
     for (const micros of waits(clocks)) expect(micros).toBe(100_001);
-    expect(matches(run('overlapping', ['@0.51s', '@0.71s']), 'overlapping')).toEqual([]);
+    expect(matches(edited('overlapping', ['@0.51s', '@0.71s']), 'overlapping')).toEqual([]);
   });
 });
 
@@ -52,7 +54,7 @@ describe('wide', () => {
       steps(clocks, 'commit').filter(({ at }) => at > s(1) && at <= s(2)).length;
     expect(perSecond(run('wide'))).toBeGreaterThanOrEqual(4);
     expect(perSecond(run('wide'))).toBeLessThanOrEqual(5);
-    expect(perSecond(run('wide', ['epsilon=100ms', 'epsilon=7ms']))).toBeGreaterThan(15);
+    expect(perSecond(edited('wide', ['epsilon=100ms', 'epsilon=7ms']))).toBeGreaterThan(15);
   });
 });
 
@@ -64,7 +66,7 @@ describe('beyond-epsilon', () => {
     expect(stamp(clocks, 'y')).toBeLessThan(stamp(clocks, 'x'));
     // What is claimed is claimed of clocks within ε.
     expect(brokenClaims(clocks)).toEqual([]);
-    const wide = run('beyond-epsilon', ['epsilon=20ms', 'epsilon=300ms']);
+    const wide = edited('beyond-epsilon', ['epsilon=20ms', 'epsilon=300ms']);
     expect(stamp(wide, 'y')).toBeGreaterThan(stamp(wide, 'x'));
   });
 });
@@ -75,11 +77,11 @@ describe('no-commit-wait', () => {
     expect(waits(clocks)[0]).toBe(0);
     expect(stamp(clocks, 'y')).toBeLessThan(stamp(clocks, 'x'));
     expect(brokenClaims(clocks)).toEqual(['external-consistency']);
-    expect(brokenClaims(mended('truetime', 'no-commit-wait'))).toEqual([]);
+    expect(brokenClaims(mended('no-commit-wait'))).toEqual([]);
   });
 
   it('with clocks that agree the order is right by luck', () => {
-    const clocks = run('no-commit-wait', ['@0s skew S1 by=30ms\n', ''], ['@0s skew S2 by=-30ms\n', '']);
+    const clocks = edited('no-commit-wait', ['@0s skew S1 by=30ms\n', ''], ['@0s skew S2 by=-30ms\n', '']);
     expect(brokenClaims(clocks)).toEqual([]);
   });
 });

@@ -2,14 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { momentAt } from '../../../src/model/moment.ts';
 import { twoPhaseCommit } from '../../../src/protocols/two-phase-commit/index.ts';
 import { transactionsOf } from '../../../src/protocols/two-phase-commit/transactions.ts';
-import { brokenClaims, galleryRun, mended, s, steps } from '../../support/clock-run.ts';
+import { galleryOf } from '../../support/gallery-run.ts';
+import { brokenClaims, s, steps, stepsBy } from '../../support/run-queries.ts';
 
-const run = (path: string, ...changes: [string, string][]) => galleryRun('two-phase-commit', path, ...changes);
+const { run, mended } = galleryOf('two-phase-commit');
 
 describe('the flaws', () => {
   it.each(twoPhaseCommit.flaws)('$id breaks what it names, and nothing with the rule', (flaw) => {
     expect(new Set(brokenClaims(run(flaw.exposedBy)))).toEqual(new Set(flaw.breaks));
-    expect(brokenClaims(mended('two-phase-commit', flaw.exposedBy))).toEqual([]);
+    expect(brokenClaims(mended(flaw.exposedBy))).toEqual([]);
   });
 });
 
@@ -21,7 +22,7 @@ describe('blocking', () => {
   });
 
   it('ends early where a participant knows the decision', () => {
-    expect(steps(run('participant-tells'), 'decide', 'S2')[0]?.at).toBeLessThan(s(1));
+    expect(stepsBy(run('participant-tells'), 'decide', 'S2')[0]?.at).toBeLessThan(s(1));
   });
 });
 

@@ -2,34 +2,24 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
-import type { TraceEvent } from '../../../src/sim/trace-event.ts';
 import { tagOf } from '../../../src/sim/transport/tag.ts';
 import { scenarioOf } from '../../laws/run.ts';
+import { allEvents, steps } from '../../support/run-queries.ts';
 
 function run(...lines: readonly string[]): Simulation {
   const { scenario, protocol } = scenarioOf(lines.join('\n'));
   return runToEnd(scenario, protocol);
 }
 
-function events({ trace }: Simulation): TraceEvent[] {
-  return Array.from({ length: trace.length }, (_, id) => trace.event(id));
-}
-
 /** By link: the numbers received, in order. */
 function received(simulation: Simulation): Map<string, number[]> {
   const byLink = new Map<string, number[]>();
-  for (const event of events(simulation)) {
+  for (const event of allEvents(simulation)) {
     if (event.kind !== 'receive') continue;
     const [link = '', number] = event.message.split('.');
     byLink.set(link, [...(byLink.get(link) ?? []), Number(number)]);
   }
   return byLink;
-}
-
-function steps(simulation: Simulation, name: string): Extract<TraceEvent, { kind: 'step' }>[] {
-  return events(simulation).filter(
-    (event): event is Extract<TraceEvent, { kind: 'step' }> => event.kind === 'step' && event.name === name,
-  );
 }
 
 describe('while both stay up', () => {
@@ -56,7 +46,7 @@ describe('while both stay up', () => {
 
   it('a dropped message is sent again; the fault hits its first copy alone', () => {
     const simulation = run('skeleton seed=1 duration=300ms', 'network transport=reliable', '@0s drop S1-S2.1');
-    const about = events(simulation).filter((event) => 'message' in event && event.message === 'S1-S2.1');
+    const about = allEvents(simulation).filter((event) => 'message' in event && event.message === 'S1-S2.1');
     expect(about.map(({ kind }) => kind)).toEqual(['send', 'lost', 'receive']);
     expect(about[1]).toMatchObject({ reason: 'dropped' });
     expect(about[2]).toMatchObject({ copy: 2 });
@@ -119,7 +109,7 @@ describe('across a crash', () => {
           '@1s..1.1s crash S1',
           `@1.5s..${1500 + down}ms crash S2`,
         );
-        const sent = events(simulation).flatMap((event) =>
+        const sent = allEvents(simulation).flatMap((event) =>
           event.kind === 'send' && event.process === 'S1' && event.at > 1_100_000 && event.at < 4_000_000
             ? [Number(event.message.split('.')[1])]
             : [],

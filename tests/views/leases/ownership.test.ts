@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { ownershipOf, sayOwnership } from '../../../src/protocols/lease/ownership.ts';
 import { overlapsOf, type Tenure } from '../../../src/views/leases/ownership.ts';
-import { galleryRun, s } from '../../protocols/lease/lease-run.ts';
+import { galleryRun } from '../../support/gallery-run.ts';
+import { s } from '../../support/run-queries.ts';
 
 const tenure = (process: string, token: number, from: number, until: number): Tenure => ({
   process,

@@ -10,7 +10,7 @@ import { timeScale } from '../../../src/views/ui/scale.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 
 function marksOf(protocol: ProtocolDefinition, path: string, kind: 'lamport' | 'vector', from = 0, to = 1_100_000) {
-  const { trace } = galleryOf(protocol).run(path);
+  const { trace } = galleryOf(protocol.id).run(path);
   const own = protocol.logicalClock !== undefined;
   const rows = layoutRows(trace.lanes.length, trace.serverCount, 260);
   const input = { trace, rows, scale: timeScale({ from, to }, 1280), reached: Number.POSITIVE_INFINITY, kind, own };
