@@ -18,7 +18,7 @@ const PORT = 6118;
 const KILLS = Number(process.argv[2] ?? 100);
 const TITLE = 'Title of the scenario';
 /** On a busy machine a start takes its time: that is not what is counted here. */
-const PATIENCE_MS = 180_000;
+const TIMEOUT_MS = 180_000;
 
 const server = spawn(process.execPath, [join(root, 'scripts/serve.mjs'), `--port=${PORT}`], {
   stdio: ['ignore', 'pipe', 'inherit'],
@@ -67,8 +67,8 @@ async function start() {
     });
     child.once('exit', () => failed(new Error(`the browser ended: ${said}`)));
   });
-  const connection = await chromium.connectOverCDP(endpoint, { timeout: PATIENCE_MS });
-  connection.contexts()[0].setDefaultTimeout(PATIENCE_MS);
+  const connection = await chromium.connectOverCDP(endpoint, { timeout: TIMEOUT_MS });
+  connection.contexts()[0].setDefaultTimeout(TIMEOUT_MS);
   const page = await connection.contexts()[0].newPage();
   await page.goto(`http://localhost:${PORT}/`);
   await page.getByLabel(TITLE).waitFor();

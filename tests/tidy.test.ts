@@ -77,9 +77,9 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
 };
 
-/** A protocol that is built on another one may import it, by its door for that. */
+/** A protocol that is built on another one may import it, by its entry point for that. */
 const BUILT_ON: Readonly<Record<string, readonly string[]>> = { chain: ['raft'], lease: ['raft'] };
-const DOORS: readonly (string | undefined)[] = ['index.ts', 'figures.tsx', 'embedded.ts'];
+const ENTRY_POINTS: readonly (string | undefined)[] = ['index.ts', 'figures.tsx', 'embedded.ts'];
 
 /** What differs between engines, machines or moments. `Math.sqrt` is exact by IEEE 754 and may stay. */
 // A key may be called `window`: the trace of a transport has one.
@@ -133,7 +133,7 @@ describe('the rooms', () => {
     expect(circles().map((files) => files.join(' → '))).toEqual([]);
   });
 
-  it('meet protocols at their doors only', () => {
+  it('meet protocols at their entry points only', () => {
     const trespassing = imports.filter(({ path, of }) => {
       const target = targetOf(path, of);
       if (target === undefined || !target.startsWith('protocols/')) return false;
@@ -141,7 +141,7 @@ describe('the rooms', () => {
       if (file === undefined || path.startsWith(`protocols/${folder}/`)) return false;
       const own = /^protocols\/([^/]+)\//.exec(path)?.[1];
       if (own !== undefined && !(BUILT_ON[own] ?? []).includes(folder ?? '')) return true;
-      return !DOORS.includes(file);
+      return !ENTRY_POINTS.includes(file);
     });
     expect(trespassing.map(({ path, of }) => `${path} imports ${of}`)).toEqual([]);
   });

@@ -1,25 +1,25 @@
 /**
- * What values tell about the order of one key's calls. Where a value can have come about in one way only, every write
+ * What values tell about the order of one key's operations. Where a value can have come about in one way only, every write
  * starts a cluster: the write, each append and each cas that continued it, and the reads of each. A cluster stands
  * together in every order that explains the answers (Gibbons and Korach 1997, “Testing shared memories”, §4).
  */
-import { type Call, isKnown } from './history.ts';
+import { type CheckedOperation, isKnown } from './history.ts';
 import { Origins } from './origins.ts';
 import type { State } from './register.ts';
 
-/** A call that changed the register; null: nothing had yet. */
-type Change = Call | null;
+/** An operation that changed the register; null: nothing had yet. */
+type Change = CheckedOperation | null;
 
 export type Clusters =
-  /** Calls in the order that they have inside each cluster; the first cluster is that of the empty register. */
-  | { readonly kind: 'clusters'; readonly clusters: readonly (readonly Call[])[] }
+  /** Operations in the order that they have inside each cluster; the first cluster is that of the empty register. */
+  | { readonly kind: 'clusters'; readonly clusters: readonly (readonly CheckedOperation[])[] }
   /** A value that nothing can have made, or two that exclude each other. */
   | { readonly kind: 'contradiction' };
 
-/** undefined: some value can have come about in several ways. `calls` without cas that were refused. */
-export function clustersOf(calls: readonly Call[]): Clusters | undefined {
-  const origins = new Origins(calls.filter(({ op }) => op !== 'read'));
-  const observers = calls.filter((call) => isKnown(call) && seenBy(call) !== undefined);
+/** undefined: some value can have come about in several ways. `operations` without cas that were refused. */
+export function clustersOf(operations: readonly CheckedOperation[]): Clusters | undefined {
+  const origins = new Origins(operations.filter(({ op }) => op !== 'read'));
+  const observers = operations.filter((operation) => isKnown(operation) && seenBy(operation) !== undefined);
   const seen = new Set(observers.map(seenBy));
   const makers = new Map<State, Change>([[null, null]]);
   const links = new Links();
@@ -42,55 +42,62 @@ export function clustersOf(calls: readonly Call[]): Clusters | undefined {
   }
   for (const swap of swaps) links.add(makers.get(swap.expected ?? null) ?? null, swap);
   if (links.isBroken) return { kind: 'contradiction' };
-  return inOrder(calls, links, readersOf(calls, makers));
+  return inOrder(operations, links, readersOf(operations, makers));
 }
 
-/** The value that a call was answered with or must have found; undefined: it tells of none. */
-function seenBy(call: Call): State | undefined {
-  if (call.op === 'cas') return call.expected ?? null;
-  return call.op === 'read' ? (call.result as State) : undefined; // a store answers reads with what it holds
+/** The value that an operation was answered with or must have found; undefined: it tells of none. */
+function seenBy(operation: CheckedOperation): State | undefined {
+  if (operation.op === 'cas') return operation.expected ?? null;
+  return operation.op === 'read' ? (operation.result as State) : undefined; // a store answers reads with what it holds
 }
 
-function readersOf(calls: readonly Call[], makers: ReadonlyMap<State, Change>): ReadonlyMap<Change, readonly Call[]> {
-  const readers = new Map<Change, Call[]>();
-  for (const call of calls) {
-    if (call.op !== 'read') continue;
-    const maker = makers.get(call.result as State) ?? null;
+function readersOf(
+  operations: readonly CheckedOperation[],
+  makers: ReadonlyMap<State, Change>,
+): ReadonlyMap<Change, readonly CheckedOperation[]> {
+  const readers = new Map<Change, CheckedOperation[]>();
+  for (const operation of operations) {
+    if (operation.op !== 'read') continue;
+    const maker = makers.get(operation.result as State) ?? null;
     const others = readers.get(maker);
-    if (others === undefined) readers.set(maker, [call]);
-    else others.push(call);
+    if (others === undefined) readers.set(maker, [operation]);
+    else others.push(operation);
   }
   return readers;
 }
 
 /** Follows each chain from its start. What no chain reaches goes round in a circle: each would have to be first. */
-function inOrder(calls: readonly Call[], links: Links, readers: ReadonlyMap<Change, readonly Call[]>): Clusters {
-  const follow = (start: Change): readonly Call[] => {
-    const cluster: Call[] = [];
+function inOrder(
+  operations: readonly CheckedOperation[],
+  links: Links,
+  readers: ReadonlyMap<Change, readonly CheckedOperation[]>,
+): Clusters {
+  const follow = (start: Change): readonly CheckedOperation[] => {
+    const cluster: CheckedOperation[] = [];
     for (let change: Change | undefined = start; change !== undefined; change = links.after.get(change)) {
       if (change !== null) cluster.push(change);
       for (const reader of readers.get(change) ?? []) cluster.push(reader);
     }
     return cluster;
   };
-  const starts = calls.filter((call) => call.op !== 'read' && !links.before.has(call));
+  const starts = operations.filter((operation) => operation.op !== 'read' && !links.before.has(operation));
   // Without an answer and unseen: as good as never asked.
-  const seen = starts.filter((call) => isKnown(call) || readers.has(call) || links.after.has(call));
+  const seen = starts.filter((operation) => isKnown(operation) || readers.has(operation) || links.after.has(operation));
   const clusters = [follow(null), ...seen.map(follow)];
   const placed = clusters.reduce((sum, { length }) => sum + length, 0);
-  return placed === calls.length - (starts.length - seen.length)
+  return placed === operations.length - (starts.length - seen.length)
     ? { kind: 'clusters', clusters }
     : { kind: 'contradiction' };
 }
 
 /** Changes that directly follow each other. */
 class Links {
-  readonly before = new Map<Call, Change>();
-  readonly after = new Map<Change, Call>();
+  readonly before = new Map<CheckedOperation, Change>();
+  readonly after = new Map<Change, CheckedOperation>();
   /** A change would have to follow two others, or two would have to follow one. */
   isBroken = false;
 
-  add(earlier: Change, later: Call): void {
+  add(earlier: Change, later: CheckedOperation): void {
     const isNew = !this.before.has(later) && !this.after.has(earlier);
     if (!isNew && this.before.get(later) !== earlier) this.isBroken = true;
     this.before.set(later, earlier);

@@ -7,8 +7,8 @@
  * effect, so that different last reads decide nothing.
  */
 import type { Operation } from '../sim/trace-event.ts';
-import { hadSaid, keyText, says } from './call-words.ts';
-import { type Call, callsOf, isKnown, partition } from './history.ts';
+import { type CheckedOperation, isKnown, operationsToCheck, partition } from './history.ts';
+import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { onlyObserves } from './register.ts';
 import type { Check, HistoryVerdict } from './verdict.ts';
 
@@ -22,7 +22,7 @@ export class EventualCheck implements Check {
   }
 
   advance(): HistoryVerdict {
-    const parts = [...partition(callsOf(this.operations)).values()];
+    const parts = [...partition(operationsToCheck(this.operations)).values()];
     const verdicts = parts.map(verdictOn);
     return (
       verdicts.find(({ verdict }) => verdict === 'violated') ??
@@ -35,18 +35,18 @@ export class EventualCheck implements Check {
   }
 }
 
-function verdictOn(calls: readonly Call[]): HistoryVerdict {
-  const writes = calls.filter((call) => !onlyObserves(call, call.result));
+function verdictOn(operations: readonly CheckedOperation[]): HistoryVerdict {
+  const writes = operations.filter((operation) => !onlyObserves(operation, operation.result));
   const quietFrom = writes
     .filter(isKnown)
-    .reduce((latest, call) => Math.max(latest, call.return), Number.NEGATIVE_INFINITY);
-  const last = lastReads(calls, quietFrom);
+    .reduce((latest, operation) => Math.max(latest, operation.return), Number.NEGATIVE_INFINITY);
+  const last = lastReads(operations, quietFrom);
   const stranger = last.find((read) => !canHaveBeenLeft(writes, read));
   if (stranger !== undefined) return violated([stranger.index], `${says(stranger)}, which nothing wrote.`);
   const [first] = last;
   const other = last.find((read) => read.result !== first?.result);
   if (first === undefined || other === undefined) return { verdict: 'holds', order: [], message: '' };
-  const open = writes.find((call) => !isKnown(call));
+  const open = writes.find((operation) => !isKnown(operation));
   if (open !== undefined)
     return {
       verdict: 'undecided',
@@ -59,13 +59,14 @@ function verdictOn(calls: readonly Call[]): HistoryVerdict {
 }
 
 /** In order of invocation; one a client. */
-function lastReads(calls: readonly Call[], quietFrom: number): Call[] {
-  const last = new Map<string, Call>();
-  for (const call of calls) if (call.op === 'read' && call.invoke > quietFrom) last.set(call.client, call);
+function lastReads(operations: readonly CheckedOperation[], quietFrom: number): CheckedOperation[] {
+  const last = new Map<string, CheckedOperation>();
+  for (const operation of operations)
+    if (operation.op === 'read' && operation.invoke > quietFrom) last.set(operation.client, operation);
   return [...last.values()].sort((a, b) => a.invoke - b.invoke || a.index - b.index);
 }
 
-function canHaveBeenLeft(writes: readonly Call[], { result }: Call): boolean {
+function canHaveBeenLeft(writes: readonly CheckedOperation[], { result }: CheckedOperation): boolean {
   if (writes.some(({ op }) => op === 'append')) return true;
   if (result === null) return !writes.some(isKnown);
   return writes.some(({ value }) => value === result);

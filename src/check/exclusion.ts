@@ -3,30 +3,35 @@
  * each other, as `ab` and `ba` where each was appended once.
  */
 import { clustersOf } from './clusters.ts';
-import { type Call, isKnown, partition } from './history.ts';
+import { type CheckedOperation, isKnown, partition } from './history.ts';
 import { onlyObserves } from './register.ts';
 
 export interface Exclusion {
-  readonly read: Call;
+  readonly read: CheckedOperation;
   /** The last read before it that it excludes; undefined: it contradicts what was written, or several together. */
-  readonly other: Call | undefined;
+  readonly other: CheckedOperation | undefined;
 }
 
 /** Reads that are tried as the other one, nearest first. */
 const MOST_TRIED = 50;
 
-export function exclusionOf(calls: readonly Call[]): Exclusion | undefined {
-  for (const part of partition(calls).values()) {
-    const changes = part.filter((call) => call.op !== 'read' && !(isKnown(call) && onlyObserves(call, call.result)));
+export function exclusionOf(operations: readonly CheckedOperation[]): Exclusion | undefined {
+  for (const part of partition(operations).values()) {
+    const changes = part.filter(
+      (operation) => operation.op !== 'read' && !(isKnown(operation) && onlyObserves(operation, operation.result)),
+    );
     const reads = part.filter(({ op }) => op === 'read').sort((a, b) => a.return - b.return || a.index - b.index);
-    const excludes = (some: readonly Call[]) => clustersOf([...changes, ...some])?.kind === 'contradiction';
+    const excludes = (some: readonly CheckedOperation[]) => clustersOf([...changes, ...some])?.kind === 'contradiction';
     if (excludes(reads) && !excludes([])) return firstOf(reads, excludes);
   }
   return undefined;
 }
 
 /** Halves the reads: with more of them a contradiction never goes away. */
-function firstOf(reads: readonly Call[], excludes: (some: readonly Call[]) => boolean): Exclusion | undefined {
+function firstOf(
+  reads: readonly CheckedOperation[],
+  excludes: (some: readonly CheckedOperation[]) => boolean,
+): Exclusion | undefined {
   let low = 0;
   let high = reads.length - 1;
   while (low < high) {

@@ -4,12 +4,12 @@
  * Immutable: keyframes of a run keep references to it.
  */
 import type { Json } from '../sim/scenario.ts';
-import { type Asked, effectOn, explains, onlyObserves, type State } from './register.ts';
+import { effectOn, explains, type OperationInput, onlyObserves, type State } from './register.ts';
 
 /** A call that has no answer yet. */
 interface Pending {
   readonly operation: number;
-  readonly asked: Asked;
+  readonly asked: OperationInput;
   /** Its client went on without an answer: none will come. */
   readonly abandoned: boolean;
 }
@@ -60,7 +60,7 @@ export const newFrontier: Frontier = {
 };
 
 /** A call begins. */
-export function invoked(frontier: Frontier, operation: number, asked: Asked): Frontier {
+export function invoked(frontier: Frontier, operation: number, asked: OperationInput): Frontier {
   if (frontier.overflown) return frontier;
   const pending = [...frontier.pending, { operation, asked, abandoned: false }];
   const { configurations: known, overflown } = frontier;
@@ -119,7 +119,7 @@ function isAlone({ pending, configurations }: Frontier): boolean {
   );
 }
 
-function answeredAlone(before: State, asked: Asked, result: Json): Frontier {
+function answeredAlone(before: State, asked: OperationInput, result: Json): Frontier {
   if (!explains(before, asked, result)) return { pending: [], configurations: [], overflown: false };
   const state = onlyObserves(asked, result) ? before : effectOn(before, asked);
   const configurations = [{ state, done: [], covered: [], used: [], glimpses: [] }];

@@ -1,10 +1,10 @@
 /** A history as checkers read it: what certainly did not happen left out, keys apart, order made explicit. */
 import type { Json, ProcessId } from '../sim/scenario.ts';
 import type { Operation } from '../sim/trace-event.ts';
-import { type Asked, onlyObserves } from './register.ts';
+import { type OperationInput, onlyObserves } from './register.ts';
 
 /** One operation that may have taken effect. */
-export interface Call extends Asked {
+export interface CheckedOperation extends OperationInput {
   /** Index into the history that was given. */
   readonly index: number;
   readonly client: ProcessId;
@@ -14,33 +14,33 @@ export interface Call extends Asked {
   readonly result: Json;
 }
 
-export function isKnown(call: Call): boolean {
-  return call.return !== Number.POSITIVE_INFINITY;
+export function isKnown(operation: CheckedOperation): boolean {
+  return operation.return !== Number.POSITIVE_INFINITY;
 }
 
 /** In order of invocation. `fail` did not happen; a read without an answer tells nothing and changes nothing. */
-export function callsOf(operations: readonly Operation[]): Call[] {
+export function operationsToCheck(operations: readonly Operation[]): CheckedOperation[] {
   return operations
-    .flatMap((operation, index): Call[] => {
+    .flatMap((operation, index): CheckedOperation[] => {
       const { client, op, key, value, expected, invoke, result, status } = operation;
       if (status === 'fail') return [];
       const known = status === 'ok' && operation.return !== null;
       if (!known && op === 'read') return [];
       const end = known ? (operation.return ?? 0) : Number.POSITIVE_INFINITY;
-      const call = { op, key, index, client, invoke, return: end, result: known ? result : null };
-      const valued = value === undefined ? call : { ...call, value };
+      const bare = { op, key, index, client, invoke, return: end, result: known ? result : null };
+      const valued = value === undefined ? bare : { ...bare, value };
       return [expected === undefined ? valued : { ...valued, expected }];
     })
     .sort((a, b) => a.invoke - b.invoke || a.index - b.index);
 }
 
-/** By key, keys in order of their first invocation; each part keeps the order of `calls`. */
-export function partition(calls: readonly Call[]): ReadonlyMap<string, readonly Call[]> {
-  const parts = new Map<string, Call[]>();
-  for (const call of calls) {
-    const part = parts.get(call.key);
-    if (part === undefined) parts.set(call.key, [call]);
-    else part.push(call);
+/** By key, keys in order of their first invocation; each part keeps the order of `operations`. */
+export function partition(operations: readonly CheckedOperation[]): ReadonlyMap<string, readonly CheckedOperation[]> {
+  const parts = new Map<string, CheckedOperation[]>();
+  for (const operation of operations) {
+    const part = parts.get(operation.key);
+    if (part === undefined) parts.set(operation.key, [operation]);
+    else part.push(operation);
   }
   return parts;
 }
@@ -49,25 +49,26 @@ export function partition(calls: readonly Call[]): ReadonlyMap<string, readonly 
  * Whether `a` had returned before `b` was invoked. At one and the same instant two clients are concurrent, while
  * one client goes on only after its answer.
  */
-export function precedes(a: Call, b: Call): boolean {
+export function precedes(a: CheckedOperation, b: CheckedOperation): boolean {
   if (a.return < b.invoke) return true;
   return a.return === b.invoke && a.client === b.client && (a.invoke < b.invoke || a.index < b.index);
 }
 
 /**
- * Leaves out calls of unknown outcome that nothing can tell from calls that never happened: writes and cas of one key
+ * Leaves out operations of unknown outcome that nothing can tell from operations that never happened: writes and cas of one key
  * whose value no read returned, no cas expected and no append could have prolonged. A cas that was refused is an
  * observation of any other value, so where there is one, all stay.
  */
-export function withoutUnobserved(calls: readonly Call[]): readonly Call[] {
-  if (calls.every(isKnown)) return calls;
-  const telling = (call: Call) =>
-    call.op === 'append' || (call.op === 'cas' && isKnown(call) && onlyObserves(call, call.result));
-  if (calls.some(telling)) return calls;
+export function withoutUnobserved(operations: readonly CheckedOperation[]): readonly CheckedOperation[] {
+  if (operations.every(isKnown)) return operations;
+  const telling = (operation: CheckedOperation) =>
+    operation.op === 'append' ||
+    (operation.op === 'cas' && isKnown(operation) && onlyObserves(operation, operation.result));
+  if (operations.some(telling)) return operations;
   const seen = new Set<Json>();
-  for (const call of calls) {
-    if (call.op === 'cas') seen.add(call.expected ?? null);
-    else if (call.op === 'read') seen.add(call.result);
+  for (const operation of operations) {
+    if (operation.op === 'cas') seen.add(operation.expected ?? null);
+    else if (operation.op === 'read') seen.add(operation.result);
   }
-  return calls.filter((call) => isKnown(call) || seen.has(call.value ?? ''));
+  return operations.filter((operation) => isKnown(operation) || seen.has(operation.value ?? ''));
 }

@@ -5,7 +5,7 @@
 import { present } from '../base/assert.ts';
 import type { Operation } from '../sim/trace-event.ts';
 import { conflictOf } from './conflict.ts';
-import { type Call, callsOf, partition, withoutUnobserved } from './history.ts';
+import { type CheckedOperation, operationsToCheck, partition, withoutUnobserved } from './history.ts';
 import { KeyCheck } from './key-check.ts';
 import type { Check, HistoryVerdict, Point } from './verdict.ts';
 
@@ -24,10 +24,12 @@ export class LinearizableCheck implements Check {
   /** Steps left to the key whose turn it is. */
   private left = FIRST_ROUND;
 
-  constructor(operations: readonly Operation[]) {
-    this.keys = [...partition(callsOf(operations)).values()].map((calls) => new KeyCheck(withoutUnobserved(calls)));
+  constructor(history: readonly Operation[]) {
+    this.keys = [...partition(operationsToCheck(history)).values()].map(
+      (operations) => new KeyCheck(withoutUnobserved(operations)),
+    );
     this.total = this.keys.reduce((sum, { left }) => sum + left, 0);
-    this.round = [...this.keys].sort((a, b) => a.calls.length - b.calls.length);
+    this.round = [...this.keys].sort((a, b) => a.operations.length - b.operations.length);
   }
 
   get progress(): number {
@@ -66,7 +68,7 @@ export class LinearizableCheck implements Check {
 
 function violated(key: KeyCheck): HistoryVerdict {
   const { stuck, longest } = key.refuted();
-  const { operations, message } = conflictOf(key.calls, stuck);
+  const { operations, message } = conflictOf(key.operations, stuck);
   return {
     verdict: 'violated',
     longest: [pointsOf(longest)],
@@ -85,8 +87,8 @@ function holds(keys: readonly KeyCheck[]): HistoryVerdict {
   };
 }
 
-/** Each call as early as its place in the order lets it take effect. */
-function pointsOf(order: readonly Call[]): Point[] {
+/** Each operation as early as its place in the order lets it take effect. */
+function pointsOf(order: readonly CheckedOperation[]): Point[] {
   let at = Number.NEGATIVE_INFINITY;
   return order.map(({ index, invoke }) => {
     at = Math.max(at, invoke);
@@ -94,7 +96,7 @@ function pointsOf(order: readonly Call[]): Point[] {
   });
 }
 
-/** One order of all keys by the moments at which calls take effect. */
+/** One order of all keys by the moments at which operations take effect. */
 function merged(parts: readonly (readonly Point[])[]): Point[] {
   return parts
     .flat()

@@ -1,15 +1,15 @@
 /**
- * Searches one key's calls for an order that a register explains: Wing and Gong's search with Lowe's memory of
+ * Searches one key's operations for an order that a register explains: Wing and Gong's search with Lowe's memory of
  * configurations (Wing, Gong 1993; Lowe, “Testing for linearizability”, 2017). It runs in slices, so that whoever asks
  * can stop it, show how far it is, or set a limit in steps.
  */
 import { present } from '../base/assert.ts';
-import { type Call, isKnown } from './history.ts';
+import { type CheckedOperation, isKnown } from './history.ts';
 import { effectOn, explains, type State } from './register.ts';
 import { Roster } from './roster.ts';
 import { Sights } from './sights.ts';
 
-/** One call given its place, and what is needed to take it back. */
+/** One operation given its place, and what is needed to take it back. */
 interface Placed {
   readonly place: number;
   readonly before: State;
@@ -21,13 +21,13 @@ interface Placed {
 export type Outcome = 'holds' | 'violated';
 
 export class Linearization {
-  readonly calls: readonly Call[];
+  readonly operations: readonly CheckedOperation[];
   outcome: Outcome | undefined;
   /** Candidates tried so far. */
   steps = 0;
-  /** The longest order found of calls that no candidate could prolong: indices into `calls`. */
+  /** The longest order found of operations that no candidate could prolong: indices into `operations`. */
   longest: readonly number[] = [];
-  /** Where no order gets past a call's return: that call, as an index into `calls`; −1: none yet. */
+  /** Where no order gets past an operation's return: that operation, as an index into `operations`; −1: none yet. */
   stuck = -1;
   private readonly roster: Roster;
   private readonly sights: Sights;
@@ -45,20 +45,20 @@ export class Linearization {
   private entering = true;
 
   /** `looksAhead`: leaves ways early that the next read refutes, which is fast, but `longest` and `stuck` tell less. */
-  constructor(calls: readonly Call[], { looksAhead = false } = {}) {
-    this.calls = calls;
+  constructor(operations: readonly CheckedOperation[], { looksAhead = false } = {}) {
+    this.operations = operations;
     this.looksAhead = looksAhead;
-    this.roster = new Roster(calls);
-    this.sights = new Sights(calls);
+    this.roster = new Roster(operations);
+    this.sights = new Sights(operations);
     if (this.roster.left === 0) this.outcome = 'holds';
   }
 
-  /** Known calls still without a place. */
+  /** Known operations still without a place. */
   get left(): number {
     return this.roster.left;
   }
 
-  /** Indices into `calls`, in the order found; only where it holds. */
+  /** Indices into `operations`, in the order found; only where it holds. */
   get witness(): readonly number[] {
     return this.order.map(({ place }) => place);
   }
@@ -88,13 +88,13 @@ export class Linearization {
   }
 
   /**
-   * A known call that the register explains as it stands and that leaves it so may as well take effect now. Not a
+   * A known operation that the register explains as it stands and that leaves it so may as well take effect now. Not a
    * write: of what it finds it may leave the same now and something else later.
    */
   private changesNothing(place: number): boolean {
-    const call = this.call(place);
-    if (call.op === 'write' || !isKnown(call)) return false;
-    return explains(this.state, call, call.result) && effectOn(this.state, call) === this.state;
+    const operation = this.operation(place);
+    if (operation.op === 'write' || !isKnown(operation)) return false;
+    return explains(this.state, operation, operation.result) && effectOn(this.state, operation) === this.state;
   }
 
   /**
@@ -104,23 +104,26 @@ export class Linearization {
   private firstCovered(places: readonly number[]): number {
     return (
       places.find((place) => {
-        const call = this.call(place);
-        return call.op === 'write' && isKnown(call) && this.sights.isDead(effectOn(this.state, call));
+        const operation = this.operation(place);
+        return operation.op === 'write' && isKnown(operation) && this.sights.isDead(effectOn(this.state, operation));
       }) ?? -1
     );
   }
 
   /**
-   * A call of unknown outcome takes effect only where it changes something that may be observed, where no twin of it
+   * An operation of unknown outcome takes effect only where it changes something that may be observed, where no twin of it
    * is still free, and where no blind write follows at once: without it, that order would be as good.
    */
   private fits(place: number): boolean {
-    const call = this.call(place);
-    if (call.op === 'write' && (this.afterUnknown || (this.covered >= 0 && this.covered !== place && isKnown(call))))
+    const operation = this.operation(place);
+    if (
+      operation.op === 'write' &&
+      (this.afterUnknown || (this.covered >= 0 && this.covered !== place && isKnown(operation)))
+    )
       return false;
-    if (call.op === 'append' && this.looksAhead && this.leadsAstray(call)) return false;
-    if (isKnown(call)) return explains(this.state, call, call.result);
-    const state = effectOn(this.state, call);
+    if (operation.op === 'append' && this.looksAhead && this.leadsAstray(operation)) return false;
+    if (isKnown(operation)) return explains(this.state, operation, operation.result);
+    const state = effectOn(this.state, operation);
     return (
       state !== this.state &&
       !this.sights.isDead(state) &&
@@ -130,10 +133,10 @@ export class Linearization {
   }
 
   /** Whether the next read can no longer be explained after `append`: no write is left that could begin its value anew. */
-  private leadsAstray(append: Call): boolean {
+  private leadsAstray(append: CheckedOperation): boolean {
     const next = this.roster.nextRead();
     if (next < 0) return false;
-    const { result } = this.call(next);
+    const { result } = this.operation(next);
     if (typeof result !== 'string') return true;
     if (result.startsWith(effectOn(this.state, append) ?? '')) return false;
     return !this.beginningsOf(next, result).some((place) => !this.roster.isTaken(place));
@@ -142,8 +145,8 @@ export class Linearization {
   private beginningsOf(read: number, result: string): readonly number[] {
     const known = this.beginnings.get(read);
     if (known !== undefined) return known;
-    const until = this.call(read).return;
-    const found = this.calls.flatMap(({ op, value = '', invoke }, place) =>
+    const until = this.operation(read).return;
+    const found = this.operations.flatMap(({ op, value = '', invoke }, place) =>
       (op === 'write' || op === 'cas') && invoke <= until && result.startsWith(value) ? [place] : [],
     );
     this.beginnings.set(read, found);
@@ -151,12 +154,12 @@ export class Linearization {
   }
 
   private place(place: number, resume: number): void {
-    const call = this.call(place);
+    const operation = this.operation(place);
     this.order.push({ place, before: this.state, resume, afterUnknown: this.afterUnknown });
     this.roster.take(place);
-    this.sights.take(call);
-    this.state = effectOn(this.state, call);
-    this.afterUnknown = !isKnown(call);
+    this.sights.take(operation);
+    this.state = effectOn(this.state, operation);
+    this.afterUnknown = !isKnown(operation);
     this.resume = 0;
     this.entering = true;
     if (this.roster.left === 0) this.outcome = 'holds';
@@ -172,7 +175,7 @@ export class Linearization {
         return;
       }
       this.roster.putBack(last.place);
-      this.sights.putBack(this.call(last.place));
+      this.sights.putBack(this.operation(last.place));
       this.state = last.before;
       this.afterUnknown = last.afterUnknown;
       if (last.resume < 0) continue;
@@ -183,7 +186,7 @@ export class Linearization {
 
   private note(blocking: number): void {
     if (this.order.length > this.longest.length) this.longest = this.witness;
-    if (this.stuck < 0 || this.call(blocking).return > this.call(this.stuck).return) this.stuck = blocking;
+    if (this.stuck < 0 || this.operation(blocking).return > this.operation(this.stuck).return) this.stuck = blocking;
   }
 
   /** Whether the search has been in this configuration before; it is remembered from now on. */
@@ -200,7 +203,7 @@ export class Linearization {
     return number;
   }
 
-  private call(place: number): Call {
-    return present(this.calls[place], 'call');
+  private operation(place: number): CheckedOperation {
+    return present(this.operations[place], 'operation');
   }
 }

@@ -5,7 +5,7 @@ import { PersistentVector } from '../base/persistent-vector.ts';
 import type { Finding, LiveWorld, Monitor } from '../sim/protocol.ts';
 import type { EventId } from '../sim/trace-event.ts';
 import { abandoned, answered, type Frontier, failed, invoked, newFrontier } from './frontier.ts';
-import { type Call, withoutUnobserved } from './history.ts';
+import { type CheckedOperation, withoutUnobserved } from './history.ts';
 
 /**
  * Searches and explains. The first run of the page has nothing that needs it, and whatever else can be opened waits for
@@ -18,7 +18,7 @@ export async function loadSearch(): Promise<void> {
 }
 
 /** An operation so far, in ids of events: their order is the order of real time. */
-type Noted = Call & { readonly invoke: EventId; readonly failed: boolean };
+type Noted = CheckedOperation & { readonly invoke: EventId; readonly failed: boolean };
 
 interface Memory {
   readonly frontiers: PersistentMap<Frontier>;
@@ -56,13 +56,13 @@ export function linearizabilityMonitor(
 }
 
 /** A client that asks again waits for its last operation no longer. */
-function begin(memory: Memory, world: LiveWorld, operation: number, event: EventId): Memory {
-  const asked = world.asked(operation);
+function begin(memory: Memory, world: LiveWorld, index: number, event: EventId): Memory {
+  const asked = world.asked(index);
   const { client, key } = asked;
   const last = memory.waiting.get(client);
   const left = last === undefined ? undefined : memory.noted.get(last);
-  const call: Noted = {
-    index: operation,
+  const operation: Noted = {
+    index,
     invoke: event,
     return: Number.POSITIVE_INFINITY,
     result: null,
@@ -74,48 +74,48 @@ function begin(memory: Memory, world: LiveWorld, operation: number, event: Event
       ? memory.frontiers
       : memory.frontiers.set(left.key, abandoned(frontierOf(memory.frontiers, left.key), left.index));
   return {
-    frontiers: frontiers.set(key, invoked(frontierOf(frontiers, key), operation, asked)),
-    noted: memory.noted.set(operation, call),
-    waiting: memory.waiting.set(client, operation),
+    frontiers: frontiers.set(key, invoked(frontierOf(frontiers, key), index, asked)),
+    noted: memory.noted.set(index, operation),
+    waiting: memory.waiting.set(client, index),
   };
 }
 
-function end(memory: Memory, world: LiveWorld, operation: number, id: EventId): readonly [Memory, Finding | undefined] {
-  const call = memory.noted.get(operation);
-  const answer = world.answered(operation);
-  if (call === undefined || isOver(call) || answer === undefined) return [memory, undefined];
-  const before = frontierOf(memory.frontiers, call.key);
+function end(memory: Memory, world: LiveWorld, index: number, id: EventId): readonly [Memory, Finding | undefined] {
+  const operation = memory.noted.get(index);
+  const answer = world.answered(index);
+  if (operation === undefined || isOver(operation) || answer === undefined) return [memory, undefined];
+  const before = frontierOf(memory.frontiers, operation.key);
   const didNothing = answer.status === 'fail';
-  const frontier = didNothing ? failed(before, operation) : answered(before, operation, answer.result);
-  const over: Noted = didNothing ? { ...call, failed: true } : { ...call, return: id, result: answer.result };
+  const frontier = didNothing ? failed(before, index) : answered(before, index, answer.result);
+  const over: Noted = didNothing ? { ...operation, failed: true } : { ...operation, return: id, result: answer.result };
   const next: Memory = {
-    frontiers: memory.frontiers.set(call.key, frontier),
-    noted: memory.noted.set(operation, over),
+    frontiers: memory.frontiers.set(operation.key, frontier),
+    noted: memory.noted.set(index, over),
     waiting: memory.waiting,
   };
   if (frontier.configurations.length === 0) return [next, violation(next, over, id)];
-  return [next, frontier.overflown && !before.overflown ? undecided(call.key) : undefined];
+  return [next, frontier.overflown && !before.overflown ? undecided(operation.key) : undefined];
 }
 
-/** The answer that nothing explains, and what it contradicts; or what was seen of a call that then did not happen. */
+/** The answer that nothing explains, and what it contradicts; or what was seen of an operation that then did not happen. */
 function violation(memory: Memory, culprit: Noted, event: EventId): Finding {
   if (search === undefined) return undecided(culprit.key);
-  const calls = withoutUnobserved(callsOn(memory, culprit.key));
+  const operations = withoutUnobserved(operationsOn(memory, culprit.key));
   if (!culprit.failed)
     return conflict(
       memory,
-      calls,
-      calls.findIndex(({ index }) => index === culprit.index),
+      operations,
+      operations.findIndex(({ index }) => index === culprit.index),
     );
-  const check = new search.KeyCheck(calls);
+  const check = new search.KeyCheck(operations);
   const isRefuted = check.advance(STEPS_AT_THE_END) === 'violated';
-  const seen = conflict(memory, calls, isRefuted ? check.refuted().stuck : 0);
+  const seen = conflict(memory, operations, isRefuted ? check.refuted().stuck : 0);
   return { ...seen, events: [...seen.events, event] };
 }
 
-function conflict(memory: Memory, calls: readonly Call[], stuck: number): Finding {
-  const { operations, message } = present(search, 'search').conflictOf(calls, stuck);
-  return { holds: false, events: eventsOf(memory, operations), message };
+function conflict(memory: Memory, operations: readonly CheckedOperation[], stuck: number): Finding {
+  const { operations: indices, message } = present(search, 'search').conflictOf(operations, stuck);
+  return { holds: false, events: eventsOf(memory, indices), message };
 }
 
 /** Where the live check gave up, the whole history is searched once, when the run is over. */
@@ -123,29 +123,33 @@ function searchAll(memory: Memory): Finding {
   for (const [key, { overflown }] of memory.frontiers.entries()) {
     if (!overflown) continue;
     if (search === undefined) return undecided(key);
-    const check = new search.KeyCheck(withoutUnobserved(callsOn(memory, key)));
+    const check = new search.KeyCheck(withoutUnobserved(operationsOn(memory, key)));
     const outcome = check.advance(STEPS_AT_THE_END);
     if (outcome === undefined) return undecided(key);
     if (outcome === 'holds') continue;
-    return conflict(memory, check.calls, check.refuted().stuck);
+    return conflict(memory, check.operations, check.refuted().stuck);
   }
   return { holds: true, events: [], message: '' };
 }
 
 /** For each operation its answer, or its call where it has none; last the call and the answer of the last one. */
-function eventsOf({ noted }: Memory, operations: readonly number[]): readonly EventId[] {
-  const events = operations.flatMap((operation, place) => {
-    const call = noted.get(operation);
-    if (call === undefined) return [];
-    const answer = isOver(call) ? call.return : call.invoke;
-    return place === operations.length - 1 ? [call.invoke, answer] : [answer];
+function eventsOf({ noted }: Memory, indices: readonly number[]): readonly EventId[] {
+  const events = indices.flatMap((index, place) => {
+    const operation = noted.get(index);
+    if (operation === undefined) return [];
+    const answer = isOver(operation) ? operation.return : operation.invoke;
+    return place === indices.length - 1 ? [operation.invoke, answer] : [answer];
   });
   return [...new Set(events)].sort((a, b) => a - b);
 }
 
 /** What may have taken effect on a key so far; reads without an answer tell nothing. */
-function callsOn({ noted }: Memory, key: string): readonly Call[] {
-  return noted.slice(0).filter((call) => call.key === key && !call.failed && !(call.op === 'read' && !isOver(call)));
+function operationsOn({ noted }: Memory, key: string): readonly CheckedOperation[] {
+  return noted
+    .slice(0)
+    .filter(
+      (operation) => operation.key === key && !operation.failed && !(operation.op === 'read' && !isOver(operation)),
+    );
 }
 
 function isUndecided({ frontiers }: Memory): boolean {
@@ -160,8 +164,8 @@ function undecided(key: string): Finding {
   };
 }
 
-function isOver(call: Noted): boolean {
-  return call.failed || call.return !== Number.POSITIVE_INFINITY;
+function isOver(operation: Noted): boolean {
+  return operation.failed || operation.return !== Number.POSITIVE_INFINITY;
 }
 
 function frontierOf(frontiers: PersistentMap<Frontier>, key: string): Frontier {

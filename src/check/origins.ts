@@ -1,14 +1,14 @@
 /** Takes the values of a key apart into what was written and what was appended to it. */
-import type { Call } from './history.ts';
+import type { CheckedOperation } from './history.ts';
 
 export type Origin =
   | {
       /** The last change; null: none, the register was empty. */
-      readonly maker: Call | null;
+      readonly maker: CheckedOperation | null;
       /** The write or cas at the beginning; null: the first append found an empty register. */
-      readonly start: Call | null;
+      readonly start: CheckedOperation | null;
       /** Each append with the change right before it, as far as no earlier value has told already. */
-      readonly appended: readonly (readonly [Call | null, Call])[];
+      readonly appended: readonly (readonly [CheckedOperation | null, CheckedOperation])[];
     }
   /** Nothing can have made this value. */
   | 'none'
@@ -18,8 +18,8 @@ export type Origin =
 /** Lengths of appended texts above which values are not taken apart: it would take too long. */
 const MOST_LENGTHS = 40;
 
-/** Texts by which calls are known; null: several calls put in the same one. */
-type Texts = Map<string, Call | null>;
+/** Texts by which operations are known; null: several operations put in the same one. */
+type Texts = Map<string, CheckedOperation | null>;
 
 /** Fast where values come in alphabetical order: what one has in common with the last is not taken apart again. */
 export class Origins {
@@ -31,10 +31,10 @@ export class Origins {
   /** By length: in how many ways the beginning of `value` can have come about, 2 for all above 1. */
   private ways: number[] = [1];
   /** By length: the last change that made the beginning of `value`, where there is one way. */
-  private makers: (Call | null)[] = [null];
+  private makers: (CheckedOperation | null)[] = [null];
   private told: boolean[] = [true];
 
-  constructor(changes: readonly Call[]) {
+  constructor(changes: readonly CheckedOperation[]) {
     this.written = textsOf(changes.filter(({ op }) => op !== 'append'));
     this.appended = textsOf(changes.filter(({ op }) => op === 'append'));
     this.writtenLengths = new Set([...this.written.keys()].map(({ length }) => length));
@@ -62,11 +62,11 @@ export class Origins {
 
   private readUntil(end: number): void {
     let ways = 0;
-    let maker: Call | null = null;
-    const take = (call: Call | null | undefined, before: number) => {
-      if (call === undefined) return;
-      ways += call === null ? 2 : before;
-      maker = call;
+    let maker: CheckedOperation | null = null;
+    const take = (operation: CheckedOperation | null | undefined, before: number) => {
+      if (operation === undefined) return;
+      ways += operation === null ? 2 : before;
+      maker = operation;
     };
     if (this.writtenLengths.has(end)) take(this.written.get(this.value.slice(0, end)), 1);
     for (const length of this.appendedLengths) {
@@ -79,26 +79,26 @@ export class Origins {
   }
 
   private trace(length: number): Origin {
-    const appended: (readonly [Call | null, Call])[] = [];
+    const appended: (readonly [CheckedOperation | null, CheckedOperation])[] = [];
     const maker = this.makers[length] ?? null;
     let end = length;
-    let call = maker;
-    while (call?.op === 'append' && this.told[end] !== true) {
+    let operation = maker;
+    while (operation?.op === 'append' && this.told[end] !== true) {
       this.told[end] = true;
-      end -= call.value?.length ?? 0;
+      end -= operation.value?.length ?? 0;
       const before = this.makers[end] ?? null;
-      appended.push([before, call]);
-      call = before;
+      appended.push([before, operation]);
+      operation = before;
     }
-    return { maker, start: call?.op === 'append' ? null : call, appended };
+    return { maker, start: operation?.op === 'append' ? null : operation, appended };
   }
 }
 
-function textsOf(calls: readonly Call[]): Texts {
+function textsOf(operations: readonly CheckedOperation[]): Texts {
   const texts: Texts = new Map();
-  for (const call of calls) {
-    const text = call.value ?? '';
-    texts.set(text, texts.has(text) ? null : call);
+  for (const operation of operations) {
+    const text = operation.value ?? '';
+    texts.set(text, texts.has(text) ? null : operation);
   }
   return texts;
 }

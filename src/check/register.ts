@@ -7,10 +7,10 @@ import type { Operation } from '../sim/trace-event.ts';
 export type State = string | null;
 
 /** What an operation asks for. */
-export type Asked = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
+export type OperationInput = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
 
 /** What the register holds after the operation took effect on `state`, whatever was answered. */
-export function effectOn(state: State, asked: Asked): State {
+export function effectOn(state: State, asked: OperationInput): State {
   switch (asked.op) {
     case 'read':
       return state;
@@ -26,7 +26,7 @@ export function effectOn(state: State, asked: Asked): State {
 }
 
 /** Whether `result` is what a register that held `state` answers. Writes and appends tell nothing. */
-export function explains(state: State, asked: Asked, result: Json): boolean {
+export function explains(state: State, asked: OperationInput, result: Json): boolean {
   switch (asked.op) {
     case 'read':
       return result === state;
@@ -41,6 +41,6 @@ export function explains(state: State, asked: Asked, result: Json): boolean {
 }
 
 /** A read, or a cas that found another value: it tells what the register held and changes nothing. */
-export function onlyObserves(asked: Asked, result: Json): boolean {
+export function onlyObserves(asked: OperationInput, result: Json): boolean {
   return asked.op === 'read' || (asked.op === 'cas' && result === false);
 }

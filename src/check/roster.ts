@@ -1,59 +1,59 @@
-/** Which calls of a search have their place already, and which may come next: linked lists that undo in reverse order. */
-import { type Call, isKnown, precedes } from './history.ts';
+/** Which operations of a search have their place already, and which may come next: linked lists that undo in reverse order. */
+import { type CheckedOperation, isKnown, precedes } from './history.ts';
 
 export interface Candidates {
-  /** Known calls first, each kind in order of invocation. */
+  /** Known operations first, each kind in order of invocation. */
   readonly places: readonly number[];
-  /** The call without a place that returned first: nothing invoked later may come before it. */
+  /** The operation without a place that returned first: nothing invoked later may come before it. */
   readonly blocking: number;
 }
 
 export class Roster {
-  /** Known calls without a place. */
+  /** Known operations without a place. */
   left: number;
-  private readonly calls: readonly Call[];
+  private readonly operations: readonly CheckedOperation[];
   private readonly known: Chain;
   private readonly unknown: Chain;
   private readonly taken: Uint8Array;
-  /** For each call the one of the same client that returned at the very instant at which it was invoked; −1: none. */
+  /** For each operation the one of the same client that returned at the very instant at which it was invoked; −1: none. */
   private readonly before: Int32Array;
-  /** For each call of unknown outcome the earlier one that asks the same; −1: none. */
+  /** For each operation of unknown outcome the earlier one that asks the same; −1: none. */
   private readonly twin: Int32Array;
 
-  /** `calls` are in order of invocation. */
-  constructor(calls: readonly Call[]) {
-    this.calls = calls;
-    const places = calls.map((_, place) => place);
+  /** `operations` are in order of invocation. */
+  constructor(operations: readonly CheckedOperation[]) {
+    this.operations = operations;
+    const places = operations.map((_, place) => place);
     this.known = new Chain(
-      places.filter((place) => isKnown(calls[place] as Call)),
-      calls.length,
+      places.filter((place) => isKnown(operations[place] as CheckedOperation)),
+      operations.length,
     );
     this.unknown = new Chain(
-      places.filter((place) => !isKnown(calls[place] as Call)),
-      calls.length,
+      places.filter((place) => !isKnown(operations[place] as CheckedOperation)),
+      operations.length,
     );
-    this.taken = new Uint8Array(calls.length);
+    this.taken = new Uint8Array(operations.length);
     this.left = this.known.members.length;
-    this.before = tiedPredecessors(calls);
-    this.twin = earlierTwins(calls);
+    this.before = tiedPredecessors(operations);
+    this.twin = earlierTwins(operations);
   }
 
   candidates(): Candidates {
-    const { calls, known, unknown } = this;
+    const { operations, known, unknown } = this;
     const places: number[] = [];
     let blocking = -1;
     let first = Number.POSITIVE_INFINITY;
     for (let place = known.first; place >= 0; place = known.after(place)) {
-      const call = calls[place] as Call; // chains hold places of calls
-      if (call.invoke > first) break;
-      if (call.return < first) {
-        first = call.return;
+      const operation = operations[place] as CheckedOperation; // chains hold places of operations
+      if (operation.invoke > first) break;
+      if (operation.return < first) {
+        first = operation.return;
         blocking = place;
       }
       if (this.mayFollow(place)) places.push(place);
     }
     for (let place = unknown.first; place >= 0; place = unknown.after(place)) {
-      if ((calls[place] as Call).invoke > first) break;
+      if ((operations[place] as CheckedOperation).invoke > first) break;
       if (this.mayFollow(place)) places.push(place);
     }
     return { places, blocking };
@@ -64,10 +64,10 @@ export class Roster {
     let next = -1;
     let first = Number.POSITIVE_INFINITY;
     for (let place = this.known.first; place >= 0; place = this.known.after(place)) {
-      const call = this.calls[place] as Call; // chains hold places of calls
-      if (call.invoke > first) break;
-      if (call.op !== 'read' || call.return >= first) continue;
-      first = call.return;
+      const operation = this.operations[place] as CheckedOperation; // chains hold places of operations
+      if (operation.invoke > first) break;
+      if (operation.op !== 'read' || operation.return >= first) continue;
+      first = operation.return;
       next = place;
     }
     return next;
@@ -79,7 +79,7 @@ export class Roster {
 
   take(place: number): void {
     this.taken[place] = 1;
-    if (isKnown(this.calls[place] as Call)) {
+    if (isKnown(this.operations[place] as CheckedOperation)) {
       this.left -= 1;
       this.known.remove(place);
     } else this.unknown.remove(place);
@@ -88,19 +88,19 @@ export class Roster {
   /** Undoes the last `take` that is not undone yet. */
   putBack(place: number): void {
     this.taken[place] = 0;
-    if (isKnown(this.calls[place] as Call)) {
+    if (isKnown(this.operations[place] as CheckedOperation)) {
       this.left += 1;
       this.known.restore(place);
     } else this.unknown.restore(place);
   }
 
-  /** Whether an earlier call of unknown outcome asks the same and is still free: of twins the earlier goes first. */
+  /** Whether an earlier operation of unknown outcome asks the same and is still free: of twins the earlier goes first. */
   hasFreeTwin(place: number): boolean {
     const twin = this.twin[place] as number;
     return twin >= 0 && this.taken[twin] === 0;
   }
 
-  /** The same for the same set of calls with a place, and for no other. */
+  /** The same for the same set of operations with a place, and for no other. */
   key(): string {
     return `${this.known.key(this.taken)}|${this.unknown.key(this.taken)}`;
   }
@@ -162,7 +162,7 @@ class Chain {
     this.removed -= 1;
   }
 
-  /** How many members are gone without a gap, then the gaps: short, because calls that overlap lie close together. */
+  /** How many members are gone without a gap, then the gaps: short, because operations that overlap lie close together. */
   key(taken: Uint8Array): string {
     const start = this.first < 0 ? this.members.length : (this.position[this.first] as number);
     let open = this.removed - start;
@@ -185,24 +185,28 @@ class Chain {
   }
 }
 
-function tiedPredecessors(calls: readonly Call[]): Int32Array {
+function tiedPredecessors(operations: readonly CheckedOperation[]): Int32Array {
   const latest = new Map<string, number>();
-  const before = new Int32Array(calls.length).fill(-1);
-  calls.forEach((call, place) => {
-    const last = latest.get(call.client);
-    if (last !== undefined && (calls[last] as Call).return === call.invoke && precedes(calls[last] as Call, call))
+  const before = new Int32Array(operations.length).fill(-1);
+  operations.forEach((operation, place) => {
+    const last = latest.get(operation.client);
+    if (
+      last !== undefined &&
+      (operations[last] as CheckedOperation).return === operation.invoke &&
+      precedes(operations[last] as CheckedOperation, operation)
+    )
       before[place] = last;
-    latest.set(call.client, place);
+    latest.set(operation.client, place);
   });
   return before;
 }
 
-function earlierTwins(calls: readonly Call[]): Int32Array {
+function earlierTwins(operations: readonly CheckedOperation[]): Int32Array {
   const latest = new Map<string, number>();
-  const twins = new Int32Array(calls.length).fill(-1);
-  calls.forEach((call, place) => {
-    if (isKnown(call)) return;
-    const { op, value, expected = null } = call;
+  const twins = new Int32Array(operations.length).fill(-1);
+  operations.forEach((operation, place) => {
+    if (isKnown(operation)) return;
+    const { op, value, expected = null } = operation;
     const asks = JSON.stringify([op, value, expected]);
     twins[place] = latest.get(asks) ?? -1;
     latest.set(asks, place);

@@ -5,11 +5,11 @@
  */
 import { present } from '../base/assert.ts';
 import type { Operation } from '../sim/trace-event.ts';
-import { hadSaid, keyText, says } from './call-words.ts';
 import { type Exclusion, exclusionOf } from './exclusion.ts';
 import { type Forced, forcedOrder } from './forced-order.ts';
-import { type Call, callsOf, isKnown } from './history.ts';
+import { type CheckedOperation, isKnown, operationsToCheck } from './history.ts';
 import { LinearizableCheck } from './linearizable.ts';
+import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { effectOn, explains, type State } from './register.ts';
 import type { Check, HistoryVerdict, Point } from './verdict.ts';
 
@@ -18,9 +18,9 @@ const STEPS_OF_SHORTCUT = 2_000_000;
 /** Blocked operations that a verdict spells out. */
 const MOST_NAMED = 3;
 
-/** One call given its place, and what is needed to take it back. */
+/** One operation given its place, and what is needed to take it back. */
 interface Placed {
-  readonly call: Call;
+  readonly operation: CheckedOperation;
   readonly before: State;
   /** Candidate to go on with when it is taken back; −1: there is no other way. */
   readonly resume: number;
@@ -28,15 +28,15 @@ interface Placed {
 
 export class SequentialCheck implements Check {
   private readonly shortcut: LinearizableCheck | undefined;
-  private readonly calls: readonly Call[];
+  private readonly operations: readonly CheckedOperation[];
   private readonly search: Interleaving;
   private isPrepared = false;
 
-  constructor(operations: readonly Operation[]) {
-    const calls = callsOf(operations);
-    this.calls = calls;
-    this.search = new Interleaving(calls);
-    this.shortcut = isInTurn(calls) ? new LinearizableCheck(operations) : undefined;
+  constructor(history: readonly Operation[]) {
+    const operations = operationsToCheck(history);
+    this.operations = operations;
+    this.search = new Interleaving(operations);
+    this.shortcut = isInTurn(operations) ? new LinearizableCheck(history) : undefined;
   }
 
   get steps(): number {
@@ -60,10 +60,10 @@ export class SequentialCheck implements Check {
     }
     if (!this.isPrepared) {
       this.isPrepared = true;
-      const forced = forcedOrder(this.calls);
+      const forced = forcedOrder(this.operations);
       if (forced?.kind === 'contradiction') return contradiction(forced);
       if (forced?.kind === 'order') this.search.keep(forced.before);
-      const exclusion = forced === undefined ? exclusionOf(this.calls) : undefined;
+      const exclusion = forced === undefined ? exclusionOf(this.operations) : undefined;
       if (exclusion !== undefined) return excluded(exclusion);
     }
     return this.search.advance(Math.max(1, limit - this.steps));
@@ -97,54 +97,62 @@ function excluded({ read, other }: Exclusion): HistoryVerdict {
 }
 
 /** Whether every client waits for its answer before it goes on: then an order by real time keeps every client's own. */
-function isInTurn(calls: readonly Call[]): boolean {
-  const last = new Map<string, Call>();
-  return calls.every((call) => {
-    const before = last.get(call.client);
-    if (isKnown(call)) last.set(call.client, call);
-    return before === undefined || before.return <= call.invoke;
+function isInTurn(operations: readonly CheckedOperation[]): boolean {
+  const last = new Map<string, CheckedOperation>();
+  return operations.every((operation) => {
+    const before = last.get(operation.client);
+    if (isKnown(operation)) last.set(operation.client, operation);
+    return before === undefined || before.return <= operation.invoke;
   });
 }
 
-/** The search: at each step the next call of some client, or one whose outcome is unknown. */
+/** The search: at each step the next operation of some client, or one whose outcome is unknown. */
 class Interleaving {
   steps = 0;
-  /** By client, in its own order; calls of unknown outcome apart, each with the number of calls that come before it. */
-  private readonly queues: readonly (readonly Call[])[];
+  /** By client, in its own order; operations of unknown outcome apart, each with the number of operations that come before it. */
+  private readonly queues: readonly (readonly CheckedOperation[])[];
   private readonly next: number[];
-  private readonly loose: readonly { readonly call: Call; readonly queue: number; readonly after: number }[];
+  private readonly loose: readonly {
+    readonly operation: CheckedOperation;
+    readonly queue: number;
+    readonly after: number;
+  }[];
   private readonly used: boolean[];
   private readonly states = new Map<string, State>();
   private readonly order: Placed[] = [];
   private readonly seen = new Set<string>();
   private readonly total: number;
   private left: number;
-  private readonly placed = new Set<Call>();
-  /** By call: those that must have their place before it. */
-  private before: ReadonlyMap<Call, readonly Call[]> = new Map();
+  private readonly placed = new Set<CheckedOperation>();
+  /** By operation: those that must have their place before it. */
+  private before: ReadonlyMap<CheckedOperation, readonly CheckedOperation[]> = new Map();
   private resume = 0;
   private entering = true;
   private longest: readonly Point[] = [];
-  private blocked: readonly Call[] = [];
+  private blocked: readonly CheckedOperation[] = [];
 
-  constructor(calls: readonly Call[]) {
-    const clients = [...new Set(calls.map(({ client }) => client))];
-    this.queues = clients.map((client) => calls.filter((call) => call.client === client && isKnown(call)));
+  constructor(operations: readonly CheckedOperation[]) {
+    const clients = [...new Set(operations.map(({ client }) => client))];
+    this.queues = clients.map((client) =>
+      operations.filter((operation) => operation.client === client && isKnown(operation)),
+    );
     this.next = clients.map(() => 0);
-    this.loose = calls
-      .filter((call) => !isKnown(call))
-      .map((call) => {
-        const queue = clients.indexOf(call.client);
-        const after = (this.queues[queue] ?? []).filter((other) => calls.indexOf(other) < calls.indexOf(call)).length;
-        return { call, queue, after };
+    this.loose = operations
+      .filter((operation) => !isKnown(operation))
+      .map((operation) => {
+        const queue = clients.indexOf(operation.client);
+        const after = (this.queues[queue] ?? []).filter(
+          (other) => operations.indexOf(other) < operations.indexOf(operation),
+        ).length;
+        return { operation, queue, after };
       });
     this.used = this.loose.map(() => false);
-    this.total = calls.filter(isKnown).length;
+    this.total = operations.filter(isKnown).length;
     this.left = this.total;
   }
 
   /** From now on only orders that keep these are tried. */
-  keep(before: ReadonlyMap<Call, readonly Call[]>): void {
+  keep(before: ReadonlyMap<CheckedOperation, readonly CheckedOperation[]>): void {
     this.before = before;
   }
 
@@ -167,61 +175,61 @@ class Interleaving {
     const candidates = this.candidates();
     if (this.entering) {
       this.entering = false;
-      const forced = candidates.find((call) => this.changesNothing(call));
+      const forced = candidates.find((operation) => this.changesNothing(operation));
       if (forced !== undefined) return this.place(forced, -1);
       if (this.wasHere()) return this.takeBack(candidates);
     }
     for (let at = this.resume; at < candidates.length; at += 1) {
-      const call = present(candidates[at], 'candidate');
-      if (this.fits(call)) return this.place(call, at + 1);
+      const operation = present(candidates[at], 'candidate');
+      if (this.fits(operation)) return this.place(operation, at + 1);
     }
     return this.takeBack(candidates);
   }
 
   /** In order of invocation, which is most often the order looked for. */
-  private candidates(): Call[] {
-    const loose = this.loose.flatMap(({ call, queue, after }, index) =>
-      this.used[index] || (this.next[queue] ?? 0) < after ? [] : [call],
+  private candidates(): CheckedOperation[] {
+    const loose = this.loose.flatMap(({ operation, queue, after }, index) =>
+      this.used[index] || (this.next[queue] ?? 0) < after ? [] : [operation],
     );
     const inTurn = [...this.heads(), ...loose];
-    return inTurn.filter((call) => this.before.get(call)?.every((other) => this.placed.has(other)) !== false);
+    return inTurn.filter((operation) => this.before.get(operation)?.every((other) => this.placed.has(other)) !== false);
   }
 
-  private heads(): Call[] {
+  private heads(): CheckedOperation[] {
     return this.queues
       .flatMap((queue, index) => queue[this.next[index] ?? 0] ?? [])
       .sort((a, b) => a.invoke - b.invoke || a.index - b.index);
   }
 
-  private changesNothing(call: Call): boolean {
-    if (call.op === 'write' || !isKnown(call)) return false;
-    const state = this.stateOf(call);
-    return explains(state, call, call.result) && effectOn(state, call) === state;
+  private changesNothing(operation: CheckedOperation): boolean {
+    if (operation.op === 'write' || !isKnown(operation)) return false;
+    const state = this.stateOf(operation);
+    return explains(state, operation, operation.result) && effectOn(state, operation) === state;
   }
 
-  private fits(call: Call): boolean {
-    const state = this.stateOf(call);
-    return isKnown(call) ? explains(state, call, call.result) : effectOn(state, call) !== state;
+  private fits(operation: CheckedOperation): boolean {
+    const state = this.stateOf(operation);
+    return isKnown(operation) ? explains(state, operation, operation.result) : effectOn(state, operation) !== state;
   }
 
-  private place(call: Call, resume: number): true {
-    const before = this.stateOf(call);
-    this.order.push({ call, before, resume });
-    this.count(call, 1);
-    this.states.set(call.key, effectOn(before, call));
+  private place(operation: CheckedOperation, resume: number): true {
+    const before = this.stateOf(operation);
+    this.order.push({ operation, before, resume });
+    this.count(operation, 1);
+    this.states.set(operation.key, effectOn(before, operation));
     this.resume = 0;
     this.entering = true;
     return true;
   }
 
-  private takeBack(candidates: readonly Call[]): boolean {
+  private takeBack(candidates: readonly CheckedOperation[]): boolean {
     if (this.order.length > this.longest.length || this.blocked.length === 0) {
       this.longest = this.points();
       this.blocked = candidates.some(isKnown) ? candidates.filter(isKnown) : this.heads();
     }
     for (let last = this.order.pop(); last !== undefined; last = this.order.pop()) {
-      this.count(last.call, -1);
-      this.states.set(last.call.key, last.before);
+      this.count(last.operation, -1);
+      this.states.set(last.operation.key, last.before);
       if (last.resume < 0) continue;
       this.resume = last.resume;
       return true;
@@ -229,14 +237,14 @@ class Interleaving {
     return false;
   }
 
-  private count(call: Call, by: 1 | -1): void {
-    if (by === 1) this.placed.add(call);
-    else this.placed.delete(call);
-    if (!isKnown(call)) {
-      this.used[this.loose.findIndex((other) => other.call === call)] = by === 1;
+  private count(operation: CheckedOperation, by: 1 | -1): void {
+    if (by === 1) this.placed.add(operation);
+    else this.placed.delete(operation);
+    if (!isKnown(operation)) {
+      this.used[this.loose.findIndex((other) => other.operation === operation)] = by === 1;
       return;
     }
-    const queue = this.queues.findIndex((calls) => calls[0]?.client === call.client);
+    const queue = this.queues.findIndex((operations) => operations[0]?.client === operation.client);
     this.next[queue] = (this.next[queue] ?? 0) + by;
     this.left -= by;
   }
@@ -250,12 +258,12 @@ class Interleaving {
     return false;
   }
 
-  private stateOf({ key }: Call): State {
+  private stateOf({ key }: CheckedOperation): State {
     return this.states.get(key) ?? null;
   }
 
   private points(): Point[] {
-    return this.order.map(({ call }, place) => ({ operation: call.index, at: place }));
+    return this.order.map(({ operation }, place) => ({ operation: operation.index, at: place }));
   }
 
   private holds(): HistoryVerdict {
@@ -269,13 +277,13 @@ class Interleaving {
 
   private violated(): HistoryVerdict {
     const { longest, blocked, total } = this;
-    const last = present(blocked.at(-1), 'blocked call');
+    const last = present(blocked.at(-1), 'blocked operation');
     const named = blocked.slice(0, MOST_NAMED).map(says).join('; ');
     const rest = blocked.length > MOST_NAMED ? `; and ${blocked.length - MOST_NAMED} more` : '';
     return {
       verdict: 'violated',
       longest: [longest],
-      conflict: blocked.length > 1 ? [present(blocked[0], 'blocked call').index, last.index] : [last.index],
+      conflict: blocked.length > 1 ? [present(blocked[0], 'blocked operation').index, last.index] : [last.index],
       message: `Not sequentially consistent: no order of all operations keeps each client’s own and explains every answer. The longest places ${longest.length} of ${total}; then none of these can follow: ${named}${rest}.`,
     };
   }

@@ -8,8 +8,8 @@
  * to a version that is certainly older.
  */
 import type { Operation } from '../sim/trace-event.ts';
-import { hadSaid, keyText, says } from './call-words.ts';
-import { type Call, callsOf, isKnown, partition } from './history.ts';
+import { type CheckedOperation, isKnown, operationsToCheck, partition } from './history.ts';
+import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { onlyObserves, type State } from './register.ts';
 
 const GUARANTEES = ['read your writes', 'monotonic reads', 'monotonic writes', 'writes follow reads'] as const;
@@ -25,16 +25,16 @@ export interface SessionVerdict {
 
 /** What a client saw or wrote before: a later read that finds less breaks a guarantee. */
 interface Seen {
-  readonly call: Call;
+  readonly operation: CheckedOperation;
   readonly version: State;
   readonly wrote: boolean;
 }
 
 export function checkSessions(operations: readonly Operation[]): readonly SessionVerdict[] {
-  const parts = [...partition(callsOf(operations)).values()];
+  const parts = [...partition(operationsToCheck(operations)).values()];
   const clear = parts.filter(isClear);
   const found = clear.flatMap(violationsOn);
-  const skipped = parts.filter((part) => !isClear(part)).map(([call]) => keyText(call as Call)); // parts are never empty
+  const skipped = parts.filter((part) => !isClear(part)).map(([operation]) => keyText(operation as CheckedOperation)); // parts are never empty
   return GUARANTEES.map((guarantee): SessionVerdict => {
     const violation = found.find((other) => other.guarantee === guarantee);
     if (violation !== undefined) return violation;
@@ -45,23 +45,26 @@ export function checkSessions(operations: readonly Operation[]): readonly Sessio
   });
 }
 
-function isClear(calls: readonly Call[]): boolean {
-  const written = calls.filter(({ op }) => op !== 'read').map(({ value }) => value);
-  return calls.every(({ op }) => op !== 'append') && new Set(written).size === written.length;
+function isClear(operations: readonly CheckedOperation[]): boolean {
+  const written = operations.filter(({ op }) => op !== 'read').map(({ value }) => value);
+  return operations.every(({ op }) => op !== 'append') && new Set(written).size === written.length;
 }
 
-function violationsOn(calls: readonly Call[]): SessionVerdict[] {
-  const writers = new Map(calls.filter((call) => writes(call)).map((call) => [call.value ?? '', call]));
-  const older = olderVersions(calls);
+function violationsOn(operations: readonly CheckedOperation[]): SessionVerdict[] {
+  const writers = new Map(
+    operations.filter((operation) => writes(operation)).map((operation) => [operation.value ?? '', operation]),
+  );
+  const older = olderVersions(operations);
   const found: SessionVerdict[] = [];
-  for (const client of new Set(calls.map((call) => call.client))) {
+  for (const client of new Set(operations.map((operation) => operation.client))) {
     const seen: Seen[] = [];
-    for (const call of calls.filter((other) => other.client === client && isKnown(other))) {
-      const version = versionRead(call);
+    for (const operation of operations.filter((other) => other.client === client && isKnown(other))) {
+      const version = versionRead(operation);
       const before = version === undefined ? undefined : seen.findLast((one) => isOlder(older, version, one.version));
-      if (version !== undefined && before !== undefined) found.push(violation(call, version, before, writers, calls));
-      if (version !== undefined) seen.push({ call, version, wrote: false });
-      if (writes(call)) seen.push({ call, version: call.value ?? '', wrote: true });
+      if (version !== undefined && before !== undefined)
+        found.push(violation(operation, version, before, writers, operations));
+      if (version !== undefined) seen.push({ operation, version, wrote: false });
+      if (writes(operation)) seen.push({ operation, version: operation.value ?? '', wrote: true });
     }
   }
   return found;
@@ -69,43 +72,49 @@ function violationsOn(calls: readonly Call[]): SessionVerdict[] {
 
 /** Which guarantee a client that goes back breaks: by what it had seen, and by why that is newer. */
 function violation(
-  call: Call,
+  operation: CheckedOperation,
   version: State,
   before: Seen,
-  writers: ReadonlyMap<string, Call>,
-  calls: readonly Call[],
+  writers: ReadonlyMap<string, CheckedOperation>,
+  operations: readonly CheckedOperation[],
 ): SessionVerdict {
-  const guarantee = before.wrote ? 'read your writes' : reasonOf(version, before.version, writers, calls);
+  const guarantee = before.wrote ? 'read your writes' : reasonOf(version, before.version, writers, operations);
   return {
     guarantee,
     verdict: 'violated',
-    conflict: [before.call.index, call.index],
-    message: `Against ${guarantee}: ${says(call)} though ${hadSaid(before.call)} before, which is newer.`,
+    conflict: [before.operation.index, operation.index],
+    message: `Against ${guarantee}: ${says(operation)} though ${hadSaid(before.operation)} before, which is newer.`,
   };
 }
 
-function reasonOf(old: State, newer: State, writers: ReadonlyMap<string, Call>, calls: readonly Call[]): Guarantee {
+function reasonOf(
+  old: State,
+  newer: State,
+  writers: ReadonlyMap<string, CheckedOperation>,
+  operations: readonly CheckedOperation[],
+): Guarantee {
   const first = old === null ? undefined : writers.get(old);
   const second = newer === null ? undefined : writers.get(newer);
   if (first === undefined || second === undefined) return 'monotonic reads';
   if (first.client === second.client) return 'monotonic writes';
-  const read = calls.some(
-    (call) => call.client === second.client && call.invoke <= second.invoke && versionRead(call) === old,
+  const read = operations.some(
+    (operation) =>
+      operation.client === second.client && operation.invoke <= second.invoke && versionRead(operation) === old,
   );
   return read ? 'writes follow reads' : 'monotonic reads';
 }
 
 /** For each version those that are certainly older, one step back. */
-function olderVersions(calls: readonly Call[]): ReadonlyMap<State, readonly State[]> {
+function olderVersions(operations: readonly CheckedOperation[]): ReadonlyMap<State, readonly State[]> {
   const older = new Map<State, readonly State[]>();
-  for (const client of new Set(calls.map((call) => call.client))) {
+  for (const client of new Set(operations.map((operation) => operation.client))) {
     let latest: State[] = [];
-    for (const call of calls.filter((other) => other.client === client)) {
-      const version = versionRead(call);
+    for (const operation of operations.filter((other) => other.client === client)) {
+      const version = versionRead(operation);
       if (version !== undefined) latest = [...latest, version];
-      if (!writes(call)) continue;
-      older.set(call.value ?? '', [...(older.get(call.value ?? '') ?? []), ...latest]);
-      latest = [call.value ?? ''];
+      if (!writes(operation)) continue;
+      older.set(operation.value ?? '', [...(older.get(operation.value ?? '') ?? []), ...latest]);
+      latest = [operation.value ?? ''];
     }
   }
   return older;
@@ -126,13 +135,15 @@ function isOlder(older: ReadonlyMap<State, readonly State[]>, version: State, th
   return false;
 }
 
-/** undefined: the call tells of no version. */
-function versionRead(call: Call): State | undefined {
-  if (!isKnown(call)) return undefined;
-  if (call.op === 'read') return call.result as State;
-  return call.op === 'cas' && !onlyObserves(call, call.result) ? (call.expected ?? null) : undefined;
+/** undefined: the operation tells of no version. */
+function versionRead(operation: CheckedOperation): State | undefined {
+  if (!isKnown(operation)) return undefined;
+  if (operation.op === 'read') return operation.result as State;
+  return operation.op === 'cas' && !onlyObserves(operation, operation.result)
+    ? (operation.expected ?? null)
+    : undefined;
 }
 
-function writes(call: Call): boolean {
-  return call.op === 'write' || (call.op === 'cas' && !onlyObserves(call, call.result));
+function writes(operation: CheckedOperation): boolean {
+  return operation.op === 'write' || (operation.op === 'cas' && !onlyObserves(operation, operation.result));
 }

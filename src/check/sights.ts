@@ -1,12 +1,12 @@
 /** What the answers of a key tell about the states it went through, and which of them are still to be told. */
-import { type Call, isKnown } from './history.ts';
+import { type CheckedOperation, isKnown } from './history.ts';
 import { onlyObserves, type State } from './register.ts';
 
 export class Sights {
   /** Values that were read, or that a cas expected. */
   private readonly values: readonly string[];
   private readonly known = new Map<State, boolean>();
-  /** By value: calls without a place that read or expect it. */
+  /** By value: operations without a place that read or expect it. */
   private readonly waiting = new Map<State, number>();
   /** Cas without a place that were refused: they tell of all values but one. */
   private refused = 0;
@@ -14,23 +14,23 @@ export class Sights {
   private appends = 0;
   private readonly hasRefusals: boolean;
 
-  constructor(calls: readonly Call[]) {
-    for (const call of calls) this.count(call, 1);
+  constructor(operations: readonly CheckedOperation[]) {
+    for (const operation of operations) this.count(operation, 1);
     this.values = [...this.waiting.keys()].filter((value) => value !== null);
-    this.hasRefusals = calls.some(isRefusal);
+    this.hasRefusals = operations.some(isRefusal);
   }
 
-  /** The call has its place. */
-  take(call: Call): void {
-    this.count(call, -1);
+  /** The operation has its place. */
+  take(operation: CheckedOperation): void {
+    this.count(operation, -1);
   }
 
-  putBack(call: Call): void {
-    this.count(call, 1);
+  putBack(operation: CheckedOperation): void {
+    this.count(operation, 1);
   }
 
   /**
-   * Whether no call without a place can tell `state`, or what appends make of it, from any other such state: nothing
+   * Whether no operation without a place can tell `state`, or what appends make of it, from any other such state: nothing
    * is seen before the next write.
    */
   isDead(state: State): boolean {
@@ -52,15 +52,15 @@ export class Sights {
     return (this.waiting.get(state) ?? 0) > 0;
   }
 
-  private count(call: Call, by: 1 | -1): void {
-    if (call.op === 'append') this.appends += by;
-    if (isRefusal(call)) this.refused += by;
-    if (call.op !== 'read' && call.op !== 'cas') return;
-    const value = call.op === 'read' ? (call.result as State) : (call.expected ?? null);
+  private count(operation: CheckedOperation, by: 1 | -1): void {
+    if (operation.op === 'append') this.appends += by;
+    if (isRefusal(operation)) this.refused += by;
+    if (operation.op !== 'read' && operation.op !== 'cas') return;
+    const value = operation.op === 'read' ? (operation.result as State) : (operation.expected ?? null);
     this.waiting.set(value, (this.waiting.get(value) ?? 0) + by);
   }
 }
 
-function isRefusal(call: Call): boolean {
-  return call.op === 'cas' && isKnown(call) && onlyObserves(call, call.result);
+function isRefusal(operation: CheckedOperation): boolean {
+  return operation.op === 'cas' && isKnown(operation) && onlyObserves(operation, operation.result);
 }

@@ -1,4 +1,4 @@
-/** The scenarios that a search tries: the one in hand under other luck and with more faults. */
+/** The scenarios that a search tries: the one in hand under other randomness and with more faults. */
 
 import { normalScenario } from '../scenario/normal.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
@@ -57,13 +57,13 @@ export function tryOf(base: Scenario, protocol: ProtocolDefinition, space: Space
   const seeds = space.seeds[1] - space.seeds[0] + 1;
   const seed = space.seeds[0] + (index % seeds);
   const added = Math.floor(index / seeds);
-  const luck = drawWithin(seed, `explore/${added}`, [0, 0x7fffffff]);
-  const faults = Array.from({ length: added }, (_, number) => faultOf(base, protocol, space, luck, number));
+  const trySeed = drawWithin(seed, `explore/${added}`, [0, 0x7fffffff]);
+  const faults = Array.from({ length: added }, (_, number) => faultOf(base, protocol, space, trySeed, number));
   if (faults.includes(undefined)) return undefined;
   const scenario: Scenario = {
     ...base,
     seed,
-    ...(space.delays ? { network: { ...base.network, delay: delayOf(luck) } } : {}),
+    ...(space.delays ? { network: { ...base.network, delay: delayOf(trySeed) } } : {}),
     faults: [...base.faults, ...(faults as readonly Fault[])],
   };
   // The one judge of scenarios says whether model and cast allow it.
@@ -74,27 +74,27 @@ export function isAllowed(scenario: Scenario, protocol: ProtocolDefinition): boo
   return normalScenario(scenario, protocol).ok;
 }
 
-function delayOf(luck: number): readonly [number, number] {
-  const low = drawWithin(luck, 'delay/low', [1, 40]) * MS;
-  return [low, low + drawWithin(luck, 'delay/spread', [0, 80]) * MS];
+function delayOf(trySeed: number): readonly [number, number] {
+  const low = drawWithin(trySeed, 'delay/low', [1, 40]) * MS;
+  return [low, low + drawWithin(trySeed, 'delay/spread', [0, 80]) * MS];
 }
 
 function faultOf(
   base: Scenario,
   protocol: ProtocolDefinition,
   space: Space,
-  luck: number,
+  trySeed: number,
   number: number,
 ): Fault | undefined {
   const address = (what: string) => `fault${number}/${what}`;
-  const within = (what: string, low: number, high: number) => drawWithin(luck, address(what), [low, high]);
+  const within = (what: string, low: number, high: number) => drawWithin(trySeed, address(what), [low, high]);
   const oneOf = <Value>(what: string, values: readonly Value[]): Value | undefined =>
     values[within(what, 0, values.length - 1)];
   const kind = oneOf('kind', space.kinds);
   const cells = Math.max(1, Math.floor(base.duration / GRID) - 1);
   const at: TrueTime = within('at', 0, cells) * GRID;
   const until = at + within('length', 1, Math.max(1, Math.floor(cells / 3))) * GRID;
-  const lasting = draw(luck, address('ends')) < 0.85 ? { at, until } : { at };
+  const lasting = draw(trySeed, address('ends')) < 0.85 ? { at, until } : { at };
   const process = oneOf('process', base.processes);
   const [from, to] = linkOf(base, within('from', 0, 999), within('to', 0, 999));
   if (kind === undefined || process === undefined || from === undefined || to === undefined) return undefined;
@@ -105,9 +105,9 @@ function faultOf(
     case 'isolate':
       return { kind, process, ...lasting };
     case 'partition':
-      return { kind, groups: groupsOf(base.processes, (id) => draw(luck, address(`side/${id}`)) < 0.5), ...lasting };
+      return { kind, groups: groupsOf(base.processes, (id) => draw(trySeed, address(`side/${id}`)) < 0.5), ...lasting };
     case 'cut':
-      return { kind, from, to, bothWays: draw(luck, address('ways')) < 0.5, ...lasting };
+      return { kind, from, to, bothWays: draw(trySeed, address('ways')) < 0.5, ...lasting };
     case 'degrade':
       return { kind, from: '*', to: '*', bothWays: true, loss: within('loss', 1, 9) / 10, ...lasting };
     case 'drop':

@@ -4,10 +4,10 @@ import type { ProcessInput } from '../sim/protocol.ts';
 import type { Json, ProcessId } from '../sim/scenario.ts';
 import type { Operation } from '../sim/trace-event.ts';
 
-type Asked = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
+type OperationInput = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
 type Answer = Readonly<Record<string, Json>>;
 type ClientEvent =
-  | { readonly type: 'ask'; readonly operation: Asked }
+  | { readonly type: 'ask'; readonly operation: OperationInput }
   | { readonly type: 'Reply'; readonly from: ProcessId; readonly payload: Answer };
 
 /** Processes may send a client in a circle: then it waits for its timeout. */
@@ -18,8 +18,8 @@ interface ClientContext {
   readonly processes: readonly ProcessId[];
   readonly requestTimeout: number;
   readonly maxTries: number;
-  readonly queue: readonly Asked[];
-  readonly current: Asked | null;
+  readonly queue: readonly OperationInput[];
+  readonly current: OperationInput | null;
   /** Operations begun so far; survives a crash, for no two have the same id. */
   readonly request: number;
   /** The process that is asked. */

@@ -34,9 +34,9 @@ export class Stopped extends Error {}
 let quickjs: QuickJSWASMModule | undefined;
 
 /** Real ms that one handler may hold up a page: far more than its steps take on a slow phone. */
-const PATIENCE_MS = 1500;
+const TIMEOUT_MS = 1500;
 /** What has held up the page once will do so again. */
-const LITTLE_PATIENCE_MS = 50;
+const SHORT_TIMEOUT_MS = 50;
 
 /** Of a page, which must not be held up. */
 export interface PageTime {
@@ -68,7 +68,7 @@ export async function loadInterpreter(time?: PageTime): Promise<void> {
 function takeRealm(): Realm {
   const realm = spare ?? new Realm(present(quickjs, 'interpreter: loadInterpreter comes first'));
   spare = undefined;
-  // Whole before somebody's patience counts.
+  // Whole before a timeout counts.
   void realm.functions;
   return realm;
 }
@@ -90,7 +90,7 @@ export class Interpreter {
   private readonly called = new Map<string, QuickJSHandle>();
   private turns = 0;
   private began = 0;
-  private patience = PATIENCE_MS;
+  private timeoutMs = TIMEOUT_MS;
   /** A regular expression is at work. */
   private searches = false;
   private mostTurns = MOST_TURNS;
@@ -111,8 +111,8 @@ export class Interpreter {
 
   private isLate(): boolean {
     // What is known to end was looked at when it first ran.
-    if (page === undefined || this.mostTurns !== MOST_TURNS || page.now() - this.began < this.patience) return false;
-    this.patience = LITTLE_PATIENCE_MS;
+    if (page === undefined || this.mostTurns !== MOST_TURNS || page.now() - this.began < this.timeoutMs) return false;
+    this.timeoutMs = SHORT_TIMEOUT_MS;
     return true;
   }
 

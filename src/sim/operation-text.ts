@@ -2,7 +2,7 @@
 import { unreachable } from '../base/assert.ts';
 import type { OperationKind } from './scenario.ts';
 
-interface Asked {
+interface OperationInput {
   readonly op: OperationKind;
   readonly key: string;
   readonly value?: string | undefined;
@@ -10,7 +10,7 @@ interface Asked {
 }
 
 /** `x=1`, `read x`, `x:1→2`, `x+=a`. */
-export function operationText({ op, key, value = '', expected = null }: Asked): string {
+export function operationText({ op, key, value = '', expected = null }: OperationInput): string {
   switch (op) {
     case 'write':
       return `${key}=${value}`;

@@ -15,7 +15,7 @@ interface Calls {
   extra(id: EventId): unknown;
 }
 
-type Asked = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
+type OperationInput = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
 type Answer = Pick<Operation, 'result' | 'status'>;
 
 /** The operations of a trace that grows: read on from where they stood. */
@@ -35,7 +35,7 @@ export class GrowingOperations {
 function readCall(trace: Calls, id: EventId, operations: Operation[]): void {
   const index = trace.subject(id);
   if (trace.kind(id) === 'invoke') {
-    const asked = trace.extra(id) as Asked;
+    const asked = trace.extra(id) as OperationInput;
     const client = trace.lanes[trace.lane(id)] as string;
     operations[index] = { client, ...asked, invoke: trace.at(id), return: null, result: null, status: 'unknown' };
   } else {

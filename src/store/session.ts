@@ -18,7 +18,7 @@ import { amend, begin, type Simulation } from '../sim/simulation.ts';
 import type { EventId } from '../sim/trace-event.ts';
 import type { Edit } from './edits.ts';
 import { endOf, FIRST_VIEW, fitted } from './first-view.ts';
-import { createLater } from './later.ts';
+import { createLazyStore } from './lazy-store.ts';
 import { advanceFor, type Stopwatch } from './slices.ts';
 import { type Chapter, chapterOf, runOf, withinMemory } from './undo.ts';
 
@@ -127,7 +127,7 @@ export function createSessionLater(
     advanceFor(simulation, Math.min(until, simulation.scenario.duration), ms, stopwatch);
   const opened = (next: Scenario, definition: ProtocolDefinition, at: TrueTime, shows?: Micros) =>
     openedAt(eagerly(begin(next, definition), at + FIRST_VIEW), at, shows);
-  const store = createLater<Session>(() => {
+  const store = createLazyStore<Session>(() => {
     const { scenario, protocol } = first();
     return { ...openedAt(begin(scenario, protocol), 0, undefined), opening: 0 };
   });

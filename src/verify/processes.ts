@@ -83,7 +83,7 @@ export interface Reaction {
 }
 
 /** What can be done to a process. */
-export type Stimulus =
+export type LocalEvent =
   /** `rest`: all that it had from itself has arrived. */
   | { readonly kind: 'start' | 'crash' | 'ask' | 'rest' }
   | { readonly kind: 'message'; readonly message: number }
@@ -142,12 +142,12 @@ export class Processes {
     return this.localId({ lane, up: false, snapshot, ...none });
   }
 
-  react(local: number, stimulus: Stimulus): Reaction {
+  react(local: number, event: LocalEvent): Reaction {
     const table = present(this.reactions[local], 'process state');
-    const key = keyOf(stimulus);
+    const key = keyOf(event);
     const known = table.get(key);
     if (known !== undefined) return known;
-    const reaction = this.everyWay(present(this.locals[local], 'process state'), stimulus);
+    const reaction = this.everyWay(present(this.locals[local], 'process state'), event);
     table.set(key, reaction);
     return reaction;
   }
@@ -169,12 +169,12 @@ export class Processes {
     return this.keepMessage(lanes[from] ?? from, lanes[to] ?? to, renaming.of(event));
   }
 
-  private everyWay(local: Local, stimulus: Stimulus): Reaction {
+  private everyWay(local: Local, event: LocalEvent): Reaction {
     const code = this.protocol.anyOrder;
-    if (code === undefined) return this.compute(local, stimulus);
+    if (code === undefined) return this.compute(local, event);
     const ways: Reaction[] = [];
     for (let choices: readonly number[] | undefined = []; choices !== undefined; ) {
-      const [way, counts] = code.picking(choices, () => this.compute(local, stimulus));
+      const [way, counts] = code.picking(choices, () => this.compute(local, event));
       const taken: readonly number[] = choices;
       const picks = counts.map((count, index) => ({ count, place: taken[index] ?? 0 }));
       ways.push(picks.length === 0 ? way : { ...way, picks });
@@ -186,8 +186,8 @@ export class Processes {
     return ways.length === 1 ? present(first, 'way') : { ...present(first, 'way'), ways };
   }
 
-  private compute(local: Local, stimulus: Stimulus): Reaction {
-    switch (stimulus.kind) {
+  private compute(local: Local, event: LocalEvent): Reaction {
+    switch (event.kind) {
       case 'rest': {
         const context = { ...local.snapshot.context, fromItself: 0 };
         return this.reaction({ ...local, snapshot: { ...local.snapshot, context } as Snapshot }, [], []);
@@ -204,13 +204,13 @@ export class Processes {
         return this.dispatch({ ...local, asked: local.asked + 1 }, { type: 'ask', operation }, []);
       }
       case 'message': {
-        const { event, from } = present(this.messages[stimulus.message], 'message');
-        const { type, payload } = event as ProcessEvent & { readonly payload: Json }; // what `messageId` keeps
+        const { event: received, from } = present(this.messages[event.message], 'message');
+        const { type, payload } = received as ProcessEvent & { readonly payload: Json }; // what `messageId` keeps
         const sender = this.lanes[from] ?? '';
-        return this.dispatch(local, event, this.happened(local, { kind: 'receive', type, from: sender, payload }));
+        return this.dispatch(local, received, this.happened(local, { kind: 'receive', type, from: sender, payload }));
       }
       case 'timer': {
-        const timer = present(local.timers[stimulus.index], 'timer');
+        const timer = present(local.timers[event.index], 'timer');
         const timers = local.timers.filter((other) => other !== timer);
         return this.dispatch(
           { ...local, timers },
@@ -357,8 +357,8 @@ function withTimer(
   return [...timers.filter((other) => other.id !== id), { id, name: timerName(event.type), event }];
 }
 
-function keyOf(stimulus: Stimulus): number {
-  switch (stimulus.kind) {
+function keyOf(event: LocalEvent): number {
+  switch (event.kind) {
     case 'rest':
       return -1;
     case 'start':
@@ -368,8 +368,8 @@ function keyOf(stimulus: Stimulus): number {
     case 'ask':
       return 2;
     case 'message':
-      return 3 + 2 * stimulus.message;
+      return 3 + 2 * event.message;
     case 'timer':
-      return 4 + 2 * stimulus.index;
+      return 4 + 2 * event.index;
   }
 }

@@ -8,7 +8,7 @@ import type { Scenario } from '../sim/scenario.ts';
 import { nextChoices, type Pick } from './choices.ts';
 import { Claims, type Violation } from './claims.ts';
 import { mixHigh, mixLow } from './hash.ts';
-import { type Local, type Message, Processes, type Reaction, type Stimulus } from './processes.ts';
+import { type Local, type LocalEvent, type Message, Processes, type Reaction } from './processes.ts';
 import { touchesOf } from './sleep.ts';
 
 /** How much may go wrong on the way to one state. */
@@ -255,9 +255,9 @@ export class System {
   }
 
   /** One event with all that the process then has from itself, which arrives before anything else happens. */
-  private react(lane: number, stimulus: Stimulus, isJudged = true): Step {
+  private react(lane: number, firstEvent: LocalEvent, isJudged = true): Step {
     const { processes, locals, memories, claims } = this;
-    const waiting: Stimulus[] = [stimulus];
+    const waiting: LocalEvent[] = [firstEvent];
     let sent: readonly number[] = [];
     let changed = false;
     let count = 0;

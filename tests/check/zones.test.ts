@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { firstRefuted } from '../../src/check/first-refuted.ts';
-import { callsOf } from '../../src/check/history.ts';
+import { operationsToCheck } from '../../src/check/history.ts';
 import { effectOn, explains, type State } from '../../src/check/register.ts';
 import { orderByZones } from '../../src/check/zones.ts';
 import type { Operation } from '../../src/sim/trace-event.ts';
@@ -26,7 +26,7 @@ describe('the order that values tell', () => {
     const seen = { holds: 0, violated: 0, unclear: 0 };
     fc.assert(
       fc.property(tellingHistory, (operations) => {
-        const { kind } = orderByZones(callsOf(operations));
+        const { kind } = orderByZones(operationsToCheck(operations));
         seen[kind] += 1;
         if (kind !== 'unclear') expect(kind).toBe(someOrderExplains(operations, realTime) ? 'holds' : 'violated');
       }),
@@ -39,7 +39,7 @@ describe('the order that values tell', () => {
   it('is not guessed where values repeat', () => {
     fc.assert(
       fc.property(historyArbitrary({ keys: ['x'], most: 8, values: ['1', '11', '2'] }), (operations) => {
-        const { kind } = orderByZones(callsOf(operations));
+        const { kind } = orderByZones(operationsToCheck(operations));
         if (kind !== 'unclear') expect(kind).toBe(someOrderExplains(operations, realTime) ? 'holds' : 'violated');
       }),
       { numRuns: 2000 },
@@ -53,7 +53,7 @@ describe('a refuted history', () => {
       fc.property(tellingHistory, (history) => {
         // Cas that were refused are looked at last.
         const operations = history.filter(({ result }) => result !== false);
-        const calls = callsOf(operations);
+        const calls = operationsToCheck(operations);
         if (orderByZones(calls).kind !== 'violated') return;
         const { stuck, longest } = firstRefuted(calls);
         const culprit = operations[calls[stuck]?.index ?? -1];

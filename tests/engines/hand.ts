@@ -7,7 +7,7 @@ interface Spot {
 }
 
 /** WebKit draws without a graphics card here, on a busy machine a frame a second. */
-export const PATIENCE_MS = 60_000;
+export const TIMEOUT_MS = 60_000;
 
 export class Hand {
   readonly #engine: Engine;
@@ -66,7 +66,7 @@ export class Hand {
 
   /** Waits until an expression gives something, and gives that. */
   async until(what: string, expression: string): Promise<unknown> {
-    const end = Date.now() + PATIENCE_MS;
+    const end = Date.now() + TIMEOUT_MS;
     for (;;) {
       // A page that is just being left cannot answer: the next one will.
       const value = await this.#engine.evaluate(expression).catch(() => null);

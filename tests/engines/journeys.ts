@@ -12,7 +12,7 @@ import { startChromium } from './chromium.ts';
 import { type Engine, SIZE } from './engine.ts';
 import { freePort } from './find-program.ts';
 import { startFirefox } from './firefox.ts';
-import { Hand, PATIENCE_MS } from './hand.ts';
+import { Hand, TIMEOUT_MS } from './hand.ts';
 import { startWebkit } from './webkit.ts';
 
 const ENGINES: Readonly<Record<string, () => Promise<Engine>>> = {
@@ -67,7 +67,7 @@ describe.each(chosen)('%s', (_, start) => {
   const play = () => hand.press('button', /^Play$/);
   const plays = async () => {
     const before = await hand.time();
-    await expect.poll(() => hand.time(), { timeout: PATIENCE_MS }).not.toBe(before);
+    await expect.poll(() => hand.time(), { timeout: TIMEOUT_MS }).not.toBe(before);
   };
   const share = async () => {
     await hand.press('button', /^Share$/);

@@ -43,12 +43,12 @@ describe.each(protocols)('a run of $id', (protocol) => {
     );
   });
 
-  it('has the same luck for messages that an edit does not touch', () => {
+  it('has the same randomness for messages that an edit does not touch', () => {
     // On reliable links a message may have to wait for an earlier one, and acknowledgements share the links.
     fc.assert(
       fc.property(scenarioArbitrary(protocol, bounds), (scenario) => {
         const [a = 'S1', b = 'S2'] = [...scenario.processes, ...scenario.clients];
-        // Before and after `gst` the same message has other luck: when it is sent decides.
+        // Before and after `gst` the same message has other randomness: when it is sent decides.
         const { gst: _, ...model } = scenario.model;
         const calm: Scenario = { ...scenario, model, faults: [], network: { ...scenario.network, fifo: false } };
         const cut: Fault = { kind: 'cut', from: a, to: b, bothWays: false, at: 0 };

@@ -62,7 +62,7 @@ const readings = (simulation: Simulation): ClockReading[] =>
   eventsBy(simulation, 'step').map((event) => (event.kind === 'step' ? event.detail : {}) as unknown as ClockReading);
 
 describe('a reading', () => {
-  it('comes with every stimulus: the time of day with the skew, the monotonic clock without', () => {
+  it('comes with every event: the time of day with the skew, the monotonic clock without', () => {
     const run = runToEnd(scenarioWith('@150ms skew S1 by=-5s'), reader({}));
     expect(readings(run).slice(0, 3)).toEqual([
       { wall: 100_000, monotonic: 100_000 },

@@ -1,4 +1,4 @@
-/** The door of the session: an edit comes out as the text will say it, or is refused with a sentence. */
+/** The entry point of the session: an edit comes out as the text will say it, or is refused with a sentence. */
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { printText } from '../../src/scenario/print.ts';

@@ -17,7 +17,7 @@ import { keepTyped, typedOver } from './unfinished.ts';
 /** Milliseconds after the last key until the run follows. */
 const QUIET_MS = 100;
 /** So much longer until it is told what is wrong: most words are wrong while they are written. */
-const PATIENCE_MS = 300;
+const ERROR_DELAY_MS = 300;
 /** The run that a page begins with. */
 const FIRST_OPENING = 1;
 
@@ -97,7 +97,7 @@ export function useEditor(place: RefObject<HTMLDivElement | null>, { onLeave, on
   const take = async (text: string, anyway = false) => {
     agreed.current = normalCode(text);
     const next = await takeCode(text, anyway);
-    if (next.kind !== 'shown') await new Promise((done) => setTimeout(done, PATIENCE_MS));
+    if (next.kind !== 'shown') await new Promise((done) => setTimeout(done, ERROR_DELAY_MS));
     if (agreed.current !== normalCode(text)) return;
     setTaken(next);
     if (next.kind === 'shown') keepTyped(text, undefined);

@@ -63,7 +63,7 @@ const written = (value, what) => {
   return text;
 };
 const optional = (data) => (data === undefined ? 'null,0' : written(data) + ',1');
-const acting = () => {
+const currentProcess = () => {
   if (current === undefined) throw new TypeError('node acts only while a handler runs');
   if (isReading) disturbed();
   return current;
@@ -73,7 +73,7 @@ const checkType = (type) => {
   if (!hasOwn(code.on, type)) throw new TypeError('on has no handler for messages of type ' + tell(type) + among(keys(code.on)));
 };
 const post = (to, message) => {
-  const process = acting();
+  const process = currentProcess();
   if (typeof message !== 'object' || message === null) throw new TypeError('a message is an object with a type, not ' + tell(message));
   const length = to.length >>> 0;
   const isToPeers = to === process.peers;
@@ -129,7 +129,7 @@ const layKept = (data, at) => {
   return true;
 };
 const timer = (repeats) => (ms, name, data) => {
-  acting();
+  currentProcess();
   const isOne = isWait(ms);
   // Read once: a getter could say something else the next time, and before anything is laid: it could act.
   const from = isOne ? ms : mailboxEnd !== 0 && isArray(ms) && ms.length === 2 ? ms[0] : undefined;
@@ -152,12 +152,12 @@ const timer = (repeats) => (ms, name, data) => {
 };
 const methods = {
   send: (to, message) => post(isArray(to) ? to : [to], message),
-  broadcast: (message) => post(acting().peers, message),
+  broadcast: (message) => post(currentProcess().peers, message),
   reply: answer,
   after: timer(false),
   every: timer(true),
   cancel: (name, data) => {
-    acting();
+    currentProcess();
     const begin = mailboxEnd;
     const word = typeof name === 'string' ? timers[name] : undefined;
     if (begin !== 0 && word !== undefined && begin + 4 <= MAILBOX_CELLS && layKept(data, begin + 2)) {
@@ -169,12 +169,12 @@ const methods = {
     emit('["cancel",' + member(code.timers, name, 'timers has no') + ',' + optional(data) + ']');
   },
   pick: (list) => {
-    const { draw } = acting();
+    const { draw } = currentProcess();
     if (!isArray(list) || list.length === 0) throw new TypeError('node.pick takes a list with something in it, not ' + tell(list));
     return list[draw(list.length)];
   },
   step: (name, detail = {}) => {
-    acting();
+    currentProcess();
     if (typeof name !== 'string' || name === '') throw new TypeError('a step has a name, not ' + tell(name));
     if (typeof detail !== 'object' || detail === null || isArray(detail)) throw new TypeError('what a step tells is an object, not ' + tell(detail));
     const begin = mailboxEnd;

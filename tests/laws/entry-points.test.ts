@@ -1,20 +1,20 @@
 /**
  * No mangled text throws, hangs or is refused without a word, and what is understood comes back and runs.
- * To hunt for more: `LIGHTCONE_INPUTS=1000000 npx vitest run tests/laws/doors.test.ts`, from input `LIGHTCONE_FIRST` on.
+ * To hunt for more: `LIGHTCONE_INPUTS=1000000 npx vitest run tests/laws/entry-points.test.ts`, from input `LIGHTCONE_FIRST` on.
  */
 import { describe, expect, it } from 'vitest';
-import { doors } from '../support/doors.ts';
+import { entryPoints } from '../support/entry-points.ts';
 import { mutated } from '../support/mutate.ts';
 
 const INPUTS = Number(process.env.LIGHTCONE_INPUTS ?? 2_500);
 const FIRST = Number(process.env.LIGHTCONE_FIRST ?? 0);
-const EACH = Math.ceil(INPUTS / doors.length);
+const EACH = Math.ceil(INPUTS / entryPoints.length);
 const MOST_SHOWN = 20;
 /** In a long hunt every input is read, and one in so many that are understood runs as well. */
 const RUN_EVERY = INPUTS > 10_000 ? 10 : 1;
 
 describe('mangled input', () => {
-  it.each(doors)('is understood or refused with a sentence: $name', { timeout: 0 }, ({ name, texts, enter }) => {
+  it.each(entryPoints)('is understood or refused with a sentence: $name', { timeout: 0 }, ({ name, texts, enter }) => {
     const wrong = new Map<string, string>();
     let understood = 0;
     let slowest = { ms: 0, input: -1 };

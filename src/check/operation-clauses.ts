@@ -1,53 +1,53 @@
 /** Operations in words, for verdicts. */
 import { unreachable } from '../base/assert.ts';
 import type { Json } from '../sim/scenario.ts';
-import type { Call } from './history.ts';
+import type { CheckedOperation } from './history.ts';
 import type { State } from './register.ts';
 
 /** Longest value spelled out: appended strings grow without end. */
 const LONGEST_VALUE = 24;
 
-type Said = Pick<Call, 'client' | 'op' | 'key' | 'value' | 'expected' | 'result'>;
+type Said = Pick<CheckedOperation, 'client' | 'op' | 'key' | 'value' | 'expected' | 'result'>;
 
 /** `C2 reads x=1` */
-export function says(call: Said): string {
-  const { client, op, expected = null } = call;
-  const key = keyText(call);
+export function says(operation: Said): string {
+  const { client, op, expected = null } = operation;
+  const key = keyText(operation);
   switch (op) {
     case 'read':
-      return call.result === null
+      return operation.result === null
         ? `${client} reads ${key} as never written`
-        : `${client} reads ${key}=${valueText(call.result)}`;
+        : `${client} reads ${key}=${valueText(operation.result)}`;
     case 'write':
-      return `${client} writes ${key}=${valueText(call.value ?? '')}`;
+      return `${client} writes ${key}=${valueText(operation.value ?? '')}`;
     case 'append':
-      return `${client} appends ${valueText(call.value ?? '')} to ${key}`;
+      return `${client} appends ${valueText(operation.value ?? '')} to ${key}`;
     case 'cas':
-      return call.result === false
+      return operation.result === false
         ? `${client} finds ${key} not to be ${stateText(expected)}`
-        : `${client} swaps ${key} from ${stateText(expected)} to ${valueText(call.value ?? '')}`;
+        : `${client} swaps ${key} from ${stateText(expected)} to ${valueText(operation.value ?? '')}`;
     default:
       return unreachable(op);
   }
 }
 
 /** `C2 had read x=1` */
-export function hadSaid(call: Said): string {
-  const { client, op, expected = null } = call;
-  const key = keyText(call);
+export function hadSaid(operation: Said): string {
+  const { client, op, expected = null } = operation;
+  const key = keyText(operation);
   switch (op) {
     case 'read':
-      return call.result === null
+      return operation.result === null
         ? `${client} had read ${key} as never written`
-        : `${client} had read ${key}=${valueText(call.result)}`;
+        : `${client} had read ${key}=${valueText(operation.result)}`;
     case 'write':
-      return `${client} had written ${key}=${valueText(call.value ?? '')}`;
+      return `${client} had written ${key}=${valueText(operation.value ?? '')}`;
     case 'append':
-      return `${client} had appended ${valueText(call.value ?? '')} to ${key}`;
+      return `${client} had appended ${valueText(operation.value ?? '')} to ${key}`;
     case 'cas':
-      return call.result === false
+      return operation.result === false
         ? `${client} had found ${key} not to be ${stateText(expected)}`
-        : `${client} had swapped ${key} from ${stateText(expected)} to ${valueText(call.value ?? '')}`;
+        : `${client} had swapped ${key} from ${stateText(expected)} to ${valueText(operation.value ?? '')}`;
     default:
       return unreachable(op);
   }

@@ -1,4 +1,4 @@
-/** Every door through which a stranger's text comes in, with texts that are right and what must hold of any other. */
+/** Every entry point through which a stranger's text comes in, with texts that are right and what must hold of any other. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { HISTORY_EXAMPLES } from '../../src/app/pages/history/history-examples.ts';
 import type { Problem } from '../../src/base/result.ts';
@@ -20,7 +20,7 @@ import { advance, begin, worldAt } from '../../src/sim/simulation.ts';
 // Mutations bring code too.
 await loadFor('raft\n---\n');
 
-export interface Door {
+export interface EntryPoint {
   readonly name: string;
   readonly texts: readonly string[];
   /** Throws where something does not hold; says whether the text was understood. `runs`: what is understood must also run. */
@@ -42,7 +42,7 @@ const scenarios = scenarioTexts.flatMap((text) => {
   return parsed.ok ? [parsed.value] : [];
 });
 
-export const doors: readonly Door[] = [
+export const entryPoints: readonly EntryPoint[] = [
   { name: 'scenario text', texts: scenarioTexts, enter: enterScenario },
   {
     name: 'scenario JSON',

@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
 /** `make` is called when somebody first looks, or never, where a whole state is set before that. */
-export function createLater<State extends object>(make: () => State): StoreApi<State> {
+export function createLazyStore<State extends object>(make: () => State): StoreApi<State> {
   let made = false;
   const store = createStore<State>(() => ({}) as State); // seen by nobody: each way to it makes it first
   const ready = () => {
