@@ -8,7 +8,7 @@ import { startTimer, step } from '../sim/define/effects.ts';
 import type { InitialFields } from '../sim/define/initial.ts';
 import { kind, reducer } from '../sim/define/kind.ts';
 import { type EventsOf, message, senderOf } from '../sim/define/messages.ts';
-import { defineOptions, type OptionsOf } from '../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../sim/define/options.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../sim/logical-clock.ts';
 import type { Outcome, ProcessInput, Prompt, ProtocolDefinition } from '../sim/protocol.ts';
 import { drawWithin } from '../sim/randomness.ts';
@@ -44,8 +44,6 @@ export interface Talker<Value extends ClockValue> {
   /** Random events since the last start: part of addresses of chance. */
   readonly drawn: number;
 }
-
-const MS = 1000;
 
 const options = defineOptions({
   chatter: {

@@ -1,6 +1,7 @@
 /** Accidental corruption: a checksum, a range check and a majority of time servers, against accidents and not against malice. */
 import { timeText } from '../../base/words.ts';
 import { defineProtocol } from '../../sim/define/define-protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 import { kind } from '../../sim/define/kind.ts';
 import { readRuns } from '../../sim/define/runs.ts';
 import { behaviours, lie } from './lies.ts';
@@ -45,15 +46,14 @@ export const accidentalCorruption = defineProtocol({
   lie,
   always: [validTime],
   sometimes: [rejected, outvoted],
-  flaws: [
+  flaws: defineFlaws([
     {
       id: 'trust-the-first-server',
       title: 'Trust the first server',
       rule: 'A time is accepted only when a majority of the servers agrees on it.',
       source: 'Marzullo 1984',
       breaks: ['valid-time'],
-      exposedBy: 'trust-the-first-server',
     },
-  ],
+  ]),
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -1,7 +1,7 @@
 /** What a time server is asked and answers, with a checksum against accidents on the way. */
 import { listOf, timeText } from '../../base/words.ts';
-import { type EventsOf, message, senderOf, stepperOf, type WithReading } from '../../sim/define/messages.ts';
-import { readerOf } from '../../sim/define/reader.ts';
+import { type EventsOf, message, type WithReading } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import { Fnv64 } from '../../sim/fnv.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 
@@ -33,9 +33,7 @@ export const steps = {
 
 export type TimeEvent = (EventsOf<typeof messages> | { readonly type: 'interval' | 'timeout' }) & WithReading;
 export type Of<Type extends TimeEvent['type']> = Extract<TimeEvent, { readonly type: Type }>;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
-export const { stepOf, stepAt, messageAt, payloadAt } = readerOf(messages, steps);
+export const { send, step, stepOf, stepAt, messageAt, payloadAt } = vocabularyOf(messages, steps);
 
 /** An accident on the way changes the time and not the checksum. Who means to lie makes a right one. */
 export function checksumOf(round: number, time: number): string {

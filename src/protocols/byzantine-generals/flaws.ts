@@ -1,14 +1,13 @@
 /** Rules that can be left out, each with the claims it breaks and the run that shows it. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'three-of-three',
     title: 'Promise agreement to three generals',
     rule: 'With oral messages, agreement needs more than 3m generals: with fewer, no algorithm can guarantee it.',
     source: 'Lamport, Shostak, Pease 1982, §2',
     breaks: ['agreement', 'validity'],
-    exposedBy: 'three-of-three',
   },
   {
     id: 'trust-the-commander',
@@ -16,7 +15,6 @@ export const flaws: readonly Flaw[] = [
     rule: 'Before anybody decides, the lieutenants tell each other m times what they were told.',
     source: 'Lamport, Shostak, Pease 1982, §3, OM(m) step 2',
     breaks: ['agreement'],
-    exposedBy: 'trust-the-commander',
   },
   {
     id: 'accept-unsigned',
@@ -24,6 +22,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'A signed order counts only if every general on its path has signed this very order.',
     source: 'Lamport, Shostak, Pease 1982, §4, A4',
     breaks: ['agreement', 'validity'],
-    exposedBy: 'accept-unsigned',
   },
-];
+]);

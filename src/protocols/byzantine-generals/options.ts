@@ -1,8 +1,6 @@
 /** The order, how many traitors the generals are prepared for, how long a round is, whether orders are signed. */
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { ProcessInput } from '../../sim/protocol.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   order: {

@@ -1,17 +1,16 @@
 /** Rules of chain replication that can be left out, to see which claim breaks. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
 const PAPER = 'van Renesse, Schneider 2004';
 
-/** `breaks` is what the run in `exposedBy` breaks, all of it. */
-export const chainFlaws: readonly Flaw[] = [
+/** `breaks` is what the flaw's run breaks, all of it. */
+export const chainFlaws = defineFlaws([
   {
     id: 'reply-from-head',
     title: 'The head answers at once',
     rule: 'A write is answered only when the tail has it.',
     source: `${PAPER}, §3`,
     breaks: ['acknowledged-survives', 'linearizable'],
-    exposedBy: 'reply-from-head',
   },
   {
     id: 'no-resend',
@@ -19,7 +18,6 @@ export const chainFlaws: readonly Flaw[] = [
     rule: 'After a crash in the middle, the new successor is sent the updates that it lacks.',
     source: `${PAPER}, §3.3`,
     breaks: ['update-propagation', 'in-process', 'acknowledged-survives', 'linearizable'],
-    exposedBy: 'no-resend',
   },
   {
     id: 'accept-stale-epoch',
@@ -27,7 +25,6 @@ export const chainFlaws: readonly Flaw[] = [
     rule: 'A server refuses messages of an older epoch than its own.',
     source: `${PAPER}, §3.3`,
     breaks: ['acknowledged-survives', 'linearizable'],
-    exposedBy: 'accept-stale-epoch',
   },
   {
     id: 'no-lease',
@@ -35,7 +32,6 @@ export const chainFlaws: readonly Flaw[] = [
     rule: 'A server answers reads only while it has a lease from the control plane.',
     source: 'Gray, Cheriton: Leases, 1989',
     breaks: ['linearizable'],
-    exposedBy: 'no-lease',
   },
   {
     id: 'two-configurations',
@@ -43,22 +39,20 @@ export const chainFlaws: readonly Flaw[] = [
     rule: 'The control plane announces a chain only when it is on disk, or in the logs of a majority.',
     source: `${PAPER}, §3`,
     breaks: ['one-chain-an-epoch', 'acknowledged-survives'],
-    exposedBy: 'two-configurations',
   },
-];
+]);
 
 /** CRAQ has one rule more. */
-export const craqFlaws: readonly Flaw[] = [
+export const craqFlaws = defineFlaws([
   {
     id: 'serve-dirty',
     title: 'Serve dirty versions',
     rule: 'A server whose newest version of an object is dirty asks the tail which version is committed.',
     source: 'Terrace, Freedman 2009, §2.3',
     breaks: ['linearizable'],
-    exposedBy: 'serve-dirty',
   },
   // Reads go round the chain here, and in that run none of them meets what is missing.
   ...chainFlaws.map((flaw) =>
     flaw.id === 'no-resend' ? { ...flaw, breaks: flaw.breaks.filter((claim) => claim !== 'linearizable') } : flaw,
   ),
-];
+]);

@@ -1,7 +1,5 @@
 /** The knobs of chain replication; durations in µs. */
-import { CLIENT_OPTIONS, defineOptions, type OptionsOf } from '../../sim/define/options.ts';
-
-const MS = 1000;
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 
 export const options = defineOptions({
   heartbeat: {

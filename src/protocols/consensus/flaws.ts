@@ -1,14 +1,13 @@
 /** One rule left out at a time. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const consensusFlaws: readonly Flaw[] = [
+export const consensusFlaws = defineFlaws([
   {
     id: 'forget-promise',
     title: 'Promises in memory only',
     rule: 'An acceptor writes a promise to stable storage before it answers, so that a crash does not undo it.',
     source: 'Lamport, Paxos Made Simple, 2001, §2.5',
     breaks: ['promise-kept', 'chosen-for-good', 'agreement'],
-    exposedBy: 'forget-promise',
   },
   {
     id: 'ignore-accepted',
@@ -16,7 +15,6 @@ export const consensusFlaws: readonly Flaw[] = [
     rule: 'A proposer proposes the value of the highest ballot that a promise reports, and its own only if none is reported.',
     source: 'Lamport, Paxos Made Simple, 2001, P2c',
     breaks: ['chosen-for-good', 'agreement'],
-    exposedBy: 'ignore-accepted',
   },
   {
     id: 'invent-value',
@@ -24,7 +22,6 @@ export const consensusFlaws: readonly Flaw[] = [
     rule: 'A proposer that is free to choose proposes a value that a client has requested.',
     source: 'Lamport, Paxos Made Simple, 2001, §2.1',
     breaks: ['validity'],
-    exposedBy: 'invent-value',
   },
   {
     id: 'minority-quorum',
@@ -32,7 +29,6 @@ export const consensusFlaws: readonly Flaw[] = [
     rule: 'A value is chosen by a majority of acceptors: any two majorities have one in common.',
     source: 'Lamport, Paxos Made Simple, 2001, §2.2',
     breaks: ['agreement'],
-    exposedBy: 'minority-quorum',
   },
   {
     id: 'no-back-off',
@@ -40,6 +36,5 @@ export const consensusFlaws: readonly Flaw[] = [
     rule: 'A proposer that was refused waits for a random time, so that one of two competing proposers can finish.',
     source: 'Lamport, Paxos Made Simple, 2001, §2.4; Fischer, Lynch, Paterson 1985',
     breaks: ['termination'],
-    exposedBy: 'no-back-off',
   },
-];
+]);

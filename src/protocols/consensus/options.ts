@@ -1,9 +1,7 @@
 /** The knobs of Paxos, and whatever every process is started with. */
-import { CLIENT_OPTIONS, defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { ProcessInput } from '../../sim/protocol.ts';
 import { majorityOf } from './cast.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   timeout: {

@@ -1,14 +1,13 @@
 /** Rules of name resolution that can be left out. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'ignore-ttl',
     title: 'The time to live is ignored',
     rule: 'A resolver removes an answer from its cache when the time to live is over.',
     source: 'RFC 1035 §3.2.1',
     breaks: ['bounded-age'],
-    exposedBy: 'ignore-ttl',
   },
   {
     id: 'keep-absence',
@@ -16,7 +15,6 @@ export const flaws: readonly Flaw[] = [
     rule: 'The answer “no such name” has a time to live too.',
     source: 'RFC 2308 §5',
     breaks: ['bounded-age'],
-    exposedBy: 'keep-absence',
   },
   {
     id: 'ask-once',
@@ -24,6 +22,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'A query without a reply is repeated, and after 3 tries the lookup fails.',
     source: 'RFC 1035 §7.2',
     breaks: ['lookups-end'],
-    exposedBy: 'ask-once',
   },
-];
+]);

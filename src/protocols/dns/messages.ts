@@ -1,6 +1,6 @@
 /** What clients ask resolvers, and resolvers the name servers. */
-import { type EventsOf, message, senderOf, stepperOf } from '../../sim/define/messages.ts';
-import { readerOf } from '../../sim/define/reader.ts';
+import { type EventsOf, message } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ClockReading } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 
@@ -71,6 +71,4 @@ function isValue(value: string | null): string {
 /** Resolvers count times to live on their own clocks. */
 export type DnsEvent = EventsOf<typeof messages> & { readonly reading: ClockReading };
 export type Of<Type extends DnsEvent['type']> = Extract<DnsEvent, { type: Type }>;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
-export const { messageOf, messageAt, stepOf, stepAt } = readerOf(messages, steps);
+export const { send, step, messageOf, messageAt, stepOf, stepAt } = vocabularyOf(messages, steps);

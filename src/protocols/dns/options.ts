@@ -1,8 +1,7 @@
 /** The options of name resolution, and what every process is started with. */
-import { CLIENT_OPTIONS, defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { ProcessInput } from '../../sim/protocol.ts';
 
-const MS = 1000;
 const HOUR = 3_600_000 * MS;
 
 export const options = defineOptions({

@@ -1,7 +1,7 @@
 /** What a process tells its neighbour, and what it records of its clock; µs. */
 import { inMs, timeText } from '../../base/words.ts';
-import { type EventsOf, message, senderOf, stepperOf, type WithReading } from '../../sim/define/messages.ts';
-import { readerOf } from '../../sim/define/reader.ts';
+import { type EventsOf, message, type WithReading } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 
 /** The clock's reading, and the interval that true time lies in if the clock keeps its promise. */
@@ -22,9 +22,7 @@ export const steps = {
 };
 
 export type DriftEvent = (EventsOf<typeof messages> | { readonly type: 'interval' }) & WithReading;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
-export const { detailOf, stepsIn } = readerOf(messages, steps);
+export const { send, step, detailOf, stepsIn } = vocabularyOf(messages, steps);
 
 export function inSeconds(micros: number): string {
   return timeText(micros, 6);

@@ -1,7 +1,5 @@
 /** The knobs: how often a process reads its clock, and what it believes about it. Durations in µs. */
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
-
-const MS = 1000;
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 
 export const options = defineOptions({
   interval: {

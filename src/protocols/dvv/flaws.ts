@@ -1,14 +1,13 @@
 /** Rules of dotted version vectors that can be left out, one at a time. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const dvvFlaws: readonly Flaw[] = [
+export const dvvFlaws = defineFlaws([
   {
     id: 'no-dot',
     title: 'Leave out the dot',
     rule: 'The dot names the write itself, apart from what its writer had read. Without it a write replaces values that nobody had read.',
     source: 'Preguiça et al. 2010; Almeida et al. 2014',
     breaks: ['no-lost-update'],
-    exposedBy: 'no-dot',
   },
   {
     id: 'replica-vectors',
@@ -16,7 +15,6 @@ export const dvvFlaws: readonly Flaw[] = [
     rule: 'Each value has its own version vector. One vector for all values cannot tell which of them a writer had read.',
     source: 'Almeida et al. 2014; Riak before dotted version vectors',
     breaks: ['no-false-conflict'],
-    exposedBy: 'replica-vectors',
   },
   {
     id: 'client-vectors',
@@ -24,7 +22,6 @@ export const dvvFlaws: readonly Flaw[] = [
     rule: 'A write replaces only what its writer had read. With one counter per client it replaces everything that the client ever wrote.',
     source: 'Preguiça et al. 2010',
     breaks: ['no-lost-update'],
-    exposedBy: 'client-vectors',
   },
   {
     id: 'ignore-context',
@@ -32,6 +29,5 @@ export const dvvFlaws: readonly Flaw[] = [
     rule: 'A write carries the context of the last read and replaces the values that this read showed.',
     source: 'Almeida et al. 2014',
     breaks: ['no-false-conflict'],
-    exposedBy: 'ignore-context',
   },
-];
+]);

@@ -2,14 +2,12 @@
 
 import { startTimer } from '../../sim/define/effects.ts';
 import { reducer } from '../../sim/define/kind.ts';
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Effect, Outcome, ProcessInput } from '../../sim/protocol.ts';
 import { drawWithin } from '../../sim/randomness.ts';
 import type { ProcessId, Range } from '../../sim/scenario.ts';
 import { type Each, type KeyState, type Of, type ReplicaEvent, type Seen, send, step } from './messages.ts';
 import { nothing, type Scheme, schemesFor } from './schemes.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   stamps: {

@@ -1,16 +1,15 @@
 /** Rules that can be left out. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
 const BYTES = 'RFC 9293 §3.4; RFC 9000 §2.2';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'deliver-out-of-order',
     title: 'Deliver out of order',
     rule: 'A packet behind a missing one is held back until the missing one arrives.',
     source: BYTES,
     breaks: ['in-order'],
-    exposedBy: 'deliver-out-of-order',
   },
   {
     id: 'no-de-duplication',
@@ -18,7 +17,6 @@ export const flaws: readonly Flaw[] = [
     rule: 'A packet that arrived before is dropped.',
     source: BYTES,
     breaks: ['whole', 'in-order'],
-    exposedBy: 'no-de-duplication',
   },
   {
     id: 'no-retransmission',
@@ -26,6 +24,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'A lost packet is sent again.',
     source: 'RFC 9293 §3.8.1; RFC 9002 §6',
     breaks: ['page-loads'],
-    exposedBy: 'no-retransmission',
   },
-];
+]);

@@ -1,7 +1,7 @@
 /** What browser and server send each other, and the steps that they record. */
 import { count, listOf } from '../../base/words.ts';
-import { type EventsOf, message, senderOf, stepperOf } from '../../sim/define/messages.ts';
-import { readerOf } from '../../sim/define/reader.ts';
+import { type EventsOf, message } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 
 export type Version = 'http1' | 'http2' | 'http3';
@@ -69,6 +69,4 @@ function rangeOf(resources: readonly number[]): string {
 
 export type HttpEvent = EventsOf<typeof messages>;
 export type Of<Type extends HttpEvent['type']> = Extract<HttpEvent, { type: Type }>;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
-export const { detailOf, messageOf, messageAt, stepOf, stepAt } = readerOf(messages, steps);
+export const { send, step, detailOf, messageOf, messageAt, stepOf, stepAt } = vocabularyOf(messages, steps);

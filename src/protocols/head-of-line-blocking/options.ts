@@ -1,8 +1,6 @@
 /** The knobs of a page and of the network that carries it. */
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { ProcessInput } from '../../sim/protocol.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   version: {

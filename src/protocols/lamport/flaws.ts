@@ -1,14 +1,13 @@
 /** Rules of the clock that can be left out, one at a time. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const lamportFlaws: readonly Flaw[] = [
+export const lamportFlaws = defineFlaws([
   {
     id: 'no-merge-on-receipt',
     title: 'Ignore the number in a message',
     rule: 'A receive event gets a larger number than its message carries (IR2).',
     source: 'Lamport 1978, rule IR2(b)',
     breaks: ['clock-condition'],
-    exposedBy: 'no-merge-on-receipt',
   },
   {
     id: 'forget-counter',
@@ -16,6 +15,5 @@ export const lamportFlaws: readonly Flaw[] = [
     rule: 'The counter grows with each event of a process (IR1). It is kept on disk, so it also grows across a restart.',
     source: 'Lamport 1978, rule IR1',
     breaks: ['clock-condition', 'total-order'],
-    exposedBy: 'forget-counter',
   },
-];
+]);

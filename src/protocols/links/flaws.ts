@@ -1,16 +1,15 @@
 /** Rules of the transport that can be left out. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
 const SOURCE = 'Cachin, Guerraoui, Rodrigues 2011, §2.4';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'no-de-duplication',
     title: 'No deduplication',
     rule: 'A receiver discards a segment that it has already delivered.',
     source: SOURCE,
     breaks: ['at-most-once', 'fifo'],
-    exposedBy: 'no-de-duplication',
   },
   {
     id: 'no-retransmission',
@@ -18,7 +17,6 @@ export const flaws: readonly Flaw[] = [
     rule: 'A sender repeats a segment until it is acknowledged.',
     source: SOURCE,
     breaks: ['delivered'],
-    exposedBy: 'no-retransmission',
   },
   {
     id: 'accept-unsigned',
@@ -26,6 +24,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'A receiver accepts a message only if its code was made with the key of the named sender.',
     source: SOURCE,
     breaks: ['no-forged-delivery'],
-    exposedBy: 'accept-unsigned',
   },
-];
+]);

@@ -2,12 +2,10 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { startTimer } from '../../sim/define/effects.ts';
 import { reducer } from '../../sim/define/kind.ts';
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { isLater, type Of, type ReplicaEvent, type Stamp, send, step, type Version } from './messages.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   stamps: {

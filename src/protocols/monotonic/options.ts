@@ -1,7 +1,5 @@
 /** The knobs; durations in µs. */
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
-
-const MS = 1000;
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 
 export const options = defineOptions({
   job: {

@@ -1,14 +1,13 @@
 /** Rules that can be left out, to see which claim falls. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'forget-intervals',
     title: 'Remember only one interval',
     rule: 'Mean and deviation are computed from the last intervals, as many as “Samples” says.',
     source: 'Hayashibara et al. 2004, §4.2',
     breaks: ['phi-formula'],
-    exposedBy: 'forget-intervals',
   },
   {
     id: 'learn-silence',
@@ -16,6 +15,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'Only the time between two heartbeats that arrived is an interval.',
     source: 'Hayashibara et al. 2004, §4.2',
     breaks: ['phi-formula', 'completeness'],
-    exposedBy: 'learn-silence',
   },
-];
+]);

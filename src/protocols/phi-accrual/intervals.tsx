@@ -1,6 +1,7 @@
 /** What an observer has learnt: how long the silence between two heartbeats usually is, and how long it is now. */
 
 import { area, scaleLinear } from 'd3';
+import { MS } from '../../sim/define/options.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
 import { Note } from '../../views/figure/parts.ts';
@@ -18,7 +19,6 @@ interface IntervalsProps {
 
 /** Points of the curve. */
 const STEPS = 80;
-const MS = 1000;
 
 export function Intervals({ state, course, at, box: { left, right, top, bottom } }: IntervalsProps) {
   const learnt = learntOf(state, course.subject);

@@ -1,14 +1,13 @@
 /** Rules that can be left out, to see which claim falls. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const detectorFlaws: readonly Flaw[] = [
+export const detectorFlaws = defineFlaws([
   {
     id: 'never-trust-again',
     title: 'Never trust again',
     rule: 'A process that is heard again is trusted again.',
     source: 'Chandra & Toueg 1996, figure 10',
     breaks: ['trusted-again'],
-    exposedBy: 'never-trust-again',
   },
   {
     id: 'old-deadline',
@@ -16,7 +15,6 @@ export const detectorFlaws: readonly Flaw[] = [
     rule: 'Each heartbeat restarts the timeout, and each answer ends the timeout of its ping.',
     source: 'Chandra & Toueg 1996, figure 10',
     breaks: ['no-false-suspicion'],
-    exposedBy: 'old-deadline',
   },
   {
     id: 'wait-for-first',
@@ -24,6 +22,5 @@ export const detectorFlaws: readonly Flaw[] = [
     rule: 'The timeout runs from the start, even if the process was never heard.',
     source: 'Chandra & Toueg 1996, figure 10',
     breaks: ['completeness'],
-    exposedBy: 'wait-for-first',
   },
-];
+]);

@@ -1,5 +1,6 @@
 /** What detectors say to each other: a heartbeat is sent unasked, a ping asks for an answer. */
-import { type EventsOf, message, senderOf, stepperOf } from '../../sim/define/messages.ts';
+import { type EventsOf, message } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 
 /** `life`: how often the asker had started before. Rounds begin again with each life, so an answer names both. */
@@ -35,5 +36,4 @@ export type DetectorEvent =
   | { readonly type: 'period' }
   | { readonly type: 'timeout'; readonly peer: ProcessId; readonly round: number };
 export type Of<Type extends DetectorEvent['type']> = Extract<DetectorEvent, { type: Type }>;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
+export const { send, step } = vocabularyOf(messages, steps);

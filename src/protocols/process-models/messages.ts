@@ -1,6 +1,6 @@
 /** S2 asks S1 to add one; S1 says when it is done and what the count is then. */
-import { type EventsOf, message, senderOf, stepperOf } from '../../sim/define/messages.ts';
-import { readerOf } from '../../sim/define/reader.ts';
+import { type EventsOf, message } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 
 type Addition = { readonly number: number };
@@ -22,6 +22,4 @@ export const steps = {
 
 export type CounterEvent = EventsOf<typeof messages>;
 export type Of<Type extends CounterEvent['type']> = Extract<CounterEvent, { type: Type }>;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
-export const { messageOf, stepOf, stepAt } = readerOf(messages, steps);
+export const { send, step, messageOf, stepOf, stepAt } = vocabularyOf(messages, steps);

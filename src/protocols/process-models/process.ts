@@ -2,12 +2,10 @@
 import { startTimer } from '../../sim/define/effects.ts';
 import { wholeNumber } from '../../sim/define/initial.ts';
 import { kind, reducer } from '../../sim/define/kind.ts';
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type CounterEvent, type Of, send, step } from './messages.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   interval: {

@@ -1,17 +1,16 @@
 /** Rules that can be left out. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
 export const SOURCE =
   'Kleppmann: Designing Data-Intensive Applications, chapter 8, “The truth is defined by the majority”';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'trust-yourself',
     title: 'A process trusts itself',
     rule: 'A process acts only while a majority hears it, and obeys when a majority declares it dead.',
     source: SOURCE,
     breaks: ['acts-with-consent'],
-    exposedBy: 'trust-yourself',
   },
   {
     id: 'declare-alone',
@@ -19,6 +18,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'A process is dead only when a majority has voted so. A single voter may be cut off itself.',
     source: SOURCE,
     breaks: ['declared-by-majority'],
-    exposedBy: 'declare-alone',
   },
-];
+]);

@@ -1,7 +1,7 @@
 /** What members of a group tell each other: that they are there, that they were heard, whom they have voted dead. */
 import { listOf } from '../../base/words.ts';
-import { type EventsOf, message, senderOf, stepperOf, type WithReading } from '../../sim/define/messages.ts';
-import { readerOf } from '../../sim/define/reader.ts';
+import { type EventsOf, message, type WithReading } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 
 /** A process in one of its epochs: one that was declared dead joins again in the next. */
@@ -52,6 +52,4 @@ export function includes(members: readonly Member[], process: ProcessId, epoch: 
 type Timer = { readonly type: 'heartbeat' | 'interval' };
 export type MemberEvent = (EventsOf<typeof messages> | Timer) & WithReading;
 export type Of<Type extends MemberEvent['type']> = Extract<MemberEvent, { readonly type: Type }>;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
-export const { detailOf } = readerOf(messages, steps);
+export const { send, step, detailOf } = vocabularyOf(messages, steps);

@@ -1,15 +1,14 @@
 /** Rules of Raft that can be left out, to see which claim breaks. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-/** In the order of the paper; `breaks` is what the run in `exposedBy` breaks, all of it. */
-export const raftFlaws: readonly Flaw[] = [
+/** In the order of the paper; `breaks` is what the flaw's run breaks, all of it. */
+export const raftFlaws = defineFlaws([
   {
     id: 'fixed-timeout',
     title: 'Everyone waits equally long',
     rule: 'Election timeouts are random, so that split votes are rare and soon over.',
     source: 'Raft §5.2',
     breaks: ['leader-elected'],
-    exposedBy: 'fixed-timeout',
   },
   {
     id: 'forget-vote',
@@ -17,7 +16,6 @@ export const raftFlaws: readonly Flaw[] = [
     rule: 'A vote is on stable storage before it is given, so that a crash cannot make it two.',
     source: 'Raft §5.2, figure 2',
     breaks: ['one-vote-a-term', 'election-safety'],
-    exposedBy: 'forget-vote',
   },
   {
     id: 'no-up-to-date-check',
@@ -25,7 +23,6 @@ export const raftFlaws: readonly Flaw[] = [
     rule: 'A vote goes only to a candidate whose log is at least as up to date as the voter’s.',
     source: 'Raft §5.4.1',
     breaks: ['leader-completeness', 'state-machine-safety', 'acknowledged-survives'],
-    exposedBy: 'no-up-to-date-check',
   },
   {
     id: 'no-consistency-check',
@@ -33,7 +30,6 @@ export const raftFlaws: readonly Flaw[] = [
     rule: 'A follower refuses entries unless it has the one before them, with the same term.',
     source: 'Raft §5.3',
     breaks: ['log-matching', 'state-machine-safety'],
-    exposedBy: 'no-consistency-check',
   },
   {
     id: 'leader-drops-entries',
@@ -41,7 +37,6 @@ export const raftFlaws: readonly Flaw[] = [
     rule: 'A leader keeps its whole log, also what it does not yet know to be committed.',
     source: 'Raft §5.3, figure 3',
     breaks: ['leader-append-only', 'leader-completeness', 'state-machine-safety', 'acknowledged-survives'],
-    exposedBy: 'leader-drops-entries',
   },
   {
     id: 'commit-without-majority',
@@ -49,7 +44,6 @@ export const raftFlaws: readonly Flaw[] = [
     rule: 'An entry is committed once a majority has it.',
     source: 'Raft §5.3',
     breaks: ['committed-on-majority', 'leader-completeness', 'state-machine-safety', 'acknowledged-survives'],
-    exposedBy: 'commit-without-majority',
   },
   {
     id: 'commit-old-terms',
@@ -75,4 +69,4 @@ export const raftFlaws: readonly Flaw[] = [
     breaks: ['reads-in-order'],
     exposedBy: 'session-forgotten',
   },
-];
+]);

@@ -1,7 +1,5 @@
 /** The knobs of Raft; durations in µs. */
-import { CLIENT_OPTIONS, defineOptions } from '../../sim/define/options.ts';
-
-const MS = 1000;
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../sim/define/options.ts';
 
 export type ReadPolicy = 'log' | 'read-index' | 'lease' | 'leader-local' | 'pinned-follower' | 'any-follower';
 

@@ -1,14 +1,13 @@
 /** Rules that can be left out, to see which claim falls. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const stormFlaws: readonly Flaw[] = [
+export const stormFlaws = defineFlaws([
   {
     id: 'no-back-off',
     title: 'No back-off',
     rule: 'A sender waits longer before each retry, up to a maximum.',
     source: 'Jacobson 1988; Brooker 2015',
     breaks: ['recovers'],
-    exposedBy: 'no-back-off',
   },
   {
     id: 'no-limit',
@@ -16,7 +15,6 @@ export const stormFlaws: readonly Flaw[] = [
     rule: 'A request that arrives at a full queue is dropped.',
     source: 'Kleppmann 2017, ch. 8, “Network congestion and queueing”',
     breaks: ['queue-bounded'],
-    exposedBy: 'no-limit',
   },
   {
     id: 'overwrite',
@@ -24,6 +22,5 @@ export const stormFlaws: readonly Flaw[] = [
     rule: 'A request that leaves the queue without a reply is counted as dropped.',
     source: 'Conservation of requests',
     breaks: ['conservation'],
-    exposedBy: 'overwrite',
   },
-];
+]);

@@ -1,11 +1,12 @@
 /** The protocol one copies: each process pings the next one in a ring and counts the rounds. */
 
 import { defineProtocol } from '../../sim/define/define-protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 import { wholeNumber } from '../../sim/define/initial.ts';
 import { kind } from '../../sim/define/kind.ts';
 import { readRuns } from '../../sim/define/runs.ts';
 import { pinger } from './machine.ts';
-import { messages } from './messages.ts';
+import { messages, steps } from './messages.ts';
 import { roundsGrow, unanswered } from './monitors.ts';
 import { options } from './state.ts';
 
@@ -24,18 +25,18 @@ export const skeleton = defineProtocol({
     }),
   },
   messages,
+  steps,
   options,
   always: [roundsGrow],
   sometimes: [unanswered],
-  flaws: [
+  flaws: defineFlaws([
     {
       id: 'forget-count',
       title: 'Forget the count',
       rule: 'The round is on stable storage before its ping is sent.',
       source: 'Lightcone',
       breaks: ['rounds-grow'],
-      exposedBy: 'forget-count',
     },
-  ],
+  ]),
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

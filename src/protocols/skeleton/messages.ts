@@ -2,7 +2,8 @@
  * What the processes say to each other. Copy this file first: the messages of an algorithm are its grammar.
  * Payloads are types, not interfaces, so that the compiler knows them to be JSON.
  */
-import { type EventsOf, message, senderOf } from '../../sim/define/messages.ts';
+import { type EventsOf, message } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 
 type Ping = { readonly round: number };
 
@@ -14,4 +15,9 @@ export const messages = {
 
 /** What a process receives: a type, who sent it, what it carries. */
 export type PingEvent = EventsOf<typeof messages>;
-export const send = senderOf(messages);
+
+/** What a process records in the timeline, as sentences: `decide: (who: ProcessId, { value }: Decision) => …`. */
+export const steps = {};
+
+/** Here are also `step`, to record one, and `stepOf` and `messageOf`, to read the trace. */
+export const { send } = vocabularyOf(messages, steps);

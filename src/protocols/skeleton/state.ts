@@ -1,10 +1,8 @@
 /** What one process knows, and its rules as plain functions: state in, state and effects out. */
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type PingEvent, send } from './messages.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   interval: {

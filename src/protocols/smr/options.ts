@@ -1,8 +1,6 @@
 /** The knobs of state machine replication, and whatever a replica is started with. */
-import { CLIENT_OPTIONS, defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { ProcessInput } from '../../sim/protocol.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   catchUp: {

@@ -1,7 +1,8 @@
 /** Segments, told apart by what they are for, and the steps that the ends record. */
 import { inMs } from '../../base/words.ts';
-import { type EventsOf, message, senderOf, stepperOf } from '../../sim/define/messages.ts';
-import { readerOf, type StepsOf } from '../../sim/define/reader.ts';
+import { type EventsOf, message } from '../../sim/define/messages.ts';
+import type { StepsOf } from '../../sim/define/reader.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ClockReading, Tone } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
@@ -75,16 +76,13 @@ export type SegmentEvent = EventsOf<typeof messages> & Timed;
 export type OwnEvent = Timed & { readonly type: 'retransmit' | 'persist' | 'read' | 'close' };
 export type TcpEvent = SegmentEvent | OwnEvent;
 
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
-
-const reader = readerOf(messages, steps);
-export const { messageOf } = reader;
+const vocabulary = vocabularyOf(messages, steps);
+export const { send, step, messageOf } = vocabulary;
 export type TcpStep = StepsOf<typeof steps>;
 
 /** Steps of the ends themselves: a reliable transport under them has segments and deliveries as well. */
 export function stepOf(event: TraceEvent): TcpStep | undefined {
-  return own(reader.stepOf(event));
+  return own(vocabulary.stepOf(event));
 }
 
 function own(step: TcpStep | undefined): TcpStep | undefined {
@@ -104,7 +102,7 @@ export function stepsNamed<Name extends TcpStep['name']>(
   const found: Named<Name>[] = [];
   const isNamed = (step: TcpStep | undefined): step is Named<Name> => step?.name === name;
   for (let id = 0; id < events; id += 1) {
-    const step = own(reader.stepAt(trace, id));
+    const step = own(vocabulary.stepAt(trace, id));
     if (isNamed(step) && (process === undefined || process === step.process)) found.push(step);
   }
   return found;

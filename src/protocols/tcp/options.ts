@@ -1,7 +1,6 @@
 /** The options of a connection; durations in µs. */
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 
-const MS = 1000;
 const MINUTE = 60_000 * MS;
 
 /** From 0 to ten minutes, where nothing else is said; given in ms. */

@@ -2,6 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import { roundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
+import { MS } from '../../sim/define/options.ts';
 import { resolveOptions } from '../../sim/resolve-options.ts';
 import type { Micros } from '../../sim/scenario.ts';
 import { LineChart } from '../../views/chart/line-chart.tsx';
@@ -21,7 +22,6 @@ import styles from './figures.module.css';
 import { outcomesOf, type RequestOutcome } from './outcomes.ts';
 import { Truth } from './truth.tsx';
 
-const MS = 1000;
 /** Requests shown: the last ones. */
 const MOST = 4;
 const HEAD = 26;

@@ -1,14 +1,13 @@
 /** Rules that can be left out, to see which claim falls. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'timeout-means-failure',
     title: 'Report a timeout as a failure',
     rule: 'After a timeout the outcome of a request is unknown, and the client says so.',
     source: 'Kleppmann 2017, ch. 8, “Unreliable Networks”',
     breaks: ['failed-means-not-done'],
-    exposedBy: 'timeout-means-failure',
   },
   {
     id: 'wait-for-ever',
@@ -16,6 +15,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'A client waits for a reply no longer than its timeout.',
     source: 'Kleppmann 2017, ch. 8, “Timeouts and Unbounded Delays”',
     breaks: ['silence-noticed'],
-    exposedBy: 'wait-for-ever',
   },
-];
+]);

@@ -1,8 +1,6 @@
 /** The options of client and server. */
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { ProcessInput } from '../../sim/protocol.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   timeout: {

@@ -2,12 +2,10 @@
 import { setup } from 'xstate';
 import { action } from '../../sim/actor.ts';
 import { kind } from '../../sim/define/kind.ts';
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { send, step, type TimingEvent } from './messages.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   interval: {

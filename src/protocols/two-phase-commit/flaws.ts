@@ -1,14 +1,13 @@
 /** One rule left out at a time. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'forget-vote',
     title: 'Votes in memory only',
     rule: 'A participant writes its yes to stable storage before it sends it.',
     source: 'Gray 1978, §5.8.3',
     breaks: ['atomicity'],
-    exposedBy: 'forget-vote',
   },
   {
     id: 'forget-decision',
@@ -16,7 +15,6 @@ export const flaws: readonly Flaw[] = [
     rule: 'The coordinator writes a commit to stable storage before it tells anybody.',
     source: 'Mohan, Lindsay, Obermarck 1986, §3',
     breaks: ['atomicity'],
-    exposedBy: 'forget-decision',
   },
   {
     id: 'guess-when-in-doubt',
@@ -24,7 +22,6 @@ export const flaws: readonly Flaw[] = [
     rule: 'A participant that has voted yes waits until somebody tells it the outcome.',
     source: 'Bernstein, Hadzilacos, Goodman 1987, §7.4',
     breaks: ['atomicity'],
-    exposedBy: 'guess-when-in-doubt',
   },
   {
     id: 'ignore-a-no',
@@ -32,6 +29,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'The coordinator commits only where every vote is yes.',
     source: 'Bernstein, Hadzilacos, Goodman 1987, §7.3, AC3',
     breaks: ['commit-needs-all', 'atomicity'],
-    exposedBy: 'ignore-a-no',
   },
-];
+]);

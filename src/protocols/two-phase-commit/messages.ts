@@ -1,6 +1,6 @@
 /** What coordinator and participants say to each other (Gray 1978, §5.8.3; presumed abort: Mohan, Lindsay, Obermarck 1986, §3). */
-import { type EventsOf, message, senderOf, stepperOf } from '../../sim/define/messages.ts';
-import { readerOf } from '../../sim/define/reader.ts';
+import { type EventsOf, message } from '../../sim/define/messages.ts';
+import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 
 export type Outcome = 'commit' | 'abort';
@@ -44,6 +44,4 @@ export const steps = {
 
 export type CommitEvent = EventsOf<typeof messages>;
 export type Of<Type extends CommitEvent['type']> = Extract<CommitEvent, { type: Type }>;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
-export const { messageOf, stepAt } = readerOf(messages, steps);
+export const { send, step, messageOf, stepAt } = vocabularyOf(messages, steps);

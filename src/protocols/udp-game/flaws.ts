@@ -1,16 +1,15 @@
 /** Rules that can be left out. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
 export const SOURCE = 'Vitillo 2021, §2.5 (custom protocols)';
 
-export const flaws: readonly Flaw[] = [
+export const flaws = defineFlaws([
   {
     id: 'show-what-arrives',
     title: 'Show every snapshot that arrives',
     rule: 'A snapshot that is older than the one on the screen is dropped.',
     source: SOURCE,
     breaks: ['never-back'],
-    exposedBy: 'show-what-arrives',
   },
   {
     id: 'wait-for-each',
@@ -18,6 +17,5 @@ export const flaws: readonly Flaw[] = [
     rule: 'A player does not wait for a missing snapshot: a newer one takes its place.',
     source: SOURCE,
     breaks: ['goes-on'],
-    exposedBy: 'wait-for-each',
   },
-];
+]);

@@ -1,14 +1,13 @@
 /** Rules of vector clocks that can be left out, one at a time. */
-import type { Flaw } from '../../sim/protocol.ts';
+import { defineFlaws } from '../../sim/define/flaws.ts';
 
-export const vectorFlaws: readonly Flaw[] = [
+export const vectorFlaws = defineFlaws([
   {
     id: 'no-increment-on-receipt',
     title: 'Do not count receive events',
     rule: 'A receive event counts too: the receiver takes the larger of each counter, then adds 1 to its own.',
     source: 'Mattern 1989, vector time',
     breaks: ['before-is-less', 'less-is-before'],
-    exposedBy: 'no-increment-on-receipt',
   },
   {
     id: 'forget-vector',
@@ -16,6 +15,5 @@ export const vectorFlaws: readonly Flaw[] = [
     rule: 'The vector is kept on disk, so that no counter goes back after a restart.',
     source: 'Mattern 1989, vector time',
     breaks: ['before-is-less', 'less-is-before'],
-    exposedBy: 'forget-vector',
   },
-];
+]);

@@ -2,7 +2,8 @@
 import type { OptionDefinition } from '../protocol.ts';
 import type { Range } from '../scenario.ts';
 
-const MS = 1000;
+/** A millisecond in µs, the unit of all durations. */
+export const MS = 1000;
 
 type Common = Pick<OptionDefinition, 'title' | 'hint' | 'dial' | 'formerly'> & { readonly perProcess?: boolean };
 type Bounds = { readonly min?: number; readonly max?: number };
