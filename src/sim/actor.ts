@@ -13,6 +13,20 @@ export { assign, setup } from 'xstate';
 
 export type { Effect, ProcessEvent } from './machine.ts';
 
+/** State in, state and effects out. A rule names the event that it takes; the chart says when it is applied. */
+type Rule<Context> = (context: Context, event: never) => Outcome<Context>;
+
+/** Fits only a chart that has this context. */
+export type Action<Context> = (given: { readonly context: Context }) => void;
+
+/** The `actions` of a chart: rules over one state, by name. */
+export function actions<Context, Name extends string>(
+  rules: Readonly<Record<Name, Rule<Context>>>,
+): Record<NoInfer<Name>, Action<Context>> {
+  const made = Object.entries<Rule<Context>>(rules).map(([name, rule]) => [name, action(rule)]);
+  return Object.fromEntries(made);
+}
+
 /**
  * A chart's action made of a pure function: state in, state and effects out. The effects become named actions of the
  * chart, in their order, after the state has been adopted. It resolves itself the way XState's own actions do; through
@@ -20,13 +34,12 @@ export type { Effect, ProcessEvent } from './machine.ts';
  */
 export function action<Context, Event>(
   compute: (context: Context, event: Event) => readonly [Context, readonly Effect[]],
-): never {
+): Action<Context> {
   const resolve = (_: unknown, snapshot: Snapshot, { context, event }: { context: Context; event: Event }) => {
     const [next, effects] = compute(context, event);
     return [next === context ? snapshot : { ...snapshot, context: next }, undefined, effects];
   };
-  const action = Object.assign(() => {}, { type: 'lightcone.acting', resolve, compute });
-  return action as never; // XState's types want each action declared; effects are data here
+  return Object.assign(() => {}, { type: 'lightcone.acting', resolve, compute });
 }
 
 /** Makes charts several times as fast. The first run of the page begins without (docs/adr/0015), and goes on with it. */

@@ -1,6 +1,6 @@
 /** A general as a statechart: it commands or listens, round after round, and decides when the last has ended. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { GeneralEvent } from './messages.ts';
 import type { GeneralInput } from './options.ts';
 import { commands, createState, decide, type General, order, receive, relay } from './state.ts';
@@ -14,7 +14,7 @@ const chart = setup({
     commands: ({ context }) => commands(context),
     lastRound: ({ context }) => context.round === context.depth,
   },
-  actions: { order: action(order), receive: action(receive), relay: action(relay), decide: action(decide) },
+  actions: actions({ order, receive, relay, decide }),
 });
 
 const listening = { Order: { actions: 'receive' }, Relay: { actions: 'receive' } } as const;

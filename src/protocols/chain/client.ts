@@ -3,7 +3,7 @@ import type { Effect } from '../../sim/actor.ts';
 import { type ClientState, retryingClient } from '../../sim/define/retrying-client.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type Configuration, chainOf, headOf, isController, tailOf, UNCONFIGURED } from './configuration.ts';
-import { type PayloadIn, send } from './messages.ts';
+import { type messages, send } from './messages.ts';
 
 interface Memory {
   /** Its place among the clients: they are spread over the chain. */
@@ -17,15 +17,15 @@ export function chainClient(readsAnywhere: boolean) {
   const isNews = (configuration: Configuration, { memory }: Client) => configuration.epoch > memory.configuration.epoch;
   const learn = (client: Client, configuration: Configuration) =>
     isNews(configuration, client) ? { ...client.memory, configuration } : client.memory;
-  return retryingClient<Memory>({
+  return retryingClient<Memory, typeof messages>({
     memory: ({ id, clients }) => ({ number: clients.indexOf(id), configuration: UNCONFIGURED }),
     ask: (client) => ask(client, readsAnywhere),
     replies: {
       Reply: {
-        isAnswer: ({ done }: PayloadIn<'Reply'>) => done,
-        redirects: (reply: PayloadIn<'Reply'>, client) => !reply.done && isNews(reply.configuration, client),
-        learn: (client, reply: PayloadIn<'Reply'>) => (reply.done ? client.memory : learn(client, reply.configuration)),
-        result: (reply: PayloadIn<'Reply'>) => (reply.done ? reply.result : null),
+        isAnswer: ({ done }) => done,
+        redirects: (reply, client) => !reply.done && isNews(reply.configuration, client),
+        learn: (client, reply) => (reply.done ? client.memory : learn(client, reply.configuration)),
+        result: (reply) => (reply.done ? reply.result : null),
       },
       // The control plane tells of a new chain: what is under way is asked of whom it names.
       Configure: { redirects: isNews, learn },

@@ -1,6 +1,6 @@
 /** A server of the chain as a statechart: its states are its places, which the control plane gives it. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Snapshot } from '../../sim/protocol.ts';
 import { adopt, announce, handleAlive, handleFetch, handleState, isNewer, sendHeartbeat } from './membership.ts';
@@ -24,23 +24,23 @@ const GUARDS = {
   isRead: ({ event }: At) => event.type === 'Request' && event.payload.op === 'read',
 };
 
-const ACTIONS = {
-  announce: action(announce),
-  sendHeartbeat: action(sendHeartbeat),
-  adopt: action(adopt),
-  handleAlive: action(handleAlive),
-  orderWrite: action(orderWrite),
-  redirect: action((state: ServerState, event: Of<'Request'>): Outcome => [state, redirect(state, event)]),
-  serveRead: action(serveRead),
-  handleUpdate: action(handleUpdate),
-  handleAck: action(handleAck),
-  handleAttach: action(handleAttach),
-  handleAttached: action(handleAttached),
-  handleFetch: action(handleFetch),
-  handleState: action(handleState),
-  handleQuery: action(handleQuery),
-  handleVersion: action(handleVersion),
-};
+const ACTIONS = actions({
+  announce,
+  sendHeartbeat,
+  adopt,
+  handleAlive,
+  orderWrite,
+  redirect: (state: ServerState, event: Of<'Request'>): Outcome => [state, redirect(state, event)],
+  serveRead,
+  handleUpdate,
+  handleAck,
+  handleAttach,
+  handleAttached,
+  handleFetch,
+  handleState,
+  handleQuery,
+  handleVersion,
+});
 
 function serverMachine(readsAnywhere: boolean) {
   const chart = setup({

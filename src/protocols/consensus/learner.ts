@@ -1,6 +1,6 @@
 /** A learner counts what acceptors have accepted, and asks for it where messages were lost. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { those } from './cast.ts';
@@ -46,11 +46,11 @@ const chart = setup({
   types: {} as { context: Learner; events: Of<'Accepted' | 'Decided'>; input: ConsensusInput<Stable> },
   delays: { poll: ({ context }) => context.poll },
   guards: { isDecided: ({ context }) => context.decided !== null },
-  actions: {
-    countAccepted: action(countAccepted),
-    learnDecision: action((state: Learner, { payload }: Of<'Decided'>) => decide(state, payload)),
-    askAgain: action((state: Learner): Outcome<Learner> => [state, state.asked.map((to) => send(to, 'Ask', {}))]),
-  },
+  actions: actions({
+    countAccepted,
+    learnDecision: (state: Learner, { payload }: Of<'Decided'>) => decide(state, payload),
+    askAgain: (state: Learner): Outcome<Learner> => [state, state.asked.map((to) => send(to, 'Ask', {}))],
+  }),
 });
 
 export const learner = chart.createMachine({

@@ -1,6 +1,6 @@
 /** A proposer: it takes a client's value, asks for promises, and proposes the value that the promises leave it. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import { drawWithin } from '../../sim/randomness.ts';
 import type { ProcessId, Range } from '../../sim/scenario.ts';
@@ -165,28 +165,24 @@ const chart = setup({
       (event.type === 'Promise' || event.type === 'Refuse' || event.type === 'Accepted') &&
       isSame(event.payload.ballot, context.ballot),
   },
-  actions: {
-    handleRequest: action(handleRequest),
-    prepare: action(prepare),
-    handlePromise: action(handlePromise),
-    propose: action(propose),
-    countAccepted: action(countAccepted),
+  actions: actions({
+    handleRequest,
+    prepare,
+    handlePromise,
+    propose,
+    countAccepted,
     // Somebody has promised a higher ballot: this one is given up.
-    handleRefuse: action(
-      (state: Proposer, { payload: { promised } }: Of<'Refuse'>): Next => [
-        { ...state, highestRound: Math.max(state.highestRound, promised.round) },
-        [],
-      ],
-    ),
-    announceDecision: action(announceDecision),
-    learnDecision: action((state: Proposer, { payload }: Of<'Decided'>) => decide(state, payload)),
-    tellDecision: action(
-      (state: Proposer, { from }: Of<'Ask'>): Next => [
-        state,
-        state.decided === null ? [] : [send(from, 'Decided', state.decided)],
-      ],
-    ),
-  },
+    handleRefuse: (state: Proposer, { payload: { promised } }: Of<'Refuse'>): Next => [
+      { ...state, highestRound: Math.max(state.highestRound, promised.round) },
+      [],
+    ],
+    announceDecision,
+    learnDecision: (state: Proposer, { payload }: Of<'Decided'>) => decide(state, payload),
+    tellDecision: (state: Proposer, { from }: Of<'Ask'>): Next => [
+      state,
+      state.decided === null ? [] : [send(from, 'Decided', state.decided)],
+    ],
+  }),
 });
 
 export const proposer = chart.createMachine({

@@ -2,9 +2,9 @@
 import { retryingClient } from '../../sim/define/retrying-client.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { AUTHORITY, isResolver } from './cast.ts';
-import { type Result, send } from './messages.ts';
+import { type messages, send } from './messages.ts';
 
-export const client = retryingClient<{ readonly resolver: ProcessId }>({
+export const client = retryingClient<{ readonly resolver: ProcessId }, typeof messages>({
   memory({ id, processes, clients }) {
     const resolvers = processes.filter(isResolver);
     return { resolver: resolvers[clients.indexOf(id) % resolvers.length] ?? '' };
@@ -17,7 +17,7 @@ export const client = retryingClient<{ readonly resolver: ProcessId }>({
     ];
   },
   replies: {
-    Result: { result: ({ value }: Result) => value, failed: ({ status }: Result) => status === 'failed' },
+    Result: { result: ({ value }) => value, failed: ({ status }) => status === 'failed' },
     Updated: {},
   },
 });

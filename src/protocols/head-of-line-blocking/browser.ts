@@ -4,7 +4,7 @@
  */
 import { setup } from 'xstate';
 import { Queue } from '../../base/queue.ts';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { cancelTimer, invoke, type Operation, respond, startTimer } from '../../sim/define/effects.ts';
 import type { Effect, Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -151,23 +151,23 @@ const chart = setup({
     hasNext: ({ context }) => context.queue.length > 0,
     isLoaded: ({ context }) => context.complete.length > context.resources,
   },
-  actions: {
-    enqueue: action((state: Browser, { operation }: Ask): Next<Browser> => {
+  actions: actions({
+    enqueue: (state: Browser, { operation }: Ask): Next<Browser> => {
       return [{ ...state, queue: state.queue.push(operation) }, []];
-    }),
-    begin: action(begin),
-    requestAgain: action((state: Browser, { get }: RequestTimeout): Next<Browser> => {
+    },
+    begin,
+    requestAgain: (state: Browser, { get }: RequestTimeout): Next<Browser> => {
       return [state, get.load === state.load ? transmitGet(state, get) : []];
-    }),
-    handleGetAck: action(handleGetAck),
-    handleData: action(handleData),
-    acknowledge: action((state: Browser, event: Of<'Data'>): Next<Browser> => [state, [ackOf(event)]]),
-    finish: action((state: Browser): Next<Browser> => [state, [respond(`${state.complete.length} resources`)]]),
-    giveUp: action((state: Browser): Next<Browser> => {
+    },
+    handleGetAck,
+    handleData,
+    acknowledge: (state: Browser, event: Of<'Data'>): Next<Browser> => [state, [ackOf(event)]],
+    finish: (state: Browser): Next<Browser> => [state, [respond(`${state.complete.length} resources`)]],
+    giveUp: (state: Browser): Next<Browser> => {
       const told = step('give-up', { load: state.load, complete: state.complete.length });
       return [state, [told, respond(null, 'fail')]];
-    }),
-  },
+    },
+  }),
 });
 
 export const browser = chart.createMachine({

@@ -4,7 +4,7 @@
  */
 import { setup } from 'xstate';
 import { own } from '../../base/own.ts';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
 import type { Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -159,12 +159,12 @@ const chart = setup({
   types: {} as { context: Server; events: HttpEvent | Retransmit; input: HttpInput },
   delays: { pace: ({ context }) => context.pace },
   guards: { hasToSend: ({ context }) => hasToSend(context), hasNothing: ({ context }) => !hasToSend(context) },
-  actions: {
-    handleGet: action(handleGet),
-    handleAck: action(handleAck),
-    retransmit: action((state: Server, { packet }: Retransmit) => declareLost(state, (one) => nameOf(one) === packet)),
-    transmit: action(transmit),
-  },
+  actions: actions({
+    handleGet,
+    handleAck,
+    retransmit: (state: Server, { packet }: Retransmit) => declareLost(state, (one) => nameOf(one) === packet),
+    transmit,
+  }),
 });
 
 export const server = chart.createMachine({

@@ -1,6 +1,6 @@
 /** A holder as a statechart: waiting, asking, holding; and while holding three things at once. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import {
   ask,
   askForMore,
@@ -53,23 +53,23 @@ const chart = setup({
     mayWrite: ({ context, event }) => !context.options.recheck || isValid(context, clockOf(event)),
     heldLongEnough: ({ context, event }) => heldLongEnough(context, clockOf(event)),
   },
-  actions: {
-    ask: action(ask),
-    takeHold: action(takeHold),
-    wait: action(wait),
-    turn: action(turn),
-    extend: action(extend),
-    askForMore: action(askForMore),
-    lose: action(lose),
-    giveBack: action(giveBack),
-    findItOver: action((context: HolderContext): HolderOutcome => {
+  actions: actions({
+    ask,
+    takeHold,
+    wait,
+    turn,
+    extend,
+    askForMore,
+    lose,
+    giveBack,
+    findItOver: (context: HolderContext): HolderOutcome => {
       const [lost, effects] = lose(context);
       return [lost, [looked(context, false), ...effects]];
-    }),
-    begin: action(begin),
-    take: action(take),
-    write: action(write),
-  },
+    },
+    begin,
+    take,
+    write,
+  }),
 });
 
 export const holderMachine = chart.createMachine({

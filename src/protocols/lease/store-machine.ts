@@ -1,10 +1,12 @@
 /** The store as a statechart: alone, where the lease is free or held and ends by itself, or as a member of a Raft group. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { assert } from '../../base/assert.ts';
+import { actions } from '../../sim/actor.ts';
+import type { Outcome } from '../../sim/protocol.ts';
 import type { RaftMessage, RaftTimer } from '../raft/embedded.ts';
 import { storesOf } from './cast.ts';
 import { createGroup, type GroupContext, look, openGroup, passToRaft, serve } from './group.ts';
-import type { Acquire, From, Release, Renew, StoreEvent } from './messages.ts';
+import type { Acquire, From, Renew, StoreEvent } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 import {
   createStore,
@@ -24,9 +26,12 @@ import {
 /** Local µs between two looks of a group at the end of the lease. */
 const LOOK = 25_000;
 
+type Context = StoreContext | GroupContext;
+type Rule<State, Event> = (context: State, event: Event) => Outcome<State>;
+
 const chart = setup({
   types: {} as {
-    context: StoreContext | GroupContext;
+    context: Context;
     events: StoreEvent | RaftMessage | RaftTimer;
     input: LeaseInput<Record<string, never>>;
   },
@@ -38,28 +43,40 @@ const chart = setup({
     isHeldUnder: ({ context, event }) =>
       (event.type === 'Renew' || event.type === 'Release') &&
       !isOver(alone(context), event) &&
-      isHeldUnder(alone(context), event as From<'Renew' | 'Release', Release>),
+      isHeldUnder(alone(context), event),
     isOver: ({ context, event }) => isOver(alone(context), event),
     ends: ({ context }) => !alone(context).neverExpires,
     isGroup: ({ context }) => context.part === 'group',
   },
-  actions: {
-    grant: action(upToDate<From<'Acquire', Acquire>>(grant)),
-    repeatOrDeny: action(upToDate<From<'Acquire', Acquire>>(repeatOrDeny)),
-    renew: action(renew),
-    denyRenewal: action(upToDate<From<'Renew', Renew>>(denyRenewal)),
-    release: action(release),
-    expire: action(expire),
-    open: action(openGroup),
-    passToRaft: action(passToRaft),
-    serve: action(serve),
-    look: action(look),
-  },
+  actions: actions({
+    grant: ofStore(upToDate<From<'Acquire', Acquire>>(grant)),
+    repeatOrDeny: ofStore(upToDate<From<'Acquire', Acquire>>(repeatOrDeny)),
+    renew: ofStore(renew),
+    denyRenewal: ofStore(upToDate<From<'Renew', Renew>>(denyRenewal)),
+    release: ofStore(release),
+    expire: ofStore(expire),
+    open: ofGroup(openGroup),
+    passToRaft: ofGroup(passToRaft),
+    serve: ofGroup(serve),
+    look: ofGroup(look),
+  }),
 });
 
 /** In the states of a single store the context is that of one. */
-function alone(context: StoreContext | GroupContext): StoreContext {
-  return context as StoreContext;
+function alone(context: Context): StoreContext {
+  assert(context.part === 'store', 'a member of a group is in a state of a single store');
+  return context;
+}
+
+function ofStore<Event>(rule: Rule<StoreContext, Event>): Rule<Context, Event> {
+  return (context, event) => rule(alone(context), event);
+}
+
+function ofGroup<Event>(rule: Rule<GroupContext, Event>): Rule<Context, Event> {
+  return (context, event) => {
+    assert(context.part === 'group', 'a single store is in the state of a member');
+    return rule(context, event);
+  };
 }
 
 export const storeMachine = chart.createMachine({

@@ -1,6 +1,6 @@
 /** One chart for both parts: a server replies to one request after the other, a client asks, listens and corrects. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { slewClock } from '../../sim/define/effects.ts';
 import type { NtpEvent } from './messages.ts';
 import {
@@ -30,14 +30,14 @@ const chart = setup({
     isLast: ({ context, event }) => event.type === 'Reply' && isLast(context, event),
     isAwaited: ({ context, event }) => event.type === 'Reply' && isAwaited(context, event),
   },
-  actions: {
-    enqueue: action(enqueue),
-    reply: action(reply),
-    poll: action(poll),
-    handleReply: action(handleReply),
-    decide: action(decide),
-    endSlew: action((state: NtpState) => [state, [slewClock(0)]]),
-  },
+  actions: actions({
+    enqueue,
+    reply,
+    poll,
+    handleReply,
+    decide,
+    endSlew: (state: NtpState) => [state, [slewClock(0)]],
+  }),
 });
 
 export const ntpProcess = chart.createMachine({

@@ -1,6 +1,6 @@
 /** A process of the group: it is a member only while a majority hears it. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { MemberEvent } from './messages.ts';
 import type { MemberInput } from './options.ts';
 import * as rules from './state.ts';
@@ -15,14 +15,14 @@ const chart = setup({
     isDeclaredDead: ({ context, event }) =>
       event.type === 'Heartbeat' && rules.isDeclaredDead(rules.handleHeartbeat(context, event)[0]),
   },
-  actions: {
-    start: action(rules.start),
-    heartbeat: action(rules.heartbeat),
-    handleHeartbeat: action(rules.handleHeartbeat),
-    handleAck: action(rules.handleAck),
-    rejoin: action(rules.rejoin),
-    work: action(rules.work),
-  },
+  actions: actions({
+    start: rules.start,
+    heartbeat: rules.heartbeat,
+    handleHeartbeat: rules.handleHeartbeat,
+    handleAck: rules.handleAck,
+    rejoin: rules.rejoin,
+    work: rules.work,
+  }),
 });
 
 const asksToJoin = chart.createStateConfig({

@@ -3,7 +3,7 @@
 import { type ClientState, nextServer, retryingClient } from '../../sim/define/retrying-client.ts';
 import { drawWithin } from '../../sim/randomness.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
-import { type Command, type Reply, send, step } from './messages.ts';
+import { type Command, type messages, send, step } from './messages.ts';
 
 interface Memory {
   /** The server that answered last, and so is asked first next time; then the one that this try began with. */
@@ -37,7 +37,7 @@ function commandOf({ current, id, request, memory, options, flaws }: Client): Co
   return { op, key, value, expected, client: id, request, ...(session ? { after: memory.seen } : {}) };
 }
 
-export const raftClient = retryingClient<Memory>({
+export const raftClient = retryingClient<Memory, typeof messages>({
   memory: ({ processes, clients, id, stable }) => {
     const own = processes[clients.indexOf(id) % processes.length] ?? '';
     return { server: own, pinned: own, seen: stable?.seen ?? 0 };
@@ -55,16 +55,16 @@ export const raftClient = retryingClient<Memory>({
       : { ...memory, server: nextServer(servers, memory.server) },
   replies: {
     Reply: {
-      isAnswer: (reply: Reply) => reply.done,
-      redirects: (reply: Reply, { request }) => !reply.done && reply.request === request && (reply.leader ?? false),
-      learn: (client, reply: Reply, from) => {
+      isAnswer: (reply) => reply.done,
+      redirects: (reply, { request }) => !reply.done && reply.request === request && (reply.leader ?? false),
+      learn: (client, reply, from) => {
         const { memory, request } = client;
         if (!reply.done || reply.request !== request || client.current === null) return memory;
         const server = isFromFollower(client) ? memory.server : from;
         return { ...memory, server, seen: Math.max(memory.seen, reply.index ?? 0) };
       },
-      result: (reply: Reply) => (reply.done ? reply.result : null),
-      tell: (reply: Reply, { current }) =>
+      result: (reply) => (reply.done ? reply.result : null),
+      tell: (reply, { current }) =>
         reply.done && reply.index !== undefined ? [step('seen', { index: reply.index, op: current?.op ?? '' })] : [],
     },
   },

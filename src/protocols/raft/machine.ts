@@ -1,6 +1,6 @@
 /** A Raft process as a statechart: roles are states, the rules of figure 2 are its guards and actions. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import {
   becomeLeader,
   countVote,
@@ -36,26 +36,23 @@ const chart = setup({
     isPromised: ({ context, event }) => isPromised(context, event),
     makesMajority: ({ context, event }) => event.type === 'RequestVoteReply' && winsWith(context, event),
   },
-  actions: {
-    startElection: action(startElection),
-    handleRequestVote: action(handleRequestVote),
-    countVote: action(countVote),
-    becomeLeader: action((context: RaftContext, event: Of<'RequestVoteReply'>) =>
+  actions: actions({
+    startElection,
+    handleRequestVote,
+    countVote,
+    becomeLeader: (context: RaftContext, event: Of<'RequestVoteReply'>) =>
       becomeLeader(countVote(context, event)[0], event),
-    ),
-    enterTerm: action(
-      (context: RaftContext, event: Of<'RequestVoteReply' | 'AppendEntriesReply'>): Outcome => [
-        enterTerm(context, event.payload.term),
-        [],
-      ],
-    ),
-    appendEntries: action(appendEntries),
-    refuseEntries: action(refuseEntries),
-    sendHeartbeats: action(broadcast),
-    handleAppendEntriesReply: action(handleAppendEntriesReply),
-    serveRequest: action(serveRequest),
-    redirect: action(redirect),
-  },
+    enterTerm: (context: RaftContext, event: Of<'RequestVoteReply' | 'AppendEntriesReply'>): Outcome => [
+      enterTerm(context, event.payload.term),
+      [],
+    ],
+    appendEntries,
+    refuseEntries,
+    sendHeartbeats: broadcast,
+    handleAppendEntriesReply,
+    serveRequest,
+    redirect,
+  }),
 });
 
 export const raftProcess = chart.createMachine({

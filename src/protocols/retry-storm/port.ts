@@ -3,7 +3,7 @@
  * What comes while the queue is full is dropped without a word, as a switch does (Kleppmann 2017, ch. 8, figure 8-2).
  */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { Micros, ProcessId } from '../../sim/scenario.ts';
 import { type Of, type Request, send, step } from './messages.ts';
@@ -57,10 +57,7 @@ const chart = setup({
     hasWork: ({ context }) => context.queue.length > 0,
     hasMore: ({ context }) => context.queue.length > 1,
   },
-  actions: {
-    accept: action(accept),
-    serve: action(serve),
-  },
+  actions: actions({ accept, serve }),
 });
 
 export const port = chart.createMachine({

@@ -4,7 +4,7 @@
  * records each change of its state as a change of role.
  */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { PingEvent } from './messages.ts';
 import { answer, createState, endsRound, type PingInput, type PingState, ping, rest } from './state.ts';
 
@@ -14,7 +14,7 @@ const chart = setup({
   // A delay that is a matter of chance is drawn by address: `drawWithin(seed, `${id}/interval/${round}`, range)`.
   delays: { interval: ({ context }) => context.interval },
   guards: { endsRound: ({ context, event }) => endsRound(context, event) },
-  actions: { ping: action(ping), answer: action(answer), rest: action(rest) },
+  actions: actions({ ping, answer, rest }),
 });
 
 export const pinger = chart.createMachine({

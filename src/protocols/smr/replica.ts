@@ -1,7 +1,7 @@
 /** One replica: it keeps the log on disk and the state in memory, and applies entries in the order of the log. */
 import { setup } from 'xstate';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { Effect, Outcome } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEvent, send, step } from './messages.ts';
@@ -128,16 +128,14 @@ const chart = setup({
   types: {} as { context: Replica; events: ReplicaEvent; input: ReplicaInput<Stable> },
   delays: { catchUp: ({ context }) => context.catchUp },
   guards: { isSequencer: ({ context }) => isSequencer(context) },
-  actions: {
-    replay: action((state: Replica) => applyAll(state, state.startedAt, true)),
-    handleRequest: action(handleRequest),
-    order: action(order),
-    handleEntries: action(handleEntries),
-    handleFetch: action(handleFetch),
-    fetchMissing: action(
-      (state: Replica): Next => [state, [send(state.sequencer, 'Fetch', { after: state.log.length })]],
-    ),
-  },
+  actions: actions({
+    replay: (state: Replica) => applyAll(state, state.startedAt, true),
+    handleRequest,
+    order,
+    handleEntries,
+    handleFetch,
+    fetchMissing: (state: Replica): Next => [state, [send(state.sequencer, 'Fetch', { after: state.log.length })]],
+  }),
 });
 
 export const replica = chart.createMachine({

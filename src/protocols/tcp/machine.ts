@@ -3,7 +3,7 @@
  * that is acknowledged now, then leads to the next state.
  */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { type Action, action, actions } from '../../sim/actor.ts';
 import { passBottleneck } from './bottleneck.ts';
 import {
   acceptSyn,
@@ -41,13 +41,11 @@ function ofSegment(holds: (context: TcpContext, event: SegmentEvent) => boolean)
 }
 
 /** What a state does with a segment that has come through the narrowest link. */
-function onSegment(rule: Rule): never {
-  return action((context: TcpContext, event: SegmentEvent) =>
-    rule(passBottleneck(context, event.payload, event.reading.monotonic) ?? context, event),
-  );
+function onSegment(rule: Rule): Rule {
+  return (context, event) => rule(passBottleneck(context, event.payload, event.reading.monotonic) ?? context, event);
 }
 
-const guards = {
+const GUARDS = {
   opens: ({ context }: Arguments) => opensAgain(context),
   listens: ({ context }: Arguments) => !context.opens && context.peer !== undefined,
   isDropped: ofSegment(isDropped),
@@ -61,24 +59,24 @@ const guards = {
   finAcknowledged: ({ context }: Arguments) => isFinAcknowledged(context),
 };
 
-const actions = {
-  open: action(open),
-  wake: action((context: TcpContext): Outcome => [{ ...context, quiet: false }, []]),
-  drop: action(drop),
+const ACTIONS = actions({
+  open,
+  wake: (context: TcpContext): Outcome => [{ ...context, quiet: false }, []],
+  drop,
   reject: onSegment(reject),
   acceptSyn: onSegment(acceptSyn),
   completeHandshake: onSegment(completeHandshake),
   crossSyn: onSegment(crossSyn),
   handleSegment: onSegment(handleSegment),
-  timeOut: action(timeOut),
-  probe: action(probe),
-  read: action((context: TcpContext): Outcome => inTurn(context, read, askToClose)),
-  close: action(close),
-  finish: action(finish),
-  abortUnanswered: action(abort('no answer')),
-  abortReset: action(abort('reset')),
-  abortRefused: action(abort('refused')),
-};
+  timeOut,
+  probe,
+  read: (context: TcpContext): Outcome => inTurn(context, read, askToClose),
+  close,
+  finish,
+  abortUnanswered: abort('no answer'),
+  abortReset: abort('reset'),
+  abortRefused: abort('refused'),
+});
 
 const chart = setup({
   types: {} as { context: TcpContext; events: TcpEvent; input: TcpInput },
@@ -86,15 +84,15 @@ const chart = setup({
     pause: ({ context: { settings, quiet, opens } }) => (quiet ? 2 * settings.msl : opens ? settings.idle : 0),
     timeWait: ({ context }) => (context.flaws.includes('no-time-wait') ? 0 : 2 * context.settings.msl),
   },
-  guards,
-  actions,
+  guards: GUARDS,
+  actions: ACTIONS,
 });
 
 interface Way {
-  readonly guard?: keyof typeof guards;
+  readonly guard?: keyof typeof GUARDS;
   readonly target?: StateName;
   readonly reenter?: true;
-  readonly actions?: keyof typeof actions;
+  readonly actions?: keyof typeof ACTIONS;
 }
 
 /** What a state does with each kind of segment, the first way whose guard holds; `others`: with kinds not named. */
@@ -115,7 +113,7 @@ function segments(others: Way, ways: Partial<Record<SegmentKind, readonly Way[]>
 }
 
 /** The step `state`, by the name that RFC 9293 gives it. An end that has had no connection yet says nothing. */
-function tell(state: StateName): never {
+function tell(state: StateName): Action<TcpContext> {
   return action((context: TcpContext): Outcome => {
     const isNew = state === 'closed' && context.connection === 0;
     return [context, isNew ? [] : [step('state', { state: STATES[state] })]];

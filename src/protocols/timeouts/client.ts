@@ -4,7 +4,7 @@
  */
 import { setup } from 'xstate';
 import { Queue } from '../../base/queue.ts';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { invoke, type Operation, respond } from '../../sim/define/effects.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { Micros, ProcessId } from '../../sim/scenario.ts';
@@ -87,15 +87,13 @@ const chart = setup({
     hasNext: ({ context }) => context.queue.length > 0,
     isAnswer: ({ context, event }) => event.type === 'Reply' && event.payload.request === context.request,
   },
-  actions: {
-    enqueue: action(
-      (state: Client, { operation }: Asked): Next => [{ ...state, queue: state.queue.push(operation) }, []],
-    ),
-    begin: action(begin),
-    finish: action(finish),
-    trust: action(trust),
-    giveUp: action(giveUp),
-  },
+  actions: actions({
+    enqueue: (state: Client, { operation }: Asked): Next => [{ ...state, queue: state.queue.push(operation) }, []],
+    begin,
+    finish,
+    trust,
+    giveUp,
+  }),
 });
 
 export const client = chart.createMachine({

@@ -1,7 +1,7 @@
 /** The server: values by key on its disk, and a time that each request takes it. */
 import { setup } from 'xstate';
 import { Queue } from '../../base/queue.ts';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import { drawWithin } from '../../sim/randomness.ts';
 import type { Micros, Range } from '../../sim/scenario.ts';
@@ -51,12 +51,13 @@ const chart = setup({
     hasWork: ({ context }) => context.queue.length > 0,
     hasMore: ({ context }) => context.queue.length > 1,
   },
-  actions: {
-    enqueue: action(
-      (state: Server, request: Of<'Request'>): Outcome<Server> => [{ ...state, queue: state.queue.push(request) }, []],
-    ),
-    serve: action(serve),
-  },
+  actions: actions({
+    enqueue: (state: Server, request: Of<'Request'>): Outcome<Server> => [
+      { ...state, queue: state.queue.push(request) },
+      [],
+    ],
+    serve,
+  }),
 });
 
 export const server = chart.createMachine({

@@ -1,6 +1,6 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { kind } from '../../sim/define/kind.ts';
 import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
@@ -84,7 +84,7 @@ const chart = setup({
     asks: ({ context }) => context.asks,
     isAwaited: ({ context, event }) => event.payload.request === context.request,
   },
-  actions: { ask: action(ask), answer: action(answer), trust: action(trust), suspect: action(suspect) },
+  actions: actions({ ask, answer, trust, suspect }),
 });
 
 export const timingProcess = chart.createMachine({

@@ -1,6 +1,6 @@
 /** A server is ready, or it waits for a timestamp to pass. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { startTimer } from '../../sim/define/effects.ts';
 import type { WithReading } from '../../sim/define/messages.ts';
 import type { ServerEvent } from './messages.ts';
@@ -27,15 +27,15 @@ const chart = setup({
     isReady: ({ context }) => context.pending === null,
     hasPassed: ({ context, event }) => hasPassed(context, event),
   },
-  actions: {
-    start: action((state: ServerState) => [state, [startTimer('safeInterval', state.options.safeInterval)]]),
-    sendSafeTime: action(sendSafeTime),
-    handleSafeTime: action(handleSafeTime),
-    enqueue: action(enqueue),
-    serve: action(serve),
-    commit: action(commit),
-    waitAgain: action(waitAgain),
-  },
+  actions: actions({
+    start: (state: ServerState) => [state, [startTimer('safeInterval', state.options.safeInterval)]],
+    sendSafeTime,
+    handleSafeTime,
+    enqueue,
+    serve,
+    commit,
+    waitAgain,
+  }),
 });
 
 export const truetimeServer = chart.createMachine({

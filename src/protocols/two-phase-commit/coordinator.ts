@@ -3,7 +3,7 @@
  * Only a commit is written to stable storage. What it knows nothing of was aborted: presumed abort.
  */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
 import type { Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -151,16 +151,16 @@ const chart = setup({
       !context.ignoresVotes,
     isCounted: ({ context, event }) => event.type === 'Vote' && event.payload.txn === context.current?.txn,
   },
-  actions: {
-    take: action(take),
-    prepare: action(prepare),
-    countVote: action(countVote),
-    commit: action((state: Coordinator) => decide(state, 'commit')),
-    abort: action((state: Coordinator) => decide(state, 'abort')),
-    repeat: action(repeat),
-    confirm: action(confirm),
-    tell: action(tell),
-  },
+  actions: actions({
+    take,
+    prepare,
+    countVote,
+    commit: (state: Coordinator) => decide(state, 'commit'),
+    abort: (state: Coordinator) => decide(state, 'abort'),
+    repeat,
+    confirm,
+    tell,
+  }),
 });
 
 export const coordinator = chart.createMachine({

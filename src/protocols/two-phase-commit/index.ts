@@ -44,7 +44,7 @@ export const twoPhaseCommit = defineProtocol({
         ],
       }),
     }),
-    client: retryingClient({
+    client: retryingClient<undefined, typeof messages>({
       memory: () => undefined,
       ask: ({ servers, request, current }) => [
         send(servers.find(isCoordinator) ?? '', 'Request', {

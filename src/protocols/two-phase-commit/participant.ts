@@ -4,7 +4,7 @@
  */
 import { setup } from 'xstate';
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import type { Effect, Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type CommitEvent, type Of, type Outcome, send, step, type Write } from './messages.ts';
@@ -115,15 +115,7 @@ const chart = setup({
     isAwaited: ({ context, event }) => event.type === 'Decision' && event.payload.txn === context.prepared?.txn,
     guesses: ({ context }) => context.guesses,
   },
-  actions: {
-    voteYes: action(voteYes),
-    voteNo: action(voteNo),
-    voteAgain: action(voteAgain),
-    obey: action(obey),
-    inquire: action(inquire),
-    guess: action(guess),
-    tell: action(tell),
-  },
+  actions: actions({ voteYes, voteNo, voteAgain, obey, inquire, guess, tell }),
 });
 
 export const participant = chart.createMachine({

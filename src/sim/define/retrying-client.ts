@@ -4,12 +4,13 @@
  */
 import { Queue } from '../../base/queue.ts';
 import type { Writable } from '../../base/writable.ts';
-import { action, setup } from '../actor.ts';
+import { actions, setup } from '../actor.ts';
 import { operationText } from '../operation-text.ts';
 import type { Effect, Outcome, ProcessInput } from '../protocol.ts';
 import type { Json, OptionValue, ProcessId } from '../scenario.ts';
 import { invoke, type Operation, respond, step } from './effects.ts';
 import { type Kind, kind } from './kind.ts';
+import type { MessageSpecs, PayloadOf } from './messages.ts';
 
 /** Redirections followed at once in one try: stale hints can point at each other. */
 const MAX_REDIRECTS = 3;
@@ -54,7 +55,7 @@ type ClientInput<Memory> = ProcessInput<
   Partial<Memory> & { readonly request: number }
 >;
 
-export interface RetryingClientSpec<Memory> {
+export interface RetryingClientSpec<Memory, Messages extends MessageSpecs = MessageSpecs> {
   readonly memory: (input: ClientInput<Memory>) => Memory;
   /** What of its memory survives a crash, beside the number of requests; comes back as `stable` of the input. */
   readonly durable?: (memory: Memory) => Partial<Memory>;
@@ -63,8 +64,7 @@ export interface RetryingClientSpec<Memory> {
   /** Before each further try: whom to ask now. */
   readonly retry?: (client: ClientState<Memory>) => Memory;
   /** By type of message. */
-  // biome-ignore lint/suspicious/noExplicitAny: each type of message has its own payload
-  readonly replies: Readonly<Record<string, ReplyReader<Memory, any>>>;
+  readonly replies: { readonly [Type in keyof Messages]?: ReplyReader<Memory, PayloadOf<Messages[Type]>> };
 }
 
 interface Received {
@@ -74,8 +74,11 @@ interface Received {
   readonly operation: Operation;
 }
 
-export function retryingClient<Memory>(spec: RetryingClientSpec<Memory>): Kind {
-  const machine = clientMachine(spec);
+/** `retryingClient<Memory, typeof messages>({ … })`: the messages give each reply its type. */
+export function retryingClient<Memory, Messages extends MessageSpecs>(
+  spec: RetryingClientSpec<Memory, Messages>,
+): Kind {
+  const machine = clientMachine<Memory>(spec);
   return kind<typeof machine>({
     machine,
     durable: ({ request, memory }: ClientState<Memory>) => ({ ...spec.durable?.(memory), request }),
@@ -190,19 +193,19 @@ function clientMachine<Memory>(spec: RetryingClientSpec<Memory>) {
       isIdle: ({ context }) => context.current === null,
       lastTry: ({ context }) => context.tries >= Number(context.options.maxTries ?? 1),
     },
-    actions: {
-      enqueue: action((state: State, { operation }: Received): Next => {
+    actions: actions({
+      enqueue: (state: State, { operation }: Received): Next => {
         const next = copyOf(state);
         next.queue = state.queue.push(operation);
         return [next, []];
-      }),
-      begin: action(begin),
-      retry: action(retry),
-      giveUp: action(giveUp),
-      learn: action((state: State, event: Received): Next => [learn(state, event), []]),
-      follow: action(follow),
-      finish: action(finish),
-    },
+      },
+      begin,
+      retry,
+      giveUp,
+      learn: (state: State, event: Received): Next => [learn(state, event), []],
+      follow,
+      finish,
+    }),
   });
   const types = Object.keys(spec.replies);
   return chart.createMachine({
