@@ -88,6 +88,8 @@ const BANNED =
 
 const LONGEST_FILE = 400;
 const LONGEST_FUNCTION = 70;
+/** Each chart has one, XState's `types: {} as`; the trace is read with `vocabularyOf`, a state with `stateOf`. */
+const CASTS_BELOW = 50;
 
 interface Source {
   readonly path: string;
@@ -255,6 +257,35 @@ describe('the functions', () => {
     expect(functionsLongerThan(3, 'a.tsx', text)).toEqual([6]);
   });
 });
+
+describe('the casts', () => {
+  it(`of all protocols are fewer than ${CASTS_BELOW}`, () => {
+    const casts = sources
+      .filter(({ path }) => path.startsWith('protocols/'))
+      .flatMap(({ path, text }) => castsIn(path, text).map((cast) => `${path}: ${cast}`));
+    expect(casts.length, casts.join('\n')).toBeLessThan(CASTS_BELOW);
+  });
+
+  it('are told from constants, imports and words', () => {
+    const text = "import { a as b } from 'c'; const d = [b as unknown as E, {} as F, 'such as S1'] as const;";
+    expect(castsIn('a.ts', text)).toEqual(['b as unknown as E', 'b as unknown', '{} as F']);
+  });
+});
+
+function castsIn(path: string, text: string): readonly string[] {
+  const found: string[] = [];
+  const visit = (node: unknown) => {
+    if (typeof node !== 'object' || node === null) return;
+    if (isCast(node)) found.push(text.slice(node.start, node.end));
+    Object.values(node).forEach(visit);
+  };
+  if (text.includes(' as ')) visit(parseAst(text, { lang: path.endsWith('x') ? 'tsx' : 'ts' }).body);
+  return found.filter((cast) => !cast.endsWith(' as const'));
+}
+
+function isCast(node: object): node is { readonly start: number; readonly end: number } {
+  return 'type' in node && node.type === 'TSAsExpression';
+}
 
 /** The lines on which they begin. */
 function functionsLongerThan(most: number, path: string, text: string): readonly number[] {

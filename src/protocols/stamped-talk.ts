@@ -164,8 +164,7 @@ function talker<Value extends ClockValue>(
 
   return reducer<State, TalkerEvent<Value>>({
     id: rules.kind,
-    start: (input) => {
-      const { id, processes, seed, incarnation, options, flaws, stable } = input as TalkerInput<Value>;
+    start: ({ id, processes, seed, incarnation, options, flaws, stable }: TalkerInput<Value>) => {
       const counter = stable?.counter ?? rules.zero(processes);
       const state = { id, processes, seed, incarnation, interval: options.pace, flaws, counter, drawn: 0 };
       return [state, options.chatter ? [wait(state)] : []];

@@ -136,7 +136,9 @@ describe('an action made of a pure function', () => {
     })),
   ];
   const withActions = (count: unknown) =>
-    setup({ actions: { count: count as never, reset: action(() => [{ count: 0, heard: [] }, []]) } }).createMachine({
+    setup({
+      actions: { count: count as never, reset: action<object, unknown>(() => [{ count: 0, heard: [] }, []]) },
+    }).createMachine({
       id: 'counted',
       context: { count: 0, heard: [] } as never,
       initial: 'calm',

@@ -1,7 +1,7 @@
 /** How a faulty server's answers differ from what it meant to say. */
 import type { HonestMessage } from '../../sim/protocol.ts';
 import type { Json } from '../../sim/scenario.ts';
-import { checksumOf, type Time } from './messages.ts';
+import { checksumOf, messageOf } from './messages.ts';
 
 export const behaviours = ['flip-bit', 'nonsense', 'ahead'];
 
@@ -11,9 +11,11 @@ const AHEAD = 3_000_000;
 const NONSENSE = 10 ** 15;
 
 /** Only times are changed. A flipped bit leaves the checksum as it was; a server that is wrong computes a right one. */
-export function lie(behaviour: string, { type, payload }: HonestMessage): Json {
-  if (type !== 'Time') return payload;
-  const told = payload as Time; // by its type
+export function lie(behaviour: string, honest: HonestMessage): Json {
+  const { payload } = honest;
+  const message = messageOf(honest);
+  if (message?.type !== 'Time') return payload;
+  const told = message.payload;
   const saying = (time: number): Json => ({ ...told, time, checksum: checksumOf(told.round, time) });
   switch (behaviour) {
     case 'flip-bit':

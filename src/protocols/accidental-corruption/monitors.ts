@@ -1,7 +1,9 @@
 /** What is accepted is the time, as far as a majority of the servers knows it. */
-import type { Claim, Situation } from '../../sim/protocol.ts';
+
+import { situationAt } from '../../sim/define/situation-at.ts';
+import type { Claim } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
-import { stepOf } from './messages.ts';
+import { stepOf, steps } from './messages.ts';
 
 /** Readings are whole µs. */
 const ROUNDING = 2;
@@ -28,18 +30,9 @@ export const validTime: Claim<ReadonlySet<ProcessId>> = {
   },
 };
 
-export const rejected: Situation<null> = {
+export const rejected = situationAt(steps, 'reject', {
   id: 'refused',
   title: 'An answer fails its checksum or is out of range',
-  on: ['reject'],
-  start: null,
-  observe: (memory, _world, event) => [memory, [event.id]],
-};
+});
 
-export const outvoted: Situation<null> = {
-  id: 'outvoted',
-  title: 'A plausible answer is outvoted',
-  on: ['outvote'],
-  start: null,
-  observe: (memory, _world, event) => [memory, [event.id]],
-};
+export const outvoted = situationAt(steps, 'outvote', { id: 'outvoted', title: 'A plausible answer is outvoted' });

@@ -3,13 +3,14 @@
 import type { HonestMessage } from '../../sim/protocol.ts';
 import { draw } from '../../sim/randomness.ts';
 import type { Json } from '../../sim/scenario.ts';
-import type { Report } from './messages.ts';
+import { messageOf, type Report } from './messages.ts';
 import { sign } from './signatures.ts';
 
 export const behaviours = ['silent', 'lie-to-some', 'lie-to-all', 'random'];
 
 export function lie(behaviour: string, message: HonestMessage): Json | undefined {
-  const report = message.payload as Report; // all messages of this protocol are reports
+  const report = messageOf(message)?.payload;
+  if (report === undefined) return message.payload;
   switch (behaviour) {
     case 'silent':
       return undefined;

@@ -8,6 +8,7 @@ import type { LiveWorld } from '../../sim/protocol.ts';
 import type { Address, ProcessId } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
 import { general } from './machine.ts';
+import { stepOf } from './messages.ts';
 
 export interface Loyalty {
   readonly suspects: ReadonlySet<ProcessId>;
@@ -41,16 +42,14 @@ export function follow(memory: Loyalty, world: LiveWorld, event: TraceEvent): Lo
       return suspect(memory, process);
     case 'timer':
       return endedInTime(world, event) ? memory : suspect(memory, process);
-    case 'step':
-      if (event.name === 'late') return suspect(memory, String(event.detail.from));
-      if (event.name === 'relay') return world.isCorrupt(String(process)) ? suspect(memory, process) : memory;
-      return {
-        ...memory,
-        decisions: [
-          ...memory.decisions,
-          { process: String(process), value: String(event.detail.value), event: event.id },
-        ],
-      };
+    case 'step': {
+      const step = stepOf(event);
+      if (step?.name === 'late') return suspect(memory, step.detail.from);
+      if (step?.name === 'relay') return world.isCorrupt(step.process) ? suspect(memory, process) : memory;
+      if (step?.name !== 'decide') return memory;
+      const decision = { process: step.process, value: step.detail.value, event: step.id };
+      return { ...memory, decisions: [...memory.decisions, decision] };
+    }
     default:
       return memory;
   }

@@ -1,12 +1,13 @@
 /** The two interactive consistency conditions (Lamport, Shostak, Pease 1982, §1), for as many traitors as were prepared for. */
 import { count } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
+import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Claim, Finding, LiveWorld, Situation } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { type Decision, FOLLOWED, follow, type Loyalty, loyalDecisions, NOTHING_KNOWN } from './loyalty.ts';
 import { general } from './machine.ts';
-import { keyOf, messageOf } from './messages.ts';
+import { keyOf, messageOf, steps } from './messages.ts';
 
 type Violation = { readonly events: readonly EventId[]; readonly message: string } | undefined;
 
@@ -94,10 +95,7 @@ export const twoTongues: Situation<Words> = {
   },
 };
 
-export const refused: Situation<null> = {
+export const refused = situationAt(steps, 'refuse', {
   id: 'forgery-refused',
   title: 'A changed order is rejected: its signatures do not match',
-  on: ['refuse'],
-  start: null,
-  observe: (memory, _world, event) => [memory, [event.id]],
-};
+});

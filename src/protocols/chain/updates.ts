@@ -100,7 +100,8 @@ function withAhead(state: ServerState, ahead: readonly Update[]): ServerState {
 
 /** Whatever of the updates that came early has its turn now. */
 export function applyInOrder(state: ServerState, now: number): Outcome {
-  let [current, effects] = [state, [] as readonly Effect[]];
+  let current = state;
+  let effects: readonly Effect[] = [];
   while (isSynced(current)) {
     const due = reached(current) + 1;
     const next = current.ahead.find(({ seq }) => seq === due);

@@ -6,7 +6,7 @@ import marks from '../../views/figure/marks.module.css';
 import { boxAround, shareGone, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import type { GridColumn } from './grid.ts';
-import { type Ballot, isSame, type Proposal } from './messages.ts';
+import { isSame, messageOf } from './messages.ts';
 
 /** Where a column's head ends, px. */
 const TOP = 66;
@@ -35,25 +35,22 @@ const WORDS: Readonly<Record<string, string>> = { Prepare: 'prepare', Promise: '
 /** A column this wide has words on its messages, px. */
 const WORDY = 180;
 
-interface Payload {
-  readonly ballot?: Ballot;
-  readonly value?: string;
-  readonly accepted?: Proposal | null;
-}
-
 export function Messages({ world, shown, rows, places, column: wide, colours }: MessagesProps) {
   return world.flights.map((flight) => {
-    const { message, copy, from, to, type, payload } = flight;
-    const { ballot = null, value, accepted } = payload as Payload; // `messages.ts` says what they carry
+    const { message, copy, from, to, type } = flight;
+    const payload = messageOf(flight)?.payload;
+    if (payload === undefined || !('ballot' in payload)) return null;
+    const { ballot } = payload;
     const column = shown.findIndex((one) => isSame(one.ballot, ballot));
     const row = Math.max(rows.indexOf(from), rows.indexOf(to));
-    if (column < 0 || row < 0 || ![from, to].includes(ballot?.process ?? '')) return null;
+    if (column < 0 || row < 0 || ![from, to].includes(ballot.process)) return null;
     const way = shareGone(flight, world.at);
     const up = rows.includes(from) ? way : 1 - way;
     const y = places.y(row) + (TOP - places.y(row)) * up;
     // Columns are narrow and rows many: messages of different rows go side by side.
     const x = places.x(column) + (row - (rows.length - 1) / 2) * Math.max(12, wide / (rows.length + 0.5));
-    const carried = value ?? accepted?.value ?? null;
+    const carried =
+      'value' in payload ? payload.value : 'accepted' in payload ? (payload.accepted?.value ?? null) : null;
     const words = carried?.slice(0, 8) ?? (wide > WORDY ? own(WORDS, type) : undefined);
     const half = 11 + 4.2 * (words?.length ?? 0);
     return (

@@ -1,10 +1,8 @@
-/** What the figure shows: for each ballot and acceptor what was promised, accepted or refused. */
-import { own } from '../../base/own.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { majorityOf } from './cast.ts';
-import { type Ballot, ballotText, compareBallots, type Proposal } from './messages.ts';
+import { type Ballot, ballotStartedBy, ballotText, compareBallots, type Proposal, stepAt } from './messages.ts';
 
 export interface GridCell {
   readonly state: 'promised' | 'accepted' | 'refused';
@@ -23,35 +21,29 @@ export interface GridColumn {
   readonly chosen: boolean;
 }
 
-const STATES: Readonly<Record<string, GridCell['state']>> = {
-  promise: 'promised',
-  accept: 'accepted',
-  refuse: 'refused',
-};
-
-interface Detail {
-  readonly role?: string;
-  readonly ballot?: Ballot;
-  readonly value?: string;
-  readonly accepted?: Proposal | null;
-}
+const STATES = { promise: 'promised', accept: 'accepted', refuse: 'refused' } as const;
 
 /** Every ballot that has begun among the first `events`, in order. */
 export function gridOf(trace: Trace, events: number, acceptors: readonly ProcessId[]): readonly GridColumn[] {
   const columns = new Map<string, { ballot: Ballot; value: string | null; cells: Record<ProcessId, GridCell> }>();
+  const columnOf = (ballot: Ballot) => {
+    const column = columns.get(ballotText(ballot)) ?? { ballot, value: null, cells: {} };
+    columns.set(ballotText(ballot), column);
+    return column;
+  };
   for (let event = 0; event < events; event += 1) {
     if (trace.kind(event) !== 'step') continue;
-    const [name, process] = [trace.word(event), trace.lanes[trace.lane(event)] ?? ''];
-    const { role, ballot, value = null, accepted = null } = trace.extra(event) as Detail; // steps carry a record
-    const state = own(STATES, name);
-    if (ballot === undefined || (state === undefined && name !== 'propose' && role !== 'preparing')) continue;
-    const key = ballotText(ballot);
-    const column = columns.get(key) ?? { ballot, value: null, cells: {} };
-    columns.set(key, column);
-    if (name === 'propose') column.value = value;
+    const started = trace.word(event) === 'role' ? ballotStartedBy(trace.event(event)) : undefined;
+    if (started !== undefined) columnOf(started);
+    const step = stepAt(trace, event);
+    if (step?.name === 'propose') columnOf(step.detail.ballot).value = step.detail.value;
+    if (step?.name !== 'promise' && step?.name !== 'accept' && step?.name !== 'refuse') continue;
+    const { process, name, detail } = step;
+    const [column, state] = [columnOf(detail.ballot), STATES[name]];
+    const accepted = name === 'promise' ? detail.accepted : null;
     const before = column.cells[process];
     // A second copy of what was accepted may come too late and be refused; it stays accepted.
-    if (state === undefined || (state === 'refused' && before?.state === 'accepted')) continue;
+    if (state === 'refused' && before?.state === 'accepted') continue;
     column.cells[process] = { state, event, reported: accepted ?? before?.reported ?? null };
   }
   return [...columns.values()]

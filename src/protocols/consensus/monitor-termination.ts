@@ -29,7 +29,7 @@ const terminationInTime: Monitor<Waiting> = {
   conclude: (waiting, world) => look(waiting, world, undefined)[1],
 };
 
-export const termination = whileTimely(terminationInTime, () => Number.POSITIVE_INFINITY) as Monitor;
+export const termination: Monitor = whileTimely(terminationInTime, () => Number.POSITIVE_INFINITY);
 
 function look(
   { since, said }: Waiting,

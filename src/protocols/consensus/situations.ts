@@ -1,7 +1,9 @@
 /** Moments worth naming that break nothing. */
+
+import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Situation } from '../../sim/protocol.ts';
 import type { EventId } from '../../sim/trace-event.ts';
-import { type Ballot, ballotText } from './messages.ts';
+import { ballotText, stepOf, steps } from './messages.ts';
 
 interface Last {
   readonly ballot: string;
@@ -15,25 +17,20 @@ export const overtaken: Situation<readonly Last[]> = {
   on: ['propose', 'refuse'],
   start: [],
   observe(proposals, _world, event) {
-    if (event.kind !== 'step') return [proposals, undefined];
-    const ballot = ballotText(event.detail.ballot as Ballot);
-    if (event.name === 'propose') return [[...proposals, { ballot, event: event.id }], undefined];
+    const step = stepOf(event);
+    if (step?.name !== 'propose' && step?.name !== 'refuse') return [proposals, undefined];
+    const ballot = ballotText(step.detail.ballot);
+    if (step.name === 'propose') return [[...proposals, { ballot, event: event.id }], undefined];
     const own = proposals.find((one) => one.ballot === ballot);
-    // One sighting a ballot.
+    // One match a ballot.
     return own === undefined ? [proposals, undefined] : [proposals.filter((one) => one !== own), [own.event, event.id]];
   },
 };
 
 /** The rule on which agreement rests, at work. */
-export const bound: Situation<null> = {
-  id: 'bound',
-  title: 'A proposer must propose another’s value, because a promise reported it',
-  on: ['propose'],
-  start: null,
-  observe: (_, __, event) => [
-    null,
-    event.kind === 'step' && event.detail.adopted !== null && event.process !== (event.detail.adopted as Ballot).process
-      ? [event.id]
-      : undefined,
-  ],
-};
+export const bound = situationAt(
+  steps,
+  'propose',
+  { id: 'bound', title: 'A proposer must propose another’s value, because a promise reported it' },
+  ({ adopted }, { process }) => adopted !== null && adopted.process !== process,
+);

@@ -4,29 +4,25 @@ import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { acceptor } from './acceptor.ts';
 import { majorityOf } from './cast.ts';
-import { type Ballot, ballotText, isSame, type Proposal } from './messages.ts';
+import { type Ballot, ballotStartedBy, ballotText, isSame, type Proposal, stepOf } from './messages.ts';
 import { proposer } from './proposer.ts';
 
-type Detail = Proposal & { readonly role?: string; readonly promised: Ballot; readonly accepted: Proposal | null } & {
-  readonly adopted: Ballot | null;
-};
+type Proposed = Proposal & { readonly adopted: Ballot | null };
 
 export function tell(event: TraceEvent, world: () => World): string | undefined {
-  if (event.kind !== 'step' || event.process === undefined) return undefined;
-  const { process, name } = event;
-  const detail = event.detail as Detail; // what the steps of `messages.ts` and the kernel's `role` carry
-  const ballot = detail.ballot === undefined ? '' : ballotText(detail.ballot);
+  const started = ballotStartedBy(event);
+  if (started !== undefined)
+    return `${event.process} starts ballot ${ballotText(started)}. It asks the acceptors to promise: nothing in lower ballots.`;
+  const step = stepOf(event);
+  if (step === undefined) return undefined;
+  const { process, name, detail } = step;
   switch (name) {
-    case 'role':
-      return detail.role === 'preparing'
-        ? `${process} starts ballot ${ballot}. It asks the acceptors to promise: nothing in lower ballots.`
-        : undefined;
     case 'promise':
       return detail.accepted === null
         ? undefined
-        : `${process} promises ballot ${ballot} and reports that it has accepted ${detail.accepted.value}.`;
+        : `${process} promises ballot ${ballotText(detail.ballot)} and reports that it has accepted ${detail.accepted.value}.`;
     case 'refuse':
-      return `${process} refuses ballot ${ballot}: it has promised ${ballotText(detail.promised)}, which is higher.`;
+      return `${process} refuses ballot ${ballotText(detail.ballot)}: it has promised ${ballotText(detail.promised)}, which is higher.`;
     case 'propose':
       return ofProposal(process, detail, world());
     case 'accept':
@@ -36,7 +32,7 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   }
 }
 
-function ofProposal(process: string, { value, adopted }: Detail, { processes }: World): string | undefined {
+function ofProposal(process: string, { value, adopted }: Proposed, { processes }: World): string | undefined {
   const snapshot = processes.find(({ id }) => id === process)?.snapshot;
   const state = snapshot === undefined ? undefined : stateOf(proposer, snapshot);
   if (state === undefined) return undefined;
@@ -54,7 +50,7 @@ function ofProposal(process: string, { value, adopted }: Detail, { processes }: 
   return `A promise reported ${value}. So ${process} must propose ${value}, not its own ${requested}.`;
 }
 
-function ofAccepted(process: string, { ballot, value }: Detail, { processes }: World): string {
+function ofAccepted(process: string, { ballot, value }: Proposal, { processes }: World): string {
   const accepted = processes.flatMap(({ snapshot }) => stateOf(acceptor, snapshot) ?? []);
   const votes = accepted.filter((one) => isSame(one.accepted?.ballot ?? null, ballot)).length;
   const majority = majorityOf(accepted.length);

@@ -7,7 +7,7 @@ import type { World } from '../../sim/world.ts';
 import { Empty, type FigureProps, type Figures, Panel } from '../../views/figure/parts.ts';
 import { keptBy } from './kept.ts';
 import { KeptWrites } from './kept-writes.tsx';
-import type { Basis, SchemeId, StateDetail } from './messages.ts';
+import { type SchemeId, stepAt, stepsIn } from './messages.ts';
 import { placesFor } from './places.ts';
 import { replica } from './replica.ts';
 import { nothing } from './schemes.ts';
@@ -64,22 +64,18 @@ interface LastState {
 function lastState(trace: Trace, { events, processes }: World): LastState | undefined {
   const isUp = new Set(processes.flatMap(({ id, status }) => (status === 'crashed' ? [] : [id])));
   for (let event = Math.min(events, trace.length) - 1; event >= 0; event -= 1) {
-    if (trace.kind(event) !== 'step' || trace.word(event) !== 'state') continue;
-    if (!isUp.has(trace.lanes[trace.lane(event)] ?? '')) continue;
-    const { key, siblings, stamps } = trace.extra(event) as StateDetail; // `replica.ts` writes it
-    if (siblings.length > 0) return { process: trace.lanes[trace.lane(event)] ?? '', key, answering: stamps };
+    const step = stepAt(trace, event);
+    if (step?.name !== 'state' || !isUp.has(step.process)) continue;
+    const { key, siblings, stamps } = step.detail;
+    if (siblings.length > 0) return { process: step.process, key, answering: stamps };
   }
   return undefined;
 }
 
 function writesOf(trace: Trace, events: number, key: string): readonly Write[] {
-  const writes: Write[] = [];
-  for (let event = 0; event < Math.min(events, trace.length); event += 1) {
-    if (trace.kind(event) !== 'step' || trace.word(event) !== 'basis') continue;
-    const detail = trace.extra(event) as Basis; // `index.ts` writes it
-    if (detail.key === key) writes.push({ ...detail, event, client: trace.lanes[trace.lane(event)] ?? '' });
-  }
-  return writes;
+  return stepsIn('basis', trace, { events: Math.min(events, trace.length) })
+    .filter(({ detail }) => detail.key === key)
+    .map(({ id, process, detail }) => ({ ...detail, event: id, client: process }));
 }
 
 /** By encoding, the one that answers clients first. */

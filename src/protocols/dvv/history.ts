@@ -5,7 +5,7 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
-import type { Each, Held, SchemeId } from './messages.ts';
+import { type Basis, type Each, type Held, type SchemeId, type StateDetail, stepOf } from './messages.ts';
 
 const SCHEMES: readonly SchemeId[] = ['dotted', 'server', 'client'];
 
@@ -42,15 +42,15 @@ export interface Mistake {
 export const noHistory: History = { writes: PersistentMap.empty(), held: PersistentMap.empty() };
 
 export function judge(history: History, event: TraceEvent): readonly [History, readonly Mistake[]] {
-  if (event.kind !== 'step' || event.process === undefined) return [history, []];
-  if (event.name === 'basis') return [withWrite(history, event), []];
-  if (event.name !== 'state') return [history, []];
-  const replica = event.process;
-  const key = String(event.detail.key);
+  const step = stepOf(event);
+  if (step === undefined) return [history, []];
+  if (step.name === 'basis') return [withWrite(history, step.detail, step.id), []];
+  const { process: replica, detail } = step;
+  const { key } = detail;
   let { held } = history;
   const mistakes: Mistake[] = [];
   for (const scheme of SCHEMES) {
-    const now = heldIn(event.detail, scheme);
+    const now = heldIn(detail, scheme);
     if (now === undefined) continue;
     const place = `${scheme}/${replica}/${key}`;
     const before = held.get(place) ?? [];
@@ -61,7 +61,7 @@ export function judge(history: History, event: TraceEvent): readonly [History, r
       mistakes.push({
         ...one,
         scheme,
-        answers: event.detail.stamps === scheme,
+        answers: detail.stamps === scheme,
         replica,
         key,
         events: [written, event.id],
@@ -73,14 +73,12 @@ export function judge(history: History, event: TraceEvent): readonly [History, r
 }
 
 /** What a `step state` tells of an encoding; undefined: the run does not keep it. */
-export function heldIn(detail: Readonly<Record<string, unknown>>, scheme: SchemeId): Held | undefined {
-  if (detail.stamps === scheme) return detail as unknown as Held; // `replica.ts` writes it
-  return (detail.beside as Each<Held> | undefined)?.[scheme];
+function heldIn(detail: StateDetail, scheme: SchemeId): Held | undefined {
+  return detail.stamps === scheme ? detail : detail.beside[scheme];
 }
 
-function withWrite(history: History, event: Extract<TraceEvent, { kind: 'step' }>): History {
-  const { id, basis } = event.detail as unknown as { readonly id: string; readonly basis: Writing['basis'] };
-  return { ...history, writes: history.writes.set(id, { place: history.writes.size, event: event.id, basis }) };
+function withWrite(history: History, { id, basis }: Basis, event: EventId): History {
+  return { ...history, writes: history.writes.set(id, { place: history.writes.size, event, basis }) };
 }
 
 type Found = Pick<Mistake, 'kind' | 'id' | 'by'>;

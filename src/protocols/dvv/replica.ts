@@ -57,8 +57,7 @@ type Input = ProcessInput<OptionsOf<typeof options>, Pick<Replica, 'keys' | 'don
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({
   id: 'dvv',
-  start: (input) => {
-    const { id, processes, seed, incarnation, options, flaws, stable } = input as Input; // by `options` above
+  start: ({ id, processes, seed, incarnation, options, flaws, stable }: Input) => {
     const state: Replica = {
       id,
       peers: processes.filter((peer) => peer !== id),

@@ -1,23 +1,23 @@
 /** The sentence of the moment: what a write replaces, and what it stands beside. */
 import { listOf } from '../../base/words.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { Basis, StateDetail } from './messages.ts';
+import { stepOf } from './messages.ts';
 
 /** Values that a sentence can name. */
 const MOST_NAMED = 4;
 
 export function tell(event: TraceEvent): string | undefined {
-  if (event.kind !== 'step' || event.process === undefined) return undefined;
-  const { process, name } = event;
+  const step = stepOf(event);
+  if (step === undefined) return undefined;
+  const { process, name, detail } = step;
   if (name === 'basis') {
-    const { key, value, basis } = event.detail as Basis; // `index.ts` writes it
+    const { key, value, basis } = detail;
     const read = Object.values(basis)[0]?.length ?? 0;
     const known =
       read === 0 ? `It has not read ${key} before` : `It had read ${read === 1 ? 'one value' : `${read} values`}`;
     return `${process} writes ${key}=${value}. ${known}, so the write replaces ${read === 0 ? 'nothing' : 'only what it had read'}.`;
   }
-  if (name !== 'state') return undefined;
-  const { key, because, siblings } = event.detail as StateDetail; // `replica.ts` writes it
+  const { key, because, siblings } = detail;
   if (because === 'get') return undefined;
   const values = siblings.map(({ value }) => value);
   return values.length > 1

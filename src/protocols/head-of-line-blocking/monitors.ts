@@ -2,9 +2,10 @@
 import { own } from '../../base/own.ts';
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
+import type { FoundStep } from '../../sim/define/reader.ts';
 import type { Claim, Finding, LiveWorld, Monitor, Situation } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { EventId } from '../../sim/trace-event.ts';
 import { PAGE_TIMEOUT } from './browser.ts';
 import { type Data, messageOf, stepOf } from './messages.ts';
 
@@ -16,7 +17,7 @@ interface Piece {
 }
 
 /** `C1 page 2, resource 5`. */
-function resourceOf({ process, detail }: Extract<TraceEvent, { kind: 'step' }>): string {
+function resourceOf({ process, detail }: FoundStep<{ readonly load: number; readonly resource: number }>): string {
   return `${process} page ${detail.load}, resource ${detail.resource}`;
 }
 
@@ -28,9 +29,10 @@ export const inOrder: Claim<PersistentMap<Piece>> = {
   on: ['deliver'],
   start: PersistentMap.empty(),
   observe(last, _world, event) {
-    if (event.kind !== 'step') return [last, undefined];
-    const name = resourceOf(event);
-    const index = Number(event.detail.index);
+    const step = stepOf(event);
+    if (step?.name !== 'deliver') return [last, undefined];
+    const name = resourceOf(step);
+    const index = step.detail.index;
     const before = last.get(name);
     if (index === (before?.index ?? -1) + 1) return [last.set(name, { index, event: event.id }), undefined];
     const events = before === undefined ? [event.id] : [before.event, event.id];
@@ -47,14 +49,15 @@ export const whole: Claim<PersistentMap<readonly number[]>> = {
   on: ['deliver', 'complete'],
   start: PersistentMap.empty(),
   observe(pieces, _world, event) {
-    if (event.kind !== 'step') return [pieces, undefined];
-    const name = resourceOf(event);
+    const step = stepOf(event);
+    if (step?.name !== 'deliver' && step?.name !== 'complete') return [pieces, undefined];
+    const name = resourceOf(step);
     const delivered = pieces.get(name) ?? [];
-    if (event.name === 'deliver') return [pieces.set(name, [...delivered, Number(event.detail.index)]), undefined];
-    const missing = Array.from({ length: Number(event.detail.of) }, (_, index) => index).find(
+    if (step.name === 'deliver') return [pieces.set(name, [...delivered, step.detail.index]), undefined];
+    const missing = Array.from({ length: step.detail.of }, (_, index) => index).find(
       (index) => !delivered.includes(index),
     );
-    if (missing === undefined && delivered.length === event.detail.of) return [pieces, undefined];
+    if (missing === undefined && delivered.length === step.detail.of) return [pieces, undefined];
     const wrong = missing === undefined ? 'has a piece twice' : `lacks piece ${missing + 1}`;
     return [pieces, { holds: false, events: [event.id], message: `${name} is called complete but ${wrong}.` }];
   },

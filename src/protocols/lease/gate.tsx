@@ -9,7 +9,7 @@ import marks from '../../views/figure/marks.module.css';
 import { boxAround, Label, Note, shareGone, Tile } from '../../views/figure/parts.ts';
 import { type TimeScale, xOf } from '../../views/ui/scale.ts';
 import styles from './figures.module.css';
-import type { Write } from './messages.ts';
+import { messageOf } from './messages.ts';
 import type { Ownership, WriteAttempt } from './ownership.ts';
 import { resourceMachine } from './resource.ts';
 
@@ -69,21 +69,21 @@ export function Gate({ world, ownership, scale, y, from, onSelect }: GateProps) 
       ) : (
         <Rule now={now} room={scale.width - now} words={resource?.takesAll ? 'no check' : 'checks the version'} />
       )}
-      {world.flights
-        .filter(({ type }) => type === 'Write')
-        .map((flight) => {
-          const { message, copy, from: process, payload, sentAt } = flight;
-          const start = from(process) - y;
+      {world.flights.map((flight) => {
+        const { message, copy, from: process, sentAt } = flight;
+        const sent = messageOf(flight);
+        if (sent?.type !== 'Write') return null;
+        const start = from(process) - y;
 
-          const end = start + (REFUSED - start) * shareGone(flight, world.at);
-          const { token } = payload as Write; // sent by a holder
-          return (
-            <g key={`${message}/${copy}`} className={epochClass(token)}>
-              <line x1={xOf(scale, sentAt)} y1={start} x2={now} y2={end} className={styles.way} />
-              <Pin x={now} y={end} token={token} look={marks.epoch} />
-            </g>
-          );
-        })}
+        const end = start + (REFUSED - start) * shareGone(flight, world.at);
+        const { token } = sent.payload;
+        return (
+          <g key={`${message}/${copy}`} className={epochClass(token)}>
+            <line x1={xOf(scale, sentAt)} y1={start} x2={now} y2={end} className={styles.way} />
+            <Pin x={now} y={end} token={token} look={marks.epoch} />
+          </g>
+        );
+      })}
       {writes.map((write, place) => (
         <Attempt
           key={write.event}

@@ -1,10 +1,12 @@
 /** The claim that somebody gets the lease at all: what a time to live is for. */
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { rangeOf } from '../../sim/define/options.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, Range, TrueTime } from '../../sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
 import { partOf } from './cast.ts';
+import { detailOf } from './messages.ts';
 
 /** So many times the longest way to a lease may pass before it counts as “never”. */
 const TOLERANCE = 10;
@@ -26,7 +28,7 @@ const grantedInTime: Monitor<Waiting> = {
   conclude: (waiting, world) => look(waiting, world, undefined)[1],
 };
 
-export const granted = whileTimely(grantedInTime, (world) => Number(world.option('requestTimeout'))) as Monitor;
+export const granted: Monitor = whileTimely(grantedInTime, (world) => Number(world.option('requestTimeout')));
 
 function look(
   before: Waiting,
@@ -48,7 +50,7 @@ function follow(before: Waiting, world: LiveWorld, event: TraceEvent | undefined
 
 function holderAfter(holder: ProcessId | null, event: TraceEvent | undefined): ProcessId | null {
   if (event?.kind !== 'step') return holder;
-  return event.name === 'grant' ? String(event.detail.client) : null;
+  return detailOf('grant', event)?.client ?? null;
 }
 
 /** Up, and connected both ways with a majority of the stores: with the only one where there is one. */
@@ -62,7 +64,7 @@ function canTalk(world: LiveWorld, process: ProcessId): boolean {
 }
 
 function timeoutOf(world: LiveWorld): number {
-  const [, retry] = world.option('retry') as Range;
+  const [, retry] = rangeOf(world.option('retry'));
   return TOLERANCE * (Number(world.option('ttl')) / 4 + retry + Number(world.option('requestTimeout')));
 }
 

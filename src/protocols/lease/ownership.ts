@@ -3,6 +3,7 @@ import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
 import { partOf } from './cast.ts';
+import { stepOf, stepsIn } from './messages.ts';
 
 interface Span {
   readonly process: ProcessId;
@@ -65,19 +66,20 @@ export function ownershipOf(trace: Trace, count: number, now: TrueTime): Ownersh
   const see = (token: number, from: TrueTime): void => {
     if (token > (highest.at(-1)?.token ?? 0)) highest.push({ from, token });
   };
-  const handleStep = ({ id, at, process = '', cause, name, detail }: Step): void => {
-    const token = Number(detail.token);
-    const client = String(detail.client);
+  const handleStep = (event: TraceEvent): void => {
+    const step = stepOf(event);
+    if (step === undefined) return;
+    const { id, at, process, name, detail } = step;
     const begun = { event: id, from: at, until: OPEN };
     switch (name) {
       case 'grant':
         close(granted, at);
-        granted.push({ ...begun, process: client, token });
-        expiresAt = at + Number(detail.ttl);
+        granted.push({ ...begun, process: detail.client ?? '', token: detail.token });
+        expiresAt = at + detail.ttl;
         break;
       case 'renew':
-        expiresAt = at + Number(detail.ttl);
-        renewals.push({ at, until: expiresAt, token, event: id });
+        expiresAt = at + detail.ttl;
+        renewals.push({ at, until: expiresAt, token: detail.token, event: id });
         break;
       case 'expire':
       case 'release':
@@ -87,12 +89,12 @@ export function ownershipOf(trace: Trace, count: number, now: TrueTime): Ownersh
         if (partOf(process) === 'store' && detail.role === 'free') close(granted, at);
         if (partOf(process) !== 'holder') break;
         close(believed, at, process);
-        if (detail.role === 'holder') believed.push({ ...begun, process, token: Number(detail.token) });
+        if (detail.role === 'holder') believed.push({ ...begun, process, token: detail.token ?? 0 });
         break;
       case 'read':
       case 'write': {
-        const sentAt = sendingOf(trace, cause) ?? at;
-        const accepted = detail.accepted === true;
+        const sentAt = sendingOf(trace, event.cause) ?? at;
+        const { client, token, accepted } = detail;
         const write = { at, sentAt, process: client, token, accepted, highest: highest.at(-1)?.token ?? 0, event: id };
         if (name === 'write' || !accepted) writes.push(write);
         see(token, at);
@@ -125,15 +127,12 @@ export function ownershipOf(trace: Trace, count: number, now: TrueTime): Ownersh
 }
 
 function denialsOf(trace: Trace, count: number): Ownership['denied'] {
-  const denied: Ownership['denied'][number][] = [];
-  for (let id = 0; id < count; id += 1) {
-    const event = trace.kind(id) === 'step' && trace.word(id) === 'deny' ? trace.event(id) : undefined;
-    if (event?.kind === 'step') denied.push({ process: String(event.detail.client), at: event.at, event: id });
-  }
-  return denied;
+  return stepsIn('deny', trace, { events: count }).map(({ id, at, detail }) => ({
+    process: detail.client ?? '',
+    at,
+    event: id,
+  }));
 }
-
-type Step = Extract<TraceEvent, { kind: 'step' }>;
 
 /** Ends what goes on, of this process or of any. */
 function close<One extends Span>(all: One[], at: TrueTime, process?: ProcessId): void {

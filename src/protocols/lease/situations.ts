@@ -1,7 +1,10 @@
 /** Moments of a lease worth a name. */
+
+import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Situation } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
+import { detailOf, steps } from './messages.ts';
 
 /** By process: the event with which it began to believe in its lease. */
 type Believers = Readonly<Record<ProcessId, EventId>>;
@@ -20,16 +23,12 @@ const twoBelieve: Situation<Believers> = {
   },
 };
 
-const refused: Situation<null> = {
-  id: 'write-refused',
-  title: 'The resource refuses a write',
-  on: ['write'],
-  start: null,
-  observe: (memory, _, event) => [
-    memory,
-    event.kind === 'step' && event.detail.accepted === false ? [event.id] : undefined,
-  ],
-};
+const refused = situationAt(
+  steps,
+  'write',
+  { id: 'write-refused', title: 'The resource refuses a write' },
+  ({ accepted }) => !accepted,
+);
 
 /** Memory: who was granted the lease last. */
 const takeover: Situation<{ readonly client: string; readonly event: EventId } | null> = {
@@ -38,8 +37,9 @@ const takeover: Situation<{ readonly client: string; readonly event: EventId } |
   on: ['grant'],
   start: null,
   observe(last, _, event) {
-    if (event.kind !== 'step') return [last, undefined];
-    const now = { client: String(event.detail.client), event: event.id };
+    const client = detailOf('grant', event)?.client;
+    if (client == null) return [last, undefined];
+    const now = { client, event: event.id };
     return [now, last !== null && last.client !== now.client ? [last.event, now.event] : undefined];
   },
 };

@@ -14,7 +14,7 @@ import {
   Tile,
 } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
-import { type Discard, isLater, stampText, type Version } from './messages.ts';
+import { isLater, stampText, stepAt, type Version } from './messages.ts';
 
 /** Size of a card, least room for a column, place of the first row, px. */
 const CARD = { width: 108, height: 50 } as const;
@@ -128,12 +128,12 @@ function writesOf(trace: Trace, events: number): readonly Write[] {
     return trace.vector(later.event, lane) >= trace.vector(event, lane);
   };
   for (let event = 0; event < Math.min(events, trace.length); event += 1) {
-    if (trace.kind(event) !== 'step') continue;
-    if (trace.word(event) === 'accept') {
-      const version = trace.extra(event) as Version; // `replica.ts` writes both
-      writes.set(version.write, { ...version, event, replica: trace.lanes[trace.lane(event)] ?? '', fate: 'kept' });
-    } else if (trace.word(event) === 'discard') {
-      const { winner, loser } = trace.extra(event) as Discard;
+    const step = stepAt(trace, event);
+    if (step?.name === 'accept') {
+      const version = step.detail;
+      writes.set(version.write, { ...version, event, replica: step.process, fate: 'kept' });
+    } else if (step?.name === 'discard') {
+      const { winner, loser } = step.detail;
       const [kept, lost] = [writes.get(winner), writes.get(loser)];
       if (kept === undefined || lost === undefined || lost.fate === 'wrong' || lost.fate === 'replaced') continue;
       writes.set(loser, { ...lost, fate: knows(lost, kept) ? 'wrong' : knows(kept, lost) ? 'replaced' : 'lost' });

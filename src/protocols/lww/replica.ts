@@ -55,8 +55,7 @@ type Input = ProcessInput<OptionsOf<typeof options>, Pick<Replica, 'store' | 'se
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({
   id: 'lww',
-  start: (input) => {
-    const { id, processes, options, flaws, stable } = input as Input; // by `options` above
+  start: ({ id, processes, options, flaws, stable }: Input) => {
     const state: Replica = {
       id,
       peers: processes.filter((other) => other !== id),

@@ -2,18 +2,18 @@
 import { stateOf } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
-import { type Discard, stampText, type Version } from './messages.ts';
+import { stampText, stepOf } from './messages.ts';
 import { replica } from './replica.ts';
 
 export function tell(event: TraceEvent, world: () => World): string | undefined {
-  if (event.kind !== 'step' || event.process === undefined) return undefined;
-  const { process, name } = event;
+  const step = stepOf(event);
+  if (step === undefined) return undefined;
+  const { process, name, detail } = step;
   if (name === 'accept') {
-    const { key, value, stamp } = event.detail as Version; // `replica.ts` writes both
+    const { key, value, stamp } = detail;
     return `${process} accepts ${key}=${value}. Its timestamp is ${stampText(stamp)}.`;
   }
-  if (name !== 'discard') return undefined;
-  const { key, value } = event.detail as Discard;
+  const { key, value } = detail;
   const found = world().processes.find(({ id }) => id === process);
   const kept = found === undefined ? undefined : stateOf(replica, found.snapshot)?.store.get(key);
   return kept === undefined

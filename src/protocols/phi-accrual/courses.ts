@@ -1,6 +1,7 @@
 /** φ against time, and what drew it: one observer's view of one peer. */
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import { stepAt } from './messages.ts';
 
 export interface Course {
   readonly observer: ProcessId;
@@ -40,12 +41,12 @@ function readCourses(trace: Trace): ReadonlyMap<string, Draft> {
     const kind = trace.kind(id);
     const observer = trace.lanes[trace.lane(id)];
     const at = trace.at(id);
-    if (kind === 'step') {
-      const { process, phi } = trace.extra(id) as { readonly process?: ProcessId; readonly phi?: number };
-      const draft = drafts.get(`${observer} ${process}`);
+    const step = stepAt(trace, id);
+    if (step !== undefined) {
+      const draft = drafts.get(`${observer} ${step.detail.process}`);
       if (draft === undefined) continue;
-      if (phi !== undefined) draft.points.push([at, phi]);
-      if (trace.word(id) === 'suspect') draft.suspectedAt ??= at;
+      if (step.name === 'phi') draft.points.push([at, step.detail.phi]);
+      if (step.name === 'suspect') draft.suspectedAt ??= at;
     } else if (kind === 'receive') {
       // Silence ends where the heartbeat arrives, not at the next check.
       const draft = drafts.get(`${observer} ${trace.lanes[trace.from(id)]}`);

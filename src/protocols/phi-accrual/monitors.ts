@@ -9,7 +9,7 @@ import type { Micros, ProcessId } from '../../sim/scenario.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import { detector } from './detector.ts';
 import { distributionOf, firstGuess, phi } from './formula.ts';
-import { type Heartbeat, isNewer } from './messages.ts';
+import { type Heartbeat, isNewer, messageOf } from './messages.ts';
 import type { AccrualOptions } from './options.ts';
 
 /** For clocks that run slowly, and the checks at both ends. */
@@ -70,8 +70,9 @@ export const phiFormula: Monitor<Memory> = {
     const now = (event.clock ?? 0) - (memory.jumped[process] ?? 0);
     const known = memory.learnt[process];
     if (known === undefined) return [withOwn(memory, process, atStart(world, process, now)), undefined];
-    if (event.kind === 'receive')
-      return [withOwn(memory, process, afterArrival(known, event.from, event.payload as Heartbeat, now)), undefined];
+    const heartbeat = event.kind === 'receive' ? messageOf(event)?.payload : undefined;
+    if (event.kind === 'receive' && heartbeat !== undefined)
+      return [withOwn(memory, process, afterArrival(known, event.from, heartbeat, now)), undefined];
     return [memory, event.kind === 'step' && event.name === 'phi' ? judge(known, world, event, now) : undefined];
   },
 };

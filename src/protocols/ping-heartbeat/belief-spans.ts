@@ -1,6 +1,7 @@
 /** Truth and belief of a run as spans of time: what each process was, and what the others took it for. */
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import { stepAt } from './messages.ts';
 
 export interface Span<State> {
   readonly from: TrueTime;
@@ -46,13 +47,13 @@ export function beliefSpans(trace: Trace, duration: TrueTime): readonly SubjectS
   for (let id = 0; id < trace.length; id += 1) {
     const process = trace.lanes[trace.lane(id)] ?? '';
     const now = STATUS.get(trace.kind(id));
-    const word = trace.kind(id) === 'step' ? trace.word(id) : '';
+    const step = stepAt(trace, id);
     if (now !== undefined) status.set(process, now);
-    else if (word !== 'suspect' && word !== 'trust') continue;
+    else if (step === undefined) continue;
     if (now === 'crashed') for (const subject of processes) suspected.delete(`${process} ${subject}`);
-    const pair = `${process} ${String((trace.extra(id) as { readonly process?: unknown } | undefined)?.process)}`;
-    if (word === 'suspect') suspected.add(pair);
-    if (word === 'trust') suspected.delete(pair);
+    const pair = `${process} ${step?.detail.process}`;
+    if (step?.name === 'suspect') suspected.add(pair);
+    if (step?.name === 'trust') suspected.delete(pair);
     for (const { subject, truth, beliefs } of subjects) {
       truth.change(trace.at(id), status.get(subject) ?? 'up');
       for (const { observer, spans } of beliefs) spans.change(trace.at(id), beliefOf(observer, subject));

@@ -3,11 +3,12 @@ import { stateOf } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { detector } from './detector.ts';
+import { stepOf } from './messages.ts';
 
 export function tell(event: TraceEvent, world: () => World): string | undefined {
   if (event.kind !== 'step' || event.process === undefined) return undefined;
-  const { process: observer, name, detail } = event;
-  const subject = String(detail.process);
+  const { process: observer, name } = event;
+  const subject = stepOf(event)?.detail.process ?? '';
   if (name === 'trust') return `${observer} hears from ${subject} again and trusts it.`;
   if (name === 'role') return world().at === 0 ? opening(world()) : undefined;
   if (name !== 'suspect') return undefined;

@@ -10,11 +10,11 @@ const MAX_ENTRIES = 1000;
 export function parseInitial(values: Readonly<Record<string, Json>>): Result<Persistent, string> {
   const unknown = Object.keys(values).find((name) => !FIELDS.includes(name));
   if (unknown !== undefined) return fail(`"${unknown}" is nothing Raft stores (${FIELDS.join(', ')})`);
-  const terms = values.log === undefined ? [] : Array.isArray(values.log) ? values.log : [values.log];
+  const terms: readonly Json[] = values.log === undefined ? [] : Array.isArray(values.log) ? values.log : [values.log];
   if (terms.length > MAX_ENTRIES) return fail(`log has more than ${MAX_ENTRIES} entries`);
   let previous = 1;
   let log: Log = EMPTY_LOG;
-  for (const term of terms as readonly Json[]) {
+  for (const term of terms) {
     if (!isTerm(term) || term < previous) return fail('log must be terms from 1 that never fall, such as 1,1,2');
     previous = term;
     const value = `${term}.${log.length + 1}`;

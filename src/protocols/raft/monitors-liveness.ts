@@ -37,7 +37,7 @@ const leaderElectedInTime: Monitor<Waiting> = {
   conclude: (waiting, world) => awaitLeader(waiting, world, undefined)[1],
 };
 
-export const leaderElected = whileTimely(leaderElectedInTime, shortestTimeout) as Monitor;
+export const leaderElected: Monitor = whileTimely(leaderElectedInTime, shortestTimeout);
 
 function awaitLeader(
   waiting: Waiting,

@@ -4,6 +4,7 @@ import { PersistentMap } from '../../base/persistent-map.ts';
 import { rateOf, whileClocksAgree } from '../../check/clock-premise.ts';
 import { linearizabilityMonitor } from '../../check/monitor.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { rangeOf } from '../../sim/define/options.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -100,7 +101,7 @@ const convergesInTime: Monitor<Quiet> = {
         world.statusOf(process) === 'up' &&
         processes.every((other) => other === process || world.connected(process, other)),
     );
-    const [, longest] = world.option('electionTimeout') as readonly [number, number];
+    const [, longest] = rangeOf(world.option('electionTimeout'));
     if (!whole || world.now - since < QUIET * longest) return undefined;
     // Without an entry of its own term a leader cannot commit what older terms have left (§8).
     const stuck = processes.some((process) => {
@@ -117,4 +118,4 @@ const convergesInTime: Monitor<Quiet> = {
   },
 };
 
-export const converges = whileTimely(convergesInTime, shortestTimeout) as Monitor;
+export const converges: Monitor = whileTimely(convergesInTime, shortestTimeout);

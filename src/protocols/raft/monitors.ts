@@ -17,7 +17,7 @@ export const raftMonitors: readonly Monitor[] = [
   leaderCompleteness,
   stateMachineSafety,
   acknowledgedSurvives,
-  linearizable as Monitor,
+  linearizable,
   readsInOrder,
   converges,
 ];

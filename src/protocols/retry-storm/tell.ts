@@ -2,6 +2,7 @@
 import { stateOf } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
+import { detailOf } from './messages.ts';
 import { port } from './port.ts';
 import { queueOf } from './queue-state.ts';
 
@@ -11,7 +12,8 @@ const EVERY = 50;
 export function tell(event: TraceEvent, world: () => World): string | undefined {
   if (event.kind !== 'step') return undefined;
   if (event.name === 'role' && event.at === 0) return opening(world());
-  if (event.name !== 'serve' || Number(event.detail.served) % EVERY !== 0) return undefined;
+  const served = detailOf('serve', event)?.served;
+  if (served === undefined || served % EVERY !== 0) return undefined;
   const queue = queueOf(world());
   const stale = queue.filter(({ wanted }) => !wanted).length;
   if (queue.length <= 2) return 'The queue is short: replies come in time.';

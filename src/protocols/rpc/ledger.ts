@@ -2,6 +2,7 @@
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
+import { messageAt, stepAt } from './messages.ts';
 
 export interface PaymentStory {
   readonly client: ProcessId;
@@ -34,10 +35,10 @@ export function paymentStories(trace: Trace, count: number): readonly PaymentSto
   };
   for (let id = 0; id < count; id += 1) {
     const kind = trace.kind(id);
-    const word = trace.word(id);
-    if (kind === 'send' && (word === 'Request' || word === 'Publish')) {
+    const [message, step] = [messageAt(trace, id), stepAt(trace, id)];
+    if (message?.type === 'Request' || message?.type === 'Publish') {
       const client = trace.lanes[trace.lane(id)] ?? '';
-      const { request, account, amount, key } = trace.extra(id) as PaymentStory; // the payload is a payment
+      const { request, account, amount, key } = message.payload;
       const name = `${client}/${request}`;
       if (!stories.has(name))
         stories.set(name, {
@@ -57,20 +58,19 @@ export function paymentStories(trace: Trace, count: number): readonly PaymentSto
     } else if (kind === 'lost') {
       const sent = sends.get(trace.address(id));
       if (sent !== undefined) amend(sent.name, ({ lost }) => ({ lost: [...lost, sent.send] }));
-    } else if (kind === 'step') {
-      const { client, request, receipt } = trace.extra(id) as Readonly<Record<string, string | number>>;
-      const name = `${client ?? trace.lanes[trace.lane(id)]}/${request}`;
-      const at = trace.at(id);
+    } else if (step !== undefined && step.name !== 'taken') {
+      const { name: word, detail, process, at } = step;
+      const name = `${'client' in detail ? detail.client : process}/${detail.request}`;
       if (word === 'book' || word === 'repeat') {
         const cause = tryBehind(trace, id);
         amend(name, ({ links, sends: tries, lost }) => {
           // A broker delivers the next message when the last was acknowledged: then the cause is another payment.
           const send = tries.includes(cause) ? cause : tries.find((one) => !lost.includes(one));
-          return send === undefined ? {} : { links: [...links, { send, receipt: Number(receipt) }] };
+          return send === undefined ? {} : { links: [...links, { send, receipt: detail.receipt }] };
         });
       }
       if (word === 'book')
-        amend(name, ({ effects }) => ({ effects: [...effects, { event: id, at, receipt: Number(receipt) }] }));
+        amend(name, ({ effects }) => ({ effects: [...effects, { event: id, at, receipt: detail.receipt }] }));
       else if (word === 'repeat') amend(name, ({ repeats }) => ({ repeats: repeats + 1 }));
       else if (word === 'keep') amend(name, ({ keptAt = at }) => ({ keptAt }));
       else if (word === 'answered') amend(name, () => ({ answeredAt: at }));

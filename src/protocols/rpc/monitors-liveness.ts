@@ -2,10 +2,12 @@
 
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { rangeOf } from '../../sim/define/options.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, Range, TrueTime } from '../../sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
 import { brokerOf, serverOf } from './cast.ts';
+import { messageOf } from './messages.ts';
 import { paymentOf } from './monitors.ts';
 
 interface Owed {
@@ -27,9 +29,9 @@ const TROUBLE = ['crash', 'restart', 'pause', 'resume', 'fault'] as const;
 const ROUNDS = 10;
 
 function after(debts: Debts, event: TraceEvent, opens: string, closes: readonly string[]): Debts {
-  if (event.kind === 'send' && event.type === opens) {
-    const { request } = event.payload as { readonly request: number }; // a payment, by its type
-    const payment = `${event.process}/${request}`;
+  const sent = event.kind === 'send' && event.type === opens ? messageOf(event)?.payload : undefined;
+  if (sent !== undefined && 'request' in sent) {
+    const payment = `${event.process}/${sent.request}`;
     if (debts.owed.get(payment) !== undefined) return debts;
     return { ...debts, owed: debts.owed.set(payment, { at: event.at, event: event.id }) };
   }
@@ -68,7 +70,7 @@ function isWhole(world: LiveWorld): boolean {
 }
 
 function longestDebt(world: LiveWorld): number {
-  const [, longest] = world.option('work') as Range; // a range by `options.ts`
+  const [, longest] = rangeOf(world.option('work'));
   return ROUNDS * (Number(world.option('timeout')) + longest);
 }
 
@@ -89,7 +91,7 @@ const answeredInTime: Monitor<Debts> = {
   conclude: (debts, world) => judge(debts, world, 'Every payment was answered.', 'still has no reply.'),
 };
 
-export const answered = whileTimely(answeredInTime, (world) => longestDebt(world) / ROUNDS) as Monitor;
+export const answered: Monitor = whileTimely(answeredInTime, (world) => longestDebt(world) / ROUNDS);
 
 const consumedInTime: Monitor<Debts> = {
   id: 'consumed',
@@ -111,4 +113,4 @@ const consumedInTime: Monitor<Debts> = {
   },
 };
 
-export const consumed = whileTimely(consumedInTime, (world) => longestDebt(world) / ROUNDS) as Monitor;
+export const consumed: Monitor = whileTimely(consumedInTime, (world) => longestDebt(world) / ROUNDS);

@@ -21,7 +21,7 @@ import {
   Tile,
 } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
-import { commandText, type Entries, type Entry, nameOf } from './messages.ts';
+import { commandText, type Entry, messageOf, nameOf } from './messages.ts';
 import { replica } from './replica.ts';
 import { type StateCell, statesOf } from './states.ts';
 
@@ -265,9 +265,10 @@ interface TravellingProps {
 /** Entries on their way from the log to a replica. */
 function Travelling({ world, replicas, x, y, first, colour }: TravellingProps) {
   return world.flights.map((flight) => {
-    const { message, copy, to, type, payload } = flight;
-    if (type !== 'Entries') return null;
-    const { after, entries } = payload as Entries; // what `messages.ts` says of this type
+    const { message, copy, to } = flight;
+    const sent = messageOf(flight);
+    if (sent?.type !== 'Entries') return null;
+    const { after, entries } = sent.payload;
     if (after + 1 < first) return null;
 
     const top = 41 + (y(replicas.indexOf(to)) - 41) * shareGone(flight, world.at);

@@ -2,6 +2,7 @@
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
+import { stepAt } from './messages.ts';
 
 export interface StateCell {
   readonly index: number;
@@ -16,15 +17,6 @@ export interface StateCell {
   readonly differs: boolean;
 }
 
-interface Applied {
-  readonly index: number;
-  readonly command: string;
-  readonly effective: boolean;
-  readonly replayed: boolean;
-  readonly log: string;
-  readonly state: string;
-}
-
 /** By replica, what it has applied since its last start among the first `events`. */
 export function statesOf(trace: Trace, events: number): ReadonlyMap<ProcessId, readonly StateCell[]> {
   const states = new Map<ProcessId, StateCell[]>();
@@ -33,8 +25,9 @@ export function statesOf(trace: Trace, events: number): ReadonlyMap<ProcessId, r
     const kind = trace.kind(event);
     const process = trace.lanes[trace.lane(event)] ?? '';
     if (kind === 'crash') states.delete(process);
-    if (kind !== 'step' || trace.word(event) !== 'apply') continue;
-    const { index, command, effective, replayed, log, state } = trace.extra(event) as Applied;
+    const step = stepAt(trace, event);
+    if (step?.name !== 'apply') continue;
+    const { index, command, effective, replayed, log, state } = step.detail;
     const first = firsts.get(log);
     if (first === undefined) firsts.set(log, state);
     const differs = first !== undefined && first !== state;

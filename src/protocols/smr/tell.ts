@@ -3,20 +3,21 @@ import { count, listOf } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
+import { stepOf } from './messages.ts';
 import { replica } from './replica.ts';
 import { digestOf, stateText } from './state-machine.ts';
 
 export function tell(event: TraceEvent, world: () => World): string | undefined {
-  if (event.kind !== 'step' || event.process === undefined) return undefined;
-  const { process, detail } = event;
-  if (event.name === 'append')
-    return `${process} puts the command of ${String(detail.command).split('/')[0]} at index ${detail.index}. Every replica will apply it there.`;
-  if (event.name !== 'apply') return undefined;
-  if (detail.effective === false)
+  const step = stepOf(event);
+  if (step === undefined) return undefined;
+  const { process, name, detail } = step;
+  if (name === 'append')
+    return `${process} puts the command of ${detail.command.split('/')[0]} at index ${detail.index}. Every replica will apply it there.`;
+  if (name !== 'apply') return undefined;
+  if (!detail.effective)
     return `${process} has applied ${detail.what} before. At index ${detail.index} it changes nothing.`;
-  if (detail.replayed === true)
-    return `${process} replays its log from index 1 to ${detail.index}: that restores its state.`;
-  return ofLevel(Number(detail.index), world());
+  if (detail.replayed) return `${process} replays its log from index 1 to ${detail.index}: that restores its state.`;
+  return ofLevel(detail.index, world());
 }
 
 /** News once all have come so far. */

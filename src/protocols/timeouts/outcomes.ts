@@ -1,7 +1,10 @@
 /** What really became of each request, which its client cannot know: read from the trace up to a moment. */
+
+import type { StepsOf } from '../../sim/define/reader.ts';
 import type { Micros, ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
+import { messageAt, stepAt, type steps } from './messages.ts';
 
 export interface RequestOutcome {
   readonly client: ProcessId;
@@ -35,20 +38,17 @@ export function outcomesOf(trace: Trace, until: TrueTime): readonly RequestOutco
     if (kind !== 'send' && kind !== 'receive' && kind !== 'lost' && kind !== 'step') continue;
     const event = trace.event(id);
     if (event.kind === 'send') sends.set(event.message, id);
-    if (event.kind === 'send' && event.type === 'Request') begin(drafts, event.process ?? '', id, trace);
-    else if (event.kind === 'step') handleStep(drafts, event.process ?? '', event.name, event.detail, event.at);
+    if (event.kind === 'send') begin(drafts, event.process ?? '', id, trace);
+    else if (event.kind === 'step') handleStep(drafts, stepAt(trace, id));
     else if (event.kind === 'receive' || event.kind === 'lost') endFlight(drafts, trace, id, sends.get(event.message));
   }
   return [...drafts.values()];
 }
 
 function begin(drafts: Map<string, Draft>, client: ProcessId, send: EventId, trace: Trace): void {
-  const { request, op, key, value } = trace.extra(send) as {
-    request: number;
-    op: string;
-    key: string;
-    value: string | null;
-  };
+  const message = messageAt(trace, send);
+  if (message?.type !== 'Request') return;
+  const { request, op, key, value } = message.payload;
   drafts.set(`${client} ${request}`, {
     client,
     server: trace.lanes[trace.to(send)] ?? '',
@@ -62,18 +62,14 @@ function begin(drafts: Map<string, Draft>, client: ProcessId, send: EventId, tra
   });
 }
 
-function handleStep(
-  drafts: Map<string, Draft>,
-  process: ProcessId,
-  name: string,
-  detail: Readonly<Record<string, unknown>>,
-  at: TrueTime,
-): void {
+function handleStep(drafts: Map<string, Draft>, step: StepsOf<typeof steps> | undefined): void {
+  if (step?.name !== 'apply' && step?.name !== 'report') return;
+  const { name, process, detail, at } = step;
   const draft = drafts.get(`${name === 'apply' ? detail.client : process} ${detail.request}`);
   if (draft === undefined) return;
   if (name === 'apply') draft.truth = 'done, reply on the way';
   if (name !== 'report') return;
-  draft.seen = detail.outcome === 'failed' ? 'failed' : 'unknown';
+  draft.seen = detail.outcome;
   draft.after = at - draft.sentAt;
 }
 
@@ -81,7 +77,7 @@ function handleStep(
 function endFlight(drafts: Map<string, Draft>, trace: Trace, id: EventId, send: EventId | undefined): void {
   const event = trace.event(id);
   if (send === undefined) return;
-  const { request } = trace.extra(send) as { readonly request: number };
+  const request = messageAt(trace, send)?.payload.request;
   const isRequest = trace.word(send) === 'Request';
   const client = trace.lanes[isRequest ? trace.lane(send) : trace.to(send)] ?? '';
   const draft = drafts.get(`${client} ${request}`);

@@ -2,11 +2,12 @@
 import { own } from '../../base/own.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import type { Claim, Finding, LiveWorld, Monitor, Situation } from '../../sim/protocol.ts';
+import { situationAt } from '../../sim/define/situation-at.ts';
+import type { Claim, Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { SOURCE } from './flaws.ts';
-import { detailOf, isPlayer } from './messages.ts';
+import { detailOf, isPlayer, steps } from './messages.ts';
 
 /** Memory: by player, the snapshot that it was shown last. */
 export const neverBack: Claim<Readonly<Record<ProcessId, { readonly number: number; readonly event: EventId }>>> = {
@@ -75,10 +76,7 @@ function canSee(world: LiveWorld, player: ProcessId): boolean {
   return areUp && world.connected(server, player) && world.connected(player, server);
 }
 
-export const tooLate: Situation<null> = {
+export const tooLate = situationAt(steps, 'late', {
   id: 'too-late',
   title: 'A snapshot arrives after a newer one and is dropped',
-  on: ['late'],
-  start: null,
-  observe: (memory, _world, event) => [memory, [event.id]],
-};
+});

@@ -1,6 +1,6 @@
 /** Options of a protocol, written once: their definitions give the types of their values. */
 import type { OptionDefinition } from '../protocol.ts';
-import type { Range } from '../scenario.ts';
+import type { OptionValue, Range } from '../scenario.ts';
 
 /** A millisecond in µs, the unit of all durations. */
 export const MS = 1000;
@@ -68,4 +68,9 @@ export function optionDefinitions(specs: OptionSpecs): readonly OptionDefinition
 export function defaultsOf<const Specs extends OptionSpecs>(specs: Specs): OptionsOf<Specs> {
   // A fallback has the type of its option's values.
   return Object.fromEntries(Object.entries(specs).map(([id, { fallback }]) => [id, fallback])) as OptionsOf<Specs>;
+}
+
+/** The value of an option of the kind `durations`, as a claim reads it from the world. */
+export function rangeOf(value: OptionValue): Range {
+  return typeof value === 'object' ? value : [Number(value), Number(value)];
 }

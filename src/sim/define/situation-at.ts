@@ -8,7 +8,7 @@ export function situationAt<Steps extends StepSpecs, Name extends keyof Steps & 
   steps: Steps,
   name: Name,
   named: Pick<Situation, 'id' | 'title'>,
-  isOne: (detail: DetailOf<Steps[Name]>, event: TraceEvent, world: LiveWorld) => boolean,
+  isOne: (detail: DetailOf<Steps[Name]>, event: TraceEvent, world: LiveWorld) => boolean = () => true,
 ): Situation<null> {
   const { detailOf } = readerOf({}, steps);
   return {
