@@ -14,7 +14,7 @@ const TOLERANCE = 10;
 interface Waiting {
   readonly holder: ProcessId | null;
   readonly since: { readonly at: TrueTime; readonly event: EventId } | null;
-  readonly standing: 'held' | 'awaited' | 'impossible' | 'overdue' | null;
+  readonly progress: 'held' | 'awaited' | 'impossible' | 'overdue' | null;
 }
 
 const grantedInTime: Monitor<Waiting> = {
@@ -23,7 +23,7 @@ const grantedInTime: Monitor<Waiting> = {
   type: 'liveness',
   source: 'Kleppmann, “Fencing tokens”: availability',
   on: ['grant', 'expire', 'release', 'crash', 'restart', 'pause', 'resume', 'fault'],
-  start: { holder: null, since: null, standing: null },
+  start: { holder: null, since: null, progress: null },
   observe: look,
   conclude: (waiting, world) => look(waiting, world, undefined)[1],
 };
@@ -36,16 +36,16 @@ function look(
   event: TraceEvent | undefined,
 ): readonly [Waiting, Finding | undefined] {
   const waiting = follow(before, world, event);
-  return waiting.standing === before.standing ? [waiting, undefined] : [waiting, say(waiting, world)];
+  return waiting.progress === before.progress ? [waiting, undefined] : [waiting, say(waiting, world)];
 }
 
 function follow(before: Waiting, world: LiveWorld, event: TraceEvent | undefined): Waiting {
   const holder = holderAfter(before.holder, event);
-  if (holder !== null && canTalk(world, holder)) return { holder, since: null, standing: 'held' };
+  if (holder !== null && canTalk(world, holder)) return { holder, since: null, progress: 'held' };
   if (!world.processes.some((process) => partOf(process) === 'holder' && canTalk(world, process)))
-    return { holder, since: null, standing: 'impossible' };
+    return { holder, since: null, progress: 'impossible' };
   const since = before.since ?? { at: world.now, event: event?.id ?? 0 };
-  return { holder, since, standing: world.now - since.at > timeoutOf(world) ? 'overdue' : 'awaited' };
+  return { holder, since, progress: world.now - since.at > timeoutOf(world) ? 'overdue' : 'awaited' };
 }
 
 function holderAfter(holder: ProcessId | null, event: TraceEvent | undefined): ProcessId | null {
@@ -68,9 +68,9 @@ function timeoutOf(world: LiveWorld): number {
   return TOLERANCE * (Number(world.option('ttl')) / 4 + retry + Number(world.option('requestTimeout')));
 }
 
-function say({ since, standing }: Waiting, world: LiveWorld): Finding {
+function say({ since, progress }: Waiting, world: LiveWorld): Finding {
   const from = timeText(since?.at ?? 0);
-  switch (standing) {
+  switch (progress) {
     case 'held':
       return { holds: true, events: [], message: 'A running process has the lease.' };
     case 'awaited':

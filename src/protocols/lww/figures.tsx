@@ -26,7 +26,7 @@ interface Write extends Version {
   readonly event: EventId;
   readonly replica: string;
   /** `replaced`: by one that knew it; `lost`: to one that did not; `wrong`: to one that happened before it. */
-  readonly fate: 'kept' | 'replaced' | 'lost' | 'wrong';
+  readonly outcome: 'kept' | 'replaced' | 'lost' | 'wrong';
 }
 
 export function TwoOrders({ world, trace, selection, onSelect }: FigureProps) {
@@ -78,12 +78,12 @@ interface WrittenProps {
 function Written({ write, from, to, isChosen, onPress }: WrittenProps) {
   const [top, bottom] = [from.y + CARD.height + 2, to.y - 2];
   const middle = (top + bottom) / 2;
-  const card = { title: `${write.key}=${write.value}`, fate: write.fate, isChosen };
+  const card = { title: `${write.key}=${write.value}`, outcome: write.outcome, isChosen };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut; the list of events has buttons
     <g className={marks.pressable} onClick={onPress}>
       <path
-        className={FATES[write.fate].line}
+        className={OUTCOMES[write.outcome].line}
         d={`M${from.x},${top}C${from.x},${middle} ${to.x},${middle} ${to.x},${bottom}`}
       />
       <Card {...from} {...card} note={`at ${write.replica}`} />
@@ -93,7 +93,7 @@ function Written({ write, from, to, isChosen, onPress }: WrittenProps) {
 }
 
 const LOST = { line: marks.lost, card: marks.wrong, ink: 'fault' } as const;
-const FATES = {
+const OUTCOMES = {
   kept: { line: styles.kept, card: marks.beliefSoft, ink: 'plain' },
   replaced: { line: marks.open, card: marks.open, ink: 'muted' },
   lost: LOST,
@@ -101,17 +101,17 @@ const FATES = {
 } as const;
 
 interface CardProps extends Point {
-  readonly fate: Write['fate'];
+  readonly outcome: Write['outcome'];
   readonly isChosen: boolean;
   readonly title: string;
   readonly note: string;
 }
 
-function Card({ x, y, title, note, fate, isChosen }: CardProps) {
+function Card({ x, y, title, note, outcome, isChosen }: CardProps) {
   return (
     <g transform={`translate(${x} ${y})`}>
-      <Tile x={-CARD.width / 2} y={0} {...CARD} look={FATES[fate].card} isLatest={isChosen} />
-      <Label y={22} size={18} anchor="middle" ink={FATES[fate].ink} struck={fate !== 'kept'} mono>
+      <Tile x={-CARD.width / 2} y={0} {...CARD} look={OUTCOMES[outcome].card} isLatest={isChosen} />
+      <Label y={22} size={18} anchor="middle" ink={OUTCOMES[outcome].ink} struck={outcome !== 'kept'} mono>
         {title}
       </Label>
       <Note y={40} size={12} anchor="middle" mono>
@@ -131,12 +131,12 @@ function writesOf(trace: Trace, events: number): readonly Write[] {
     const step = stepAt(trace, event);
     if (step?.name === 'accept') {
       const version = step.detail;
-      writes.set(version.write, { ...version, event, replica: step.process, fate: 'kept' });
+      writes.set(version.write, { ...version, event, replica: step.process, outcome: 'kept' });
     } else if (step?.name === 'discard') {
       const { winner, loser } = step.detail;
       const [kept, lost] = [writes.get(winner), writes.get(loser)];
-      if (kept === undefined || lost === undefined || lost.fate === 'wrong' || lost.fate === 'replaced') continue;
-      writes.set(loser, { ...lost, fate: knows(lost, kept) ? 'wrong' : knows(kept, lost) ? 'replaced' : 'lost' });
+      if (kept === undefined || lost === undefined || lost.outcome === 'wrong' || lost.outcome === 'replaced') continue;
+      writes.set(loser, { ...lost, outcome: knows(lost, kept) ? 'wrong' : knows(kept, lost) ? 'replaced' : 'lost' });
     }
   }
   return [...writes.values()];
@@ -149,7 +149,7 @@ function byTimestamp(a: Write, b: Write): number {
 function inWords(writes: readonly Write[]): string {
   const byStamp = [...writes].sort(byTimestamp);
   const names = (list: readonly Write[]) => list.map(({ key, value }) => `${key}=${value}`).join(', ') || 'none';
-  const lost = writes.filter(({ fate }) => fate === 'lost' || fate === 'wrong');
+  const lost = writes.filter(({ outcome }) => outcome === 'lost' || outcome === 'wrong');
   return `Writes in the order in which they were accepted: ${names(writes)}. By timestamp: ${names(byStamp)}. Lost: ${names(lost)}`;
 }
 

@@ -12,7 +12,7 @@ type VoteReceived = Of<'RequestVoteReply'>;
 
 /**
  * Local µs until an election begins: one draw a term and process, so that what happens
- * within a term does not change the luck of the next election.
+ * within a term does not change the randomness of the next election.
  */
 export function electionTimeout({ self, term }: RaftContext): number {
   const [low] = self.options.electionTimeout;

@@ -11,14 +11,14 @@ import { majorityOf } from './state.ts';
  * A leader may be missing for so many of the longest election timeouts before it counts as "never".
  * With random timeouts five split votes in a row are rare already (Raft §9.3, figure 16).
  */
-const PATIENCE = 20;
+const MAX_TIMEOUTS = 20;
 
-type Standing = 'leads' | 'awaited' | 'impossible' | 'overdue';
+type Progress = 'leads' | 'awaited' | 'impossible' | 'overdue';
 
 interface Waiting {
   /** Since when a leader could have been elected and none was; null: there is one, or there can be none. */
   readonly since: { readonly at: TrueTime; readonly event: EventId } | null;
-  readonly standing: Standing | null;
+  readonly progress: Progress | null;
 }
 
 /**
@@ -32,7 +32,7 @@ const leaderElectedInTime: Monitor<Waiting> = {
   type: 'liveness',
   source: 'Raft §5.2, §5.6',
   on: ['role', 'crash', 'restart', 'pause', 'resume', 'fault'],
-  start: { since: null, standing: null },
+  start: { since: null, progress: null },
   observe: awaitLeader,
   conclude: (waiting, world) => awaitLeader(waiting, world, undefined)[1],
 };
@@ -45,16 +45,16 @@ function awaitLeader(
   event: TraceEvent | undefined,
 ): readonly [Waiting, Finding | undefined] {
   const now = look(waiting, world, event);
-  return now.standing === waiting.standing ? [now, undefined] : [now, say(now, world)];
+  return now.progress === waiting.progress ? [now, undefined] : [now, say(now, world)];
 }
 
 function look({ since }: Waiting, world: LiveWorld, event: TraceEvent | undefined): Waiting {
   const reach = (from: ProcessId, bothWays: boolean) => reachesMajority(world, from, bothWays);
   if (world.processes.some((process) => leads(world, process) && reach(process, false)))
-    return { since: null, standing: 'leads' };
-  if (!world.processes.some((process) => reach(process, true))) return { since: null, standing: 'impossible' };
+    return { since: null, progress: 'leads' };
+  if (!world.processes.some((process) => reach(process, true))) return { since: null, progress: 'impossible' };
   const from = since ?? { at: world.now, event: event?.id ?? 0 };
-  return { since: from, standing: world.now - from.at > patienceOf(world) ? 'overdue' : 'awaited' };
+  return { since: from, progress: world.now - from.at > longestWait(world) ? 'overdue' : 'awaited' };
 }
 
 /** Up, and connected with enough others that are up. */
@@ -71,9 +71,9 @@ function reachesMajority(world: LiveWorld, process: ProcessId, bothWays: boolean
 }
 
 /** Processes may have timeouts of their own: the longest of all counts. */
-function patienceOf(world: LiveWorld): number {
+function longestWait(world: LiveWorld): number {
   const longest = world.processes.map((process) => contextOf(world, process).self.options.electionTimeout[1]);
-  return PATIENCE * Math.max(...longest);
+  return MAX_TIMEOUTS * Math.max(...longest);
 }
 
 /** Heartbeats must come, and votes be counted, well within the shortest timeout of all (§5.6: broadcastTime ≪ electionTimeout). */
@@ -85,9 +85,9 @@ export function shortestTimeout(world: LiveWorld): Micros {
   return Math.min(...slack);
 }
 
-function say({ since, standing }: Waiting, world: LiveWorld): Finding {
+function say({ since, progress }: Waiting, world: LiveWorld): Finding {
   const from = timeText(since?.at ?? 0);
-  switch (standing) {
+  switch (progress) {
     case 'leads':
       return { holds: true, events: [], message: 'A leader is heard by a majority.' };
     case 'awaited':
@@ -100,7 +100,7 @@ function say({ since, standing }: Waiting, world: LiveWorld): Finding {
       return {
         holds: false,
         events: since === null ? [] : [since.event],
-        message: `Nobody has led since ${from}, though a majority was up and connected: at ${timeText(world.now)} that is more than ${PATIENCE} election timeouts.`,
+        message: `Nobody has led since ${from}, though a majority was up and connected: at ${timeText(world.now)} that is more than ${MAX_TIMEOUTS} election timeouts.`,
       };
     default:
       return { holds: null, events: [], message: 'No majority is up and connected, so nobody can be elected.' };

@@ -17,7 +17,7 @@ import {
 import { broker, heldBy } from './broker.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import styles from './figures.module.css';
-import { type PaymentStory, paymentStories } from './ledger.ts';
+import { type PaymentRecord, paymentsOf } from './ledger.ts';
 
 /** px */
 const HEAD = 32;
@@ -29,15 +29,15 @@ const TALL = 58;
 const WIDE = 520;
 
 export function TriesAndEffects({ world, trace, scenario, onSelect }: FigureProps) {
-  const stories = useMemo(() => paymentStories(trace, world.events), [trace, world.events]);
+  const payments = useMemo(() => paymentsOf(trace, world.events), [trace, world.events]);
   const middle = brokerOf(scenario.processes);
   const held = world.processes.flatMap(({ snapshot }) => stateOf(broker, snapshot) ?? []).map(heldBy)[0];
   return (
-    <Panel label={stories.map(describe).join(' ') || 'No payment yet.'} least={HEAD + 2 * ROW.least} usual={USUAL}>
+    <Panel label={payments.map(describe).join(' ') || 'No payment yet.'} least={HEAD + 2 * ROW.least} usual={USUAL}>
       {(size) => (
         <>
           <Payments
-            stories={lastThatFit(stories, Math.floor((size.height - HEAD) / ROW.least))}
+            payments={lastThatFit(payments, Math.floor((size.height - HEAD) / ROW.least))}
             size={size}
             server={serverOf(scenario.processes)}
             onEvent={(event) => onSelect({ kind: 'event', event })}
@@ -54,17 +54,17 @@ export function TriesAndEffects({ world, trace, scenario, onSelect }: FigureProp
 }
 
 interface PaymentsProps {
-  readonly stories: readonly PaymentStory[];
+  readonly payments: readonly PaymentRecord[];
   readonly size: Size;
   readonly server: string;
   readonly onEvent: (event: number) => void;
 }
 
 /** Tries on the left, entries of the ledger on the right, each with a row of its own. */
-function Payments({ stories, size: { width, height }, server, onEvent }: PaymentsProps) {
-  const tries = stories.flatMap((story) => story.sends.map((send, number) => ({ story, send, number })));
-  const entries = stories
-    .flatMap((story) => story.effects.map((effect, place) => ({ story, ...effect, again: place > 0 })))
+function Payments({ payments, size: { width, height }, server, onEvent }: PaymentsProps) {
+  const tries = payments.flatMap((payment) => payment.sends.map((send, number) => ({ payment, send, number })));
+  const entries = payments
+    .flatMap((payment) => payment.effects.map((effect, place) => ({ payment, ...effect, again: place > 0 })))
     .sort((a, b) => a.receipt - b.receipt);
   const rows = Math.max(tries.length, entries.length, 2);
   const row = Math.min(ROW.most, (height - HEAD - 6) / rows);
@@ -82,15 +82,15 @@ function Payments({ stories, size: { width, height }, server, onEvent }: Payment
       <Note x={right} y={20} size={14}>
         {wide ? `Ledger of ${server}` : 'Ledger'}
       </Note>
-      {tries.map(({ story, send }, place) => (
+      {tries.map(({ payment, send }, place) => (
         <Line
           key={send}
-          story={story}
+          payment={payment}
           send={send}
           from={column + 4}
           to={right - 4}
           y={y(place)}
-          ends={story.links.flatMap((link) => {
+          ends={payment.links.flatMap((link) => {
             const entry = entryAt.get(link.receipt);
             return link.send === send && entry !== undefined ? [y(entry)] : [];
           })}
@@ -112,7 +112,7 @@ function Payments({ stories, size: { width, height }, server, onEvent }: Payment
 }
 
 interface BoxProps {
-  readonly story: PaymentStory;
+  readonly payment: PaymentRecord;
   readonly x: number;
   /** Its middle. */
   readonly y: number;
@@ -122,8 +122,18 @@ interface BoxProps {
   readonly onEvent: (event: number) => void;
 }
 
-function Try({ story, send, number, x, y, width, height, wide, onEvent }: BoxProps & { send: number; number: number }) {
-  const { account, amount, answeredAt, sends } = story;
+function Try({
+  payment,
+  send,
+  number,
+  x,
+  y,
+  width,
+  height,
+  wide,
+  onEvent,
+}: BoxProps & { send: number; number: number }) {
+  const { account, amount, answeredAt, sends } = payment;
   // Who tries again has had no reply.
   const isLast = number === sends.length - 1;
   return (
@@ -174,7 +184,7 @@ interface EntryProps extends BoxProps {
   readonly again: boolean;
 }
 
-function Entry({ story, event, receipt, again, x, y, width, height, wide, onEvent }: EntryProps) {
+function Entry({ payment, event, receipt, again, x, y, width, height, wide, onEvent }: EntryProps) {
   return (
     <g onPointerDown={() => onEvent(event)}>
       <rect
@@ -187,7 +197,7 @@ function Entry({ story, event, receipt, again, x, y, width, height, wide, onEven
       />
       <Words
         {...{ x, y, height, wide }}
-        name={`${receipt}. ${story.account} ${story.amount}`}
+        name={`${receipt}. ${payment.account} ${payment.amount}`}
         state={again ? 'booked again!' : ''}
         ink="fault"
       />
@@ -196,7 +206,7 @@ function Entry({ story, event, receipt, again, x, y, width, height, wide, onEven
 }
 
 interface LineProps {
-  readonly story: PaymentStory;
+  readonly payment: PaymentRecord;
   readonly send: number;
   readonly from: number;
   readonly to: number;
@@ -206,9 +216,9 @@ interface LineProps {
 }
 
 /** A lost try ends half way with a cross; one that has had no effect so far is dashed. */
-function Line({ story, send, from, to, y, ends }: LineProps) {
+function Line({ payment, send, from, to, y, ends }: LineProps) {
   const middle = (from + to) / 2;
-  if (story.lost.includes(send) && ends.length === 0)
+  if (payment.lost.includes(send) && ends.length === 0)
     return <path className={marks.lost} d={`M${from} ${y}H${middle}m-8 -8l16 16m0 -16l-16 16`} />;
   if (ends.length === 0) return <path className={styles.open} d={`M${from} ${y}H${middle}`} />;
   return ends.map((end) => (
@@ -221,16 +231,16 @@ function Line({ story, send, from, to, y, ends }: LineProps) {
 }
 
 /** The last payments whose tries have a row each; one at least. */
-function lastThatFit(stories: readonly PaymentStory[], rows: number): readonly PaymentStory[] {
+function lastThatFit(payments: readonly PaymentRecord[], rows: number): readonly PaymentRecord[] {
   let used = 0;
-  const first = stories.findLastIndex((story) => {
-    used += story.sends.length;
+  const first = payments.findLastIndex((payment) => {
+    used += payment.sends.length;
     return used > rows;
   });
-  return stories.slice(Math.min(first + 1, stories.length - 1));
+  return payments.slice(Math.min(first + 1, payments.length - 1));
 }
 
-function describe({ account, amount, sends, effects, answeredAt }: PaymentStory): string {
+function describe({ account, amount, sends, effects, answeredAt }: PaymentRecord): string {
   const reply = answeredAt === undefined ? 'no reply yet' : 'answered';
   return `${account} ${amount}: sent ${sends.length} times, booked ${effects.length} times, ${reply}.`;
 }

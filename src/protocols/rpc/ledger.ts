@@ -1,10 +1,10 @@
-/** Payments as their story is in the trace: how often asked for, when booked, when answered. */
+/** Payments as the trace has them: how often asked for, when booked, when answered. */
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { messageAt, stepAt } from './messages.ts';
 
-export interface PaymentStory {
+export interface PaymentRecord {
   readonly client: ProcessId;
   readonly request: number;
   readonly account: string;
@@ -26,12 +26,12 @@ export interface PaymentStory {
 }
 
 /** In the order in which they were first asked for; of the first `count` events. */
-export function paymentStories(trace: Trace, count: number): readonly PaymentStory[] {
-  const stories = new Map<string, PaymentStory>();
+export function paymentsOf(trace: Trace, count: number): readonly PaymentRecord[] {
+  const payments = new Map<string, PaymentRecord>();
   const sends = new Map<string, { readonly name: string; readonly send: EventId }>();
-  const amend = (name: string, change: (story: PaymentStory) => Partial<PaymentStory>) => {
-    const story = stories.get(name);
-    if (story !== undefined) stories.set(name, { ...story, ...change(story) });
+  const amend = (name: string, change: (payment: PaymentRecord) => Partial<PaymentRecord>) => {
+    const payment = payments.get(name);
+    if (payment !== undefined) payments.set(name, { ...payment, ...change(payment) });
   };
   for (let id = 0; id < count; id += 1) {
     const kind = trace.kind(id);
@@ -40,8 +40,8 @@ export function paymentStories(trace: Trace, count: number): readonly PaymentSto
       const client = trace.lanes[trace.lane(id)] ?? '';
       const { request, account, amount, key } = message.payload;
       const name = `${client}/${request}`;
-      if (!stories.has(name))
-        stories.set(name, {
+      if (!payments.has(name))
+        payments.set(name, {
           client,
           request,
           account,
@@ -53,7 +53,7 @@ export function paymentStories(trace: Trace, count: number): readonly PaymentSto
           links: [],
           lost: [],
         });
-      amend(name, (story) => ({ sends: [...story.sends, id] }));
+      amend(name, (payment) => ({ sends: [...payment.sends, id] }));
       sends.set(trace.address(id), { name, send: id });
     } else if (kind === 'lost') {
       const sent = sends.get(trace.address(id));
@@ -76,7 +76,7 @@ export function paymentStories(trace: Trace, count: number): readonly PaymentSto
       else if (word === 'answered') amend(name, () => ({ answeredAt: at }));
     }
   }
-  return [...stories.values()];
+  return [...payments.values()];
 }
 
 /** The request or publication that caused an event. */

@@ -1,7 +1,7 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { describe, expect, it } from 'vitest';
 import { rpc } from '../../../src/protocols/rpc/index.ts';
-import { paymentStories } from '../../../src/protocols/rpc/ledger.ts';
+import { paymentsOf } from '../../../src/protocols/rpc/ledger.ts';
 import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
@@ -17,7 +17,7 @@ function run(path: string, ...changes: readonly (readonly [string, string])[]): 
   return runToEnd(scenario, protocol);
 }
 
-const stories = ({ trace }: Simulation) => paymentStories(trace, trace.length);
+const stories = ({ trace }: Simulation) => paymentsOf(trace, trace.length);
 const effects = (simulation: Simulation) => stories(simulation).map((story) => story.effects.length);
 const attempts = (simulation: Simulation) => stories(simulation).map(({ sends }) => sends.length);
 const lastAnswer = (simulation: Simulation) =>
