@@ -37,3 +37,8 @@ export function whileClocksAgree<Inner>(
 export function rateOf(world: LiveWorld, process: string): number {
   return 1_000_000 + world.driftOf(process);
 }
+
+/** Whether the slowest of `slow` lags the fastest of `fast` by more than `assumedPpm`; rates as `rateOf` gives them. */
+export function lagsTooFar(slow: readonly number[], fast: readonly number[], assumedPpm: number): boolean {
+  return Math.min(...slow) * 1_000_000 < Math.max(...fast) * (1_000_000 - assumedPpm);
+}

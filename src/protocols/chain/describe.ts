@@ -1,4 +1,6 @@
 /** Servers and the control plane as facts. */
+
+import { inMs } from '../../base/words.ts';
 import type { Fact } from '../../sim/protocol.ts';
 import { raftOf } from '../raft/embedded.ts';
 import { chainOf } from './configuration.ts';
@@ -18,7 +20,7 @@ export function describeServer(state: ServerState, role: string) {
       fact('in process', dirty.join(' ') || 'none'),
       fact('up to date', role !== 'outside' && isSynced(state) ? 'yes' : 'not yet'),
       fact('objects', clean.join(' ') || 'none'),
-      fact('lease until', `${Math.round(leaseUntil / 1000)} ms`, false),
+      fact('lease until', inMs(leaseUntil, 0), false),
     ],
   };
 }

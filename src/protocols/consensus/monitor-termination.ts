@@ -2,6 +2,7 @@
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
 import { stateOf } from '../../sim/define/kind.ts';
+import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
@@ -91,7 +92,7 @@ function waits(world: LiveWorld, process: ProcessId): boolean {
 function reachesMajority(world: LiveWorld, process: ProcessId): boolean {
   const acceptors = those('acceptor', world.processes);
   const reached = acceptors.filter(
-    (other) => world.statusOf(other) === 'up' && world.connected(process, other) && world.connected(other, process),
+    (other) => world.statusOf(other) === 'up' && connectedBothWays(world, process, other),
   );
   return reached.length >= majorityOf(acceptors.length);
 }

@@ -1,6 +1,7 @@
 /** A lookup: the tree of name servers, the resolver that walks down it, and its cache as bars that run out. */
 
 import { useMemo } from 'react';
+import { timeText } from '../../base/words.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -213,7 +214,7 @@ function Held({ holding, history, now, x, y, width }: HeldProps) {
       </Reading>
       <Reading x={x + width} y={y + 15} anchor="end">
         {isOld ? 'old, ' : ''}
-        {Number.isFinite(until) ? `${((until - now) / 1e6).toFixed(1)} s` : 'for ever'}
+        {Number.isFinite(until) ? timeText(until - now, 1) : 'for ever'}
       </Reading>
       <rect x={x} y={y + 22} width={width} height={12} rx={6} className={marks.track} />
       <rect x={x} y={y + 22} width={Math.max(4, width * left)} height={12} rx={6} className={marks.full} />

@@ -1,6 +1,7 @@
 /** The waterfall of a page, one for each browser: who waits for the lost packet is one colour. */
 
 import { useMemo } from 'react';
+import { timeText } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
@@ -187,7 +188,7 @@ function blockedText({ rows }: Waterfall): string {
 }
 
 function stateText({ rows, from, until }: Waterfall): string {
-  if (until !== null) return `${((until - from) / 1e6).toFixed(2)} s`;
+  if (until !== null) return timeText(until - from, 2);
   return `${rows.filter(({ complete }) => complete !== null).length} of ${rows.length} loaded`;
 }
 

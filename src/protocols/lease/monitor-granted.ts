@@ -2,6 +2,7 @@
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
 import { rangeOf } from '../../sim/define/options.ts';
+import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
@@ -57,9 +58,7 @@ function holderAfter(holder: ProcessId | null, event: TraceEvent | undefined): P
 function canTalk(world: LiveWorld, process: ProcessId): boolean {
   if (world.statusOf(process) !== 'up') return false;
   const stores = world.processes.filter((other) => partOf(other) === 'store');
-  const reached = stores.filter(
-    (store) => world.statusOf(store) === 'up' && world.connected(process, store) && world.connected(store, process),
-  );
+  const reached = stores.filter((store) => world.statusOf(store) === 'up' && connectedBothWays(world, process, store));
   return reached.length * 2 > stores.length;
 }
 

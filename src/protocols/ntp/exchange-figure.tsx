@@ -1,6 +1,7 @@
 /** One exchange: two clocks, two messages, four timestamps, and below them the offset that they give against the true one. */
 
 import { scaleLinear } from 'd3';
+import { timeText } from '../../base/words.ts';
 import { amount, signed } from '../../views/clocks/clock-track.ts';
 import marks from '../../views/figure/marks.module.css';
 import { Label, Name, Reading, type Size } from '../../views/figure/parts.ts';
@@ -102,7 +103,7 @@ function Lane({ name, clock, y, width }: LaneProps) {
         {name}
       </Name>
       <Reading x={14} y={y + 16}>
-        {(clock / 1_000_000).toFixed(3)} s
+        {timeText(clock)}
       </Reading>
       <line className={marks.rule} x1={NAMES} x2={width - 10} y1={y} y2={y} />
     </>

@@ -1,6 +1,7 @@
 /** What an observer has learnt: how long the silence between two heartbeats usually is, and how long it is now. */
 
 import { area, scaleLinear } from 'd3';
+import { inMs } from '../../base/words.ts';
 import { MS } from '../../sim/define/options.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
@@ -42,13 +43,13 @@ export function Intervals({ state, course, at, box: { left, right, top, bottom }
   return (
     <g>
       <Note x={left} y={top + 15}>
-        Usual silence {Math.round(learnt.mean / MS)} ± {Math.round(learnt.deviation / MS)} ms
+        Usual silence {Math.round(learnt.mean / MS)} ± {inMs(learnt.deviation, 0)}
       </Note>
       <path className={marks.good} d={shape(curve) ?? ''} />
       <path className={marks.axis} d={`M${left} ${y(0)}H${right}`} />
       <path className={styles.silence} d={`M${now} ${top + HEAD - 4}V${y(0)}`} />
       <Note x={now} y={bottom - 6} anchor={now > (left + right) / 2 ? 'end' : 'start'} ink="accent">
-        now {Math.round(silence / MS)} ms
+        now {inMs(silence, 0)}
       </Note>
     </g>
   );

@@ -1,9 +1,8 @@
 /** What each process is, and under it what the others take it for: where the two differ is the price of the timeout. */
 
 import { useMemo } from 'react';
-import { count } from '../../base/words.ts';
+import { count, inMs } from '../../base/words.ts';
 import { toneClass } from '../../marks/tone.ts';
-import type { Micros } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
 import {
   type FigureProps,
@@ -154,7 +153,7 @@ function beliefText({ state, from }: Span<Belief>, before: Span<Belief> | undefi
   if (state === 'up') return 'up';
   if (state === 'false') return 'crashed';
   if (state !== 'down') return '';
-  return before?.state === 'late' ? `crashed, ${inMs(from - before.from)} late` : 'crashed';
+  return before?.state === 'late' ? `crashed, ${inMs(from - before.from, 0)} late` : 'crashed';
 }
 
 /** The two costs between which a timeout chooses, in the whole run. */
@@ -171,12 +170,8 @@ function summaryOf(subjects: readonly SubjectSpans[]): string {
       state === 'late' && spans[place + 1]?.state === 'down' ? [until - from] : [],
     ),
   );
-  const slowest = delays.length === 0 ? '' : `Crash noticed after ${inMs(Math.max(...delays))}, `;
+  const slowest = delays.length === 0 ? '' : `Crash noticed after ${inMs(Math.max(...delays), 0)}, `;
   return `${slowest}${count(mistakes, 'false suspicion')}`;
-}
-
-function inMs(micros: Micros): string {
-  return `${Math.round(micros / 1000)} ms`;
 }
 
 export const figures: Figures = { detection: TruthAndBelief };

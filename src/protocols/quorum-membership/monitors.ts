@@ -2,8 +2,10 @@
 
 import { own } from '../../base/own.ts';
 import { timeText } from '../../base/words.ts';
+import { lagsTooFar } from '../../check/clock-premise.ts';
 import { whileTimely } from '../../check/timely.ts';
 import { broken } from '../../sim/define/finding.ts';
+import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Claim, Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -59,8 +61,7 @@ const NOTHING_PROMISED: Finding = {
 
 function tooFarApart(drifts: Readonly<Record<ProcessId, number>>, world: LiveWorld): boolean {
   const rates = world.processes.map((process) => 1_000_000 + (own(drifts, process) ?? 0));
-  const assumed = Number(world.option('assumedDrift'));
-  return Math.min(...rates) * 1_000_000 < Math.max(...rates) * (1_000_000 - assumed);
+  return lagsTooFar(rates, rates, Number(world.option('assumedDrift')));
 }
 
 /** Memory: by `voter/accused`, the latest epoch that it has voted dead. */
@@ -126,7 +127,6 @@ function judge({ since }: Waiting, world: LiveWorld): Finding {
 
 function isWellConnected(world: LiveWorld, process: ProcessId): boolean {
   const isUp = (one: ProcessId) => world.statusOf(one) === 'up';
-  const reaches = (other: ProcessId) =>
-    other === process || (isUp(other) && world.connected(process, other) && world.connected(other, process));
+  const reaches = (other: ProcessId) => other === process || (isUp(other) && connectedBothWays(world, process, other));
   return isUp(process) && world.processes.filter(reaches).length * 2 > world.processes.length;
 }

@@ -1,10 +1,11 @@
 /** What is promised of reads: it depends on how they are served. */
 
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { rateOf, whileClocksAgree } from '../../check/clock-premise.ts';
+import { lagsTooFar, rateOf, whileClocksAgree } from '../../check/clock-premise.ts';
 import { linearizabilityMonitor } from '../../check/monitor.ts';
 import { whileTimely } from '../../check/timely.ts';
 import { rangeOf } from '../../sim/define/options.ts';
+import { allConnected } from '../../sim/define/reach.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -40,8 +41,7 @@ function notPromised(world: LiveWorld): Finding {
 
 function tooFarApart(world: LiveWorld): boolean {
   const rates = world.processes.map((process) => rateOf(world, process));
-  const assumed = Number(world.option('assumedDrift'));
-  return Math.min(...rates) * 1_000_000 < Math.max(...rates) * (1_000_000 - assumed);
+  return lagsTooFar(rates, rates, Number(world.option('assumedDrift')));
 }
 
 /** Memory: by client, how far it has seen, and the event that showed it. */
@@ -96,13 +96,8 @@ const convergesInTime: Monitor<Quiet> = {
   observe: (_, world) => [{ since: world.now }, undefined],
   conclude({ since }, world) {
     const { processes } = world;
-    const whole = processes.every(
-      (process) =>
-        world.statusOf(process) === 'up' &&
-        processes.every((other) => other === process || world.connected(process, other)),
-    );
     const [, longest] = rangeOf(world.option('electionTimeout'));
-    if (!whole || world.now - since < QUIET * longest) return undefined;
+    if (!allConnected(world) || world.now - since < QUIET * longest) return undefined;
     // Without an entry of its own term a leader cannot commit what older terms have left (§8).
     const stuck = processes.some((process) => {
       const { log, term } = contextOf(world, process);

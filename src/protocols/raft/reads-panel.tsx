@@ -3,6 +3,7 @@
 import { scaleLinear } from 'd3';
 import { useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/reads.ts';
+import { inMs } from '../../base/words.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { advance, begin, type Simulation } from '../../sim/simulation.ts';
@@ -141,5 +142,5 @@ function outcomeOf({ trace, matches, verdicts }: Simulation, policy: ReadPolicy)
 }
 
 function milliseconds(micros: number | undefined): string {
-  return micros === undefined ? '–' : `${(micros / 1000).toFixed(micros < 10_000 ? 1 : 0)} ms`;
+  return micros === undefined ? '–' : inMs(micros, micros < 10_000 ? 1 : 0);
 }

@@ -3,6 +3,7 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
 import { rangeOf } from '../../sim/define/options.ts';
+import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
@@ -63,7 +64,7 @@ function isWhole(world: LiveWorld): boolean {
   if (all.some((process) => world.statusOf(process) !== 'up')) return false;
   const broker = brokerOf(world.processes);
   const server = serverOf(world.processes);
-  const meets = (a: ProcessId, b: ProcessId) => world.connected(a, b) && world.connected(b, a);
+  const meets = (a: ProcessId, b: ProcessId) => connectedBothWays(world, a, b);
   return (
     world.clients.every((client) => meets(client, broker ?? server)) && (broker === undefined || meets(broker, server))
   );

@@ -1,6 +1,7 @@
 /** What the stream promises: nothing wrong is delivered, nothing of an older connection, and in the end all of it. */
 
 import { stateOf } from '../../sim/define/kind.ts';
+import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Claim, Finding, LiveWorld } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -110,7 +111,7 @@ function judge(memory: Progress, world: LiveWorld): Finding {
   const opener = openers.find((one) => !isWhole(memory, one, world));
   if (opener === undefined) return { holds: true, events: [], message: '' };
   const { id, peer = '' } = opener;
-  const reachable = world.connected(id, peer) && world.connected(peer, id);
+  const reachable = connectedBothWays(world, id, peer);
   if (!reachable || world.statusOf(id) !== 'up' || world.statusOf(peer) !== 'up')
     return undecided('The two ends cannot reach each other.');
   const ends = [opener, endOf(world, peer) ?? opener];

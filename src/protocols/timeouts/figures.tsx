@@ -1,6 +1,7 @@
 /** What clients see of their requests beside what really happened, and what every other timeout would have meant. */
 
 import { useMemo, useState } from 'react';
+import { inMs } from '../../base/words.ts';
 import { roundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
 import { MS } from '../../sim/define/options.ts';
 import { resolveOptions } from '../../sim/resolve-options.ts';
@@ -138,20 +139,16 @@ function seenText({ seen, after }: RequestOutcome, long: boolean): string {
     case 'waiting':
       return long ? 'waits for the reply' : 'waits';
     case 'answered':
-      return long ? `reply after ${inMs(after)}` : 'reply';
+      return long ? `reply after ${inMs(after ?? 0, 0)}` : 'reply';
     case 'failed':
       return long ? 'timeout: “failed”' : '“failed”';
     case 'unknown':
-      return long ? `no reply in ${inMs(after)}` : 'no reply';
+      return long ? `no reply in ${inMs(after ?? 0, 0)}` : 'no reply';
   }
 }
 
 function describe(one: RequestOutcome, hidden: boolean): string {
   return `${one.client} ${one.op}: ${seenText(one, true)}${hidden ? '' : `; ${one.truth}`}.`;
-}
-
-function inMs(micros: Micros | null): string {
-  return `${Math.round((micros ?? 0) / MS)} ms`;
 }
 
 /** px */

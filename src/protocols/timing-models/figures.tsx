@@ -2,7 +2,7 @@
 
 import { scaleLinear } from 'd3';
 import { useMemo } from 'react';
-import { count } from '../../base/words.ts';
+import { count, inMs } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Scenario, TrueTime } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
@@ -56,11 +56,11 @@ export function RoundTrips({ world, trace, scenario, onSelect }: FigureProps) {
               ),
             )}
             <Name x={width - EDGE - 4} y={y(bound) - 10} anchor="end" halo>
-              2d + r = {Math.round(bound / 1000)} ms
+              2d + r = {inMs(bound, 0)}
             </Name>
             {timeout < bound && (
               <Name x={width - EDGE - 4} y={y(timeout) - 8} ink="fault" anchor="end" halo>
-                timeout {Math.round(timeout / 1000)} ms
+                timeout {inMs(timeout, 0)}
               </Name>
             )}
           </>

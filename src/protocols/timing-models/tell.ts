@@ -1,4 +1,6 @@
 /** The sentence of the moment: how long S1 waits, whom it suspects, and whether it is right. */
+
+import { inMs } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
@@ -15,7 +17,7 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
     case 'ask':
       return detail.request === 1 ? `${asker} asks ${process}, and asks again after each reply.` : undefined;
     case 'suspect':
-      return `No reply within ${Math.round(step.detail.timeout / 1000)} ms: ${asker} suspects ${process}. ${truthAbout(process, world())}`;
+      return `No reply within ${inMs(step.detail.timeout, 0)}: ${asker} suspects ${process}. ${truthAbout(process, world())}`;
     case 'trust':
       return `The reply of ${process} was only late. ${asker} trusts ${process} again.`;
   }

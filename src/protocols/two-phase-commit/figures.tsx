@@ -1,6 +1,7 @@
 /** The transaction under way: who has voted what, what is on disk, and who waits for the coordinator to decide. */
 
 import { useMemo } from 'react';
+import { inMs } from '../../base/words.ts';
 import { toneClass } from '../../marks/tone.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Tone } from '../../sim/protocol.ts';
@@ -128,7 +129,7 @@ function Row({ one, now, world, y, first, lane }: RowProps) {
           {!isBusy && (
             <Label x={lane.from + 12} y={y + 5} ink="tone">
               {length > 260 ? 'in doubt for ' : ''}
-              {Math.round((world.at - vote.at) / 1000)} ms
+              {inMs(world.at - vote.at, 0)}
             </Label>
           )}
           {!isBusy && length > 330 && (

@@ -2,6 +2,7 @@
 import { own } from '../../base/own.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { connectedBothWays } from '../../sim/define/reach.ts';
 import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Claim, Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
@@ -73,7 +74,7 @@ export const goesOn = whileTimely(goesOnInTime, (world) => (TICKS * Number(world
 function canSee(world: LiveWorld, player: ProcessId): boolean {
   const server = world.processes.find((process) => !isPlayer(process)) ?? '';
   const areUp = [server, player].every((process) => world.statusOf(process) === 'up');
-  return areUp && world.connected(server, player) && world.connected(player, server);
+  return areUp && connectedBothWays(world, server, player);
 }
 
 export const tooLate = situationAt(steps, 'late', {

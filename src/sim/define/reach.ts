@@ -1,0 +1,15 @@
+/** Who can talk to whom now: the premise of most liveness claims. */
+import type { LiveWorld } from '../protocol.ts';
+import type { ProcessId } from '../scenario.ts';
+
+export function connectedBothWays(world: LiveWorld, one: ProcessId, other: ProcessId): boolean {
+  return world.connected(one, other) && world.connected(other, one);
+}
+
+/** Every process is up and no link between them is cut; clients are not looked at. */
+export function allConnected(world: LiveWorld): boolean {
+  const { processes } = world;
+  return processes.every(
+    (one) => world.statusOf(one) === 'up' && processes.every((other) => other === one || world.connected(one, other)),
+  );
+}
