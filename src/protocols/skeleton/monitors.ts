@@ -1,4 +1,6 @@
 /** What the algorithm promises, watched while the run grows, and moments worth a name that break no promise. */
+
+import { broken } from '../../sim/define/finding.ts';
 import type { Claim, Situation } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -19,15 +21,10 @@ export const roundsGrow: Claim<LastRounds> = {
     const { process } = event;
     const round = Number(event.detail.round);
     const last = memory[process];
-    const finding =
-      last === undefined || round > last.round
-        ? undefined
-        : {
-            holds: false,
-            events: [last.event, event.id],
-            message: `${process} begins round ${round} after it had begun round ${last.round}`,
-          };
-    return [{ ...memory, [process]: { round, event: event.id } }, finding];
+    const next = { ...memory, [process]: { round, event: event.id } };
+    if (last === undefined || round > last.round) return [next, undefined];
+    const message = `${process} begins round ${round} after it had begun round ${last.round}`;
+    return [next, broken([last.event, event.id], message)];
   },
 };
 

@@ -60,7 +60,7 @@ export function coordinatorStorage({ txn, unconfirmed, answered, forgetsDecision
   return { txn, unconfirmed: forgetsDecision ? [] : unconfirmed, answered };
 }
 
-function take(state: Coordinator, event: Of<'Request'>): Next<Coordinator> {
+function enqueue(state: Coordinator, event: Of<'Request'>): Next<Coordinator> {
   const { from, payload } = event;
   const before = state.answered[from];
   if (before?.request === payload.request) return [state, [send(from, 'Reply', before)]];
@@ -114,7 +114,7 @@ function repeat(state: Coordinator): Next<Coordinator> {
 }
 
 /** When all have confirmed, nobody will ask any more: the record can go. */
-function confirm(state: Coordinator, { from, payload: { txn } }: Of<'Ack'>): Next<Coordinator> {
+function handleAck(state: Coordinator, { from, payload: { txn } }: Of<'Ack'>): Next<Coordinator> {
   const open = state.unconfirmed.map((one) =>
     one.txn === txn ? { ...one, by: one.by.filter((process) => process !== from) } : one,
   );
@@ -123,13 +123,13 @@ function confirm(state: Coordinator, { from, payload: { txn } }: Of<'Ack'>): Nex
 }
 
 /** Presumed abort: of a transaction that it does not know, and does not decide on now, it says that it was aborted. */
-function tell(state: Coordinator, { from, payload: { txn } }: Of<'AskOutcome'>): Next<Coordinator> {
+function answerInquiry(state: Coordinator, { from, payload: { txn } }: Of<'AskOutcome'>): Next<Coordinator> {
   if (state.current?.txn === txn) return [state, []];
   const committed = state.unconfirmed.some((one) => one.txn === txn);
   return [state, [send(from, 'Decision', { txn, outcome: committed ? 'commit' : 'abort' })]];
 }
 
-function isYes({ current, participants, yes, ignoresVotes }: Coordinator, { from, payload }: Of<'Vote'>): boolean {
+function isLastYes({ current, participants, yes, ignoresVotes }: Coordinator, { from, payload }: Of<'Vote'>): boolean {
   const complete = new Set([...yes, from]).size === participants.length;
   return payload.txn === current?.txn && (payload.yes || ignoresVotes) && complete;
 }
@@ -143,7 +143,7 @@ const chart = setup({
   delays: { voteTimeout: ({ context }) => context.voteTimeout },
   guards: {
     hasWork: ({ context }) => context.queue.length > 0,
-    allYes: ({ context, event }) => event.type === 'Vote' && isYes(context, event),
+    allYes: ({ context, event }) => event.type === 'Vote' && isLastYes(context, event),
     isNo: ({ context, event }) =>
       event.type === 'Vote' &&
       event.payload.txn === context.current?.txn &&
@@ -152,14 +152,14 @@ const chart = setup({
     isCounted: ({ context, event }) => event.type === 'Vote' && event.payload.txn === context.current?.txn,
   },
   actions: actions({
-    take,
+    enqueue,
     prepare,
     countVote,
     commit: (state: Coordinator) => decide(state, 'commit'),
     abort: (state: Coordinator) => decide(state, 'abort'),
     repeat,
-    confirm,
-    tell,
+    handleAck,
+    answerInquiry,
   }),
 });
 
@@ -170,9 +170,9 @@ export const coordinator = chart.createMachine({
   // After a crash it goes on with what it has committed.
   entry: 'repeat',
   on: {
-    Request: { actions: 'take' },
-    Ack: { actions: 'confirm' },
-    AskOutcome: { actions: 'tell' },
+    Request: { actions: 'enqueue' },
+    Ack: { actions: 'handleAck' },
+    AskOutcome: { actions: 'answerInquiry' },
     repeat: { actions: 'repeat' },
   },
   states: {

@@ -44,4 +44,4 @@ export const steps = {
 
 export type CommitEvent = EventsOf<typeof messages>;
 export type Of<Type extends CommitEvent['type']> = Extract<CommitEvent, { type: Type }>;
-export const { send, step, messageOf, stepAt } = vocabularyOf(messages, steps);
+export const { send, step, messageOf, stepAt, stepOf } = vocabularyOf(messages, steps);

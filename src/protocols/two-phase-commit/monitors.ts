@@ -3,8 +3,10 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { broken } from '../../sim/define/finding.ts';
 import { stateOf } from '../../sim/define/kind.ts';
-import type { Claim, LiveWorld, Situation } from '../../sim/protocol.ts';
+import { allConnected } from '../../sim/define/reach.ts';
+import type { Claim, Situation } from '../../sim/protocol.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import { type Outcome, stepOf } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';
 
@@ -13,14 +15,14 @@ const SOURCE = 'Bernstein, Hadzilacos, Goodman 1987, §7.3';
 interface Decision {
   readonly process: string;
   readonly txn: string;
-  readonly outcome: string;
+  readonly outcome: Outcome;
   readonly event: EventId;
 }
 
 function decisionIn(event: TraceEvent): Decision | undefined {
-  if (event.kind !== 'step' || event.name !== 'decide' || event.process === undefined) return undefined;
-  const { txn, outcome } = event.detail;
-  return { process: event.process, txn: String(txn), outcome: String(outcome), event: event.id };
+  const step = stepOf(event);
+  if (step?.name !== 'decide') return undefined;
+  return { process: step.process, txn: String(step.detail.txn), outcome: step.detail.outcome, event: step.id };
 }
 
 /** Memory: by transaction, its first decision. */
@@ -49,8 +51,8 @@ export const commitNeedsAll: Claim<PersistentMap<EventId>> = {
   on: ['vote', 'decide'],
   start: PersistentMap.empty(),
   observe(refused, _, event) {
-    if (event.kind === 'step' && event.name === 'vote')
-      return [event.detail.yes === false ? refused.set(String(event.detail.txn), event.id) : refused, undefined];
+    const step = stepOf(event);
+    if (step?.name === 'vote' && !step.detail.yes) return [refused.set(String(step.detail.txn), step.id), undefined];
     const now = decisionIn(event);
     const no = now === undefined ? undefined : refused.get(now.txn);
     if (now?.outcome !== 'commit' || no === undefined) return [refused, undefined];
@@ -80,13 +82,6 @@ export const nobodyLeftInDoubt: Claim<number> = {
       : broken([], `${late} is still in doubt at the end of the run.`);
   },
 };
-
-function allConnected(world: LiveWorld): boolean {
-  const { processes } = world;
-  return processes.every(
-    (one) => world.statusOf(one) === 'up' && processes.every((other) => other === one || world.connected(one, other)),
-  );
-}
 
 /** Participants in doubt while the coordinator is down: nobody can decide. */
 export const blocked: Situation<boolean> = {

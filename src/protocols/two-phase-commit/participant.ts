@@ -5,7 +5,7 @@
 import { setup } from 'xstate';
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { actions } from '../../sim/actor.ts';
-import type { Effect, Outcome as Next } from '../../sim/protocol.ts';
+import type { Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type CommitEvent, type Of, type Outcome, send, step, type Write } from './messages.ts';
 import { type CommitInput, isCoordinator } from './options.ts';
@@ -77,7 +77,7 @@ function end(state: Participant, txn: number, outcome: Outcome): Next<Participan
   ];
 }
 
-function obey(state: Participant, { from, payload: { txn, outcome } }: Of<'Decision'>): Next<Participant> {
+function handleDecision(state: Participant, { from, payload: { txn, outcome } }: Of<'Decision'>): Next<Participant> {
   const known = state.prepared?.txn === txn || state.decided.get(String(txn)) !== undefined;
   const [next, effects] = known || outcome === 'abort' ? end(state, txn, outcome) : [state, []];
   // An abort needs no confirmation: whoever asks again is told the same.
@@ -90,7 +90,7 @@ function inquire(state: Participant): Next<Participant> {
   const { prepared, coordinator, others, cooperative } = state;
   if (prepared === null) return [state, []];
   const asked = cooperative ? [coordinator, ...others] : [coordinator];
-  return [state, asked.map((to): Effect => send(to, 'AskOutcome', { txn: prepared.txn }))];
+  return [state, asked.map((to) => send(to, 'AskOutcome', { txn: prepared.txn }))];
 }
 
 function guess(state: Participant): Next<Participant> {
@@ -98,7 +98,7 @@ function guess(state: Participant): Next<Participant> {
 }
 
 /** Who has not voted aborts, so that the one who asks can: it will never vote yes on this transaction. */
-function tell(state: Participant, { from, payload: { txn } }: Of<'AskOutcome'>): Next<Participant> {
+function answerInquiry(state: Participant, { from, payload: { txn } }: Of<'AskOutcome'>): Next<Participant> {
   if (state.prepared?.txn === txn) return [state, []];
   const [next, effects] = end(state, txn, 'abort');
   return [next, [...effects, send(from, 'Decision', { txn, outcome: next.decided.get(String(txn)) ?? 'abort' })]];
@@ -115,14 +115,14 @@ const chart = setup({
     isAwaited: ({ context, event }) => event.type === 'Decision' && event.payload.txn === context.prepared?.txn,
     guesses: ({ context }) => context.guesses,
   },
-  actions: actions({ voteYes, voteNo, voteAgain, obey, inquire, guess, tell }),
+  actions: actions({ voteYes, voteNo, voteAgain, handleDecision, inquire, guess, answerInquiry }),
 });
 
 export const participant = chart.createMachine({
   id: 'participant',
   context: ({ input }) => create(input),
   initial: 'working',
-  on: { Decision: { actions: 'obey' }, AskOutcome: { actions: 'tell' } },
+  on: { Decision: { actions: 'handleDecision' }, AskOutcome: { actions: 'answerInquiry' } },
   states: {
     working: {
       // After a crash it finds its vote on stable storage, and is in doubt again.
@@ -139,7 +139,7 @@ export const participant = chart.createMachine({
       on: {
         // Another transaction finds the data locked.
         Prepare: [{ guard: 'isSame', actions: 'voteAgain' }, { actions: 'voteNo' }],
-        Decision: [{ guard: 'isAwaited', target: 'working', actions: 'obey' }, { actions: 'obey' }],
+        Decision: [{ guard: 'isAwaited', target: 'working', actions: 'handleDecision' }, { actions: 'handleDecision' }],
       },
     },
   },

@@ -1,9 +1,10 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
 import { listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn, stateOf } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { coordinator } from './coordinator.ts';
+import { stepOf } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';
 
@@ -11,17 +12,16 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   const { process } = event;
   if (process === undefined) return undefined;
   if (event.kind === 'crash' && isCoordinator(process)) return ofBlocked(world(), process);
-  if (event.kind !== 'step') return undefined;
-  const { txn, key, value, yes, outcome } = event.detail;
-  switch (event.name) {
+  const step = stepOf(event);
+  switch (step?.name) {
     case 'begin':
-      return `${process} asks ${listOf(participantsOf(world()).map(({ id }) => id))}: can you write ${key}=${value}?`;
+      return `${process} asks ${listOf(participantsOf(world()).map(({ id }) => id))}: can you write ${step.detail.key}=${step.detail.value}?`;
     case 'vote':
-      return yes === true
+      return step.detail.yes
         ? ofYes(process, world())
         : `${process} votes no and aborts at once: nobody can commit without it.`;
     case 'decide':
-      return ofDecision(process, Number(txn), outcome === 'commit', world());
+      return ofDecision(process, step.detail.txn, step.detail.outcome === 'commit', world());
     default:
       return undefined;
   }
@@ -55,8 +55,7 @@ function ofDecision(process: string, txn: number, commits: boolean, world: World
     return `${process} ${commits ? 'commits' : 'aborts'} transaction ${txn} and unlocks its data.`;
   const all = participantsOf(world).length;
   if (!commits) return `${process} has no yes from all ${all}: it aborts transaction ${txn}.`;
-  const snapshot = world.processes.find(({ id }) => id === process)?.snapshot;
-  const state = snapshot === undefined ? undefined : stateOf(coordinator, snapshot);
+  const state = stateIn(coordinator, world, process);
   const yes = doubtful(world);
   if (state?.ignoresVotes && yes.length < all) return `Only ${listOf(yes)} voted yes. ${process} commits all the same.`;
   return state?.forgetsDecision
