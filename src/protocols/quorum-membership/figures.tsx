@@ -6,7 +6,7 @@ import type { ProcessId } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
 import { type Box, type FigureProps, type Figures, Label, Name, Panel, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
-import { type Belief, lastHeartbeats, type Membership, membershipsOf, type Opinion, opinionsOf } from './opinions.ts';
+import { type Belief, lastHeartbeats, type MemberStatus, type Opinion, opinionsOf, statusesOf } from './opinions.ts';
 
 const HEAD = 28;
 const NAMES = { wide: 104, narrow: 64 };
@@ -16,12 +16,12 @@ const WORDS = 17;
 const ROW = 92;
 
 export function Membership({ world, trace }: FigureProps) {
-  const memberships = membershipsOf(world);
-  const size = memberships.length;
+  const statuses = statusesOf(world);
+  const size = statuses.length;
   const last = useMemo(() => lastHeartbeats(trace, world.events, size), [trace, world.events, size]);
   const opinions = opinionsOf(world, last);
   return (
-    <Panel label={inWords(memberships)} least={HEAD + 26 * (size + 1)}>
+    <Panel label={inWords(statuses)} least={HEAD + 26 * (size + 1)}>
       {({ width, height }) => {
         const names = width < WIDE ? NAMES.narrow : NAMES.wide;
         const column = (width - names - 8) / size;
@@ -32,10 +32,10 @@ export function Membership({ world, trace }: FigureProps) {
           width: column - 6,
           height: row - 6,
         });
-        const place = (process: ProcessId) => memberships.findIndex((one) => one.process === process);
+        const place = (process: ProcessId) => statuses.findIndex((one) => one.process === process);
         return (
           <>
-            {memberships.map((one, index) => (
+            {statuses.map((one, index) => (
               <g key={one.process}>
                 <Label x={names + (index + 0.5) * column} y={20} size={18} anchor="middle">
                   {one.process}
@@ -43,8 +43,8 @@ export function Membership({ world, trace }: FigureProps) {
                 <Name x={12} y={HEAD + (index + 0.5) * row + 5}>
                   {one.process} {width >= WIDE && 'hears'}
                 </Name>
-                <Self membership={one} box={boxOf(index, index)} />
-                <Verdict membership={one} size={size} box={boxOf(index, size)} />
+                <Self status={one} box={boxOf(index, index)} />
+                <Verdict status={one} size={size} box={boxOf(index, size)} />
               </g>
             ))}
             {opinions.map((one) => (
@@ -80,19 +80,19 @@ const BELIEFS: Readonly<Record<Belief, string>> = {
 };
 
 /** What it thinks of itself does not count. */
-function Self({ membership: { belief, isDeclaredDead }, box }: { readonly membership: Membership; readonly box: Box }) {
+function Self({ status: { belief, isDeclaredDead }, box }: { readonly status: MemberStatus; readonly box: Box }) {
   const isWrong = belief === 'acts' && isDeclaredDead;
   const look = belief === 'down' ? marks.crashed : isWrong ? marks.wrong : marks.open;
   return <Tile {...box} look={look} words={BELIEFS[belief]} size={WORDS} />;
 }
 
 interface VerdictProps {
-  readonly membership: Membership;
+  readonly status: MemberStatus;
   readonly size: number;
   readonly box: Box;
 }
 
-function Verdict({ membership: { against, isDeclaredDead }, size, box }: VerdictProps) {
+function Verdict({ status: { against, isDeclaredDead }, size, box }: VerdictProps) {
   const count = `${against.length} of ${size}`;
   const isAccused = against.length > 0 && !isDeclaredDead;
   const verdict = isDeclaredDead ? 'dead' : isAccused ? 'dead?' : 'alive';
@@ -101,8 +101,8 @@ function Verdict({ membership: { against, isDeclaredDead }, size, box }: Verdict
   return <Tile {...box} look={look} words={box.width > 130 ? votes : verdict} size={WORDS} isRound />;
 }
 
-function inWords(memberships: readonly Membership[]): string {
-  const dead = memberships.filter(({ isDeclaredDead }) => isDeclaredDead);
+function inWords(statuses: readonly MemberStatus[]): string {
+  const dead = statuses.filter(({ isDeclaredDead }) => isDeclaredDead);
   const wrong = dead.filter(({ belief }) => belief === 'acts').map(({ process }) => process);
   if (dead.length === 0) return 'The majority holds every process alive.';
   const said = `Declared dead: ${listOf(dead.map(({ process }) => process))}.`;

@@ -18,7 +18,7 @@ export interface Opinion {
 /** What a process thinks of itself. */
 export type Belief = 'acts' | 'waits' | 'rejoins' | 'down' | 'paused';
 
-export interface Membership {
+export interface MemberStatus {
   readonly process: ProcessId;
   readonly belief: Belief;
   /** Who has voted it dead, in the epoch in which it was heard last. */
@@ -49,7 +49,7 @@ export function opinionsOf({ processes, at }: World, last: ReadonlyMap<string, T
   });
 }
 
-export function membershipsOf({ processes }: World): readonly Membership[] {
+export function statusesOf({ processes }: World): readonly MemberStatus[] {
   const states = processes.flatMap(({ snapshot }) => stateOf(member, snapshot) ?? []);
   return processes.flatMap(({ id, snapshot, status, client }) => {
     if (client) return [];

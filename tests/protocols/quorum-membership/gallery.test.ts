@@ -1,7 +1,7 @@
 /** The gallery of the majority shows what its sentences say, each flaw only with the flaw. */
 import { describe, expect, it } from 'vitest';
 import { sentenceOf } from '../../../src/model/moment.ts';
-import { membershipsOf } from '../../../src/protocols/quorum-membership/opinions.ts';
+import { statusesOf } from '../../../src/protocols/quorum-membership/opinions.ts';
 import { worldAt } from '../../../src/sim/simulation.ts';
 import {
   brokenClaims,
@@ -76,7 +76,7 @@ describe('rules, broken', () => {
     expect(acts(run, 'S3', s(1.6), s(2.6)).length).toBeGreaterThan(3);
     expect(matches(run, 'obeys')).toEqual([]);
     expect(brokenClaims(mended('trust-yourself'))).toEqual([]);
-    expect(membershipsOf(worldAt(run, s(2.4)))).toEqual([
+    expect(statusesOf(worldAt(run, s(2.4)))).toEqual([
       { process: 'S1', belief: 'acts', against: [], isDeclaredDead: false },
       { process: 'S2', belief: 'acts', against: [], isDeclaredDead: false },
       { process: 'S3', belief: 'acts', against: ['S1', 'S2'], isDeclaredDead: true },
