@@ -63,9 +63,6 @@ export function ownershipOf(trace: Trace, count: number, now: TrueTime): Ownersh
   const highest: Ownership['highest'][number][] = [];
   let expiresAt = 0;
 
-  const see = (token: number, from: TrueTime): void => {
-    if (token > (highest.at(-1)?.token ?? 0)) highest.push({ from, token });
-  };
   const handleStep = (event: TraceEvent): void => {
     const step = stepOf(event);
     if (step === undefined) return;
@@ -97,7 +94,7 @@ export function ownershipOf(trace: Trace, count: number, now: TrueTime): Ownersh
         const { client, token, accepted } = detail;
         const write = { at, sentAt, process: client, token, accepted, highest: highest.at(-1)?.token ?? 0, event: id };
         if (name === 'write' || !accepted) writes.push(write);
-        see(token, at);
+        if (token > write.highest) highest.push({ from: at, token });
       }
     }
   };
