@@ -1,10 +1,13 @@
 /** The claim that somebody gets the lease at all: what a time to live is for. */
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { rangeOf } from '../../sim/define/options.ts';
+import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, Range, TrueTime } from '../../sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
 import { partOf } from './cast.ts';
+import { detailOf } from './messages.ts';
 
 /** So many times the longest way to a lease may pass before it counts as “never”. */
 const TOLERANCE = 10;
@@ -12,7 +15,7 @@ const TOLERANCE = 10;
 interface Waiting {
   readonly holder: ProcessId | null;
   readonly since: { readonly at: TrueTime; readonly event: EventId } | null;
-  readonly standing: 'held' | 'awaited' | 'impossible' | 'overdue' | null;
+  readonly progress: 'held' | 'awaited' | 'impossible' | 'overdue' | null;
 }
 
 const grantedInTime: Monitor<Waiting> = {
@@ -21,12 +24,12 @@ const grantedInTime: Monitor<Waiting> = {
   type: 'liveness',
   source: 'Kleppmann, “Fencing tokens”: availability',
   on: ['grant', 'expire', 'release', 'crash', 'restart', 'pause', 'resume', 'fault'],
-  start: { holder: null, since: null, standing: null },
+  start: { holder: null, since: null, progress: null },
   observe: look,
   conclude: (waiting, world) => look(waiting, world, undefined)[1],
 };
 
-export const granted = whileTimely(grantedInTime, (world) => Number(world.option('requestTimeout'))) as Monitor;
+export const granted: Monitor = whileTimely(grantedInTime, (world) => Number(world.option('requestTimeout')));
 
 function look(
   before: Waiting,
@@ -34,41 +37,39 @@ function look(
   event: TraceEvent | undefined,
 ): readonly [Waiting, Finding | undefined] {
   const waiting = follow(before, world, event);
-  return waiting.standing === before.standing ? [waiting, undefined] : [waiting, say(waiting, world)];
+  return waiting.progress === before.progress ? [waiting, undefined] : [waiting, say(waiting, world)];
 }
 
 function follow(before: Waiting, world: LiveWorld, event: TraceEvent | undefined): Waiting {
   const holder = holderAfter(before.holder, event);
-  if (holder !== null && canTalk(world, holder)) return { holder, since: null, standing: 'held' };
+  if (holder !== null && canTalk(world, holder)) return { holder, since: null, progress: 'held' };
   if (!world.processes.some((process) => partOf(process) === 'holder' && canTalk(world, process)))
-    return { holder, since: null, standing: 'impossible' };
+    return { holder, since: null, progress: 'impossible' };
   const since = before.since ?? { at: world.now, event: event?.id ?? 0 };
-  return { holder, since, standing: world.now - since.at > timeoutOf(world) ? 'overdue' : 'awaited' };
+  return { holder, since, progress: world.now - since.at > timeoutOf(world) ? 'overdue' : 'awaited' };
 }
 
 function holderAfter(holder: ProcessId | null, event: TraceEvent | undefined): ProcessId | null {
   if (event?.kind !== 'step') return holder;
-  return event.name === 'grant' ? String(event.detail.client) : null;
+  return detailOf('grant', event)?.client ?? null;
 }
 
 /** Up, and connected both ways with a majority of the stores: with the only one where there is one. */
 function canTalk(world: LiveWorld, process: ProcessId): boolean {
   if (world.statusOf(process) !== 'up') return false;
   const stores = world.processes.filter((other) => partOf(other) === 'store');
-  const reached = stores.filter(
-    (store) => world.statusOf(store) === 'up' && world.connected(process, store) && world.connected(store, process),
-  );
+  const reached = stores.filter((store) => world.statusOf(store) === 'up' && connectedBothWays(world, process, store));
   return reached.length * 2 > stores.length;
 }
 
 function timeoutOf(world: LiveWorld): number {
-  const [, retry] = world.option('retry') as Range;
+  const [, retry] = rangeOf(world.option('retry'));
   return TOLERANCE * (Number(world.option('ttl')) / 4 + retry + Number(world.option('requestTimeout')));
 }
 
-function say({ since, standing }: Waiting, world: LiveWorld): Finding {
+function say({ since, progress }: Waiting, world: LiveWorld): Finding {
   const from = timeText(since?.at ?? 0);
-  switch (standing) {
+  switch (progress) {
     case 'held':
       return { holds: true, events: [], message: 'A running process has the lease.' };
     case 'awaited':

@@ -2,12 +2,10 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { startTimer } from '../../sim/define/effects.ts';
 import { reducer } from '../../sim/define/kind.ts';
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { isLater, type Of, type ReplicaEvent, type Stamp, send, step, type Version } from './messages.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   stamps: {
@@ -57,8 +55,7 @@ type Input = ProcessInput<OptionsOf<typeof options>, Pick<Replica, 'store' | 'se
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({
   id: 'lww',
-  start: (input) => {
-    const { id, processes, options, flaws, stable } = input as Input; // by `options` above
+  start: ({ id, processes, options, flaws, stable }: Input) => {
     const state: Replica = {
       id,
       peers: processes.filter((other) => other !== id),

@@ -1,9 +1,10 @@
-/** Payments as their story is in the trace: how often asked for, when booked, when answered. */
+/** Payments as the trace has them: how often asked for, when booked, when answered. */
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
+import { messageAt, stepAt } from './messages.ts';
 
-export interface PaymentStory {
+export interface PaymentRecord {
   readonly client: ProcessId;
   readonly request: number;
   readonly account: string;
@@ -25,22 +26,22 @@ export interface PaymentStory {
 }
 
 /** In the order in which they were first asked for; of the first `count` events. */
-export function paymentStories(trace: Trace, count: number): readonly PaymentStory[] {
-  const stories = new Map<string, PaymentStory>();
+export function paymentsOf(trace: Trace, count: number): readonly PaymentRecord[] {
+  const payments = new Map<string, PaymentRecord>();
   const sends = new Map<string, { readonly name: string; readonly send: EventId }>();
-  const amend = (name: string, change: (story: PaymentStory) => Partial<PaymentStory>) => {
-    const story = stories.get(name);
-    if (story !== undefined) stories.set(name, { ...story, ...change(story) });
+  const amend = (name: string, change: (payment: PaymentRecord) => Partial<PaymentRecord>) => {
+    const payment = payments.get(name);
+    if (payment !== undefined) payments.set(name, { ...payment, ...change(payment) });
   };
   for (let id = 0; id < count; id += 1) {
     const kind = trace.kind(id);
-    const word = trace.word(id);
-    if (kind === 'send' && (word === 'Request' || word === 'Publish')) {
+    const [message, step] = [messageAt(trace, id), stepAt(trace, id)];
+    if (message?.type === 'Request' || message?.type === 'Publish') {
       const client = trace.lanes[trace.lane(id)] ?? '';
-      const { request, account, amount, key } = trace.extra(id) as PaymentStory; // the payload is a payment
+      const { request, account, amount, key } = message.payload;
       const name = `${client}/${request}`;
-      if (!stories.has(name))
-        stories.set(name, {
+      if (!payments.has(name))
+        payments.set(name, {
           client,
           request,
           account,
@@ -52,31 +53,30 @@ export function paymentStories(trace: Trace, count: number): readonly PaymentSto
           links: [],
           lost: [],
         });
-      amend(name, (story) => ({ sends: [...story.sends, id] }));
+      amend(name, (payment) => ({ sends: [...payment.sends, id] }));
       sends.set(trace.address(id), { name, send: id });
     } else if (kind === 'lost') {
       const sent = sends.get(trace.address(id));
       if (sent !== undefined) amend(sent.name, ({ lost }) => ({ lost: [...lost, sent.send] }));
-    } else if (kind === 'step') {
-      const { client, request, receipt } = trace.extra(id) as Readonly<Record<string, string | number>>;
-      const name = `${client ?? trace.lanes[trace.lane(id)]}/${request}`;
-      const at = trace.at(id);
+    } else if (step !== undefined && step.name !== 'taken') {
+      const { name: word, detail, process, at } = step;
+      const name = `${'client' in detail ? detail.client : process}/${detail.request}`;
       if (word === 'book' || word === 'repeat') {
         const cause = tryBehind(trace, id);
         amend(name, ({ links, sends: tries, lost }) => {
           // A broker delivers the next message when the last was acknowledged: then the cause is another payment.
           const send = tries.includes(cause) ? cause : tries.find((one) => !lost.includes(one));
-          return send === undefined ? {} : { links: [...links, { send, receipt: Number(receipt) }] };
+          return send === undefined ? {} : { links: [...links, { send, receipt: detail.receipt }] };
         });
       }
       if (word === 'book')
-        amend(name, ({ effects }) => ({ effects: [...effects, { event: id, at, receipt: Number(receipt) }] }));
+        amend(name, ({ effects }) => ({ effects: [...effects, { event: id, at, receipt: detail.receipt }] }));
       else if (word === 'repeat') amend(name, ({ repeats }) => ({ repeats: repeats + 1 }));
       else if (word === 'keep') amend(name, ({ keptAt = at }) => ({ keptAt }));
       else if (word === 'answered') amend(name, () => ({ answeredAt: at }));
     }
   }
-  return [...stories.values()];
+  return [...payments.values()];
 }
 
 /** The request or publication that caused an event. */

@@ -2,10 +2,13 @@
 
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { rangeOf } from '../../sim/define/options.ts';
+import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, Range, TrueTime } from '../../sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
 import { brokerOf, serverOf } from './cast.ts';
+import { messageOf } from './messages.ts';
 import { paymentOf } from './monitors.ts';
 
 interface Owed {
@@ -27,9 +30,9 @@ const TROUBLE = ['crash', 'restart', 'pause', 'resume', 'fault'] as const;
 const ROUNDS = 10;
 
 function after(debts: Debts, event: TraceEvent, opens: string, closes: readonly string[]): Debts {
-  if (event.kind === 'send' && event.type === opens) {
-    const { request } = event.payload as { readonly request: number }; // a payment, by its type
-    const payment = `${event.process}/${request}`;
+  const sent = event.kind === 'send' && event.type === opens ? messageOf(event)?.payload : undefined;
+  if (sent !== undefined && 'request' in sent) {
+    const payment = `${event.process}/${sent.request}`;
     if (debts.owed.get(payment) !== undefined) return debts;
     return { ...debts, owed: debts.owed.set(payment, { at: event.at, event: event.id }) };
   }
@@ -61,14 +64,14 @@ function isWhole(world: LiveWorld): boolean {
   if (all.some((process) => world.statusOf(process) !== 'up')) return false;
   const broker = brokerOf(world.processes);
   const server = serverOf(world.processes);
-  const meets = (a: ProcessId, b: ProcessId) => world.connected(a, b) && world.connected(b, a);
+  const meets = (a: ProcessId, b: ProcessId) => connectedBothWays(world, a, b);
   return (
     world.clients.every((client) => meets(client, broker ?? server)) && (broker === undefined || meets(broker, server))
   );
 }
 
 function longestDebt(world: LiveWorld): number {
-  const [, longest] = world.option('work') as Range; // a range by `options.ts`
+  const [, longest] = rangeOf(world.option('work'));
   return ROUNDS * (Number(world.option('timeout')) + longest);
 }
 
@@ -89,7 +92,7 @@ const answeredInTime: Monitor<Debts> = {
   conclude: (debts, world) => judge(debts, world, 'Every payment was answered.', 'still has no reply.'),
 };
 
-export const answered = whileTimely(answeredInTime, (world) => longestDebt(world) / ROUNDS) as Monitor;
+export const answered: Monitor = whileTimely(answeredInTime, (world) => longestDebt(world) / ROUNDS);
 
 const consumedInTime: Monitor<Debts> = {
   id: 'consumed',
@@ -111,4 +114,4 @@ const consumedInTime: Monitor<Debts> = {
   },
 };
 
-export const consumed = whileTimely(consumedInTime, (world) => longestDebt(world) / ROUNDS) as Monitor;
+export const consumed: Monitor = whileTimely(consumedInTime, (world) => longestDebt(world) / ROUNDS);

@@ -1,13 +1,11 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
 import { setup } from 'xstate';
-import { action } from '../../sim/actor.ts';
+import { actions } from '../../sim/actor.ts';
 import { kind } from '../../sim/define/kind.ts';
-import { defineOptions, type OptionsOf } from '../../sim/define/options.ts';
+import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { send, step, type TimingEvent } from './messages.ts';
-
-const MS = 1000;
 
 export const options = defineOptions({
   interval: {
@@ -86,7 +84,7 @@ const chart = setup({
     asks: ({ context }) => context.asks,
     isAwaited: ({ context, event }) => event.payload.request === context.request,
   },
-  actions: { ask: action(ask), answer: action(answer), trust: action(trust), suspect: action(suspect) },
+  actions: actions({ ask, answer, trust, suspect }),
 });
 
 export const timingProcess = chart.createMachine({
