@@ -18,7 +18,7 @@ export function workersInside(): Plugin {
     name: 'lightcone-workers-inside',
     enforce: 'pre',
     transform(code, id) {
-      if (!/\/src\/app\/.*\.tsx?$/.test(id) || !code.includes('new Worker(')) return undefined;
+      if (!/\/src\/(app|views)\/.*\.tsx?$/.test(id) || !code.includes('new Worker(')) return undefined;
       const file = started.exec(code)?.[1];
       if (file === undefined) throw new Error(`${id} starts a worker in a way that no single file can hold`);
       return `import InsideWorker from '${file}?worker&inline';\n${code.replace(started, 'new InsideWorker()')}`;

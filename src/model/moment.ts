@@ -17,6 +17,8 @@ export interface Moment {
 
 /** Events looked at, back from the playhead, before the start of the run is told of instead. */
 const MOST_LOOKED_AT = 4_000;
+const TOLD_IN_ORDER = 1_000;
+let worldsAsked = 0;
 
 /** A run is a pure function of its scenario, so the sentence of one of its events never changes. */
 const told = new WeakMap<Scenario, Map<EventId, string | undefined>>();
@@ -26,7 +28,11 @@ export function momentAt(simulation: Simulation, at: TrueTime): Moment | undefin
   const { trace } = simulation;
   const last = trace.countAt(at) - 1;
   for (let event = last; event >= 0 && event > last - MOST_LOOKED_AT; event -= 1) {
+    const asked = worldsAsked;
     const text = sentenceOf(simulation, event);
+    // A run is replayed forwards only: where routine events ask for their worlds, those before are told in their order.
+    if (text === undefined && asked !== worldsAsked)
+      for (let id = Math.max(0, event - TOLD_IN_ORDER); id < event; id += 1) sentenceOf(simulation, id);
     if (text !== undefined) return { event, at: trace.at(event), text };
   }
   return undefined;
@@ -57,10 +63,12 @@ export function sentenceOf(simulation: Simulation, event: EventId): string | und
 function tell(simulation: Simulation, id: EventId): string | undefined {
   const { trace, scenario, protocol } = simulation;
   if (isTransportStep(trace, id)) return undefined;
-  const event = trace.event(id);
-  return (
-    protocol.tell?.(event, () => worldAt(simulation, event.at)) ?? tellWorld(event, scenario) ?? step(event, protocol)
-  );
+  const event = trace.seen(id);
+  const world = () => {
+    worldsAsked += 1;
+    return worldAt(simulation, event.at);
+  };
+  return protocol.tell?.(event, world) ?? tellWorld(event, scenario) ?? step(event, protocol);
 }
 
 /** Protocols without sentences of their own: their steps, but not each change of a role. */

@@ -1,7 +1,9 @@
 /** A machine's states and transitions as plain data, read off the very machine that runs. */
+
 import { own } from '../base/own.ts';
 import { isChart } from './actor.ts';
-import type { Chart, Machine, MessageKind, Snapshot } from './protocol.ts';
+import { ancestry, childrenOf, leavesOf, type Node } from './chart-nodes.ts';
+import type { Machine, MessageKind, Snapshot } from './protocol.ts';
 
 export interface ChartState {
   /** Unique in the machine, e.g. `raft.follower`. */
@@ -36,7 +38,6 @@ export interface Statechart {
   readonly transitions: readonly ChartTransition[];
 }
 
-type Node = Chart['root'];
 type Edge = NonNullable<Node['always']>[number];
 
 /** What XState names the event of a delayed transition begins with. */
@@ -103,28 +104,12 @@ function leafAt(root: Node, path: readonly string[]): Node | undefined {
   return path.reduce<Node | undefined>((node, key) => own(childrenOf(node), key), root);
 }
 
-/** XState's own type says that children are configurations; in a machine they are nodes. */
-function childrenOf(node: Node | undefined): Readonly<Record<string, Node>> {
-  return (node?.states ?? {}) as unknown as Readonly<Record<string, Node>>;
-}
-
-function leavesOf(node: Node): readonly Node[] {
-  if (node.type === 'history') return [];
-  const children = Object.values(childrenOf(node));
-  return children.length === 0 ? [node] : children.flatMap(leavesOf);
-}
-
 function initialLeaves(node: Node): readonly Node[] {
   const children = Object.values(childrenOf(node));
   if (children.length === 0) return [node];
   if (node.type === 'parallel') return children.flatMap(initialLeaves);
   const targets = (node.initial?.target ?? []) as readonly Node[];
   return targets.flatMap(initialLeaves);
-}
-
-/** The state itself and all above it. */
-function ancestry(node: Node): readonly Node[] {
-  return node.parent === undefined ? [node] : [node, ...ancestry(node.parent as Node)];
 }
 
 function edgesOf(node: Node): readonly Edge[] {

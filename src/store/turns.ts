@@ -1,4 +1,4 @@
-/** Parts of a page take turns to show what has changed: between them the page hears keys and paints (docs/adr/0000). */
+/** Parts of a page take turns to show what has changed: between them the page hears keys and paints (docs/adr/0027). */
 
 /** A task that has drawn for this long leaves the next part to another one, real ms. */
 const TURN_MS = 6;

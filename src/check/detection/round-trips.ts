@@ -1,6 +1,9 @@
 /** What another timeout would have done to the requests of a run, computed from the round trips that it shows. */
+
+import type { Scan } from '../../sim/scan.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import type { EventId } from '../../sim/trace-event.ts';
 
 export interface RoundTrip {
   readonly sentAt: TrueTime;
@@ -9,12 +12,12 @@ export interface RoundTrip {
 }
 
 /** The requests in order of their sends, matched to their answers by client and number. */
-export function roundTrips(trace: Trace): readonly RoundTrip[] {
+export function scanRoundTrips(): Scan<readonly RoundTrip[]> {
   const trips: { sentAt: TrueTime; took: Micros | null }[] = [];
   const byRequest = new Map<string, number>();
-  for (let id = 0; id < trace.length; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const kind = trace.kind(id);
-    if (kind !== 'send' && kind !== 'receive') continue;
+    if (kind !== 'send' && kind !== 'receive') return;
     const type = trace.word(id);
     const key = `${trace.lane(id)} ${(trace.extra(id) as { readonly request?: unknown }).request}`;
     if (kind === 'send' && type === 'Request') {
@@ -24,8 +27,8 @@ export function roundTrips(trace: Trace): readonly RoundTrip[] {
       const trip = trips[byRequest.get(key) ?? -1];
       if (trip !== undefined && trip.took === null) trip.took = trace.at(id) - trip.sentAt;
     }
-  }
-  return trips;
+  };
+  return { read, result: () => [...trips] };
 }
 
 /** One timeout on the axis: what it would have cost and how soon it would tell. */

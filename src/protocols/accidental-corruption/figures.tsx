@@ -5,10 +5,10 @@ import { useMemo } from 'react';
 import { listOf, timeText } from '../../base/words.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import { type FigureProps, type Figures, Label, Name, Note, Panel } from '../../views/figure/parts.ts';
+import { type FigureProps, type Figures, Label, Name, Note, Panel, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { BITS_WIDTH, FlippedBits } from './flipped-bits.tsx';
-import { type Answer, type Round, roundsOf, type Verdict } from './readings.ts';
+import { type Answer, type Round, scanRounds, type Verdict } from './readings.ts';
 import { distance } from './tell.ts';
 
 const HEAD = 26;
@@ -31,12 +31,13 @@ const WORDS: Readonly<Record<Verdict, string>> = {
 };
 
 export function Answers({ world, trace, scenario, onSelect }: FigureProps) {
-  const rounds = useMemo(() => roundsOf(trace, world.events), [trace, world.events]);
+  const rounds = useScan(trace, world.events, scanRounds);
   const round = rounds.at(-1);
   // Until a round is decided, the one before still holds.
   const decided = rounds.findLast(({ accepted }) => accepted !== undefined);
   /** The whole run, so that the picture stands still. */
-  const domain = useMemo(() => domainOf(roundsOf(trace, trace.length)), [trace]);
+  const whole = useScan(trace, trace.length, scanRounds);
+  const domain = useMemo(() => domainOf(whole), [whole]);
   const [asker = '', ...servers] = scenario.processes;
   return (
     <Panel
@@ -78,9 +79,12 @@ export function Answers({ world, trace, scenario, onSelect }: FigureProps) {
 type Scale = ScaleLinear<number, number>;
 
 function domainOf(rounds: readonly Round[]): [number, number] {
-  const all = rounds.flatMap(({ answers }) => [...answers.values()]).flatMap(({ low, high }) => [low, high]);
-  const near = [...all.filter((offset) => Math.abs(offset) < FAR), -20_000, 20_000];
-  const [low, high] = [Math.min(...near), Math.max(...near)];
+  let [low, high] = [-20_000, 20_000];
+  for (const { answers } of rounds)
+    for (const answer of answers.values()) {
+      if (Math.abs(answer.low) < FAR) low = Math.min(low, answer.low);
+      if (Math.abs(answer.high) < FAR) high = Math.max(high, answer.high);
+    }
   const margin = (high - low) * 0.08;
   return [low - margin, high + margin];
 }

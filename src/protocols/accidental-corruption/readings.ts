@@ -1,4 +1,5 @@
 /** Round by round: which times each answer allows, against true time, and what the asker made of it. */
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -31,15 +32,15 @@ interface Draft {
   accepted: Round['accepted'];
 }
 
-/** All rounds that began among the first `events`. */
-export function roundsOf(trace: Trace, events: number): readonly Round[] {
+/** In the order in which they began. */
+export function scanRounds(): Scan<readonly Round[]> {
   const rounds: Draft[] = [];
-  for (let id = 0; id < events; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const now = rounds.at(-1);
     const request = trace.kind(id) === 'send' ? payloadAt('TimeRequest', trace, id) : undefined;
     if (request !== undefined && request.round !== now?.round)
       rounds.push({ round: request.round, at: trace.at(id), answers: new Map(), accepted: undefined });
-    if (now === undefined) continue;
+    if (now === undefined) return;
     const time = trace.kind(id) === 'receive' ? payloadAt('Time', trace, id) : undefined;
     const server = trace.lanes[trace.from(id)] ?? '';
     if (time?.round === now.round && now.accepted === undefined && !now.answers.has(server))
@@ -52,8 +53,8 @@ export function roundsOf(trace: Trace, events: number): readonly Round[] {
         verdict: 'waits',
       });
     judge(now, stepAt(trace, id));
-  }
-  return rounds;
+  };
+  return { read, result: () => [...rounds] };
 }
 
 function judge(round: Draft, step: ReturnType<typeof stepAt>): void {

@@ -16,12 +16,13 @@ import {
   type Point,
   type Size,
   Tile,
+  useScan,
 } from '../../views/figure/parts.ts';
 import { acceptor } from './acceptor.ts';
 import { partOf } from './cast.ts';
 import { type Colours, Messages, type Places } from './figure-messages.tsx';
 import styles from './figures.module.css';
-import { type GridCell, type GridColumn, gridOf, latestOf } from './grid.ts';
+import { type GridCell, type GridColumn, latestOf, scanGrid } from './grid.ts';
 import { learner } from './learner.ts';
 import { ballotText, isBelow, isSame } from './messages.ts';
 import { proposer } from './proposer.ts';
@@ -29,14 +30,15 @@ import { proposer } from './proposer.ts';
 const NAMES = 52;
 const HEAD = 70;
 const FOOT = 34;
+/** More ballots than fit in any width. */
+const MOST = 40;
 const COLUMN = { least: 84, most: 400 };
 /** A column this wide says in words what an acceptor did, px. */
 const WORDY = 150;
 
-export function Ballots({ world, trace, selection, onSelect }: FigureProps) {
+export function Ballots({ world, trace, scenario, selection, onSelect }: FigureProps) {
   const acceptors = world.processes.filter(({ id, client }) => !client && partOf(id) === 'acceptor');
-  const names = acceptors.map(({ id }) => id).join();
-  const all = useMemo(() => gridOf(trace, world.events, names.split(',')), [trace, world.events, names]);
+  const all = latestOf(useScan(trace, world.events, scanGrid, scenario.processes), MOST);
   const colours = useMemo(() => coloursOf(trace.operations.map(({ value }) => value ?? '')), [trace]);
   const last = Math.max(...all.flatMap(({ cells }) => Object.values(cells).map(({ event }) => event)));
   const marked = selection?.kind === 'event' ? selection.event : last;

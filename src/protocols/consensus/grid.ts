@@ -1,7 +1,8 @@
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
-import { majorityOf } from './cast.ts';
+import { majorityOf, partOf } from './cast.ts';
 import { type Ballot, ballotStartedBy, ballotText, compareBallots, type Proposal, stepAt } from './messages.ts';
 
 export interface GridCell {
@@ -23,35 +24,39 @@ export interface GridColumn {
 
 const STATES = { promise: 'promised', accept: 'accepted', refuse: 'refused' } as const;
 
-/** Every ballot that has begun among the first `events`, in order. */
-export function gridOf(trace: Trace, events: number, acceptors: readonly ProcessId[]): readonly GridColumn[] {
+/** Every ballot that has begun, in order. */
+export function scanGrid(processes: readonly ProcessId[]): Scan<readonly GridColumn[]> {
+  const acceptors = processes.filter((id) => partOf(id) === 'acceptor');
   const columns = new Map<string, { ballot: Ballot; value: string | null; cells: Record<ProcessId, GridCell> }>();
   const columnOf = (ballot: Ballot) => {
     const column = columns.get(ballotText(ballot)) ?? { ballot, value: null, cells: {} };
     columns.set(ballotText(ballot), column);
     return column;
   };
-  for (let event = 0; event < events; event += 1) {
-    if (trace.kind(event) !== 'step') continue;
+  const read = (trace: Trace, event: EventId) => {
+    if (trace.kind(event) !== 'step') return;
     const started = trace.word(event) === 'role' ? ballotStartedBy(trace.event(event)) : undefined;
     if (started !== undefined) columnOf(started);
     const step = stepAt(trace, event);
     if (step?.name === 'propose') columnOf(step.detail.ballot).value = step.detail.value;
-    if (step?.name !== 'promise' && step?.name !== 'accept' && step?.name !== 'refuse') continue;
+    if (step?.name !== 'promise' && step?.name !== 'accept' && step?.name !== 'refuse') return;
     const { process, name, detail } = step;
     const [column, state] = [columnOf(detail.ballot), STATES[name]];
     const accepted = name === 'promise' ? detail.accepted : null;
     const before = column.cells[process];
     // A second copy of what was accepted may come too late and be refused; it stays accepted.
-    if (state === 'refused' && before?.state === 'accepted') continue;
+    if (state === 'refused' && before?.state === 'accepted') return;
     column.cells[process] = { state, event, reported: accepted ?? before?.reported ?? null };
-  }
-  return [...columns.values()]
-    .sort((a, b) => compareBallots(a.ballot, b.ballot))
-    .map((column) => {
-      const accepted = acceptors.filter((process) => column.cells[process]?.state === 'accepted');
-      return { ...column, chosen: accepted.length >= majorityOf(acceptors.length) };
-    });
+  };
+  const result = () => {
+    return [...columns.values()]
+      .sort((a, b) => compareBallots(a.ballot, b.ballot))
+      .map((column) => {
+        const accepted = acceptors.filter((process) => column.cells[process]?.state === 'accepted');
+        return { ...column, chosen: accepted.length >= majorityOf(acceptors.length) };
+      });
+  };
+  return { read, result };
 }
 
 /** The latest that there is room for, and always the first ballot in which a value was chosen. */

@@ -1,4 +1,5 @@
 /** What resolvers held and when, against what the authority said: read from the trace, for drawing and for counting. */
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -53,20 +54,11 @@ interface Running extends Holding {
 
 const MILLION = 1_000_000;
 
-/** Of a run so far, with its first records and the rules that it leaves out. */
-export function historyOf(trace: Trace, count: number, { initial, flaws }: Scenario): CacheHistory {
+/** With the first records of the run, and the rules that it leaves out. */
+export function scanCaches({ initial: { [AUTHORITY]: initial = {} }, flaws }: Scenario): Scan<CacheHistory> {
+  /** Whether an answer is kept for ever. */
   const keeps = (value: string | null) =>
     flaws.includes('ignore-ttl') || (value === null && flaws.includes('keep-absence'));
-  return cacheHistory(trace, count, initial[AUTHORITY], keeps);
-}
-
-/** Of the first `count` events. `keeps`: whether an answer is kept for ever, as with a rule left out. */
-export function cacheHistory(
-  trace: Trace,
-  count: number,
-  initial: Readonly<Record<string, unknown>> = {},
-  keeps: (value: string | null) => boolean = () => false,
-): CacheHistory {
   const editions = new Map<string, Edition[]>();
   for (const [name, value] of Object.entries(initial))
     editions.set(name, [{ name, version: 1, value: String(value), from: 0, until: null }]);
@@ -79,7 +71,7 @@ export function cacheHistory(
     if (held !== undefined) holdings.push(ended(held, Math.min(at, expiryOf(held, rates))));
     running.delete(key);
   };
-  for (let id = 0; id < count; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const kind = trace.kind(id);
     const process = trace.lanes[trace.lane(id)] ?? '';
     const at = trace.at(id);
@@ -100,9 +92,12 @@ export function cacheHistory(
       const left = keeps(record.value) ? Number.POSITIVE_INFINITY : ttl;
       running.set(key, { ...record, resolver: process, event: id, from: at, until: 0, left, since: at });
     }
-  }
-  for (const held of running.values()) holdings.push(ended(held, expiryOf(held, rates)));
-  return { editions: [...editions.values()].flat(), holdings, given };
+  };
+  const result = () => {
+    const lasting = [...running.values()].map((held) => ended(held, expiryOf(held, rates)));
+    return { editions: [...editions.values()].flat(), holdings: [...holdings, ...lasting], given };
+  };
+  return { read, result };
 }
 
 function ended({ left: _, since: __, ...held }: Running, until: TrueTime): Holding {
@@ -119,11 +114,12 @@ function expiryOf({ left, since, resolver }: Running, rates: ReadonlyMap<Process
 
 function edit(editions: Map<string, Edition[]>, edition: Edition): void {
   const before = editions.get(edition.name) ?? [{ name: edition.name, version: 0, value: null, from: 0, until: null }];
-  const closed = before.map((one) => (one.until === null ? { ...one, until: edition.from } : one));
-  editions.set(edition.name, [...closed, edition]);
+  const last = before.pop();
+  if (last !== undefined) before.push({ ...last, until: edition.from }, edition);
+  editions.set(edition.name, before);
 }
 
 /** When the authority had something newer than this version; Infinity: it has not. */
 export function outdatedAt(editions: readonly Edition[], name: string, version: number): TrueTime {
-  return editions.find((one) => one.name === name && one.version === version)?.until ?? Number.POSITIVE_INFINITY;
+  return editions.findLast((one) => one.name === name && one.version === version)?.until ?? Number.POSITIVE_INFINITY;
 }

@@ -1,20 +1,22 @@
 /** What each resolver had in its cache and when, under what the authority said: bars over time. */
 
-import { useMemo } from 'react';
 import type { TrueTime } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
 import {
   Empty,
   type FigureProps,
   Panel,
+  pageAt,
   Reading,
+  spaced,
   swatch,
   TICKS,
   TimeStrip,
   type TimeToX,
   timeToX,
+  useScan,
 } from '../../views/figure/parts.ts';
-import { type CacheHistory, type Holding, historyOf, outdatedAt } from './cache-history.ts';
+import { type CacheHistory, type Holding, outdatedAt, scanCaches } from './cache-history.ts';
 import styles from './caches-figure.module.css';
 import { AUTHORITY } from './cast.ts';
 
@@ -32,16 +34,18 @@ const LEGEND = [
 ];
 
 export function Caches({ world, trace, scenario, onSeek }: FigureProps) {
-  const history = useMemo(() => historyOf(trace, world.events, scenario), [trace, world.events, scenario]);
+  const page = pageAt(world.at, scenario.duration);
+  const whole = useScan(trace, world.events, scanCaches, scenario);
+  const history = since(whole, page.from);
   const { editions, holdings, given } = history;
-  if (holdings.length === 0) return <Empty>No resolver has an answer in its cache yet.</Empty>;
-  const resolvers = [...new Set(holdings.map(({ resolver }) => resolver))].sort();
-  const names = [...new Set(holdings.map(({ name }) => name))].slice(0, MOST);
+  if (whole.holdings.length === 0) return <Empty>No resolver has an answer in its cache yet.</Empty>;
+  const resolvers = [...new Set(whole.holdings.map(({ resolver }) => resolver))].sort();
+  const names = [...new Set(whole.holdings.map(({ name }) => name))].slice(0, MOST);
   const rows = names.flatMap((name) => [AUTHORITY, ...resolvers].map((holder) => ({ name, holder })));
   return (
     <Panel legend={LEGEND} label={inWords(history)} least={rows.length * ROW + TICKS}>
       {({ width, height }) => {
-        const x = timeToX(scenario.duration, NAMES, width - 10);
+        const x = timeToX(page.to, NAMES, width - 10, page.from);
         const row = (height - TICKS) / rows.length;
         return (
           <>
@@ -52,18 +56,20 @@ export function Caches({ world, trace, scenario, onSeek }: FigureProps) {
                 </Reading>
                 {holder === AUTHORITY
                   ? editions
-                      .filter((one) => one.name === name)
+                      .filter((one) => one.name === name && (one.until ?? Infinity) > page.from)
                       .map(({ from, until, value }) => (
                         <Bar key={from} {...{ x, from, value }} until={until ?? world.at} look={marks.plain} />
                       ))
                   : holdings
                       .filter((one) => one.name === name && one.resolver === holder)
                       .map((holding) => <Held key={holding.event} {...{ x, holding, history }} now={world.at} />)}
-                {given
-                  .filter((one) => one.name === name && one.resolver === holder)
-                  .map(({ event, at }) => (
-                    <circle key={event} className={styles.given} cx={x(at)} cy={BAR + 5} r={3} />
-                  ))}
+                {spaced(
+                  given.filter((one) => one.name === name && one.resolver === holder),
+                  ({ at }) => x(at),
+                  3,
+                ).map(({ event, at }) => (
+                  <circle key={event} className={styles.given} cx={x(at)} cy={BAR + 5} r={3} />
+                ))}
               </g>
             ))}
             <TimeStrip x={x} bottom={height - TICKS} at={world.at} onSeek={onSeek} />
@@ -72,6 +78,15 @@ export function Caches({ world, trace, scenario, onSeek }: FigureProps) {
       }}
     </Panel>
   );
+}
+
+/** All editions stay: an answer may be older than what is in view. */
+function since({ editions, holdings, given }: CacheHistory, from: TrueTime): CacheHistory {
+  return {
+    editions,
+    holdings: holdings.filter(({ until }) => until >= from),
+    given: given.filter(({ at }) => at >= from),
+  };
 }
 
 interface HeldProps {

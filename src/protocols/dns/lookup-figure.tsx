@@ -1,6 +1,5 @@
 /** A lookup: the tree of name servers, the resolver that walks down it, and its cache as bars that run out. */
 
-import { useMemo } from 'react';
 import { timeText } from '../../base/words.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
@@ -16,8 +15,9 @@ import {
   type Point,
   Reading,
   Tile,
+  useScan,
 } from '../../views/figure/parts.ts';
-import { type CacheHistory, type Holding, historyOf, outdatedAt } from './cache-history.ts';
+import { type CacheHistory, type Holding, outdatedAt, scanCaches } from './cache-history.ts';
 import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from './cast.ts';
 import styles from './lookup-figure.module.css';
 import { messageAt, messageOf } from './messages.ts';
@@ -34,7 +34,7 @@ const TITLES: ReadonlyMap<ProcessId, string> = new Map([
 ]);
 
 export function Lookup({ world, trace, scenario }: FigureProps) {
-  const history = useMemo(() => historyOf(trace, world.events, scenario), [trace, world.events, scenario]);
+  const history = useScan(trace, world.events, scanCaches, scenario);
   const resolvers = world.processes.filter(({ id, client }) => !client && isResolver(id));
   const clients = world.processes.filter(({ client }) => client);
   return (

@@ -1,28 +1,30 @@
 /** The writes of a key as columns: above, who had read what; below, which of them a replica keeps under each encoding. */
 
-import { useRef } from 'react';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { World } from '../../sim/world.ts';
-import { Empty, type FigureProps, type Figures, Panel } from '../../views/figure/parts.ts';
+import { Empty, type FigureProps, type Figures, Panel, useScan } from '../../views/figure/parts.ts';
 import { keptBy } from './kept.ts';
 import { KeptWrites } from './kept-writes.tsx';
-import { type SchemeId, stepAt, stepsIn } from './messages.ts';
+import { type SchemeId, stepAt } from './messages.ts';
 import { placesFor } from './places.ts';
 import { replica } from './replica.ts';
 import { nothing } from './schemes.ts';
-import { noTally, type Tally, tallyUpTo } from './tally.ts';
-import { type Write, WriteGraph } from './write-graph.tsx';
+import { scanTally } from './tally.ts';
+import { WriteGraph } from './write-graph.tsx';
 
 /** In a larger place all of it is larger, px. */
 const USUAL = { width: 680, height: 330 };
 
+/** More writes than fit in any width. */
+const MOST = 40;
+
 export function Versions({ world, trace, onSelect }: FigureProps) {
-  const tally = useTally(trace, world.events);
+  const tally = useScan(trace, world.events, scanTally);
   const last = lastState(trace, world);
   if (last === undefined) return <Empty>No client has written yet. Press Play.</Empty>;
   const { key, process, answering } = last;
-  const writes = writesOf(trace, world.events, key);
+  const writes = tally.writes.get(key)?.slice(-MOST) ?? [];
   const clients = [...new Set(writes.map(({ client }) => client))].sort();
   const kept = statesOf(world, process, key).map(({ scheme, state }) => keptBy(scheme, state, tally));
   const held = new Set(kept[0]?.ids);
@@ -72,26 +74,11 @@ function lastState(trace: Trace, { events, processes }: World): LastState | unde
   return undefined;
 }
 
-function writesOf(trace: Trace, events: number, key: string): readonly Write[] {
-  return stepsIn('basis', trace, { events: Math.min(events, trace.length) })
-    .filter(({ detail }) => detail.key === key)
-    .map(({ id, process, detail }) => ({ ...detail, event: id, client: process }));
-}
-
 /** By encoding, the one that answers clients first. */
 function statesOf(world: World, process: string, key: string) {
   const found = world.processes.find(({ id }) => id === process);
   const state = found === undefined ? undefined : stateOf(replica, found.snapshot);
   return (state?.schemes ?? []).map(({ id }) => ({ scheme: id, state: state?.keys[key]?.[id] ?? nothing }));
-}
-
-/** Goes on from the last tally while the playhead moves forward in one run. */
-function useTally(trace: Trace, events: number): Tally {
-  const last = useRef({ trace, tally: noTally });
-  const same = last.current.trace === trace;
-  const tally = tallyUpTo(trace, Math.min(events, trace.length), same ? last.current.tally : noTally);
-  last.current = { trace, tally };
-  return tally;
 }
 
 export const figures: Figures = {

@@ -5,7 +5,7 @@ import { boxAround, Name, Tile } from '../../views/figure/parts.ts';
 import type { Kept } from './kept.ts';
 import type { SchemeId } from './messages.ts';
 import type { Places } from './places.ts';
-import type { Write } from './write-graph.tsx';
+import type { Write } from './tally.ts';
 
 const TITLES: Readonly<Record<SchemeId, readonly [wide: string, narrow: string]>> = {
   dotted: ['dotted version vectors', 'dotted'],

@@ -5,13 +5,9 @@ import type { EventId } from '../../sim/trace-event.ts';
 import marks from '../../views/figure/marks.module.css';
 import { boxAround, Name, Note, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
-import type { Basis, SchemeId } from './messages.ts';
+import type { SchemeId } from './messages.ts';
 import type { Places } from './places.ts';
-
-export interface Write extends Basis {
-  readonly event: EventId;
-  readonly client: string;
-}
+import type { Write } from './tally.ts';
 
 interface WriteGraphProps {
   readonly writes: readonly Write[];

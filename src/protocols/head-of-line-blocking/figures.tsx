@@ -1,8 +1,8 @@
 /** The waterfall of a page, one for each browser: who waits for the lost packet is one colour. */
 
-import { useMemo } from 'react';
 import { timeText } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
+import { scanEach } from '../../sim/scan.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import marks from '../../views/figure/marks.module.css';
@@ -19,11 +19,12 @@ import {
   TimeStrip,
   type TimeToX,
   timeToX,
+  useScan,
 } from '../../views/figure/parts.ts';
 import { browser } from './browser.ts';
 import styles from './figures.module.css';
 import { VERSIONS } from './tell.ts';
-import { type Packet, type Row, type Waterfall, waterfall } from './waterfall.ts';
+import { type Packet, type Row, scanWaterfall, type Waterfall } from './waterfall.ts';
 
 const HEAD = 48;
 const GAP = 18;
@@ -38,18 +39,18 @@ const NAMED = 230;
 const SHORTEST = 100_000;
 const MARGIN = 30_000;
 
-export function Waterfalls({ world, trace, onSeek }: FigureProps) {
+export function Waterfalls({ world, trace, scenario, onSeek }: FigureProps) {
   const clients = world.processes.filter(({ client }) => client);
-  const names = clients.map(({ id }) => id).join();
-  const pages = useMemo(() => pagesOf(trace, world.events, names), [trace, world.events, names]);
-  /** The whole run, so that the picture stands still while it fills. */
-  const end = useMemo(() => Math.max(0, ...pagesOf(trace, trace.length, names).map(lastMoment)), [trace, names]);
+  const pages = useScan(trace, world.events, scanPages, scenario.clients).filter((page) => page !== undefined);
+  const from = Math.min(...pages.map((page) => page.from));
+  /** Read on to where the next page is asked for, so that the picture stands still while it fills. */
+  const whole = useScan(trace, nextLoad(trace, world.events, pages), scanPages, scenario.clients);
+  const end = Math.max(0, ...whole.map((page) => (page === undefined ? 0 : lastMoment(page))));
   const shown = clients.flatMap(({ id, snapshot }) => {
     const page = pages.find(({ client }) => client === id);
     const version = stateOf(browser, snapshot)?.version;
     return page === undefined || version === undefined ? [] : [{ page, title: VERSIONS[version] }];
   });
-  const from = Math.min(...pages.map((page) => page.from));
   const until = Math.max(end, from + SHORTEST);
   const label = shown.map(({ page, title }) => `${title}: ${stateText(page)} ${blockedText(page)}`).join('. ');
   return (
@@ -76,8 +77,14 @@ export function Waterfalls({ world, trace, onSeek }: FigureProps) {
   );
 }
 
-function pagesOf(trace: Trace, events: number, clients: string): readonly Waterfall[] {
-  return clients.split(',').flatMap((client) => waterfall(trace, events, client) ?? []);
+function scanPages(clients: readonly string[]) {
+  return scanEach(clients.map((client) => scanWaterfall(client)));
+}
+
+/** The first event from `first` on in which the browser of one of these pages asks for another; else the end. */
+function nextLoad(trace: Trace, first: number, pages: readonly Waterfall[]): number {
+  const lanes = pages.map(({ client }) => trace.lanes.indexOf(client));
+  return trace.calls(first).find((id) => trace.kind(id) === 'invoke' && lanes.includes(trace.lane(id))) ?? trace.length;
 }
 
 function lastMoment({ rows, from }: Waterfall): TrueTime {

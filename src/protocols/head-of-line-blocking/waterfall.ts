@@ -1,4 +1,5 @@
 /** The resources of a page as a waterfall: known, asked for, arriving, held back, complete; read from the trace. */
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -37,24 +38,29 @@ export interface Waterfall {
 
 interface Page extends Omit<Waterfall, 'rows' | 'until'> {
   readonly rows: Map<number, Row>;
+  /** By place in a stream, the resource whose packet it is. */
+  readonly owners: Map<string, number>;
 }
 
-/** The page that was begun last among the first `count` events, by `client` where it is given; undefined: none. */
-export function waterfall(trace: Trace, count: number, client?: ProcessId): Waterfall | undefined {
+/** The page that was begun last, by `client` where it is given; undefined: none. */
+export function scanWaterfall(client?: ProcessId): Scan<Waterfall | undefined> {
   let page: Page | undefined;
-  const owners = new Map<string, number>();
-  for (let id = 0; id < count; id += 1) {
+
+  const read = (trace: Trace, id: EventId) => {
     const step = stepAt(trace, id);
     if (step?.name === 'discover' && (client ?? step.process) === step.process) page = discover(page, step);
     else if (step !== undefined) {
       if (step.name !== 'declare-lost' && page?.client === step.process && page.load === step.detail.load)
-        noteStep(page.rows, step, owners);
-    } else if (PACKETS.includes(trace.kind(id))) notePacket(page, trace, id, owners);
-  }
-  if (page === undefined) return undefined;
-  const rows = [...page.rows.values()];
-  const isLoaded = rows.length > 1 && rows.every(({ complete }) => complete !== null);
-  return { ...page, rows, until: isLoaded ? Math.max(...rows.map(({ complete }) => complete ?? 0)) : null };
+        noteStep(page.rows, step, page.owners);
+    } else if (PACKETS.includes(trace.kind(id))) notePacket(page, trace, id);
+  };
+  const result = () => {
+    if (page === undefined) return undefined;
+    const rows = [...page.rows.values()];
+    const isLoaded = rows.length > 1 && rows.every(({ complete }) => complete !== null);
+    return { ...page, rows, until: isLoaded ? Math.max(...rows.map(({ complete }) => complete ?? 0)) : null };
+  };
+  return { read, result };
 }
 
 type Step = NonNullable<ReturnType<typeof stepAt>>;
@@ -67,7 +73,9 @@ function placeOf(client: ProcessId, load: number, { stream, seq }: Pick<Data, 's
 
 function discover(page: Page | undefined, { process, at, detail }: Told<'discover'>): Page {
   const isSame = page?.client === process && page.load === detail.load;
-  const now: Page = isSame ? page : { client: process, load: detail.load, from: at, rows: new Map() };
+  const now: Page = isSame
+    ? page
+    : { client: process, load: detail.load, from: at, rows: new Map(), owners: new Map() };
   for (const resource of detail.resources)
     now.rows.set(resource, { resource, discovered: at, requested: null, packets: [], lost: [], complete: null });
   return now;
@@ -79,16 +87,16 @@ function change(rows: Map<number, Row>, resource: number, by: (row: Row) => Part
   if (row?.complete === null) rows.set(resource, { ...row, ...by(row) });
 }
 
-/** `owners`: by place in a stream, the resource whose packet it is. */
-function notePacket(page: Page | undefined, trace: Trace, id: EventId, owners: Map<string, number>): void {
+function notePacket(page: Page | undefined, trace: Trace, id: EventId): void {
   const [kind, at] = [trace.kind(id), trace.at(id)];
   const sent = kind === 'send' ? id : trace.cause(id);
   const message = messageAt(trace, sent);
   if (message?.type !== 'Data') return;
   const { load, resource, index } = message.payload;
   const client = trace.lanes[trace.to(sent)] ?? '';
-  if (kind === 'send') owners.set(placeOf(client, load, message.payload), resource);
-  else if (page?.client === client && page.load === load)
+  if (page?.client !== client || page.load !== load) return;
+  if (kind === 'send') page.owners.set(placeOf(client, load, message.payload), resource);
+  else
     change(page.rows, resource, ({ lost, packets }) =>
       kind === 'lost'
         ? { lost: [...lost, at] }

@@ -1,6 +1,6 @@
 /** The lease as the store has it above the lease as its holders believe it, and what their writes come to. */
 
-import { type PointerEvent, useMemo } from 'react';
+import type { PointerEvent } from 'react';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
@@ -13,6 +13,7 @@ import {
   Note,
   Panel,
   type Size,
+  useScan,
 } from '../../views/figure/parts.ts';
 import { overlapsOf } from '../../views/leases/ownership.ts';
 import { pointIn } from '../../views/ui/on-screen.ts';
@@ -20,7 +21,7 @@ import { type TimeScale, ticksOf, timeAt, timeScale, xOf } from '../../views/ui/
 import { partOf, resourceOf, storesOf } from './cast.ts';
 import styles from './figures.module.css';
 import { Gate } from './gate.tsx';
-import { type Ownership, ownershipOf, sayOwnership, type Tenure } from './ownership.ts';
+import { type Ownership, ownershipBetween, sayOwnership, scanOwnership, type Tenure } from './ownership.ts';
 import { Renewals } from './renewals.tsx';
 
 const AXIS = 24;
@@ -40,7 +41,8 @@ const PLAYHEAD = 0.72;
 
 export function Leases(props: FigureProps) {
   const { world, trace, scenario } = props;
-  const ownership = useMemo(() => ownershipOf(trace, world.events, world.at), [trace, world.events, world.at]);
+  const { from } = windowOf(world.at, scenario.duration, SPAN.wide);
+  const ownership = ownershipBetween(useScan(trace, world.events, scanOwnership), from, world.at);
   const holders = scenario.processes.filter((process) => partOf(process) === 'holder');
   return (
     <Panel

@@ -1,9 +1,10 @@
 /** Grants, beliefs and writes read off a trace, for the drawing. */
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
 import { partOf } from './cast.ts';
-import { stepOf, stepsIn } from './messages.ts';
+import { stepOf } from './messages.ts';
 
 interface Span {
   readonly process: ProcessId;
@@ -53,82 +54,85 @@ export interface Ownership {
 
 const OPEN = Number.POSITIVE_INFINITY;
 
-/** What the first `count` events tell; what is not over goes on until `now`. */
-export function ownershipOf(trace: Trace, count: number, now: TrueTime): Ownership {
-  const granted: Tenure[] = [];
-  const believed: Tenure[] = [];
-  const renewals: Renewal[] = [];
-  const stopped: Ownership['stopped'][number][] = [];
-  const writes: WriteAttempt[] = [];
-  const highest: Ownership['highest'][number][] = [];
-  let expiresAt = 0;
-
-  const handleStep = (event: TraceEvent): void => {
-    const step = stepOf(event);
-    if (step === undefined) return;
-    const { id, at, process, name, detail } = step;
-    const begun = { event: id, from: at, until: OPEN };
-    switch (name) {
-      case 'grant':
-        close(granted, at);
-        granted.push({ ...begun, process: detail.client ?? '', token: detail.token });
-        expiresAt = at + detail.ttl;
-        break;
-      case 'renew':
-        expiresAt = at + detail.ttl;
-        renewals.push({ at, until: expiresAt, token: detail.token, event: id });
-        break;
-      case 'expire':
-      case 'release':
-        close(granted, at);
-        break;
-      case 'role':
-        if (partOf(process) === 'store' && detail.role === 'free') close(granted, at);
-        if (partOf(process) !== 'holder') break;
-        close(believed, at, process);
-        if (detail.role === 'holder') believed.push({ ...begun, process, token: detail.token ?? 0 });
-        break;
-      case 'read':
-      case 'write': {
-        const sentAt = sendingOf(trace, event.cause) ?? at;
-        const { client, token, accepted } = detail;
-        const write = { at, sentAt, process: client, token, accepted, highest: highest.at(-1)?.token ?? 0, event: id };
-        if (name === 'write' || !accepted) writes.push(write);
-        if (token > write.highest) highest.push({ from: at, token });
-      }
-    }
+/** What is not over has no end yet. */
+export function scanOwnership(): Scan<Ownership> {
+  const all: Draft = {
+    granted: [],
+    believed: [],
+    renewals: [],
+    denied: [],
+    stopped: [],
+    writes: [],
+    highest: [],
+    expiresAt: 0,
   };
-
-  for (let id = 0; id < count; id += 1) {
-    const kind = trace.kind(id);
-    if (!['step', 'pause', 'resume', 'crash', 'restart'].includes(kind)) continue;
-    const event = trace.event(id);
-    const { at, process = '' } = event;
-    if (event.kind === 'step') handleStep(event);
-    else close(stopped, at, process);
-    if (kind === 'crash') close(believed, at, process);
+  const read = (trace: Trace, id: EventId) => {
+    const [kind, at, process = ''] = [trace.kind(id), trace.at(id), trace.lanes[trace.lane(id)]];
+    if (kind === 'step') handleStep(all, trace, trace.seen(id));
+    if (['pause', 'resume', 'crash', 'restart'].includes(kind)) close(all.stopped, at, process);
+    if (kind === 'crash') close(all.believed, at, process);
     if (kind === 'pause' || kind === 'crash')
-      stopped.push({ process, from: at, until: OPEN, how: kind === 'pause' ? 'paused' : 'down' });
-  }
-  const untilNow = <One extends Span>(one: One): One => ({ ...one, until: Math.min(one.until, now) });
+      all.stopped.push({ process, from: at, until: OPEN, how: kind === 'pause' ? 'paused' : 'down' });
+  };
+  return { read, result: () => all };
+}
+
+/** What touches the time from `from` on; what is not over goes on until `now`. */
+export function ownershipBetween(all: Ownership, from: TrueTime, now: TrueTime): Ownership {
+  const spans = <One extends Span>(list: readonly One[]) =>
+    list.filter(({ until }) => until >= from).map((one) => ({ ...one, until: Math.min(one.until, now) }));
   return {
-    granted: granted.map(untilNow),
-    believed: believed.map(untilNow),
-    renewals,
-    denied: denialsOf(trace, count),
-    stopped: stopped.map(untilNow),
-    writes,
-    highest,
-    expiresAt,
+    granted: spans(all.granted),
+    believed: spans(all.believed),
+    stopped: spans(all.stopped),
+    renewals: all.renewals.filter(({ until }) => until >= from),
+    denied: all.denied.filter(({ at }) => at >= from),
+    writes: all.writes.filter(({ at }) => at >= from),
+    highest: all.highest.filter((_, place) => (all.highest[place + 1]?.from ?? OPEN) >= from),
+    expiresAt: all.expiresAt,
   };
 }
 
-function denialsOf(trace: Trace, count: number): Ownership['denied'] {
-  return stepsIn('deny', trace, { events: count }).map(({ id, at, detail }) => ({
-    process: detail.client ?? '',
-    at,
-    event: id,
-  }));
+type Draft = { -readonly [Field in keyof Ownership]: Ownership[Field] extends readonly (infer One)[] ? One[] : number };
+
+function handleStep(all: Draft, trace: Trace, event: TraceEvent): void {
+  const { granted, believed, renewals, denied, writes, highest } = all;
+  const step = stepOf(event);
+  if (step === undefined) return;
+  const { id, at, process, name, detail } = step;
+  const begun = { event: id, from: at, until: OPEN };
+  switch (name) {
+    case 'grant':
+      close(granted, at);
+      granted.push({ ...begun, process: detail.client ?? '', token: detail.token });
+      all.expiresAt = at + detail.ttl;
+      break;
+    case 'renew':
+      all.expiresAt = at + detail.ttl;
+      renewals.push({ at, until: all.expiresAt, token: detail.token, event: id });
+      break;
+    case 'deny':
+      denied.push({ process: detail.client ?? '', at, event: id });
+      break;
+    case 'expire':
+    case 'release':
+      close(granted, at);
+      break;
+    case 'role':
+      if (partOf(process) === 'store' && detail.role === 'free') close(granted, at);
+      if (partOf(process) !== 'holder') break;
+      close(believed, at, process);
+      if (detail.role === 'holder') believed.push({ ...begun, process, token: detail.token ?? 0 });
+      break;
+    case 'read':
+    case 'write': {
+      const sentAt = sendingOf(trace, event.cause) ?? at;
+      const { client, token, accepted } = detail;
+      const write = { at, sentAt, process: client, token, accepted, highest: highest.at(-1)?.token ?? 0, event: id };
+      if (name === 'write' || !accepted) writes.push(write);
+      if (token > write.highest) highest.push({ from: at, token });
+    }
+  }
 }
 
 /** Ends what goes on, of this process or of any. */
@@ -140,8 +144,7 @@ function close<One extends Span>(all: One[], at: TrueTime, process?: ProcessId):
 
 /** When the message was sent whose arrival caused a step. */
 function sendingOf(trace: Trace, cause: EventId | undefined): TrueTime | undefined {
-  const received = cause === undefined ? undefined : trace.event(cause);
-  return received?.kind === 'receive' && received.cause !== undefined ? trace.at(received.cause) : undefined;
+  return cause !== undefined && trace.kind(cause) === 'receive' ? trace.at(trace.cause(cause)) : undefined;
 }
 
 /** Who has the lease now and who believes it, as a sentence. */

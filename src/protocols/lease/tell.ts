@@ -57,7 +57,7 @@ function ofStep({ name, at, detail }: Step, process: string, world: () => World)
         : undefined;
     case 'read':
     case 'write':
-      return ofRequest(name, detail, process, world());
+      return ofRequest(name, detail, process, world);
     default:
       return undefined;
   }
@@ -74,13 +74,13 @@ function ofRequest(
   name: 'read' | 'write',
   { client, token, seen, version, accepted }: Step['detail'],
   process: string,
-  world: World,
+  world: () => World,
 ): string | undefined {
-  const highest = world.processes.flatMap(({ snapshot }) => stateOf(resourceMachine, snapshot)?.token ?? [])[0] ?? 0;
   if (accepted === true)
     return name === 'read' || seen === version
       ? undefined
       : `${client} overwrites version ${version} but has read version ${seen}: the updates between are lost.`;
+  const highest = world().processes.flatMap(({ snapshot }) => stateOf(resourceMachine, snapshot)?.token ?? [])[0] ?? 0;
   if (name === 'read' && Number(token) === highest)
     return `${process} has answered a later request with token ${token}. It refuses the read of ${client}.`;
   return Number(token) < highest

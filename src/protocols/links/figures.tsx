@@ -1,17 +1,28 @@
 /** Numbered items: a row of what was sent, and under it what arrived, with holes and duplicates in their places. */
 
-import { useMemo } from 'react';
+import { scanEach } from '../../sim/scan.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import { type FigureProps, type Figures, Name, Note, Panel, shareGone, Tile } from '../../views/figure/parts.ts';
+import {
+  type FigureProps,
+  type Figures,
+  Name,
+  Note,
+  Panel,
+  shareGone,
+  Tile,
+  useScan,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { FORGED_FROM } from './messages.ts';
-import { type ItemState, type SentItem, streamOf } from './streams.ts';
+import { type ItemState, type SentItem, scanStream } from './streams.ts';
 
 /** px */
 const CELL = 50;
 const BOX = 32;
 const LEFT = 44;
+/** More items than fit in any width. */
+const MOST = 200;
 
 /** Others wait for it. */
 const MISSING = { look: marks.crashed, words: 'missing' };
@@ -27,19 +38,16 @@ const LOOKS: Readonly<Record<ItemState, { readonly look: string | undefined; rea
 
 export function Items({ world, trace, scenario, onSelect }: FigureProps) {
   const [, receiver = ''] = scenario.processes;
-  const { events } = world;
-  const streams = useMemo(() => {
-    const others = scenario.processes.filter((process) => process !== receiver);
-    return others.flatMap((sender, place) => {
-      const items = streamOf(trace, events, sender, receiver);
-      // Of the others only what they forge matters: the receiver ignores what they send as themselves.
-      const shown = place === 0 ? items : items.filter(({ number }) => number >= FORGED_FROM);
-      return place === 0 || shown.length > 0 ? [{ sender, items: shown }] : [];
-    });
-  }, [trace, events, receiver, scenario.processes]);
+  const streams = useScan(trace, world.events, scanStreams, scenario.processes).flatMap((items, place) => {
+    // Of the others only what they forge matters: the receiver ignores what they send as themselves.
+    const shown = place === 0 ? items : items.filter(({ number }) => number >= FORGED_FROM);
+    return place === 0 || shown.length > 0
+      ? [{ sender: scenario.processes.toSpliced(1, 1)[place] ?? '', items: shown }]
+      : [];
+  });
   const label = streams.map(({ sender, items }) => {
     const arrived = items.filter(({ received }) => received > 0).length;
-    return `${receiver} has ${arrived} of ${items.length} items that ${sender} sent.`;
+    return `${receiver} has ${arrived} of ${items.length < MOST ? items.length : `the last ${MOST}`} items that ${sender} sent.`;
   });
   return (
     <Panel label={label.join(' ')} least={110 * streams.length} usual={{ width: 620, height: 250 * streams.length }}>
@@ -52,6 +60,10 @@ export function Items({ world, trace, scenario, onSelect }: FigureProps) {
       }
     </Panel>
   );
+}
+
+function scanStreams([first = '', receiver = '', ...others]: readonly ProcessId[]) {
+  return scanEach([first, ...others].map((sender) => scanStream(sender, receiver, MOST)));
 }
 
 interface StreamProps extends Pick<FigureProps, 'world' | 'onSelect'> {

@@ -1,4 +1,5 @@
 /** What a sender has sent on one link, and what has become of each item: read from the trace. */
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -31,30 +32,29 @@ export interface SentItem extends Counts {
 
 type Draft = { -readonly [Field in keyof Counts]: Counts[Field] };
 
-/** Items sent from `from` to `to` among the first `end` events, in order. */
-export function streamOf(trace: Trace, end: EventId, from: ProcessId, to: ProcessId): readonly SentItem[] {
-  const [source, target] = [trace.lanes.indexOf(from), trace.lanes.indexOf(to)];
+/** The last `most` items sent from `from` to `to`, in order. */
+export function scanStream(from: ProcessId, to: ProcessId, most = Infinity): Scan<readonly SentItem[]> {
   const items = new Map<EventId, Draft>();
   const byAddress = new Map<string, Draft>();
   let highest = 0;
-  for (let id = 0; id < Math.min(end, trace.length); id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const [kind, word] = [trace.kind(id), trace.word(id)];
-    if (kind === 'send' && trace.lane(id) === source && trace.to(id) === target) {
+    if (kind === 'send' && trace.lanes[trace.lane(id)] === from && trace.lanes[trace.to(id)] === to) {
       const number = messageAt(trace, id)?.payload.number ?? 0;
       const counts = { transmissions: trace.streams ? 0 : 1, lost: 0, discarded: 0, received: 0 };
       const item = { number, send: id, ...counts, held: false, late: false, refused: false, event: id };
       items.set(id, item);
       byAddress.set(trace.address(id), item);
-      continue;
+      return;
     }
     if (kind === 'step' && word === 'segment') {
       const { message = '' } = trace.extra(id) as { readonly message?: string }; // the transport's own step
       const sent = byAddress.get(message);
       if (sent !== undefined) sent.transmissions += 1;
-      continue;
+      return;
     }
     const item = items.get(trace.cause(id));
-    if (item === undefined) continue;
+    if (item === undefined) return;
     if (kind === 'receive') {
       item.received += 1;
       item.late ||= item.number < highest;
@@ -63,10 +63,14 @@ export function streamOf(trace: Trace, end: EventId, from: ProcessId, to: Proces
     else if (kind === 'lost') item.lost += 1;
     else if (kind === 'step' && word === 'hold') item.held = true;
     else if (kind === 'step' && word === 'discard') item.discarded += 1;
-    else continue;
+    else return;
     item.event = id;
-  }
-  return [...items.values()].map((item) => ({ ...item, state: stateOf(item, trace.streams) }));
+  };
+  return {
+    read,
+    result: (trace: Trace) =>
+      [...items.values()].slice(-most).map((item) => ({ ...item, state: stateOf(item, trace.streams) })),
+  };
 }
 
 function stateOf({ received, late, refused, held, lost }: Counts, streams: boolean): ItemState {

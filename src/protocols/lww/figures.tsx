@@ -1,5 +1,6 @@
 /** Writes in the order in which they were accepted, above the order of their timestamps: crossed lines are clocks that disagree. */
 
+import type { Scan } from '../../sim/scan.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import marks from '../../views/figure/marks.module.css';
@@ -12,6 +13,7 @@ import {
   Panel,
   type Point,
   Tile,
+  useScan,
 } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { isLater, stampText, stepAt, type Version } from './messages.ts';
@@ -21,6 +23,8 @@ const CARD = { width: 108, height: 50 } as const;
 const COLUMN = { least: 118, most: 250 } as const;
 const TOP = 26;
 const SIDE = 18;
+/** More writes than fit in any width. */
+const MOST = 40;
 
 interface Write extends Version {
   readonly event: EventId;
@@ -30,7 +34,7 @@ interface Write extends Version {
 }
 
 export function TwoOrders({ world, trace, selection, onSelect }: FigureProps) {
-  const all = writesOf(trace, world.events);
+  const all = useScan(trace, world.events, scanWrites);
   if (all.length === 0) return <Empty>No client has written yet. Press Play.</Empty>;
   return (
     <Panel label={inWords(all)} least={200} usual={{ width: 560, height: 250 }}>
@@ -121,13 +125,13 @@ function Card({ x, y, title, note, outcome, isChosen }: CardProps) {
   );
 }
 
-function writesOf(trace: Trace, events: number): readonly Write[] {
+function scanWrites(): Scan<readonly Write[]> {
   const writes = new Map<string, Write>();
-  const knows = (later: Write, { event }: Write) => {
+  const knows = (trace: Trace, later: Write, { event }: Write) => {
     const lane = trace.lane(event);
     return trace.vector(later.event, lane) >= trace.vector(event, lane);
   };
-  for (let event = 0; event < Math.min(events, trace.length); event += 1) {
+  const read = (trace: Trace, event: EventId) => {
     const step = stepAt(trace, event);
     if (step?.name === 'accept') {
       const version = step.detail;
@@ -135,11 +139,14 @@ function writesOf(trace: Trace, events: number): readonly Write[] {
     } else if (step?.name === 'discard') {
       const { winner, loser } = step.detail;
       const [kept, lost] = [writes.get(winner), writes.get(loser)];
-      if (kept === undefined || lost === undefined || lost.outcome === 'wrong' || lost.outcome === 'replaced') continue;
-      writes.set(loser, { ...lost, outcome: knows(lost, kept) ? 'wrong' : knows(kept, lost) ? 'replaced' : 'lost' });
+      if (kept === undefined || lost === undefined || lost.outcome === 'wrong' || lost.outcome === 'replaced') return;
+      writes.set(loser, {
+        ...lost,
+        outcome: knows(trace, lost, kept) ? 'wrong' : knows(trace, kept, lost) ? 'replaced' : 'lost',
+      });
     }
-  }
-  return [...writes.values()];
+  };
+  return { read, result: () => [...writes.values()].slice(-MOST) };
 }
 
 function byTimestamp(a: Write, b: Write): number {

@@ -1,6 +1,9 @@
 /** φ against time, and what drew it: one observer's view of one peer. */
+
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import type { EventId } from '../../sim/trace-event.ts';
 import { stepAt } from './messages.ts';
 
 export interface Course {
@@ -20,31 +23,29 @@ interface Draft extends Course {
 }
 
 /** All that watch the process that is suspected first; where nobody ever is, the last one. */
-export function coursesOf(trace: Trace): readonly Course[] {
-  const all = [...readCourses(trace).values()];
+function ofFirstSuspect(all: readonly Course[], processes: readonly ProcessId[]): readonly Course[] {
   const first = all.reduce<Course | undefined>(
     (best, one) => ((one.suspectedAt ?? Infinity) < (best?.suspectedAt ?? Infinity) ? one : best),
     undefined,
   );
-  const subject = first?.subject ?? trace.lanes[trace.serverCount - 1];
+  const subject = first?.subject ?? processes.at(-1);
   return all.filter((one) => one.subject === subject);
 }
 
-function readCourses(trace: Trace): ReadonlyMap<string, Draft> {
-  const processes = trace.lanes.slice(0, trace.serverCount);
+export function scanCourses(processes: readonly ProcessId[]): Scan<readonly Course[]> {
   const drafts = new Map<string, Draft>();
   for (const observer of processes)
     for (const subject of processes)
       if (observer !== subject)
         drafts.set(`${observer} ${subject}`, { observer, subject, points: [], arrivals: [], suspectedAt: undefined });
-  for (let id = 0; id < trace.length; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const kind = trace.kind(id);
     const observer = trace.lanes[trace.lane(id)];
     const at = trace.at(id);
     const step = stepAt(trace, id);
     if (step !== undefined) {
       const draft = drafts.get(`${observer} ${step.detail.process}`);
-      if (draft === undefined) continue;
+      if (draft === undefined) return;
       if (step.name === 'phi') draft.points.push([at, step.detail.phi]);
       if (step.name === 'suspect') draft.suspectedAt ??= at;
     } else if (kind === 'receive') {
@@ -55,6 +56,6 @@ function readCourses(trace: Trace): ReadonlyMap<string, Draft> {
     } else if (kind === 'crash') {
       for (const draft of drafts.values()) if (draft.observer === observer) draft.points.push([at, 0]);
     }
-  }
-  return drafts;
+  };
+  return { read, result: () => ofFirstSuspect([...drafts.values()], processes) };
 }

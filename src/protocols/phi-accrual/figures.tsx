@@ -1,13 +1,14 @@
 /** φ climbs with silence and falls with each heartbeat; beside it, how long the silence usually is. */
 
 import { area, line, scaleLinear } from 'd3';
-import { useId, useMemo } from 'react';
+import { useId } from 'react';
 import { stateOf } from '../../sim/define/kind.ts';
 import marks from '../../views/figure/marks.module.css';
 import {
   type FigureProps,
   type Figures,
   Label,
+  outline,
   Panel,
   Phrase,
   Reading,
@@ -16,8 +17,9 @@ import {
   TimeStrip,
   type TimeToX,
   timeToX,
+  useScan,
 } from '../../views/figure/parts.ts';
-import { type Course, coursesOf } from './courses.ts';
+import { type Course, scanCourses } from './courses.ts';
 import { type Accrual, detector } from './detector.ts';
 import styles from './figures.module.css';
 import { Intervals } from './intervals.tsx';
@@ -40,7 +42,7 @@ const MOST = 100;
 type Point = readonly [at: number, phi: number];
 
 function Phi({ world, trace, scenario, onSeek, whole }: FigureProps & { readonly whole: boolean }) {
-  const courses = useMemo(() => coursesOf(trace), [trace]);
+  const courses = useScan(trace, trace.length, scanCourses, scenario.processes);
   const [main] = courses;
   const observer = world.processes.find(({ id }) => id === main?.observer);
   const state = observer === undefined ? undefined : stateOf(detector, observer.snapshot);
@@ -132,6 +134,12 @@ interface LevelsProps extends Pick<PictureProps, 'courses' | 'main' | 'from' | '
 function Levels({ courses, main, threshold, x, y, from, until }: LevelsProps) {
   const clip = useId();
   const [left = 0, right = 0] = x.range();
+  const drawn = (course: Course) =>
+    outline(
+      inView(course, from, until),
+      (point) => ((point[0] - from) * (right - left)) / (until - from),
+      (point) => point[1],
+    );
   const path = line<Point>(
     ([time]) => x(time),
     ([, phi]) => y(phi),
@@ -140,7 +148,7 @@ function Levels({ courses, main, threshold, x, y, from, until }: LevelsProps) {
     ([time]) => x(time),
     y(0),
     ([, phi]) => y(phi),
-  )(inView(main, from, until));
+  )(drawn(main));
   return (
     <>
       <clipPath id={clip}>
@@ -152,7 +160,7 @@ function Levels({ courses, main, threshold, x, y, from, until }: LevelsProps) {
         <path
           key={course.observer}
           className={course === main ? styles.level : marks.open}
-          d={path(inView(course, from, until)) ?? ''}
+          d={path(drawn(course)) ?? ''}
         />
       ))}
     </>

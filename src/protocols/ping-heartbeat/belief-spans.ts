@@ -1,6 +1,9 @@
 /** Truth and belief of a run as spans of time: what each process was, and what the others took it for. */
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
+
+import type { Scan } from '../../sim/scan.ts';
+import type { ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import type { EventId } from '../../sim/trace-event.ts';
 import { stepAt } from './messages.ts';
 
 export interface Span<State> {
@@ -27,8 +30,10 @@ const STATUS = new Map<string, Truth>([
 ]);
 
 /** In the order of the processes; every list of spans covers the time from 0 to `duration`. */
-export function beliefSpans(trace: Trace, duration: TrueTime): readonly SubjectSpans[] {
-  const processes = trace.lanes.slice(0, trace.serverCount);
+export function scanBeliefs({
+  processes,
+  duration,
+}: Pick<Scenario, 'processes' | 'duration'>): Scan<readonly SubjectSpans[]> {
   const status = new Map<ProcessId, Truth>();
   const suspected = new Set<string>();
   const beliefOf = (observer: ProcessId, subject: ProcessId): Belief => {
@@ -44,26 +49,30 @@ export function beliefSpans(trace: Trace, duration: TrueTime): readonly SubjectS
       .filter((observer) => observer !== subject)
       .map((observer) => ({ observer, spans: new Spans<Belief>('up') })),
   }));
-  for (let id = 0; id < trace.length; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const process = trace.lanes[trace.lane(id)] ?? '';
     const now = STATUS.get(trace.kind(id));
     const step = stepAt(trace, id);
     if (now !== undefined) status.set(process, now);
-    else if (step === undefined) continue;
+    else if (step === undefined) return;
     if (now === 'crashed') for (const subject of processes) suspected.delete(`${process} ${subject}`);
     const pair = `${process} ${step?.detail.process}`;
     if (step?.name === 'suspect') suspected.add(pair);
     if (step?.name === 'trust') suspected.delete(pair);
     for (const { subject, truth, beliefs } of subjects) {
+      if (step !== undefined && step.detail.process !== subject) continue;
       truth.change(trace.at(id), status.get(subject) ?? 'up');
       for (const { observer, spans } of beliefs) spans.change(trace.at(id), beliefOf(observer, subject));
     }
-  }
-  return subjects.map(({ subject, truth, beliefs }) => ({
-    subject,
-    truth: truth.end(duration),
-    beliefs: beliefs.map(({ observer, spans }) => ({ observer, spans: spans.end(duration) })),
-  }));
+  };
+  const result = () => {
+    return subjects.map(({ subject, truth, beliefs }) => ({
+      subject,
+      truth: truth.end(duration),
+      beliefs: beliefs.map(({ observer, spans }) => ({ observer, spans: spans.end(duration) })),
+    }));
+  };
+  return { read, result };
 }
 
 /** Grows while one trace is read. */

@@ -11,12 +11,14 @@ import {
   Name,
   Note,
   Panel,
+  pageAt,
   TICKS,
   TimeStrip,
   type TimeToX,
   timeToX,
+  useScan,
 } from '../../views/figure/parts.ts';
-import { type Belief, beliefSpans, type Span, type SubjectSpans, type Truth } from './belief-spans.ts';
+import { type Belief, type Span, type SubjectSpans, scanBeliefs, type Truth } from './belief-spans.ts';
 
 /** px */
 const TOP = 10;
@@ -30,19 +32,21 @@ const QUIET = 1;
 const LEAST = 9;
 
 export function TruthAndBelief({ world, trace, scenario, onSeek }: FigureProps) {
-  const subjects = useMemo(() => beliefSpans(trace, scenario.duration), [trace, scenario.duration]);
+  const subjects = useScan(trace, trace.length, scanBeliefs, scenario);
+  const page = pageAt(world.at, scenario.duration);
+  const summary = useMemo(() => summaryOf(subjects), [subjects]);
   const weights = subjects.map((one) => (isQuiet(one) ? QUIET : TRUTH + one.beliefs.length));
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const around = TOP + GAP * subjects.length + TICKS + SUMMARY;
   return (
     <Panel
-      label={`Truth and belief over time: ${summaryOf(subjects)}`}
+      label={`Truth and belief over time: ${summary}`}
       least={around + LEAST * total}
       usual={{ width: 620, height: around + 34 * total }}
     >
       {({ width, height }) => {
         const unit = Math.min(48, (height - around) / total);
-        const x = timeToX(scenario.duration, width < 480 ? NAMES.narrow : NAMES.wide, width - 14);
+        const x = timeToX(page.to, width < 480 ? NAMES.narrow : NAMES.wide, width - 14, page.from);
         const tops = weights.map((_, index) => {
           const above = weights.slice(0, index).reduce((sum, weight) => sum + weight, 0);
           return above * unit + index * GAP;
@@ -57,7 +61,7 @@ export function TruthAndBelief({ world, trace, scenario, onSeek }: FigureProps) 
             ))}
             <TimeStrip x={x} bottom={bottom} at={world.at} onSeek={onSeek} />
             <Label x={14} y={bottom + TICKS + 17} size={14}>
-              {summaryOf(subjects)}
+              {summary}
             </Label>
           </g>
         );
@@ -68,13 +72,15 @@ export function TruthAndBelief({ world, trace, scenario, onSeek }: FigureProps) 
 
 function Subject({ one, unit, x }: { readonly one: SubjectSpans; readonly unit: number; readonly x: TimeToX }) {
   const quiet = isQuiet(one);
+  const [from = 0, to = 0] = x.domain();
+  const isInView = (span: Span<unknown>) => span.until > from && span.from < to;
   const height = (quiet ? QUIET : TRUTH) * unit;
   return (
     <>
       <Name x={14} y={height / 2 + 5.5}>
         {one.subject}
       </Name>
-      {one.truth.map((span) => (
+      {one.truth.filter(isInView).map((span) => (
         <Bar key={span.from} span={span} x={x} y={0} height={height} text={quiet ? 'up, and trusted' : span.state} />
       ))}
       {!quiet &&
@@ -85,16 +91,19 @@ function Subject({ one, unit, x }: { readonly one: SubjectSpans; readonly unit: 
                 {observer} thinks
               </Note>
             )}
-            {spans.map((span, place) => (
-              <Bar
-                key={span.from}
-                span={span}
-                x={x}
-                y={2}
-                height={unit - 2}
-                text={beliefText(span, spans[place - 1])}
-              />
-            ))}
+            {spans.map(
+              (span, place) =>
+                isInView(span) && (
+                  <Bar
+                    key={span.from}
+                    span={span}
+                    x={x}
+                    y={2}
+                    height={unit - 2}
+                    text={beliefText(span, spans[place - 1])}
+                  />
+                ),
+            )}
           </g>
         ))}
     </>

@@ -1,7 +1,6 @@
 /** What waits at the port, and whether anybody still wants it; below, new requests and retries against useful replies. */
 
 import { area, line, scaleLinear, stack } from 'd3';
-import { useMemo } from 'react';
 import { resolveOptions } from '../../sim/resolve-options.ts';
 import marks from '../../views/figure/marks.module.css';
 import {
@@ -16,9 +15,10 @@ import {
   TICKS,
   TimeStrip,
   timeToX,
+  useScan,
 } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
-import { type Slice, slices } from './flow.ts';
+import { type Slice, scanSlices } from './flow.ts';
 import { queueOf, type Waiting } from './queue-state.ts';
 
 /** Slices on the axis at most, and the shortest of them, µs. */
@@ -39,7 +39,7 @@ const LEGEND = [
 export function QueueAndLoad({ world, trace, protocol, scenario, onSeek }: FigureProps) {
   const { duration } = scenario;
   const length = Math.max(SHORTEST, Math.ceil(duration / MOST_SLICES));
-  const flow = useMemo(() => slices(trace, duration, length), [trace, duration, length]);
+  const flow = useScan(trace, trace.length, scanSlices, duration, length);
   const capacity = Number(resolveOptions(protocol, scenario).capacity);
   const queue = queueOf(world);
   const stale = queue.filter(({ wanted }) => !wanted).length;

@@ -1,6 +1,9 @@
 /** A run as flows: what came, was retried, dropped and answered, in equal slices of time. */
+
+import type { Scan } from '../../sim/scan.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import type { EventId } from '../../sim/trace-event.ts';
 
 export interface Slice {
   readonly from: TrueTime;
@@ -17,17 +20,17 @@ export interface Slice {
 const FIELD = { arrive: 'fresh', retry: 'retries', drop: 'drops', done: 'done', late: 'late' } as const;
 
 /** Slices of `length` µs from 0 to `duration`. */
-export function slices(trace: Trace, duration: TrueTime, length: Micros): readonly Slice[] {
+export function scanSlices(duration: TrueTime, length: Micros): Scan<readonly Slice[]> {
   const found = Array.from({ length: Math.ceil(duration / length) }, (_, index) => {
     return { from: index * length, fresh: 0, retries: 0, drops: 0, done: 0, late: 0 };
   });
-  for (let id = 0; id < trace.length; id += 1) {
-    if (trace.kind(id) !== 'step') continue;
+  const read = (trace: Trace, id: EventId) => {
+    if (trace.kind(id) !== 'step') return;
     const word = trace.word(id);
     const slice = found[Math.floor(trace.at(id) / length)];
     if (slice !== undefined && isCounted(word)) slice[FIELD[word]] += 1;
-  }
-  return found;
+  };
+  return { read, result: () => found };
 }
 
 function isCounted(word: string): word is keyof typeof FIELD {

@@ -1,6 +1,5 @@
 /** What the client believes beside what was booked: a line from each try to its effect. */
 
-import { useMemo } from 'react';
 import { stateOf } from '../../sim/define/kind.ts';
 import marks from '../../views/figure/marks.module.css';
 import {
@@ -13,11 +12,12 @@ import {
   Phrase,
   Reading,
   type Size,
+  useScan,
 } from '../../views/figure/parts.ts';
 import { broker, heldBy } from './broker.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import styles from './figures.module.css';
-import { type PaymentRecord, paymentsOf } from './ledger.ts';
+import { type PaymentRecord, scanPayments } from './ledger.ts';
 
 /** px */
 const HEAD = 32;
@@ -27,9 +27,11 @@ const USUAL = { width: 600, height: 330 };
 /** From this height on a box has room for a second line. */
 const TALL = 58;
 const WIDE = 520;
+/** More payments than fit in any height. */
+const MOST = 40;
 
 export function TriesAndEffects({ world, trace, scenario, onSelect }: FigureProps) {
-  const payments = useMemo(() => paymentsOf(trace, world.events), [trace, world.events]);
+  const payments = useScan(trace, world.events, scanPayments).slice(-MOST);
   const middle = brokerOf(scenario.processes);
   const held = world.processes.flatMap(({ snapshot }) => stateOf(broker, snapshot) ?? []).map(heldBy)[0];
   return (

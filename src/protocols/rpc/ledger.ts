@@ -1,4 +1,5 @@
 /** Payments as the trace has them: how often asked for, when booked, when answered. */
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -25,15 +26,15 @@ export interface PaymentRecord {
   readonly answeredAt?: TrueTime;
 }
 
-/** In the order in which they were first asked for; of the first `count` events. */
-export function paymentsOf(trace: Trace, count: number): readonly PaymentRecord[] {
+/** In the order in which they were first asked for. */
+export function scanPayments(): Scan<readonly PaymentRecord[]> {
   const payments = new Map<string, PaymentRecord>();
   const sends = new Map<string, { readonly name: string; readonly send: EventId }>();
   const amend = (name: string, change: (payment: PaymentRecord) => Partial<PaymentRecord>) => {
     const payment = payments.get(name);
     if (payment !== undefined) payments.set(name, { ...payment, ...change(payment) });
   };
-  for (let id = 0; id < count; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const kind = trace.kind(id);
     const [message, step] = [messageAt(trace, id), stepAt(trace, id)];
     if (message?.type === 'Request' || message?.type === 'Publish') {
@@ -75,8 +76,8 @@ export function paymentsOf(trace: Trace, count: number): readonly PaymentRecord[
       else if (word === 'keep') amend(name, ({ keptAt = at }) => ({ keptAt }));
       else if (word === 'answered') amend(name, () => ({ answeredAt: at }));
     }
-  }
-  return [...payments.values()];
+  };
+  return { read, result: () => [...payments.values()] };
 }
 
 /** The request or publication that caused an event. */

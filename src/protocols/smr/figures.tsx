@@ -1,6 +1,5 @@
 /** One log, and under it how far each replica has applied it and the state that this gives. */
 
-import { useMemo } from 'react';
 import { timeText } from '../../base/words.ts';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import { stateOf } from '../../sim/define/kind.ts';
@@ -19,11 +18,12 @@ import {
   Reading,
   shareGone,
   Tile,
+  useScan,
 } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { commandText, type Entry, messageOf, nameOf } from './messages.ts';
 import { replica } from './replica.ts';
-import { type StateCell, statesOf } from './states.ts';
+import { type StateCell, scanStates } from './states.ts';
 
 const NAMES = 48;
 const HEAD = 72;
@@ -37,7 +37,7 @@ const TEXT = { wide: 16, narrow: 8 };
 const AROUND = 4;
 
 export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
-  const states = useMemo(() => statesOf(trace, world.events), [trace, world.events]);
+  const states = useScan(trace, world.events, scanStates);
   const replicas = world.processes.filter(({ client }) => !client);
   const clients = world.processes.filter(({ client }) => client).map(({ id }) => id);
   // The sequencer's log is the order.
@@ -77,7 +77,7 @@ export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
                     box={{ x: x(index), y: y(place) - Math.min(row - 8, 56) / 2, height: Math.min(row - 8, 56) }}
                     colour={colour}
                     marked={marked}
-                    isFirst={index === firstWrong(states.get(one.id) ?? [], logOf(one), log)}
+                    isFirst={() => index === firstWrong(states.get(one.id) ?? [], logOf(one), log)}
                     onSelect={(event) => onSelect({ kind: 'event', event })}
                   />
                 ))}
@@ -173,19 +173,19 @@ interface CellProps {
   readonly colour: Colour;
   readonly marked: number;
   /** The first entry after which this replica is no longer like the others. */
-  readonly isFirst: boolean;
+  readonly isFirst: () => boolean;
   readonly onSelect: (event: number) => void;
 }
 
 function isElsewhere(own: Entry | undefined, usual: Entry | undefined): boolean {
-  return own !== undefined && usual !== undefined && nameOf(own) !== nameOf(usual);
+  return own !== undefined && usual !== undefined && own !== usual && nameOf(own) !== nameOf(usual);
 }
 
 function Cell({ cell, own, usual, box, colour, marked, isFirst, onSelect }: CellProps) {
   const elsewhere = isElsewhere(own, usual);
   const wrong = cell?.differs === true || elsewhere;
   const look = own === undefined ? marks.rule : cell === undefined ? marks.epochSoft : marks.epoch;
-  const word = wrong ? (isFirst ? '≠' : '') : cell?.effective === false ? 'again' : '';
+  const word = wrong ? (isFirst() ? '≠' : '') : cell?.effective === false ? 'again' : '';
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut; the list of events is the way by key
     <g className={colour(own)} onClick={() => cell !== undefined && onSelect(cell.event)}>

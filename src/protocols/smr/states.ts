@@ -1,4 +1,5 @@
 /** What the figure shows: the state of each replica after each entry, and whether anybody had another after the same log. */
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -17,16 +18,16 @@ export interface StateCell {
   readonly differs: boolean;
 }
 
-/** By replica, what it has applied since its last start among the first `events`. */
-export function statesOf(trace: Trace, events: number): ReadonlyMap<ProcessId, readonly StateCell[]> {
+/** By replica, what it has applied since its last start. */
+export function scanStates(): Scan<ReadonlyMap<ProcessId, readonly StateCell[]>> {
   const states = new Map<ProcessId, StateCell[]>();
   const firsts = new Map<string, string>();
-  for (let event = 0; event < events; event += 1) {
+  const read = (trace: Trace, event: EventId) => {
     const kind = trace.kind(event);
     const process = trace.lanes[trace.lane(event)] ?? '';
     if (kind === 'crash') states.delete(process);
     const step = stepAt(trace, event);
-    if (step?.name !== 'apply') continue;
+    if (step?.name !== 'apply') return;
     const { index, command, effective, replayed, log, state } = step.detail;
     const first = firsts.get(log);
     if (first === undefined) firsts.set(log, state);
@@ -34,6 +35,6 @@ export function statesOf(trace: Trace, events: number): ReadonlyMap<ProcessId, r
     const cells = states.get(process) ?? [];
     cells.push({ index, event, command, state, effective, replayed, differs });
     states.set(process, cells);
-  }
-  return states;
+  };
+  return { read, result: () => states };
 }

@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import { inMs } from '../../base/words.ts';
-import { roundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
+import { scanRoundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
 import { MS } from '../../sim/define/options.ts';
 import { resolveOptions } from '../../sim/resolve-options.ts';
 import type { Micros } from '../../sim/scenario.ts';
@@ -18,9 +18,10 @@ import {
   Panel,
   Phrase,
   Tile,
+  useScan,
 } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
-import { outcomesOf, type RequestOutcome } from './outcomes.ts';
+import { type RequestOutcome, scanOutcomes } from './outcomes.ts';
 import { Truth } from './truth.tsx';
 
 /** Requests shown: the last ones. */
@@ -33,9 +34,7 @@ const BEYOND = 1.04;
 export function Requests({ world, trace, protocol, scenario, onSelect }: FigureProps) {
   const [hidden, setHidden] = useState(false);
   const timeout = Number(resolveOptions(protocol, scenario).timeout);
-  const rows = useMemo(() => outcomesOf(trace, world.at), [trace, world.at]).slice(
-    -Math.max(MOST, scenario.clients.length),
-  );
+  const rows = useScan(trace, world.events, scanOutcomes).slice(-Math.max(MOST, scenario.clients.length));
   const count = Math.max(rows.length, Math.min(MOST, scenario.clients.length));
   return (
     <div className={styles.panel}>
@@ -159,12 +158,16 @@ const CHOICES = 120;
 /** Each possible timeout: how many replies would have come too late, and how late a crash would be noticed. */
 export function HowLong({ trace, protocol, scenario }: FigureProps) {
   const timeout = Number(resolveOptions(protocol, scenario).timeout);
-  const trips = useMemo(() => roundTrips(trace), [trace]);
+  const trips = useScan(trace, trace.length, scanRoundTrips);
   const took = trips.flatMap((trip) => (trip.took === null ? [] : [trip.took]));
-  const most = 1.25 * Math.max(timeout, 50 * MS, ...took);
-  const choices = timeoutChoices(
-    trips,
-    Array.from({ length: CHOICES + 1 }, (_, index) => Math.round((index * most) / CHOICES)),
+  const most = 1.25 * took.reduce((longest, one) => Math.max(longest, one), Math.max(timeout, 50 * MS));
+  const choices = useMemo(
+    () =>
+      timeoutChoices(
+        trips,
+        Array.from({ length: CHOICES + 1 }, (_, index) => Math.round((index * most) / CHOICES)),
+      ),
+    [trips, most],
   );
   if (took.length < 2) return <Empty>This run has too few replies to compare timeouts.</Empty>;
   const x = { title: 'timeout, ms', domain: [0, most / MS] as const };

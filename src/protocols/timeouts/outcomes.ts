@@ -1,6 +1,7 @@
 /** What really became of each request, which its client cannot know: read from the trace up to a moment. */
 
 import type { StepsOf } from '../../sim/define/reader.ts';
+import type { Scan } from '../../sim/scan.ts';
 import type { Micros, ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -28,21 +29,17 @@ export interface RequestOutcome {
 
 type Draft = { -readonly [Field in keyof RequestOutcome]: RequestOutcome[Field] };
 
-/** Of every request sent until `until`. */
-export function outcomesOf(trace: Trace, until: TrueTime): readonly RequestOutcome[] {
+/** Of every request, in order. */
+export function scanOutcomes(): Scan<readonly RequestOutcome[]> {
   const drafts = new Map<string, Draft>();
-  const sends = new Map<string, EventId>();
-  const count = trace.countAt(until);
-  for (let id = 0; id < count; id += 1) {
+
+  const read = (trace: Trace, id: EventId) => {
     const kind = trace.kind(id);
-    if (kind !== 'send' && kind !== 'receive' && kind !== 'lost' && kind !== 'step') continue;
-    const event = trace.event(id);
-    if (event.kind === 'send') sends.set(event.message, id);
-    if (event.kind === 'send') begin(drafts, event.process ?? '', id, trace);
-    else if (event.kind === 'step') handleStep(drafts, stepAt(trace, id));
-    else if (event.kind === 'receive' || event.kind === 'lost') endFlight(drafts, trace, id, sends.get(event.message));
-  }
-  return [...drafts.values()];
+    if (kind === 'send') begin(drafts, trace.lanes[trace.lane(id)] ?? '', id, trace);
+    else if (kind === 'step') handleStep(drafts, stepAt(trace, id));
+    else if (kind === 'receive' || kind === 'lost') endFlight(drafts, trace, id);
+  };
+  return { read, result: () => [...drafts.values()] };
 }
 
 function begin(drafts: Map<string, Draft>, client: ProcessId, send: EventId, trace: Trace): void {
@@ -74,15 +71,15 @@ function handleStep(drafts: Map<string, Draft>, step: StepsOf<typeof steps> | un
 }
 
 /** A message has ended: the send that began it says which, for a loss has no payload of its own. */
-function endFlight(drafts: Map<string, Draft>, trace: Trace, id: EventId, send: EventId | undefined): void {
-  const event = trace.event(id);
-  if (send === undefined) return;
+function endFlight(drafts: Map<string, Draft>, trace: Trace, id: EventId): void {
+  const send = trace.cause(id);
+  if (send < 0) return;
   const request = messageAt(trace, send)?.payload.request;
   const isRequest = trace.word(send) === 'Request';
   const client = trace.lanes[isRequest ? trace.lane(send) : trace.to(send)] ?? '';
   const draft = drafts.get(`${client} ${request}`);
   if (draft === undefined) return;
-  if (event.kind === 'lost') {
+  if (trace.kind(id) === 'lost') {
     if (isRequest && draft.truth === 'on the way') draft.truth = 'request lost';
     if (!isRequest && draft.truth === 'done, reply on the way') draft.truth = 'done, reply lost';
   } else if (isRequest) {
@@ -91,6 +88,6 @@ function endFlight(drafts: Map<string, Draft>, trace: Trace, id: EventId, send: 
     draft.truth = 'done, reply came';
     if (draft.seen !== 'waiting') return;
     draft.seen = 'answered';
-    draft.after = event.at - draft.sentAt;
+    draft.after = trace.at(id) - draft.sentAt;
   }
 }

@@ -6,10 +6,19 @@ import { count, inMs } from '../../base/words.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Scenario, TrueTime } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import { Cross, type FigureProps, type Figures, Label, Name, Panel } from '../../views/figure/parts.ts';
+import {
+  Cross,
+  type FigureProps,
+  type Figures,
+  Label,
+  Name,
+  Panel,
+  spaced,
+  useScan,
+} from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { timingProcess } from './process.ts';
-import { type Outage, outagesOf, type RoundTrip, roundTripsOf } from './round-trips.ts';
+import { type Outage, outagesOf, type RoundTrip, scanRoundTrips } from './round-trips.ts';
 
 /** The time that the figure shows of a longer run, µs: stems keep apart. */
 const SPAN = 4_000_000;
@@ -23,7 +32,7 @@ const FOOT = 30;
 
 export function RoundTrips({ world, trace, scenario, onSelect }: FigureProps) {
   const { at, events, processes } = world;
-  const trips = useMemo(() => roundTripsOf(trace, events), [trace, events]);
+  const trips = useScan(trace, events, scanRoundTrips);
   const outages = useMemo(() => outagesOf(trace, events, 1), [trace, events]);
   const [asker, answerer] = processes;
   const { timeout = 1, bound = 1 } = (asker && stateOf(timingProcess, asker.snapshot)) ?? {};
@@ -43,18 +52,21 @@ export function RoundTrips({ world, trace, scenario, onSelect }: FigureProps) {
             <Outages outages={outages} name={answerer?.id ?? ''} now={at} x={x} height={height} />
             <Limit scenario={scenario} x={x} y={y(bound)} bottom={height - FOOT} />
             <line x1={EDGE} x2={width - EDGE} y1={height - FOOT} y2={height - FOOT} className={marks.rule} />
-            {trips.map((trip) =>
-              trip.at < start ? null : (
-                <Stem
-                  key={trip.event}
-                  trip={trip}
-                  x={x(trip.at)}
-                  bottom={height - FOOT}
-                  top={y(trip.took ?? (trip.suspicion?.isFalse === false ? timeout : at - trip.at))}
-                  onPress={() => onSelect({ kind: 'event', event: trip.suspicion?.event ?? trip.event })}
-                />
-              ),
-            )}
+            {spaced(
+              trips.filter((trip) => trip.at >= start),
+              (trip) => x(trip.at),
+              3,
+              (trip) => trip.suspicion?.isFalse,
+            ).map((trip) => (
+              <Stem
+                key={trip.event}
+                trip={trip}
+                x={x(trip.at)}
+                bottom={height - FOOT}
+                top={y(trip.took ?? (trip.suspicion?.isFalse === false ? timeout : at - trip.at))}
+                onPress={() => onSelect({ kind: 'event', event: trip.suspicion?.event ?? trip.event })}
+              />
+            ))}
             <Name x={width - EDGE - 4} y={y(bound) - 10} anchor="end" halo>
               2d + r = {inMs(bound, 0)}
             </Name>

@@ -1,4 +1,5 @@
 /** Each request with what became of it: its round trip, and whether S1 suspected a process that was up. */
+import type { Scan } from '../../sim/scan.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -20,23 +21,23 @@ export interface RoundTrip {
     | undefined;
 }
 
-/** Of the first `end` events. */
-export function roundTripsOf(trace: Trace, end: EventId): readonly RoundTrip[] {
+/** In the order of the requests. */
+export function scanRoundTrips(): Scan<readonly RoundTrip[]> {
   const trips = new Map<number, RoundTrip>();
   const down = new Set<number>();
-  for (let id = 0; id < end; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const kind = trace.kind(id);
     if (kind === 'crash') down.add(trace.lane(id));
     if (kind === 'restart') down.delete(trace.lane(id));
     if (kind === 'receive') {
-      const event = trace.event(id);
+      const event = trace.seen(id);
       const reply = event.kind === 'receive' ? messageOf(event) : undefined;
       const trip = reply?.type === 'Reply' ? trips.get(reply.payload.request) : undefined;
       if (reply !== undefined && trip !== undefined && trip.took === undefined)
         trips.set(reply.payload.request, { ...trip, took: event.at - trip.at });
     }
     const step = stepAt(trace, id);
-    if (step === undefined) continue;
+    if (step === undefined) return;
     const { request, process } = step.detail;
     const asked = trips.get(request);
     if (step.name === 'ask') trips.set(request, { event: id, at: step.at, took: undefined, suspicion: undefined });
@@ -44,8 +45,8 @@ export function roundTripsOf(trace: Trace, end: EventId): readonly RoundTrip[] {
       const isFalse = !down.has(trace.lanes.indexOf(process));
       trips.set(request, { ...asked, suspicion: { event: id, timeout: step.detail.timeout, isFalse } });
     }
-  }
-  return [...trips.values()];
+  };
+  return { read, result: () => [...trips.values()] };
 }
 
 /** When a process did nothing. */
@@ -58,7 +59,7 @@ export interface Outage {
 
 export function outagesOf(trace: Trace, end: EventId, lane: number): readonly Outage[] {
   const outages: Outage[] = [];
-  for (let id = 0; id < end; id += 1) {
+  for (const id of trace.landmarks(0, end)) {
     if (trace.lane(id) !== lane) continue;
     const kind = trace.kind(id);
     if (kind === 'crash' || kind === 'pause') outages.push({ kind, from: trace.at(id), to: undefined });

@@ -14,9 +14,10 @@ import {
   Note,
   Panel,
   Reading,
+  useScan,
 } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
-import { inversionOf, type Write, writesOf } from './writes.ts';
+import { inversionOf, scanWrites, type Write } from './writes.ts';
 
 /** Room for names on the left, for the axis above, for the verdict below, px. */
 const NAMES = 70;
@@ -29,7 +30,7 @@ const ROW = { least: 46, most: 104 };
 const STAMP = 64;
 
 export function Intervals({ world, trace, selection, onSelect }: FigureProps) {
-  const writes = writesOf(trace).filter(({ event }) => event < world.events);
+  const writes = useScan(trace, trace.length, scanWrites).filter(({ event }) => event < world.events);
   if (writes.length === 0) return <Empty>No write has a timestamp yet.</Empty>;
   return (
     <Panel

@@ -1,4 +1,5 @@
 /** The writes of a run with their timestamps, read off its trace. */
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -21,16 +22,16 @@ export interface Write extends Interval {
 }
 
 /** All of them, what comes after the playhead too: a drawing keeps its scale while the run plays. */
-export function writesOf(trace: Trace): readonly Write[] {
+export function scanWrites(): Scan<readonly Write[]> {
   const writes = new Map<string, Write>();
-  for (let id = 0; id < trace.length; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     if (trace.kind(id) === 'crash') {
       const [server, failed] = [trace.lanes[trace.lane(id)], trace.at(id)];
       for (const [name, write] of writes)
         if (write.server === server && write.known === undefined) writes.set(name, { ...write, failed });
     }
     const step = stepAt(trace, id);
-    if (step?.name !== 'prepare' && step?.name !== 'commit') continue;
+    if (step?.name !== 'prepare' && step?.name !== 'commit') return;
     const { at, process: server, detail } = step;
     const name = `${detail.client}/${detail.request}`;
     const before = writes.get(name);
@@ -39,14 +40,20 @@ export function writesOf(trace: Trace): readonly Write[] {
       const open = { commit: undefined, known: undefined, failed: undefined };
       writes.set(name, { ...detail, event: id, name, label, server, at, ...open });
     } else if (before !== undefined) writes.set(name, { ...before, commit: id, known: at });
-  }
-  return [...writes.values()];
+  };
+  return { read, result: () => [...writes.values()] };
 }
 
 /** A write that began after another was `known`, and has the lower timestamp all the same. */
 export function inversionOf(writes: readonly Write[], known: readonly Write[]): readonly [Write, Write] | undefined {
-  for (const late of writes)
-    for (const early of known)
-      if ((early.known ?? late.at) < late.at && early.timestamp >= late.timestamp) return [early, late];
+  const byTime = known.toSorted((a, b) => (a.known ?? 0) - (b.known ?? 0)).values();
+  let next = byTime.next().value;
+  /** Of those known so far, the one with the highest timestamp. */
+  let early: Write | undefined;
+  for (const late of writes.toSorted((a, b) => a.at - b.at)) {
+    for (; next?.known !== undefined && next.known < late.at; next = byTime.next().value)
+      if (next.timestamp > (early?.timestamp ?? -Infinity)) early = next;
+    if (early !== undefined && early.timestamp >= late.timestamp) return [early, late];
+  }
   return undefined;
 }

@@ -1,6 +1,5 @@
 /** The transaction under way: who has voted what, what is on disk, and who waits for the coordinator to decide. */
 
-import { useMemo } from 'react';
 import { inMs } from '../../base/words.ts';
 import { toneClass } from '../../marks/tone.ts';
 import { stateOf } from '../../sim/define/kind.ts';
@@ -19,12 +18,13 @@ import {
   Panel,
   type Point,
   Tile,
+  useScan,
 } from '../../views/figure/parts.ts';
 import { coordinator, coordinatorStorage } from './coordinator.ts';
 import { messageOf } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant, participantStorage } from './participant.ts';
-import { type Transaction, transactionsOf } from './transactions.ts';
+import { scanTransactions, type Transaction } from './transactions.ts';
 
 const HEAD = 30;
 const NAMES = 46;
@@ -38,7 +38,7 @@ const BAR = 30;
 const ENDED = { commit: 'committed', abort: 'aborted' };
 
 export function Transactions({ world, trace }: FigureProps) {
-  const all = useMemo(() => transactionsOf(trace, world.events), [trace, world.events]);
+  const all = useScan(trace, world.events, scanTransactions);
   const participants = world.processes.filter(({ id, client }) => !client && !isCoordinator(id));
   const manager = world.processes.find(({ id }) => isCoordinator(id));
   const now = all.at(-1);
@@ -51,7 +51,7 @@ export function Transactions({ world, trace }: FigureProps) {
       {({ width, height }) => {
         const wide = width >= WIDE;
         const row = Math.min(112, (height - HEAD - 8) / participants.length);
-        const earlier = wide ? all.slice(0, -1).slice(-Math.floor((width - WIDE) / EARLIER)) : [];
+        const earlier = wide ? all.slice(-1 - Math.floor((width - WIDE) / EARLIER), -1) : [];
         const first = NAMES + earlier.length * EARLIER;
         const right = width - (wide ? COORDINATOR.wide : COORDINATOR.narrow) - 12;
         const lane = { from: first + VOTE + 10, to: right };
@@ -71,7 +71,7 @@ export function Transactions({ world, trace }: FigureProps) {
               <Manager
                 one={manager}
                 now={now}
-                clients={waiting.map(({ client }) => client)}
+                clients={[...new Set(waiting.map(({ client }) => client))]}
                 box={{ x: right, y: HEAD + 4, width: width - right - 12, height: row * participants.length - 8 }}
               />
             )}

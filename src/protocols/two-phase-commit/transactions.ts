@@ -1,8 +1,10 @@
 /** Transaction by transaction who voted what and who decided what, read from the trace. */
 
 import type { Writable } from '../../base/writable.ts';
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import type { EventId } from '../../sim/trace-event.ts';
 import { type Outcome, stepAt } from './messages.ts';
 
 export interface Vote {
@@ -20,12 +22,12 @@ export interface Transaction {
   readonly latest: ProcessId | undefined;
 }
 
-/** All that have begun among the first `events`, in order. */
-export function transactionsOf(trace: Trace, events: number): readonly Transaction[] {
+/** All that have begun, in order. */
+export function scanTransactions(): Scan<readonly Transaction[]> {
   const all = new Map<number, Writable<Transaction>>();
-  for (let event = 0; event < events; event += 1) {
+  const read = (trace: Trace, event: EventId) => {
     const step = stepAt(trace, event);
-    if (step === undefined) continue;
+    if (step === undefined) return;
     const { name, detail, process, at } = step;
     const { txn } = detail;
     if (name === 'begin') {
@@ -33,10 +35,10 @@ export function transactionsOf(trace: Trace, events: number): readonly Transacti
       all.set(txn, { txn, write, votes: new Map(), decisions: new Map(), latest: undefined });
     }
     const transaction = all.get(txn);
-    if (transaction === undefined) continue;
+    if (transaction === undefined) return;
     if (name === 'vote') transaction.votes = new Map(transaction.votes).set(process, { yes: detail.yes, at });
     if (name === 'decide') transaction.decisions = new Map(transaction.decisions).set(process, detail.outcome);
     if (name === 'vote' || name === 'decide') transaction.latest = process;
-  }
-  return [...all.values()];
+  };
+  return { read, result: () => [...all.values()] };
 }

@@ -20,9 +20,10 @@ import {
   TimeStrip,
   type TimeToX,
   timeToX,
+  useScan,
 } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
-import { ageLine, type Screen, screens } from './freshness.ts';
+import { ageLine, oldestAge, type Screen, scanScreens } from './freshness.ts';
 import type { Snapshot } from './messages.ts';
 import { type Player, player } from './player.ts';
 import { LENGTH, server } from './server.ts';
@@ -45,11 +46,8 @@ const PAST = 0.75;
 export function Screens({ world, trace, scenario, onSeek }: FigureProps) {
   const known = trace.length === 0 ? 0 : trace.at(trace.length - 1);
   /** The whole run, so that the scale stands still. */
-  const all = useMemo(() => screens(trace, trace.length), [trace]);
-  const most = useMemo(
-    () => Math.max(2 * OLD, ...all.flatMap((one) => ageLine(one, known).map(([, age]) => age))),
-    [all, known],
-  );
+  const all = useScan(trace, trace.length, scanScreens);
+  const most = useMemo(() => Math.max(2 * OLD, ...all.map((one) => oldestAge(one, known))), [all, known]);
   const truth = world.processes.flatMap(({ snapshot }) => stateOf(server, snapshot) ?? [])[0]?.places ?? {};
   const players = world.processes.flatMap((process) => {
     const state = stateOf(player, process.snapshot);

@@ -1,6 +1,9 @@
 /** How old the picture on a screen is, from moment to moment: read from the trace. */
+
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import type { EventId } from '../../sim/trace-event.ts';
 import { stepAt } from './messages.ts';
 
 export interface Screen {
@@ -12,27 +15,30 @@ export interface Screen {
   readonly lost: readonly TrueTime[];
 }
 
-/** Of the first `count` events; players by name. */
-export function screens(trace: Trace, count: number): readonly Screen[] {
+/** Players by name. */
+export function scanScreens(): Scan<readonly Screen[]> {
   const taken = new Map<number, TrueTime>();
   const all = new Map<ProcessId, Draft>();
-  for (let id = 0; id < count; id += 1) {
+  const read = (trace: Trace, id: EventId) => {
     const loser = loserOf(trace, id);
     if (loser !== undefined) all.get(loser)?.lost.push(trace.at(id));
     const step = stepAt(trace, id);
-    if (step === undefined) continue;
+    if (step === undefined) return;
     const { at, process, detail } = step;
     if (step.name === 'tick') {
       taken.set(detail.number, at);
-      continue;
+      return;
     }
     const screen = all.get(process) ?? { shown: [], late: 0, lost: [] };
     all.set(process, screen);
     if (step.name === 'late') screen.late += 1;
     else screen.shown.push({ at, number: detail.number, taken: taken.get(detail.number) ?? at });
-  }
-  const named = [...all].map(([player, screen]) => ({ player, ...screen }));
-  return named.sort((a, b) => (a.player < b.player ? -1 : 1));
+  };
+  const result = () => {
+    const named = [...all].map(([player, screen]) => ({ player, ...screen }));
+    return named.sort((a, b) => (a.player < b.player ? -1 : 1));
+  };
+  return { read, result };
 }
 
 interface Draft extends Omit<Screen, 'player'> {
@@ -61,4 +67,9 @@ export function ageLine(
       [end, end - taken],
     ] as const;
   });
+}
+
+/** The highest point of that line. */
+export function oldestAge({ shown }: Screen, until: TrueTime): number {
+  return shown.reduce((most, { taken }, index) => Math.max(most, (shown[index + 1]?.at ?? until) - taken), 0);
 }

@@ -1,5 +1,6 @@
 /** One call defines a protocol. Everything but its processes and their messages has a default. */
 import type { Result } from '../../base/result.ts';
+import { ancestry, leafStates } from '../chart-nodes.ts';
 import type {
   Claim,
   Flaw,
@@ -13,7 +14,6 @@ import type {
   Tone,
 } from '../protocol.ts';
 import type { Json, OperationKind, ProcessId } from '../scenario.ts';
-import { statechartOf } from '../statechart.ts';
 import type { TraceEvent } from '../trace-event.ts';
 import { readFields } from './initial.ts';
 import { type Cast, describe, durableOf, epochNameOf, type Kind, kind, reducer, roleOf } from './kind.ts';
@@ -160,7 +160,7 @@ function rolesOf({ roles, kinds }: ProtocolSpec): readonly Role[] {
       return { title: inWords(id).toLowerCase(), ...role, id };
     });
   const names = Object.entries(kinds).flatMap(([name, { machine }]) =>
-    name === 'client' ? [] : statechartOf(machine).states.map((state) => state.name),
+    name === 'client' ? [] : leafStates(machine).map(({ path, key }) => path.join('.') || key),
   );
   return [...new Set(names)].map((id, place) => ({ id, title: id, tone: TONES[place] ?? 'neutral' }));
 }
@@ -169,7 +169,9 @@ function rolesOf({ roles, kinds }: ProtocolSpec): readonly Role[] {
 function timersOf(kinds: readonly Kind[]): ProtocolDefinition['timers'] {
   const names = kinds.flatMap(({ machine, timers = [] }) => [
     ...timers,
-    ...statechartOf(machine).transitions.flatMap(({ trigger }) => (trigger.kind === 'after' ? [trigger.name] : [])),
+    ...leafStates(machine)
+      .flatMap(ancestry)
+      .flatMap(({ after }) => after.map(({ delay }) => String(delay))),
   ]);
   return [...new Set(names)].map((name) => ({ name, title: inWords(name).toLowerCase() }));
 }

@@ -61,9 +61,12 @@ export function readerOf<Messages extends MessageSpecs, Steps extends StepSpecs>
     stepsIn: <Name extends keyof Steps & string>(name: Name, trace: Trace, { events, process }: Part = {}) => {
       const lane = process === undefined ? undefined : trace.lanes.indexOf(process);
       const found: FoundStep<DetailOf<Steps[Name]>>[] = [];
-      for (let id = 0; id < (events ?? trace.length); id += 1) {
+      // The events of one lane are listed, its steps among them.
+      const count = lane === undefined ? trace.length : lane < 0 ? 0 : trace.tickCount(lane);
+      for (let place = 0; place < count; place += 1) {
+        const id = lane === undefined ? place : trace.tick(lane, place + 1);
+        if (id >= (events ?? trace.length)) break;
         if (trace.kind(id) !== 'step' || trace.word(id) !== name) continue;
-        if (lane !== undefined && trace.lane(id) !== lane) continue;
         const detail = trace.extra(id) as DetailOf<Steps[Name]>;
         found.push({ id, at: trace.at(id), process: trace.lanes[trace.lane(id)] ?? '', detail });
       }

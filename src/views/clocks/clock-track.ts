@@ -1,7 +1,7 @@
 /** One clock as the clocks view draws it, and the range it is drawn in. */
 import { inMs, timeText } from '../../base/words.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { CoursePoint } from './course.ts';
+import { type CoursePoint, pointAt } from './course.ts';
 
 /** Where a process believes true time to be: its reading ± `half`, µs; straight between moments. */
 export interface Certainty {
@@ -34,13 +34,32 @@ export interface BandPiece {
   readonly holds: boolean;
 }
 
+/** The track from `from` to `to`, with a point at either end. */
+export function partOf({ process, course, certainty, marks }: ClockTrack, from: TrueTime, to: TrueTime): ClockTrack {
+  const isWithin = ({ at }: { readonly at: TrueTime }) => at > from && at <= to;
+  const certaintyAt = (at: TrueTime): Certainty[] => {
+    const place = certainty.findLastIndex((one) => one.at <= at);
+    const [a, b = a] = [certainty[place], certainty[place + 1]];
+    return a === undefined || b === undefined ? [] : [{ at, half: between(a.at, b.at, a.half, b.half, at) }];
+  };
+  return {
+    process,
+    course: [pointAt(course, from), ...course.filter(isWithin), pointAt(course, to)],
+    certainty: [...certaintyAt(from), ...certainty.filter(isWithin), ...certaintyAt(to)],
+    marks: marks.filter(isWithin),
+  };
+}
+
 /** The band of a track, cut where the clock or the belief bends and where true time enters or leaves it. */
 export function bandOf({ course, certainty }: ClockTrack): readonly BandPiece[] {
   const pieces: BandPiece[] = [];
+  let first = 1;
   for (let index = 1; index < course.length; index += 1) {
     const [a, b] = [course[index - 1] as CoursePoint, course[index] as CoursePoint];
-    for (let turn = 1; turn < certainty.length; turn += 1) {
+    while ((certainty[first]?.at ?? Infinity) <= a.at) first += 1;
+    for (let turn = first; turn < certainty.length; turn += 1) {
       const [c, d] = [certainty[turn - 1] as Certainty, certainty[turn] as Certainty];
+      if (c.at >= b.at) break;
       const from = Math.max(a.at, c.at);
       const to = Math.min(b.at, d.at);
       if (from >= to) continue;
@@ -85,7 +104,7 @@ export function errorRange(tracks: readonly ClockTrack[]): readonly [number, num
     ...track.course.map(({ error }) => error),
     ...bandOf(track).flatMap(({ low, high }) => [...low, ...high]),
   ]);
-  const [low, high] = [Math.min(0, ...errors), Math.max(0, ...errors)];
+  const [low = 0, high = 0] = [Math.min, Math.max].map((pick) => errors.reduce((a, b) => pick(a, b), 0));
   const room = Math.max((high - low) * 0.08, 500);
   return [low - room, high + room];
 }

@@ -1,13 +1,13 @@
 /** All clocks in one picture: how far each is from true time, and around it what its process believes. */
 
-import { area, line, scaleLinear } from 'd3';
+import { line, scaleLinear } from 'd3';
 import { useMemo } from 'react';
 import * as strings from '#strings/figures.ts';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { ProcessState } from '../../sim/world.ts';
 import marks from '../figure/marks.module.css';
-import { type FigureProps, Label, Note, Panel, Phrase } from '../figure/parts.ts';
+import { type FigureProps, Label, Note, Panel, Phrase, pageAt, spaced } from '../figure/parts.ts';
 import { ticksOf, timeScale, xOf } from '../ui/scale.ts';
 import {
   amount,
@@ -17,6 +17,7 @@ import {
   type ClockTrack,
   errorRange,
   figure,
+  partOf,
   signed,
 } from './clock-track.ts';
 import styles from './clocks.module.css';
@@ -33,6 +34,8 @@ export interface ClocksProps extends FigureProps {
 const SCALE = 84;
 const NAMES = 150;
 const AXIS = 26;
+/** So much of a long run is in view, µs. */
+const SPAN = 60_000_000;
 /** Lines of text closer than this touch, px. */
 const APART = 19;
 /** Hues that are easy to tell apart, by process. */
@@ -41,20 +44,25 @@ const HUES = [5, 4, 3, 2, 7, 6, 1];
 export function Clocks({ describe, ...props }: ClocksProps) {
   const { world, trace, scenario } = props;
   const { duration } = scenario;
-  const tracks = tracksOf(props, describe);
+  const { from, to } = pageAt(world.at, duration, SPAN);
   // What comes later counts too, beliefs with it: the scale stays while the run plays.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the whole run is the same at each of its moments
+  // biome-ignore lint/correctness/useExhaustiveDependencies: what is in view is the same at each of its moments
   const whole = useMemo(
-    () => tracksOf({ ...props, world: { ...world, at: duration, events: trace.length } }, describe),
-    [trace, duration, describe],
+    () =>
+      tracksOf({ ...props, world: { ...world, at: to, events: trace.countAt(to) } }, describe).map((track) =>
+        partOf(track, from, to),
+      ),
+    [trace, from, to, describe],
   );
+  const tracks = whole.map((track) => partOf(track, from, world.at));
+  const range = useMemo(() => errorRange(whole), [whole]);
   return (
     <Panel label={tracks.map(inWords).join('. ')} least={130}>
       {({ width, height }) => {
-        const time = timeScale({ from: 0, to: duration }, width - SCALE - NAMES);
+        const time = timeScale({ from, to }, width - SCALE - NAMES);
         const x = (at: number) => SCALE + xOf(time, at);
         const y = scaleLinear()
-          .domain(errorRange([...whole, ...tracks]))
+          .domain(range)
           .range([height - AXIS, 10]);
         const places = spread(
           tracks.map(({ course }) => y(course.at(-1)?.error ?? 0)),
@@ -146,11 +154,14 @@ function Clock({ track, hue, label, now, x, y }: ClockProps) {
   );
   return (
     <g className={epochClass(hue)}>
-      {bandOf(track).map((piece) => (
-        <Band key={`${piece.from}/${piece.low[0]}`} piece={piece} x={x} y={y} />
-      ))}
+      <Band pieces={bandOf(track)} x={x} y={y} />
       <path className={styles.reading} d={path(track.course) ?? ''} />
-      {track.marks.map((mark) => (
+      {spaced(
+        track.marks,
+        ({ at }) => x(at),
+        12,
+        ({ kind }) => kind,
+      ).map((mark) => (
         <g
           key={`${mark.kind}/${mark.at}`}
           className={mark.kind === 'early' || mark.kind === 'late' ? marks.fault : marks.epoch}
@@ -171,17 +182,23 @@ function Clock({ track, hue, label, now, x, y }: ClockProps) {
   );
 }
 
-function Band({ piece, x, y }: { readonly piece: BandPiece; readonly x: Scale; readonly y: Scale }) {
-  const { from, to, low, high, holds } = piece;
-  const shape = area<readonly [number, number, number]>(
-    ([at]) => x(at),
-    ([, bottom]) => y(bottom),
-    ([, , top]) => y(top),
-  )([
-    [from, low[0], high[0]],
-    [to, low[1], high[1]],
-  ]);
-  return <path className={holds ? styles.band : styles.missed} d={shape ?? ''} />;
+/** One shape where true time is within the belief, one where it is not. */
+function Band({ pieces, x, y }: { readonly pieces: readonly BandPiece[]; readonly x: Scale; readonly y: Scale }) {
+  const point = (at: number, error: number) => `${x(at).toFixed(1)} ${Math.round(y(error))}`;
+  const shape = (holds: boolean) =>
+    pieces
+      .filter((piece) => piece.holds === holds)
+      .map(
+        ({ from, to, low, high }) =>
+          `M${point(from, low[0])} ${point(to, low[1])} ${point(to, high[1])} ${point(from, high[0])}z`,
+      )
+      .join('');
+  return (
+    <>
+      <path className={styles.band} d={shape(true)} />
+      <path className={styles.missed} d={shape(false)} />
+    </>
+  );
 }
 
 /** Early points back, late points on, what came on time is a dot. */

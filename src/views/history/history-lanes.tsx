@@ -1,10 +1,12 @@
 /** A history as lanes of operations, with the order that explains it or the operations that no order explains. */
+
 import { scaleLinear } from 'd3';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/history.ts';
 import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { Operation } from '../../sim/trace-event.ts';
 import controls from '../ui/controls.module.css';
+import { useBatches } from '../ui/use-batches.ts';
 import styles from './history-lanes.module.css';
 import { type Box, boxesIn, type HistoryLayout, layoutOf, type Tick, ticksOf } from './layout.ts';
 import { type OperationWords, wordsFor } from './operation-words.ts';
@@ -55,7 +57,7 @@ export function HistoryLanes({ operations, verdict, cursor, timeText, onSelect }
   const height = (tops.at(-1) ?? TOP) + 8;
   const words = useMemo(() => wordsFor(operations), [operations]);
   const draw = { layout, ticks, conflict: new Set(conflict), x, tops, words, view };
-  const shown = boxesIn(layout, from, to, MOST_BOXES);
+  const shown = useBatches(boxesIn(layout, from, to, MOST_BOXES), ({ index }) => index);
   return (
     <div className={styles.place}>
       <Tools zoom={zoom} onZoom={setZoom} onConflict={conflictAt === undefined ? undefined : () => show(conflictAt)} />
@@ -162,8 +164,9 @@ function useView(
 ) {
   const scroller = useRef<HTMLElement>(null);
   const [view, setView] = useState({ left: 0, width: 800 });
-  const [zoom, setZoom] = useState(1);
   const fitted = Math.max(view.width, 100);
+  const atFirst = Math.max(1, (operations.length * ROOM) / fitted);
+  const [zoom, setZoom] = useState(atFirst);
   const width = Math.min(WIDEST, fitted * zoom);
   const x = scaleLinear([start, end], [8, width - 8]);
   useLayoutEffect(() => {
@@ -175,7 +178,6 @@ function useView(
     observer.observe(element);
     return () => observer.disconnect();
   }, []);
-  const atFirst = Math.max(1, (operations.length * ROOM) / fitted);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another history is shown anew
   useLayoutEffect(() => setZoom(atFirst), [operations]);
   const show = (at: number | undefined) => {

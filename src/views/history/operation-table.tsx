@@ -1,6 +1,6 @@
 /** The operations of a history as a table: the same as the lanes show, for reading and for screen readers. */
 
-import { useEffect, useMemo, useRef } from 'react';
+import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/history.ts';
 import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { Operation } from '../../sim/trace-event.ts';
@@ -19,41 +19,48 @@ export interface OperationTableProps {
   readonly timeText: (at: number) => string;
 }
 
-export function OperationTable({ operations, verdict, chosen, timeText }: OperationTableProps) {
+export const OperationTable = memo(function OperationTable({
+  operations,
+  verdict,
+  chosen,
+  timeText,
+}: OperationTableProps) {
   const words = useMemo(() => wordsFor(operations), [operations]);
   const places = useMemo(() => placesOf(verdict), [verdict]);
   const conflict = new Set(verdict?.verdict === 'violated' ? verdict.conflict : []);
   const row = useRef<HTMLTableRowElement>(null);
-  const box = useRef<HTMLDetailsElement>(null);
+  const [isOpen, setOpen] = useState(false);
   useEffect(() => {
-    if (chosen === undefined || box.current === null) return;
-    box.current.open = true;
-    row.current?.scrollIntoView({ block: 'nearest' });
+    if (chosen !== undefined) setOpen(true);
   }, [chosen]);
+  useEffect(() => {
+    if (isOpen && chosen !== undefined) row.current?.scrollIntoView({ block: 'nearest' });
+  }, [chosen, isOpen]);
   const start = Math.max(0, Math.min((chosen ?? 0) - MOST_ROWS / 2, operations.length - MOST_ROWS));
   return (
-    <details ref={box} className={styles.box}>
+    <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)} className={styles.box}>
       <summary>{strings.operationsAsTable}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keys */}
       <section className={styles.scroller} aria-label={strings.operations} tabIndex={0}>
         <Table columns={[strings.client, strings.operation, strings.call, strings.answer, strings.placeInTheOrder]}>
-          {operations.slice(start, start + MOST_ROWS).map((operation, offset) => {
-            const index = start + offset;
-            return (
-              <tr
-                key={index}
-                ref={index === chosen ? row : null}
-                data-chosen={index === chosen}
-                data-conflict={conflict.has(index)}
-              >
-                <td>{operation.client}</td>
-                <td>{words(operation)}</td>
-                <td>{timeText(operation.invoke)}</td>
-                <td>{operation.return === null ? strings.none : timeText(operation.return)}</td>
-                <td>{conflict.has(index) ? strings.cannotBeOrdered : (places.get(index) ?? '')}</td>
-              </tr>
-            );
-          })}
+          {isOpen &&
+            operations.slice(start, start + MOST_ROWS).map((operation, offset) => {
+              const index = start + offset;
+              return (
+                <tr
+                  key={index}
+                  ref={index === chosen ? row : null}
+                  data-chosen={index === chosen}
+                  data-conflict={conflict.has(index)}
+                >
+                  <td>{operation.client}</td>
+                  <td>{words(operation)}</td>
+                  <td>{timeText(operation.invoke)}</td>
+                  <td>{operation.return === null ? strings.none : timeText(operation.return)}</td>
+                  <td>{conflict.has(index) ? strings.cannotBeOrdered : (places.get(index) ?? '')}</td>
+                </tr>
+              );
+            })}
         </Table>
       </section>
       {operations.length > MOST_ROWS && (
@@ -61,7 +68,7 @@ export function OperationTable({ operations, verdict, chosen, timeText }: Operat
       )}
     </details>
   );
-}
+});
 
 function placesOf(verdict: HistoryVerdict | undefined): ReadonlyMap<number, number> {
   const order =

@@ -1,17 +1,16 @@
 /** What the clients of a run were answered, and whether one up-to-date copy could have answered it. */
+
 import { useMemo } from 'react';
 import * as strings from '#strings/history.ts';
-import { checkHistory } from '../../check/check-history.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { World } from '../../sim/world.ts';
 import controls from '../ui/controls.module.css';
+import { PAGE } from './checked-page.ts';
 import { HistoryLanes } from './history-lanes.tsx';
 import { OperationTable } from './operation-table.tsx';
 import styles from './run-history.module.css';
-
-/** Steps of the search: it is done again with every change of the run. */
-const STEPS = 60_000;
+import { useCheckedPage } from './use-checked-page.ts';
 
 export interface RunHistoryProps {
   readonly world: Pick<World, 'at'>;
@@ -20,14 +19,16 @@ export interface RunHistoryProps {
 }
 
 export function RunHistory({ world, trace, onSeek }: RunHistoryProps) {
-  const { operations } = trace;
-  const verdict = useMemo(() => checkHistory(operations, { model: 'linearizable', budget: STEPS }), [operations]);
+  const all = trace.operations;
+  const { first, verdict } = useCheckedPage(all, world.at);
+  const operations = useMemo(() => all.slice(first, first + PAGE), [all, first]);
   if (operations.length === 0) return <p className={controls.hint}>{strings.noOperations}</p>;
   const seek = (index: number) => onSeek(operations[index]?.invoke ?? 0);
   return (
     <div className={styles.panel}>
-      <p className={styles.says} data-verdict={verdict.verdict}>
-        {verdict.message}
+      <p className={styles.says} data-verdict={verdict?.verdict}>
+        {verdict?.message}{' '}
+        {all.length > PAGE && strings.operationsShown(first + 1, first + operations.length, all.length)}
       </p>
       <HistoryLanes operations={operations} verdict={verdict} cursor={world.at} timeText={seconds} onSelect={seek} />
       <OperationTable operations={operations} verdict={verdict} chosen={undefined} timeText={seconds} />

@@ -1,8 +1,11 @@
 /** Which events the list shows. */
+
 import * as strings from '#strings/event-details.ts';
+import type { Scan } from '../../sim/scan.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId, EventKind } from '../../sim/trace-event.ts';
+import { useScan } from '../ui/use-scan.ts';
 
 export type KindGroup = 'messages' | 'steps' | 'timers' | 'clients' | 'faults';
 
@@ -40,23 +43,38 @@ export interface Shown {
   readonly rowOf: (id: EventId) => number;
 }
 
-export function shownEvents(trace: Trace, filter: EventFilter): Shown {
-  if (filter.process === undefined && filter.group === undefined) {
-    return { length: trace.length, id: (row) => row, rowOf: (id) => Math.min(id, trace.length) };
-  }
-  const ids = passing(trace, filter);
-  return { length: ids.length, id: (row) => ids[row] ?? -1, rowOf: (id) => countBelow(ids, id) };
+/** Where everything passes no event need be read. */
+function passesAll({ process, group }: EventFilter): boolean {
+  return process === undefined && group === undefined;
 }
 
-function passing(trace: Trace, { process, group }: EventFilter): readonly EventId[] {
-  const lane = process === undefined ? undefined : trace.lanes.indexOf(process);
+export function allEvents({ length }: Trace): Shown {
+  return { length, id: (row) => row, rowOf: (id) => Math.min(id, length) };
+}
+
+export function scanPassing({ process, group }: EventFilter): Scan<Shown> {
   const kinds = GROUPS.find(({ id }) => id === group)?.kinds;
   const ids: EventId[] = [];
-  for (let id = 0; id < trace.length; id += 1) {
-    if (lane !== undefined && !concerns(trace, id, lane)) continue;
+  const read = (trace: Trace, id: EventId) => {
+    if (process !== undefined && !concerns(trace, id, trace.lanes.indexOf(process))) return;
     if (kinds === undefined || kinds.includes(trace.kind(id))) ids.push(id);
-  }
-  return ids;
+  };
+  return {
+    read,
+    result: () => ({ length: ids.length, id: (row) => ids[row] ?? -1, rowOf: (id) => countBelow(ids, id) }),
+  };
+}
+
+/** Rows name events by their ids, so none of another scenario may stay while the new run is read. */
+export function useShownEvents(trace: Trace, scenario: unknown, filter: EventFilter): Shown {
+  const passing = useScan<[EventFilter, unknown], Shown>(
+    trace,
+    passesAll(filter) ? 0 : trace.length,
+    scanPassing,
+    filter,
+    scenario,
+  );
+  return passesAll(filter) ? allEvents(trace) : { ...passing, length: passing.rowOf(trace.length) };
 }
 
 /** Its own events, and the losses of messages and acknowledgements to or from it. */

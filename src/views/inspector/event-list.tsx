@@ -17,7 +17,7 @@ import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import controls from '../ui/controls.module.css';
 import { useSize } from '../ui/use-size.ts';
-import { EVERYTHING, type EventFilter, shownEvents } from './event-filter.ts';
+import { EVERYTHING, type EventFilter, type Shown, useShownEvents } from './event-filter.ts';
 import styles from './event-list.module.css';
 import { EventRow } from './event-row.tsx';
 import type { Narrator } from './event-sentence.ts';
@@ -46,7 +46,7 @@ export function EventList({ trace, protocol, scenario, count: passed, selection,
   const count = passed ?? trace.length;
   const id = useId();
   const [filter, setFilter] = useState<EventFilter>(EVERYTHING);
-  const shown = useMemo(() => shownEvents(trace, filter), [trace, filter]);
+  const shown = useShownEvents(trace, scenario, filter);
   const names = useMemo(() => namesWidth(trace.lanes), [trace.lanes]);
   const chosen = selection?.kind === 'event' && selection.event < trace.length ? selection : undefined;
   const happened = shown.rowOf(count);
@@ -178,7 +178,7 @@ function Nothing({ trace }: Pick<EventListProps, 'trace'>) {
 }
 
 interface RowsProps extends Pick<EventListProps, 'trace' | 'protocol' | 'scenario' | 'onSeek'> {
-  readonly shown: ReturnType<typeof shownEvents>;
+  readonly shown: Shown;
   readonly chosen: { readonly event: EventId; readonly other?: EventId } | undefined;
   /** How many events have happened. */
   readonly count: number;

@@ -1,7 +1,9 @@
 /** The rounds: each wrong answer is there with the test that caught it. */
+
 import { expect, it } from 'vitest';
 import { accidentalCorruption } from '../../../src/protocols/accidental-corruption/index.ts';
-import { roundsOf } from '../../../src/protocols/accidental-corruption/readings.ts';
+import { scanRounds } from '../../../src/protocols/accidental-corruption/readings.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { runToEnd } from '../../../src/sim/simulation.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
@@ -13,7 +15,7 @@ function verdictsOf(path: string, server: string): ReadonlySet<string> {
 function later(path: string) {
   const { scenario, protocol } = scenarioOf(accidentalCorruption.gallery.find((run) => run.path === path)?.text ?? '');
   const { trace } = runToEnd(scenario, protocol);
-  return roundsOf(trace, trace.length).filter(({ at, accepted }) => at > 1_000_000 && accepted !== undefined);
+  return scanned(scanRounds(), trace).filter(({ at, accepted }) => at > 1_000_000 && accepted !== undefined);
 }
 
 it.each([

@@ -1,6 +1,8 @@
 /** What each run of the gallery says must be seen in its trace. */
+
 import { describe, expect, it } from 'vitest';
-import { cacheHistory, outdatedAt } from '../../../src/protocols/dns/cache-history.ts';
+import { outdatedAt, scanCaches } from '../../../src/protocols/dns/cache-history.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import type { Simulation } from '../../../src/sim/simulation.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
@@ -9,7 +11,7 @@ const { run, edited } = galleryOf('dns');
 
 const MS = 1000;
 
-const history = ({ trace, scenario }: Simulation) => cacheHistory(trace, trace.length, scenario.initial.auth);
+const history = ({ trace, scenario }: Simulation) => scanned(scanCaches(scenario), trace);
 
 /** Whom resolvers asked, in order. */
 function asked({ trace }: Simulation, until = Number.POSITIVE_INFINITY): string[] {

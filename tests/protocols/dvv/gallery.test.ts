@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { dvv } from '../../../src/protocols/dvv/index.ts';
 import type { SchemeId } from '../../../src/protocols/dvv/messages.ts';
 import type { Replica } from '../../../src/protocols/dvv/replica.ts';
-import { noTally, tallyUpTo } from '../../../src/protocols/dvv/tally.ts';
+import { scanTally } from '../../../src/protocols/dvv/tally.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../src/sim/simulation.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, events, matches } from '../../support/run-queries.ts';
@@ -16,7 +17,7 @@ function values(simulation: Simulation, replica: string, scheme: SchemeId = 'dot
   return (context.keys.x?.[scheme]?.versions ?? []).map(({ value }) => value).sort();
 }
 
-const tallyOf = ({ trace }: Simulation) => tallyUpTo(trace, trace.length, noTally);
+const tallyOf = ({ trace }: Simulation) => scanned(scanTally(), trace);
 
 describe('the gallery', () => {
   it.each(dvv.gallery)('$path runs to its end and no fault of it is moot', ({ path, opensAt = 0 }) => {
@@ -152,22 +153,5 @@ set gossip=60..200ms requestTimeout=200ms${options}
   it('plain vectors that answer clients break a claim by themselves', () => {
     expect(brokenClaims(runText(hard(1, '\nbreak replica-vectors')))).toEqual(['no-false-conflict']);
     expect(brokenClaims(runText(hard(1, '\nbreak client-vectors')))).toEqual(['no-lost-update']);
-  });
-});
-
-describe('the tally', () => {
-  it('is the same in one go and going on from an earlier one', () => {
-    const { trace } = run('one-replica');
-    let tally = noTally;
-    for (const share of [0.1, 0.35, 0.36, 0.8, 1]) {
-      const upTo = Math.floor(trace.length * share);
-      tally = tallyUpTo(trace, upTo, tally);
-      const fresh = tallyUpTo(trace, upTo, noTally);
-      expect([tally.falseSiblings, tally.lost, tally.history.writes.size]).toEqual([
-        fresh.falseSiblings,
-        fresh.lost,
-        fresh.history.writes.size,
-      ]);
-    }
   });
 });

@@ -1,6 +1,8 @@
 /** What each run of the gallery says must be seen in its trace. */
+
 import { describe, expect, it } from 'vitest';
-import { blockedFor, type Row, waterfall } from '../../../src/protocols/head-of-line-blocking/waterfall.ts';
+import { blockedFor, type Row, scanWaterfall } from '../../../src/protocols/head-of-line-blocking/waterfall.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import type { Simulation } from '../../../src/sim/simulation.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
@@ -8,7 +10,7 @@ import { brokenClaims } from '../../support/run-queries.ts';
 const { run, edited } = galleryOf('head-of-line-blocking');
 
 function pageOf({ trace }: Simulation) {
-  const page = waterfall(trace, trace.length);
+  const page = scanned(scanWaterfall(), trace);
   if (page === undefined) throw new Error('no page');
   return page;
 }
@@ -34,7 +36,7 @@ describe('one lost packet', () => {
   it('blocks one resource of HTTP/1.1 and HTTP/3, and all of HTTP/2', () => {
     const simulation = run('one-lost-packet');
     const waiting = ['C1', 'C2', 'C3'].map((client) => {
-      const { rows = [], until } = waterfall(simulation.trace, simulation.trace.length, client) ?? {};
+      const { rows = [], until } = scanned(scanWaterfall(client), simulation.trace) ?? {};
       expect(until).toBeGreaterThan(500_000);
       return rows.filter(({ packets }) => packets.some(({ waitsFor }) => waitsFor !== null)).length;
     });
@@ -79,7 +81,7 @@ describe('without loss, and with much', () => {
 
   it('a lossy line blocks nearly everything over one ordered connection, and nothing across streams', () => {
     const simulation = run('lossy');
-    const [second, third] = ['C1', 'C2'].map((client) => waterfall(simulation.trace, simulation.trace.length, client));
+    const [second, third] = ['C1', 'C2'].map((client) => scanned(scanWaterfall(client), simulation.trace));
     const total = (rows: readonly Row[] = []) => rows.reduce((sum, row) => sum + blockedFor(row, 9e9), 0);
     expect(total(second?.rows)).toBeGreaterThan(300_000);
     expect(total(third?.rows)).toBe(0);

@@ -1,7 +1,9 @@
 /** What the panel tells of a stream is what the gallery runs are about. */
+
 import { expect, it } from 'vitest';
 import { links } from '../../../src/protocols/links/index.ts';
-import { streamOf } from '../../../src/protocols/links/streams.ts';
+import { scanStream } from '../../../src/protocols/links/streams.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { runToEnd } from '../../../src/sim/simulation.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
@@ -12,7 +14,7 @@ function traceOf(path: string) {
 
 function statesOf(path: string, from = 'S1'): ReadonlySet<string> {
   const trace = traceOf(path);
-  return new Set(streamOf(trace, trace.length, from, 'S2').map(({ state }) => state));
+  return new Set(scanned(scanStream(from, 'S2'), trace).map(({ state }) => state));
 }
 
 it('datagrams are lost and doubled, and never wait for their turn', () => {
@@ -21,7 +23,7 @@ it('datagrams are lost and doubled, and never wait for their turn', () => {
 
 it('of a reliable stream everything but the newest is delivered, some of it after further transmissions', () => {
   const trace = traceOf('reliable');
-  const stories = streamOf(trace, trace.length, 'S1', 'S2');
+  const stories = scanned(scanStream('S1', 'S2'), trace);
   expect(stories.slice(0, 80).every(({ state }) => state === 'delivered')).toBe(true);
   expect(stories.some(({ transmissions, lost }) => transmissions > 1 && lost > 0)).toBe(true);
   expect(stories.some(({ discarded }) => discarded > 0)).toBe(true);
@@ -30,7 +32,7 @@ it('of a reliable stream everything but the newest is delivered, some of it afte
 
 it('holds what comes early, as long as something before it is missing', () => {
   const trace = traceOf('no-retransmission');
-  const stories = streamOf(trace, trace.length, 'S1', 'S2');
+  const stories = scanned(scanStream('S1', 'S2'), trace);
   const missing = stories.findIndex(({ state }) => state === 'on its way');
   expect(stories.slice(0, missing).every(({ state }) => state === 'delivered')).toBe(true);
   expect(stories.slice(missing).some(({ state }) => state === 'held')).toBe(true);
@@ -48,7 +50,7 @@ it('an item that another one overtakes is late, and only where links promise no 
       `links seed=3 duration=400ms\nnetwork delay=2..60ms transport=${transport}\nset interval=5ms`,
     );
     const { trace } = runToEnd(scenario, protocol);
-    return new Set(streamOf(trace, trace.length, 'S1', 'S2').map(({ state }) => state));
+    return new Set(scanned(scanStream('S1', 'S2'), trace).map(({ state }) => state));
   };
   expect(statesWith('datagram')).toContain('late');
   expect(statesWith('reliable')).not.toContain('late');

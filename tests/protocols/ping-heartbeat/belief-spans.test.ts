@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { beliefSpans } from '../../../src/protocols/ping-heartbeat/belief-spans.ts';
+import { scanBeliefs } from '../../../src/protocols/ping-heartbeat/belief-spans.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 function beliefsAbout(subject: string, fault: string): readonly string[] | undefined {
   const { trace, scenario } = runText(`ping-heartbeat processes=2 seed=1 duration=3s\n${fault} ${subject}`);
-  const found = beliefSpans(trace, scenario.duration).find((one) => one.subject === subject);
+  const found = scanned(scanBeliefs(scenario), trace).find((one) => one.subject === subject);
   const [first] = found?.beliefs ?? [];
   return first?.spans.map(({ state }) => state);
 }

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Slice, slices } from '../../../src/protocols/retry-storm/flow.ts';
+import { type Slice, scanSlices } from '../../../src/protocols/retry-storm/flow.ts';
 import { retryStorm } from '../../../src/protocols/retry-storm/index.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
 import { whole } from '../../laws/run.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
@@ -11,14 +12,14 @@ import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
 const { run, edited } = galleryOf('retry-storm');
 
 function second({ trace }: Simulation, index: number): Slice {
-  const found = slices(trace, 10_000_000, 1_000_000)[index];
+  const found = scanned(scanSlices(10_000_000, 1_000_000), trace)[index];
   if (found === undefined) throw new Error(`no second ${index}`);
   return found;
 }
 
 /** Retries of the whole run. */
 function retries({ trace }: Simulation): number {
-  return slices(trace, 10_000_000, 1_000_000).reduce((sum, slice) => sum + slice.retries, 0);
+  return scanned(scanSlices(10_000_000, 1_000_000), trace).reduce((sum, slice) => sum + slice.retries, 0);
 }
 
 function longest({ trace }: Simulation): number {

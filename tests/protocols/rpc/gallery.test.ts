@@ -1,6 +1,8 @@
 /** What each run of the gallery says must be seen in its trace. */
+
 import { describe, expect, it } from 'vitest';
-import { paymentsOf } from '../../../src/protocols/rpc/ledger.ts';
+import { scanPayments } from '../../../src/protocols/rpc/ledger.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import type { Simulation } from '../../../src/sim/simulation.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
@@ -9,7 +11,7 @@ const { run, edited } = galleryOf('rpc');
 
 const MS = 1000;
 
-const stories = ({ trace }: Simulation) => paymentsOf(trace, trace.length);
+const stories = ({ trace }: Simulation) => scanned(scanPayments(), trace);
 const effects = (simulation: Simulation) => stories(simulation).map((story) => story.effects.length);
 const attempts = (simulation: Simulation) => stories(simulation).map(({ sends }) => sends.length);
 const lastAnswer = (simulation: Simulation) =>

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { roundTrips, timeoutChoices } from '../../../src/check/detection/round-trips.ts';
+import { scanRoundTrips, timeoutChoices } from '../../../src/check/detection/round-trips.ts';
 import { timeouts } from '../../../src/protocols/timeouts/index.ts';
-import { outcomesOf } from '../../../src/protocols/timeouts/outcomes.ts';
+import { scanOutcomes } from '../../../src/protocols/timeouts/outcomes.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { runToEnd, type Simulation } from '../../../src/sim/simulation.ts';
 import { whole } from '../../laws/run.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
@@ -12,7 +13,7 @@ import { opinions } from '../ping-heartbeat/detector-run.ts';
 
 const { run, edited } = galleryOf('timeouts');
 
-const all = ({ trace }: Simulation) => outcomesOf(trace, Number.POSITIVE_INFINITY);
+const all = ({ trace }: Simulation) => scanned(scanOutcomes(), trace);
 const outcome = (simulation: Simulation, request: number) => all(simulation).find((one) => one.request === request);
 const suspicions = (simulation: Simulation) => opinions(simulation).filter(({ verb }) => verb === 'suspect');
 
@@ -89,7 +90,9 @@ describe('the gallery of timeouts', () => {
     expect(late(long)).toEqual([]);
     const found = [short, long].map((one) => suspicions(one).find(({ at }) => at > 7)?.at ?? 0);
     expect((found[1] ?? 0) - (found[0] ?? 0)).toBeCloseTo(0.09, 6);
-    expect(Math.max(...roundTrips(long.trace).map(({ took }) => took ?? 0))).toBeLessThanOrEqual(230_000);
+    expect(Math.max(...scanned(scanRoundTrips(), long.trace).map(({ took }) => took ?? 0))).toBeLessThanOrEqual(
+      230_000,
+    );
   });
 
   it('slow-spell: right for three seconds, wrong again and again in the slow two', () => {
@@ -132,7 +135,7 @@ describe('the chart of timeouts', () => {
 
   it('agrees with the run about its own timeout', () => {
     const simulation = run('slow-spell');
-    const trips = roundTrips(simulation.trace);
+    const trips = scanned(scanRoundTrips(), simulation.trace);
     const answered = trips.filter(({ took }) => took !== null).length;
     const [here] = timeoutChoices(trips, [100_000]);
     const given = all(simulation).filter(

@@ -1,14 +1,16 @@
 /** What the panel tells of requests agrees with what each model of time promises. */
+
 import { expect, it } from 'vitest';
 import { timingModels } from '../../../src/protocols/timing-models/index.ts';
-import { type RoundTrip, roundTripsOf } from '../../../src/protocols/timing-models/round-trips.ts';
+import { type RoundTrip, scanRoundTrips } from '../../../src/protocols/timing-models/round-trips.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { runToEnd } from '../../../src/sim/simulation.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 function tripsOf(path: string): readonly RoundTrip[] {
   const { scenario, protocol } = scenarioOf(timingModels.gallery.find((run) => run.path === path)?.text ?? '');
   const { trace } = runToEnd(scenario, protocol);
-  return roundTripsOf(trace, trace.length);
+  return scanned(scanRoundTrips(), trace);
 }
 
 it('synchronous: who is suspected is down, and never answers', () => {

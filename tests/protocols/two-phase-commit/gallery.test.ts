@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { momentAt } from '../../../src/model/moment.ts';
 import { twoPhaseCommit } from '../../../src/protocols/two-phase-commit/index.ts';
-import { transactionsOf } from '../../../src/protocols/two-phase-commit/transactions.ts';
+import { scanTransactions } from '../../../src/protocols/two-phase-commit/transactions.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims, s, steps, stepsBy } from '../../support/run-queries.ts';
 
@@ -29,7 +30,7 @@ describe('blocking', () => {
 describe('the transactions of the figure', () => {
   it('have their votes and decisions, and what comes after the playhead is not there yet', () => {
     const { trace } = run('one-votes-no');
-    const [first, second] = transactionsOf(trace, trace.length);
+    const [first, second] = scanned(scanTransactions(), trace);
     expect(first).toMatchObject({ txn: 1, write: 'x=1' });
     expect([...(first?.votes ?? [])].map(([process, { yes }]) => `${process} ${yes}`).sort()).toEqual([
       'S1 true',
@@ -38,6 +39,6 @@ describe('the transactions of the figure', () => {
     ]);
     expect(new Set(first?.decisions.values())).toEqual(new Set(['abort']));
     expect(second?.write).toBe('y=2');
-    expect(transactionsOf(trace, trace.countAt(s(0.05)))).toEqual([]);
+    expect(scanned(scanTransactions(), trace, trace.countAt(s(0.05)))).toEqual([]);
   });
 });

@@ -1,6 +1,8 @@
 /** What each run of the gallery says must be seen in its trace. */
+
 import { describe, expect, it } from 'vitest';
-import { ageLine, type Screen, screens } from '../../../src/protocols/udp-game/freshness.ts';
+import { ageLine, type Screen, scanScreens } from '../../../src/protocols/udp-game/freshness.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import type { Simulation } from '../../../src/sim/simulation.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
@@ -10,7 +12,7 @@ const { run, edited } = galleryOf('udp-game');
 const MS = 1000;
 
 function screenOf({ trace }: Simulation, player = 'P1') {
-  const screen = screens(trace, trace.length).find((one) => one.player === player);
+  const screen = scanned(scanScreens(), trace).find((one) => one.player === player);
   if (screen === undefined) throw new Error(`${player} has seen nothing`);
   return screen;
 }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../../src/protocols/raft/index.ts';
 import { parseText } from '../../../src/scenario/text.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { runToEnd } from '../../../src/sim/simulation.ts';
 import { compareEvents, eventName } from '../../../src/views/inspector/compare-words.ts';
-import { EVERYTHING, shownEvents } from '../../../src/views/inspector/event-filter.ts';
+import { allEvents, scanPassing } from '../../../src/views/inspector/event-filter.ts';
 import { eventSentence } from '../../../src/views/inspector/event-sentence.ts';
 import { payloadRows } from '../../../src/views/inspector/payload-rows.ts';
 
@@ -71,12 +72,12 @@ describe('sentences', () => {
 
 describe('the filter', () => {
   it('lets everything through for nothing', () => {
-    const shown = shownEvents(trace, EVERYTHING);
+    const shown = allEvents(trace);
     expect([shown.length, shown.id(7), shown.rowOf(7)]).toEqual([trace.length, 7, 7]);
   });
 
   it('keeps to one process, the losses of its messages included', () => {
-    const shown = shownEvents(trace, { process: 'S1', group: 'messages' });
+    const shown = scanned(scanPassing({ process: 'S1', group: 'messages' }), trace);
     const found = Array.from({ length: shown.length }, (_, row) => shown.id(row));
     const own = (id: number) =>
       trace.lane(id) === 0 || (trace.kind(id) === 'lost' && [trace.from(id), trace.to(id)].includes(0));
@@ -84,7 +85,7 @@ describe('the filter', () => {
   });
 
   it('knows how many shown events come before any event', () => {
-    const shown = shownEvents(trace, { process: undefined, group: 'faults' });
+    const shown = scanned(scanPassing({ process: undefined, group: 'faults' }), trace);
     for (const id of [0, 50, trace.length]) {
       const before = Array.from({ length: shown.length }, (_, row) => shown.id(row)).filter(
         (other) => other < id,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ownershipOf, sayOwnership } from '../../../src/protocols/lease/ownership.ts';
+import { ownershipBetween, sayOwnership, scanOwnership } from '../../../src/protocols/lease/ownership.ts';
+import { scanned } from '../../../src/sim/scan.ts';
 import { overlapsOf, type Tenure } from '../../../src/views/leases/ownership.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { s } from '../../support/run-queries.ts';
@@ -28,7 +29,7 @@ describe('overlapsOf', () => {
 
 it('has an end that each renewal pushes further', () => {
   const { trace } = galleryRun('lease/acquire-and-renew');
-  const { renewals, expiresAt } = ownershipOf(trace, trace.countAt(s(1.2)), s(1.2));
+  const { renewals, expiresAt } = ownershipBetween(scanned(scanOwnership(), trace, trace.countAt(s(1.2))), 0, s(1.2));
   expect(renewals.map(({ at, until }) => until - at)).toEqual([s(1), s(1)]);
   expect(renewals[1]?.until).toBe(expiresAt);
   expect(renewals[0]?.until).toBeLessThan(expiresAt);
@@ -36,7 +37,8 @@ it('has an end that each renewal pushes further', () => {
 
 describe('the lease of figure 8-5, read off the trace', () => {
   const { trace } = galleryRun('fencing/figure-8-5');
-  const at = (seconds: number) => ownershipOf(trace, trace.countAt(s(seconds)), s(seconds));
+  const at = (seconds: number) =>
+    ownershipBetween(scanned(scanOwnership(), trace, trace.countAt(s(seconds))), 0, s(seconds));
 
   it('shows S1 believing in 33 while S2 has 34, until S1 wakes', () => {
     expect(overlapsOf(at(5))).toMatchObject([{ process: 'S1', token: 33, other: 'S2', until: s(3.2) }]);

@@ -1,0 +1,47 @@
+/** A figure draws what its width has room for, however long the run. */
+
+/** Of marks in order of their places, those that stand at least `gap` px after the last one of their kind. */
+export function spaced<Mark>(
+  marks: readonly Mark[],
+  x: (mark: Mark) => number,
+  gap: number,
+  kindOf?: (mark: Mark) => unknown,
+): readonly Mark[] {
+  const last = new Map<unknown, number>();
+  return marks.filter((mark) => {
+    const [kind, place] = [kindOf?.(mark), x(mark)];
+    const hasRoom = place - (last.get(kind) ?? -Infinity) >= gap;
+    if (hasRoom) last.set(kind, place);
+    return hasRoom;
+  });
+}
+
+/** The points that give a curve its shape: in each column of pixels the first, the lowest, the highest and the last. */
+export function outline<Point>(
+  points: readonly Point[],
+  x: (point: Point) => number,
+  y: (point: Point) => number,
+): readonly Point[] {
+  const kept: Point[] = [];
+  const at = (index: number) => points[index] as Point; // all are within the list
+  for (let first = 0, next = 0; first < points.length; first = next) {
+    const edge = Math.floor(x(at(first))) + 1;
+    let [low, high] = [first, first];
+    for (next = first + 1; next < points.length && x(at(next)) < edge; next += 1) {
+      if (y(at(next)) < y(at(low))) low = next;
+      if (y(at(next)) > y(at(high))) high = next;
+    }
+    for (const index of new Set([first, Math.min(low, high), Math.max(low, high), next - 1])) kept.push(at(index));
+  }
+  return kept;
+}
+
+/** The time in view, µs: the whole run up to a length of `span`, else the stretch of that length that `at` lies in. */
+export function pageAt(
+  at: number,
+  duration: number,
+  span = 30_000_000,
+): { readonly from: number; readonly to: number } {
+  const from = Math.max(0, Math.min(Math.floor(at / span) * span, duration - span));
+  return { from, to: Math.min(from + span, duration) };
+}

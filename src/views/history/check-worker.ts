@@ -1,0 +1,14 @@
+/** Checks the history of a long run beside the page. It is sent the operations in parts, then asked for pages. */
+import { checkHistory } from '../../check/check-history.ts';
+import type { HistoryVerdict } from '../../check/verdict.ts';
+import type { Operation } from '../../sim/trace-event.ts';
+import { checkedPage } from './checked-page.ts';
+
+const operations: Operation[] = [];
+let verdict: HistoryVerdict | undefined;
+
+addEventListener('message', ({ data }: MessageEvent<readonly Operation[] | number>) => {
+  if (typeof data !== 'number') return void operations.push(...data);
+  verdict ??= checkHistory(operations, { model: 'linearizable' });
+  postMessage(checkedPage(verdict, operations.length, data));
+});

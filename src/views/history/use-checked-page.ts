@@ -1,0 +1,50 @@
+/** The part of a run's history that is drawn, with its verdict: a short one is checked at once, a long one in a worker. */
+import { useEffect, useMemo, useState } from 'react';
+import * as strings from '#strings/history.ts';
+import { checkHistory } from '../../check/check-history.ts';
+import type { TrueTime } from '../../sim/scenario.ts';
+import type { Operation } from '../../sim/trace-event.ts';
+import { type CheckedPage, PAGE, pageAround } from './checked-page.ts';
+
+/** Steps of the search in the page: it is done again with every change of the run. */
+const STEPS = 60_000;
+/** A history that changes within this time is still growing, or under a hand, real ms. */
+const SETTLED_MS = 300;
+
+export function useCheckedPage(operations: readonly Operation[], at: TrueTime): CheckedPage {
+  const isLong = operations.length > PAGE;
+  const first = pageAround(
+    operations.findLastIndex(({ invoke }) => invoke <= at),
+    operations.length,
+  );
+  const verdict = useMemo(
+    () => (isLong ? undefined : checkHistory(operations, { model: 'linearizable', budget: STEPS })),
+    [operations, isLong],
+  );
+  const [checker, setChecker] = useState<Worker>();
+  const [answer, setAnswer] = useState<{ readonly of: typeof operations; readonly page: CheckedPage }>();
+  useEffect(() => {
+    if (!isLong) return;
+    let worker: Worker | undefined;
+    const send = (from: number) => {
+      worker ??= startChecker((page) => setAnswer({ of: operations, page }));
+      worker.postMessage(operations.slice(from, from + PAGE));
+      if (from + PAGE < operations.length) timer = setTimeout(send, 0, from + PAGE);
+      else setChecker(worker);
+    };
+    let timer = setTimeout(send, SETTLED_MS, 0);
+    return () => {
+      clearTimeout(timer);
+      worker?.terminate();
+    };
+  }, [operations, isLong]);
+  useEffect(() => checker?.postMessage(first), [checker, first]);
+  return answer?.of === operations ? answer.page : { first, verdict };
+}
+
+function startChecker(hear: (page: CheckedPage) => void): Worker {
+  const worker = new Worker(new URL('./check-worker.ts', import.meta.url), { type: 'module' });
+  worker.onmessage = ({ data }: MessageEvent<CheckedPage>) => hear(data);
+  worker.onerror = () => hear({ first: 0, verdict: { verdict: 'undecided', message: strings.workerDidNotStart } });
+  return worker;
+}
