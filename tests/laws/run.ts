@@ -18,9 +18,10 @@ export function printed(simulation: Simulation): string {
 /** A world without the machines inside its snapshots. */
 export function printedWorld(simulation: Simulation, at: number): string {
   const { processes, links, flights, events } = worldAt(simulation, at);
-  const plain = processes.map(({ snapshot, stable, ...state }) => ({
+  const plain = processes.map(({ snapshot, snapshotBefore, stable, ...state }) => ({
     ...state,
     value: snapshot.value,
+    before: snapshotBefore?.value,
     description: simulation.protocol.describe(snapshot),
     stable: JSON.stringify(stable),
   }));

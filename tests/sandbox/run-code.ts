@@ -62,6 +62,10 @@ export function seenAt(simulation: Simulation, at: number): unknown {
   const { processes, ...world } = worldAt(simulation, at);
   return {
     ...world,
-    processes: processes.map(({ snapshot, stable: _, ...process }) => ({ ...process, state: stateOf(snapshot) })),
+    processes: processes.map(({ snapshot, snapshotBefore, stable: _, ...process }) => ({
+      ...process,
+      state: stateOf(snapshot),
+      before: snapshotBefore && stateOf(snapshotBefore),
+    })),
   };
 }
