@@ -60,6 +60,9 @@ beforeEach(() => {
   vi.stubGlobal('indexedDB', new IDBFactory());
   vi.stubGlobal('localStorage', new FakeStorage());
   taken = new Set();
+  // Runs are listed by the time of their last edit, and no hand makes two within a millisecond.
+  let now = Date.now();
+  vi.spyOn(Date, 'now').mockImplementation(() => ++now);
 });
 afterEach(() => {
   for (const tab of stops.keys()) leave(tab);
