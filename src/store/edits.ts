@@ -1,15 +1,5 @@
 /** Edits of a scenario: a scenario in, a scenario out. */
-import type {
-  Fault,
-  Micros,
-  Network,
-  Options,
-  OptionValue,
-  ProcessId,
-  Request,
-  Scenario,
-  SystemModel,
-} from '../sim/scenario.ts';
+import type { Fault, Micros, Network, ProcessId, Request, Scenario, SystemModel } from '../sim/scenario.ts';
 
 export type Edit = (scenario: Scenario) => Scenario;
 
@@ -54,30 +44,8 @@ export function withoutGst(): Edit {
   };
 }
 
-/** `fallback` is the option's default: a scenario holds only what differs. */
-export function setOption(id: string, value: OptionValue, fallback: OptionValue): Edit {
-  return (scenario) => ({ ...scenario, options: withOption(scenario.options, id, value, fallback) });
-}
-
 export function setProcesses(processes: readonly ProcessId[]): Edit {
   return (scenario) => ({ ...scenario, processes });
-}
-
-export function toggleFlaw(flaw: string): Edit {
-  return (scenario) => ({
-    ...scenario,
-    flaws: scenario.flaws.includes(flaw) ? scenario.flaws.filter((other) => other !== flaw) : [...scenario.flaws, flaw],
-  });
-}
-
-/** A process's own value of an option; the same as everybody's is none of its own. */
-export function setProcessOption(process: ProcessId, id: string, value: OptionValue, common: OptionValue): Edit {
-  return (scenario) => {
-    const { [id]: _, ...others } = scenario.processOptions[process] ?? {};
-    const own: Options = JSON.stringify(value) === JSON.stringify(common) ? others : { ...others, [id]: value };
-    const { [process]: __, ...rest } = scenario.processOptions;
-    return { ...scenario, processOptions: Object.keys(own).length === 0 ? rest : { ...rest, [process]: own } };
-  };
 }
 
 export function setNetwork(change: Partial<Network>): Edit {
@@ -105,9 +73,4 @@ export function lastingFault(
       (!('until' in fault) || fault.until === undefined || fault.until > at),
   );
   return index < 0 ? undefined : index;
-}
-
-function withOption(options: Options, id: string, value: OptionValue, fallback: OptionValue): Options {
-  const { [id]: _, ...others } = options;
-  return JSON.stringify(value) === JSON.stringify(fallback) ? others : { ...others, [id]: value };
 }

@@ -1,8 +1,10 @@
 /** Whatever the controls of the page can do to a scenario, with values as odd as hands can make them. */
+
 import fc from 'fast-check';
 import type { OptionDefinition, ProtocolDefinition } from '../../src/sim/protocol.ts';
 import type { Fault, OptionValue, Request, Scenario } from '../../src/sim/scenario.ts';
 import * as edits from '../../src/store/edits.ts';
+import { setOption, setProcessOption, toggleFlaw } from '../../src/store/option-edits.ts';
 import { oddNumber, oddText } from './odd-values.ts';
 
 const MS = 1_000;
@@ -37,17 +39,17 @@ export function controlArbitrary(protocol: ProtocolDefinition, first: Scenario):
     time.map(edits.setDuration),
     fc.integer({ min: 0, max: 18 }).map((count) => edits.setProcesses(first.processes.slice(0, count))),
   ];
-  if (protocol.flaws.length > 0) others.push(fc.constantFrom(...protocol.flaws).map(({ id }) => edits.toggleFlaw(id)));
+  if (protocol.flaws.length > 0) others.push(fc.constantFrom(...protocol.flaws).map(({ id }) => toggleFlaw(id)));
   if (protocol.options.length > 0) {
     const option = fc
       .constantFrom(...protocol.options)
       .chain((definition) => optionArbitrary(definition).map((value) => ({ definition, value })));
     others.push(
-      option.map(({ definition, value }) => edits.setOption(definition.id, value, definition.fallback)),
+      option.map(({ definition, value }) => setOption(definition.id, value, definition.fallback)),
       fc
         .tuple(option, fc.constantFrom(...first.processes))
         .map(([{ definition, value }, process]) =>
-          edits.setProcessOption(process, definition.id, value, definition.fallback),
+          setProcessOption(process, definition.id, value, definition.fallback),
         ),
     );
   }

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { OptionDefinition } from '../../sim/protocol.ts';
 import type { OptionValue } from '../../sim/scenario.ts';
-import { setOption, setProcessOption } from '../../store/edits.ts';
+import { setOption, setProcessOption } from '../../store/option-edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { session, useSession } from '../shell/session.ts';

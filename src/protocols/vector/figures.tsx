@@ -51,6 +51,7 @@ export function BeforeOrConcurrent({ world, trace, scenario, selection, onSelect
             onPress={(event) => onSelect(afterPress(selection, event))}
           />
           <Legend
+            label="Legend"
             entries={[
               swatch(first === undefined ? 'newest event' : 'chosen event', marks.belief),
               swatch('happened before it', styles.past),

@@ -4,6 +4,7 @@
  */
 
 import { type PointerEvent, useId, useRef } from 'react';
+import * as strings from '#strings/figures.ts';
 import { swatch } from '../figure/swatch.tsx';
 import { Legend } from '../ui/legend.tsx';
 import { pointIn } from '../ui/on-screen.ts';
@@ -59,7 +60,7 @@ export function LineChart(props: LineChartProps) {
   const { lines, height = HEIGHT } = props;
   return (
     <figure>
-      {lines.length > 1 && <Legend entries={lines.map(entryOf)} className={styles.key} />}
+      {lines.length > 1 && <Legend label={strings.legend} entries={lines.map(entryOf)} className={styles.key} />}
       <div ref={place} className={styles.place} style={{ height }}>
         {size !== undefined && size.width > 0 && <Picture {...props} width={size.width} height={height} />}
       </div>

@@ -1,5 +1,7 @@
 /** A drawing as large as its place: it is given the size and draws itself whole, without scrolling. */
+
 import { type ReactNode, useRef } from 'react';
+import * as strings from '#strings/figures.ts';
 import { Legend, type LegendEntry } from '../ui/legend.tsx';
 import { type Size, useSize } from '../ui/use-size.ts';
 import styles from './panel.module.css';
@@ -27,7 +29,7 @@ export function Panel({ label, least, usual, legend, children }: PanelProps) {
       <div ref={place} className={styles.place} style={{ minHeight: least }}>
         {size !== undefined && size.width > 0 && <Drawing {...{ size, usual, label, children }} />}
       </div>
-      {legend && <Legend entries={legend} className={styles.legend} />}
+      {legend && <Legend label={strings.legend} entries={legend} className={styles.legend} />}
     </>
   );
 }

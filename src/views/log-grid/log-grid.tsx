@@ -266,6 +266,7 @@ function Marks({ marks: { process, next, match } }: { marks: FollowerMark }) {
 function LogLegend({ marked }: { marked: boolean }) {
   return (
     <Legend
+      label={strings.legend}
       entries={[
         { sign: <span className={styles.commitSign} />, words: strings.committedUpTo },
         { sign: <span className={`${styles.swatch} ${styles.overwritten}`} />, words: strings.willBeOverwritten },

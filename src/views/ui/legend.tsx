@@ -1,6 +1,6 @@
 /** What the marks of a drawing mean. */
 import type { CSSProperties, ReactNode } from 'react';
-import * as strings from '#strings/figures.ts';
+
 import { classes } from './classes.ts';
 import controls from './controls.module.css';
 
@@ -12,12 +12,12 @@ export interface LegendEntry {
 export interface LegendProps {
   /** Those that are `false` do not apply. */
   readonly entries: readonly (LegendEntry | false)[];
-  readonly label?: string;
+  readonly label: string;
   readonly className?: string | undefined;
   readonly style?: CSSProperties;
 }
 
-export function Legend({ entries, label = strings.legend, className, style }: LegendProps) {
+export function Legend({ entries, label, className, style }: LegendProps) {
   return (
     <ul className={classes(controls.legend, className)} aria-label={label} style={style}>
       {entries.map(

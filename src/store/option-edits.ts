@@ -1,0 +1,30 @@
+/** Edits of options and rules: they come with the panels that make them, not with the first load. */
+import type { Options, OptionValue, ProcessId } from '../sim/scenario.ts';
+import type { Edit } from './edits.ts';
+
+/** `fallback` is the option's default: a scenario holds only what differs. */
+export function setOption(id: string, value: OptionValue, fallback: OptionValue): Edit {
+  return (scenario) => ({ ...scenario, options: withOption(scenario.options, id, value, fallback) });
+}
+
+/** A process's own value of an option; the same as everybody's is none of its own. */
+export function setProcessOption(process: ProcessId, id: string, value: OptionValue, common: OptionValue): Edit {
+  return (scenario) => {
+    const { [id]: _, ...others } = scenario.processOptions[process] ?? {};
+    const own: Options = JSON.stringify(value) === JSON.stringify(common) ? others : { ...others, [id]: value };
+    const { [process]: __, ...rest } = scenario.processOptions;
+    return { ...scenario, processOptions: Object.keys(own).length === 0 ? rest : { ...rest, [process]: own } };
+  };
+}
+
+export function toggleFlaw(flaw: string): Edit {
+  return (scenario) => ({
+    ...scenario,
+    flaws: scenario.flaws.includes(flaw) ? scenario.flaws.filter((other) => other !== flaw) : [...scenario.flaws, flaw],
+  });
+}
+
+function withOption(options: Options, id: string, value: OptionValue, fallback: OptionValue): Options {
+  const { [id]: _, ...others } = options;
+  return JSON.stringify(value) === JSON.stringify(fallback) ? others : { ...others, [id]: value };
+}
