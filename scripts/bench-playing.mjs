@@ -13,7 +13,7 @@ const PARTS = [
   ['the panel of a process', { stage: 'S1' }, '[role="dialog"]'],
   ['the system model', 'button[aria-label^="System model"]', '[role="menu"],[role="dialog"]'],
   ['the events', { tab: 'Events' }, '[role="tabpanel"] [role="listbox"]'],
-  ['the logs', { tab: 'Logs' }, '[role="tabpanel"] [class*="panel_"]'],
+  ['the logs', { tab: 'Logs' }, '#figure :is([role="grid"], [data-testid="no-logs"])'],
   ['the scenario', { tab: 'Scenario' }, '[role="tabpanel"] textarea'],
   ['the statechart', { tab: 'Statechart' }, '[aria-label^="Statechart of"]'],
   ['the tools', { button: 'Tools' }, '[role="menu"]'],

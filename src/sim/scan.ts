@@ -5,7 +5,7 @@ import type { EventId } from './trace-event.ts';
 export interface Scan<Result> {
   /** The next event. */
   readonly read: (trace: Trace, id: EventId) => void;
-  /** What the events so far tell; it can go on afterwards. */
+  /** What the events so far tell; it may share lists with the scan, which grow as that goes on. */
   readonly result: (trace: Trace) => Result;
 }
 
@@ -33,10 +33,14 @@ export function followScan<Result>(begin: () => Scan<Result>) {
   let wasBehind = false;
   let read: Trace | undefined;
   let known: { readonly result: Result } | undefined;
-  /** Until it has caught up, the result is the one from before. */
+  /** Until it has caught up, the result is that of another moment of the same run. */
   return (trace: Trace, events: number, hasTime: () => boolean) => {
     const wanted = trace.prefix(Math.min(events, trace.length));
-    if (read !== undefined && !wanted.continues(read)) [scan, read] = [begin(), undefined];
+    if (read !== undefined && !wanted.continues(read)) {
+      // Results name events by their ids, which mean something else in another run.
+      if (!read.continues(wanted)) known = undefined;
+      [scan, read] = [begin(), undefined];
+    }
     let id = read?.length ?? 0;
     while (id < wanted.length) {
       scan.read(trace, id++);

@@ -24,7 +24,8 @@ export function runPlayback(session: SessionStore): () => void {
   const wanted = () => {
     const { playing, simulation, reference, held, window, cursor } = session.getState();
     // Under a hand that drags nothing is computed beyond the view.
-    if (held !== undefined && simulation.reached >= Math.max(window.to, cursor)) return playing;
+    if (held !== undefined && simulation.status === 'running' && simulation.reached >= Math.max(window.to, cursor))
+      return playing;
     return playing || simulation.status === 'running' || reference?.simulation.status === 'running';
   };
   const tick = (now: number) => {

@@ -24,15 +24,17 @@ export type Moving = Still & Pick<Session, 'playing' | 'window'> & Partial<Pick<
 
 /**
  * Follows at once what a hand does, and in steps a run that plays or grows. A step is a task of its own, apart from
- * those that compute and paint: `draw` is called in it, asks for the still and draws it.
+ * those that compute and paint: `draw` is called in it, asks for the still and draws it. `laterMs`: all time
+ * so far of drawing that was put off to other tasks.
  */
-export function throttle(draw: () => void): (state: Moving) => Still {
+export function throttle(draw: () => void, laterMs = () => 0): (state: Moving) => Still {
   let last: Moving | undefined;
   let still: Still | undefined;
   let since = 0;
   /** When more of the run was last shown. */
   let grown = 0;
   let drawingMs = 0;
+  let laterBefore = 0;
   /** The last move of the playhead, and how long after the one before it came. */
   let frame = { cursor: -1, at: performance.now(), ms: 0 };
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -45,7 +47,9 @@ export function throttle(draw: () => void): (state: Moving) => Still {
     // The next change of the state asks for the next step.
     clearTimeout(timer);
     timer = undefined;
-    drawingMs = performance.now() - start;
+    // What the step before put off stands for what this one does.
+    drawingMs = performance.now() - start + laterMs() - laterBefore;
+    laterBefore = laterMs();
   };
   return (state) => {
     const { cursor, simulation, playing } = state;

@@ -7,16 +7,23 @@ const TURN_MS = 6;
 export function createTurns(draw: (change: () => void) => void) {
   const waiting = new Set<() => void>();
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let spentMs = 0;
   const drawSome = () => {
-    const end = performance.now() + TURN_MS;
-    for (const change of waiting) {
-      waiting.delete(change);
-      draw(change);
-      if (performance.now() > end) break;
+    const start = performance.now();
+    try {
+      for (const change of waiting) {
+        waiting.delete(change);
+        draw(change);
+        if (performance.now() - start > TURN_MS) break;
+      }
+    } finally {
+      spentMs += performance.now() - start;
+      timer = waiting.size > 0 ? setTimeout(drawSome) : undefined;
     }
-    timer = waiting.size > 0 ? setTimeout(drawSome) : undefined;
   };
   return {
+    /** Real ms of all turns so far. */
+    spentMs: () => spentMs,
     has: (change: () => void) => waiting.has(change),
     /** Whoever asks again before its turn keeps its place. `wait`: real ms before the first turn. */
     ask(change: () => void, wait = 0): void {

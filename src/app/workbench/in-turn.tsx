@@ -3,15 +3,14 @@
  * Until then everything in it sees the session as it was. The card under the hand does not wait.
  */
 import { type ReactNode, useEffect, useState } from 'react';
-import { flushSync } from 'react-dom';
+
 import { createStore } from 'zustand';
-import { createTurns } from '../../store/turns.ts';
 import { SeenSession, seenNow, session } from '../shell/session.ts';
+import { turns } from '../shell/stills.ts';
 
 /** While a hand drags, the other cards follow it this often, real ms. */
 const DRAGGING_MS = 40;
 
-const turns = createTurns(flushSync);
 let touched: unknown;
 
 export function InTurn({ children }: { readonly children: ReactNode }) {

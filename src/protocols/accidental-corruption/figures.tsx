@@ -15,7 +15,7 @@ const HEAD = 26;
 const FOOT = 30;
 const NAMES = 48;
 /** Room for the verdicts beside the answers, px. */
-const VERDICTS = { wide: 122, narrow: 84 };
+const VERDICTS = { wide: 122, narrow: 100 };
 const WIDE = 520;
 /** What is further from true time stands at the edge, and an accepted time that far away is wrong, µs. */
 const FAR = 5_000_000;

@@ -159,10 +159,10 @@ function ServerBox({ server: { id, status, inChain, place, objects }, box, isRow
   return (
     <g style={{ transform: `translate(${x}px, ${y}px)` }} className={styles.moves} onPointerDown={onSelect}>
       <rect width={width} height={height} rx={10} className={look} />
-      <Name x={10} y={24}>
+      <Name x={10} y={isRow ? 24 : Math.min(24, height - 19)}>
         {id}
       </Name>
-      <Note x={isRow ? width - 10 : 10} y={isRow ? 23 : 42} anchor={isRow ? 'end' : 'start'}>
+      <Note x={isRow ? width - 10 : 10} y={isRow ? 23 : Math.min(42, height - 4)} anchor={isRow ? 'end' : 'start'}>
         {place.length * 7 < (isRow ? width - 46 : 72) ? place : inChain || width < 80 ? '' : 'out'}
       </Note>
       {[...objects]

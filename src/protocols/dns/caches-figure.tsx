@@ -137,5 +137,5 @@ function Bar({ x, from, until, value, look }: BarProps) {
 
 function inWords({ editions, holdings, given }: CacheHistory): string {
   const old = given.filter(({ name, version, at }) => at > outdatedAt(editions, name, version)).length;
-  return `${holdings.length} answers were cached; of ${given.length} given to clients ${old} were old`;
+  return `In the time shown, ${holdings.length} answers were cached; of ${given.length} given to clients ${old} were old`;
 }

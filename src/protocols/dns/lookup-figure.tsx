@@ -115,7 +115,7 @@ function placesOf(
   const top = wide ? 10 : 130;
   const room = (height - top - 8) / Math.max(1, resolvers.length);
   const caches = resolvers.map(({ id }, place): [ProcessId, Box] => {
-    const box = { x: wide ? width * 0.17 : 10, width: wide ? width * 0.3 : width - 20, height: room - 8 };
+    const box = { x: wide ? width * 0.17 : 10, width: wide ? width * 0.36 : width - 20, height: room - 8 };
     return [id, { ...box, y: top + place * room }];
   });
   const gap = height / Math.max(1, clients.length);

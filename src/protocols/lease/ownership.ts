@@ -80,15 +80,17 @@ export function scanOwnership(): Scan<Ownership> {
 /** What touches the time from `from` on; what is not over goes on until `now`. */
 export function ownershipBetween(all: Ownership, from: TrueTime, now: TrueTime): Ownership {
   const spans = <One extends Span>(list: readonly One[]) =>
-    list.filter(({ until }) => until >= from).map((one) => ({ ...one, until: Math.min(one.until, now) }));
+    list
+      .filter((one) => one.until >= from && one.from <= now)
+      .map((one) => ({ ...one, until: Math.min(one.until, now) }));
   return {
     granted: spans(all.granted),
     believed: spans(all.believed),
     stopped: spans(all.stopped),
-    renewals: all.renewals.filter(({ until }) => until >= from),
-    denied: all.denied.filter(({ at }) => at >= from),
-    writes: all.writes.filter(({ at }) => at >= from),
-    highest: all.highest.filter((_, place) => (all.highest[place + 1]?.from ?? OPEN) >= from),
+    renewals: all.renewals.filter(({ at, until }) => until >= from && at <= now),
+    denied: all.denied.filter(({ at }) => at >= from && at <= now),
+    writes: all.writes.filter(({ at }) => at >= from && at <= now),
+    highest: all.highest.filter((one, place) => one.from <= now && (all.highest[place + 1]?.from ?? OPEN) >= from),
     expiresAt: all.expiresAt,
   };
 }

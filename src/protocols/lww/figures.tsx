@@ -157,7 +157,7 @@ function inWords(writes: readonly Write[]): string {
   const byStamp = [...writes].sort(byTimestamp);
   const names = (list: readonly Write[]) => list.map(({ key, value }) => `${key}=${value}`).join(', ') || 'none';
   const lost = writes.filter(({ outcome }) => outcome === 'lost' || outcome === 'wrong');
-  return `Writes in the order in which they were accepted: ${names(writes)}. By timestamp: ${names(byStamp)}. Lost: ${names(lost)}`;
+  return `${writes.length < MOST ? 'Writes' : `The last ${MOST} writes`} in the order in which they were accepted: ${names(writes)}. By timestamp: ${names(byStamp)}. Lost: ${names(lost)}`;
 }
 
 export const figures: Figures = {

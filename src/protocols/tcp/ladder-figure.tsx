@@ -148,6 +148,7 @@ function Segments({ one, goes, places: { y, left, right, row }, world }: Segment
           y={top + (bottom - top) * middle + 5}
           anchor="middle"
           ink={end === 'lost' ? 'fault' : 'plain'}
+          size={right - left > 260 ? 16 : 13}
           mono
           halo
         >

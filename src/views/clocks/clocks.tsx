@@ -73,7 +73,7 @@ export function Clocks({ describe, ...props }: ClocksProps) {
             {apart(y.ticks(5), y).map((value) => (
               <Level key={value} value={value} y={y(value)} right={width - NAMES} />
             ))}
-            {ticksOf(time, duration).map(({ at, text }) => (
+            {spaced(ticksOf(time, duration), ({ at }) => x(at), 60).map(({ at, text }) => (
               <Note key={at} x={x(at)} y={height - 7} size={14} anchor="middle" mono>
                 {text}
               </Note>

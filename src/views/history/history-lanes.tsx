@@ -25,6 +25,8 @@ const WIDEST = 2_000_000;
 export interface HistoryLanesProps {
   readonly operations: readonly Operation[];
   readonly verdict: HistoryVerdict | undefined;
+  /** Places in the order that earlier operations take, where these are a part of a history. */
+  readonly placed?: number;
   /** Where the playhead stands; undefined: there is none. */
   readonly cursor?: number;
   /** A moment in words. */
@@ -33,15 +35,12 @@ export interface HistoryLanesProps {
   readonly onSelect?: (index: number) => void;
 }
 
-export function HistoryLanes({ operations, verdict, cursor, timeText, onSelect }: HistoryLanesProps) {
+export function HistoryLanes({ operations, verdict, placed = 0, cursor, timeText, onSelect }: HistoryLanesProps) {
   const layout = useMemo(() => layoutOf(operations), [operations]);
   const conflict = verdict?.verdict === 'violated' ? verdict.conflict : [];
-  const order = orderOf(verdict);
-  // An order without moments (sequential consistency) has no place on an axis of time.
-  const isInTime = order?.every(({ operation, at }) => at >= (operations[operation]?.invoke ?? 0)) ?? false;
   const ticks = useMemo(
-    () => new Map((isInTime ? ticksOf(order ?? [], operations, layout.end) : []).map((tick) => [tick.index, tick])),
-    [order, operations, layout, isInTime],
+    () => ticksByIndex(verdict, operations, layout.end, placed),
+    [verdict, operations, layout, placed],
   );
   const conflictAt = operations[conflict[0] ?? -1]?.invoke;
   const { scroller, view, width, x, zoom, setZoom, setView, show } = useView(
@@ -114,6 +113,19 @@ function Names({ clients, tops }: { readonly clients: readonly string[]; readonl
       ))}
     </div>
   );
+}
+
+function ticksByIndex(
+  verdict: HistoryVerdict | undefined,
+  operations: readonly Operation[],
+  end: number,
+  placed: number,
+) {
+  const order = orderOf(verdict) ?? [];
+  // An order without moments (sequential consistency) has no place on an axis of time.
+  const isInTime = order.every(({ operation, at }) => at >= (operations[operation]?.invoke ?? 0));
+  const ticks = isInTime ? ticksOf(order, operations, end) : [];
+  return new Map(ticks.map((tick) => [tick.index, { ...tick, place: placed + tick.place }]));
 }
 
 /** The order that explains the history, or the longest that explains a part of it. */

@@ -14,6 +14,8 @@ const MOST_ROWS = 500;
 export interface OperationTableProps {
   readonly operations: readonly Operation[];
   readonly verdict: HistoryVerdict | undefined;
+  /** Places in the order that earlier operations take, where these are a part of a history. */
+  readonly placed?: number;
   /** Index of the operation that was chosen in the picture. */
   readonly chosen: number | undefined;
   readonly timeText: (at: number) => string;
@@ -22,11 +24,12 @@ export interface OperationTableProps {
 export const OperationTable = memo(function OperationTable({
   operations,
   verdict,
+  placed = 0,
   chosen,
   timeText,
 }: OperationTableProps) {
   const words = useMemo(() => wordsFor(operations), [operations]);
-  const places = useMemo(() => placesOf(verdict), [verdict]);
+  const places = useMemo(() => placesOf(verdict, placed), [verdict, placed]);
   const conflict = new Set(verdict?.verdict === 'violated' ? verdict.conflict : []);
   const row = useRef<HTMLTableRowElement>(null);
   const [isOpen, setOpen] = useState(false);
@@ -70,8 +73,8 @@ export const OperationTable = memo(function OperationTable({
   );
 });
 
-function placesOf(verdict: HistoryVerdict | undefined): ReadonlyMap<number, number> {
+function placesOf(verdict: HistoryVerdict | undefined, placed: number): ReadonlyMap<number, number> {
   const order =
     verdict?.verdict === 'holds' ? verdict.order : verdict?.verdict === 'violated' ? (verdict.longest[0] ?? []) : [];
-  return new Map(order.map(({ operation }, place) => [operation, place + 1]));
+  return new Map(order.map(({ operation }, place) => [operation, placed + place + 1]));
 }

@@ -6,7 +6,7 @@ import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { World } from '../../sim/world.ts';
 import controls from '../ui/controls.module.css';
-import { PAGE } from './checked-page.ts';
+import { LONG, PAGE } from './checked-page.ts';
 import { HistoryLanes } from './history-lanes.tsx';
 import { OperationTable } from './operation-table.tsx';
 import styles from './run-history.module.css';
@@ -20,18 +20,27 @@ export interface RunHistoryProps {
 
 export function RunHistory({ world, trace, onSeek }: RunHistoryProps) {
   const all = trace.operations;
-  const { first, verdict } = useCheckedPage(all, world.at);
-  const operations = useMemo(() => all.slice(first, first + PAGE), [all, first]);
+  const { first, verdict, placed = 0 } = useCheckedPage(all, world.at);
+  const operations = useMemo(() => (all.length > LONG ? all.slice(first, first + PAGE) : all), [all, first]);
   if (operations.length === 0) return <p className={controls.hint}>{strings.noOperations}</p>;
   const seek = (index: number) => onSeek(operations[index]?.invoke ?? 0);
   return (
     <div className={styles.panel}>
       <p className={styles.says} data-verdict={verdict?.verdict}>
-        {verdict?.message}{' '}
-        {all.length > PAGE && strings.operationsShown(first + 1, first + operations.length, all.length)}
+        {verdict?.message ?? '…'}
       </p>
-      <HistoryLanes operations={operations} verdict={verdict} cursor={world.at} timeText={seconds} onSelect={seek} />
-      <OperationTable operations={operations} verdict={verdict} chosen={undefined} timeText={seconds} />
+      {all.length > LONG && (
+        <p className={controls.hint}>{strings.operationsShown(first + 1, first + PAGE, all.length)}</p>
+      )}
+      <HistoryLanes
+        placed={placed}
+        operations={operations}
+        verdict={verdict}
+        cursor={world.at}
+        timeText={seconds}
+        onSelect={seek}
+      />
+      <OperationTable placed={placed} operations={operations} verdict={verdict} chosen={undefined} timeText={seconds} />
     </div>
   );
 }

@@ -4,7 +4,7 @@ import * as strings from '#strings/history.ts';
 import { checkHistory } from '../../check/check-history.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Operation } from '../../sim/trace-event.ts';
-import { type CheckedPage, PAGE, pageAround } from './checked-page.ts';
+import { type CheckedPage, LONG, PAGE, pageAround } from './checked-page.ts';
 
 /** Steps of the search in the page: it is done again with every change of the run. */
 const STEPS = 60_000;
@@ -12,7 +12,7 @@ const STEPS = 60_000;
 const SETTLED_MS = 300;
 
 export function useCheckedPage(operations: readonly Operation[], at: TrueTime): CheckedPage {
-  const isLong = operations.length > PAGE;
+  const isLong = operations.length > LONG;
   const first = pageAround(
     operations.findLastIndex(({ invoke }) => invoke <= at),
     operations.length,
@@ -22,7 +22,7 @@ export function useCheckedPage(operations: readonly Operation[], at: TrueTime): 
     [operations, isLong],
   );
   const [checker, setChecker] = useState<Worker>();
-  const [answer, setAnswer] = useState<{ readonly of: typeof operations; readonly page: CheckedPage }>();
+  const [answer, setAnswer] = useState<{ readonly of: typeof operations; readonly page: Partial<CheckedPage> }>();
   useEffect(() => {
     if (!isLong) return;
     let worker: Worker | undefined;
@@ -39,12 +39,12 @@ export function useCheckedPage(operations: readonly Operation[], at: TrueTime): 
     };
   }, [operations, isLong]);
   useEffect(() => checker?.postMessage(first), [checker, first]);
-  return answer?.of === operations ? answer.page : { first, verdict };
+  return { first, verdict, ...(answer?.of === operations && answer.page) };
 }
 
-function startChecker(hear: (page: CheckedPage) => void): Worker {
+function startChecker(hear: (page: Partial<CheckedPage>) => void): Worker {
   const worker = new Worker(new URL('./check-worker.ts', import.meta.url), { type: 'module' });
   worker.onmessage = ({ data }: MessageEvent<CheckedPage>) => hear(data);
-  worker.onerror = () => hear({ first: 0, verdict: { verdict: 'undecided', message: strings.workerDidNotStart } });
+  worker.onerror = () => hear({ verdict: { verdict: 'undecided', message: strings.workerDidNotStart } });
   return worker;
 }

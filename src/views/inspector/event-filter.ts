@@ -65,15 +65,8 @@ export function scanPassing({ process, group }: EventFilter): Scan<Shown> {
   };
 }
 
-/** Rows name events by their ids, so none of another scenario may stay while the new run is read. */
-export function useShownEvents(trace: Trace, scenario: unknown, filter: EventFilter): Shown {
-  const passing = useScan<[EventFilter, unknown], Shown>(
-    trace,
-    passesAll(filter) ? 0 : trace.length,
-    scanPassing,
-    filter,
-    scenario,
-  );
+export function useShownEvents(trace: Trace, filter: EventFilter): Shown {
+  const passing = useScan(trace, passesAll(filter) ? 0 : trace.length, scanPassing, filter);
   return passesAll(filter) ? allEvents(trace) : { ...passing, length: passing.rowOf(trace.length) };
 }
 

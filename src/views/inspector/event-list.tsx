@@ -46,7 +46,7 @@ export function EventList({ trace, protocol, scenario, count: passed, selection,
   const count = passed ?? trace.length;
   const id = useId();
   const [filter, setFilter] = useState<EventFilter>(EVERYTHING);
-  const shown = useShownEvents(trace, scenario, filter);
+  const shown = useShownEvents(trace, filter);
   const names = useMemo(() => namesWidth(trace.lanes), [trace.lanes]);
   const chosen = selection?.kind === 'event' && selection.event < trace.length ? selection : undefined;
   const happened = shown.rowOf(count);

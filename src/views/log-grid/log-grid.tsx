@@ -31,7 +31,11 @@ const AFTER = 2;
 
 export function LogGrid(props: LogGridProps) {
   if (props.rows.every(({ length }) => length === 0)) {
-    return <p className={controls.nothing}>{strings.logsAreEmpty}</p>;
+    return (
+      <p className={controls.nothing} data-testid="no-logs">
+        {strings.logsAreEmpty}
+      </p>
+    );
   }
   return <Grid {...props} />;
 }
