@@ -18,7 +18,6 @@ export interface Moment {
 /** Events looked at, back from the playhead, before the start of the run is told of instead. */
 const MOST_LOOKED_AT = 4_000;
 const TOLD_IN_ORDER = 1_000;
-let worldsAsked = 0;
 
 /** A run is a pure function of its scenario, so the sentence of one of its events never changes. */
 const told = new WeakMap<Scenario, Map<EventId, string | undefined>>();
@@ -28,10 +27,12 @@ export function momentAt(simulation: Simulation, at: TrueTime): Moment | undefin
   const { trace } = simulation;
   const last = trace.countAt(at) - 1;
   for (let event = last; event >= 0 && event > last - MOST_LOOKED_AT; event -= 1) {
-    const asked = worldsAsked;
-    const text = sentenceOf(simulation, event);
+    let replays = false;
+    const text = sentenceOf(simulation, event, () => {
+      replays = true;
+    });
     // A run is replayed forwards only: where routine events ask for their worlds, those before are told in their order.
-    if (text === undefined && asked !== worldsAsked)
+    if (text === undefined && replays)
       for (let id = Math.max(0, event - TOLD_IN_ORDER); id < event; id += 1) sentenceOf(simulation, id);
     if (text !== undefined) return { event, at: trace.at(event), text };
   }
@@ -52,20 +53,20 @@ export function momentFrom(simulation: Simulation, at: TrueTime, direction: 1 | 
 }
 
 /** The event as a sentence of the moment; undefined: it is routine. */
-export function sentenceOf(simulation: Simulation, event: EventId): string | undefined {
+export function sentenceOf(simulation: Simulation, event: EventId, onReplay?: () => void): string | undefined {
   const { scenario } = simulation;
   const known = told.get(scenario) ?? new Map<EventId, string | undefined>();
   told.set(scenario, known);
-  if (!known.has(event)) known.set(event, tell(simulation, event));
+  if (!known.has(event)) known.set(event, tell(simulation, event, onReplay));
   return known.get(event);
 }
 
-function tell(simulation: Simulation, id: EventId): string | undefined {
+function tell(simulation: Simulation, id: EventId, onReplay?: () => void): string | undefined {
   const { trace, scenario, protocol } = simulation;
   if (isTransportStep(trace, id)) return undefined;
   const event = trace.seen(id);
   const world = () => {
-    worldsAsked += 1;
+    onReplay?.();
     return worldAt(simulation, event.at);
   };
   return protocol.tell?.(event, world) ?? tellWorld(event, scenario) ?? step(event, protocol);

@@ -10,8 +10,7 @@ export function setOption(id: string, value: OptionValue, fallback: OptionValue)
 /** A process's own value of an option; the same as everybody's is none of its own. */
 export function setProcessOption(process: ProcessId, id: string, value: OptionValue, common: OptionValue): Edit {
   return (scenario) => {
-    const { [id]: _, ...others } = scenario.processOptions[process] ?? {};
-    const own: Options = JSON.stringify(value) === JSON.stringify(common) ? others : { ...others, [id]: value };
+    const own = withOption(scenario.processOptions[process] ?? {}, id, value, common);
     const { [process]: __, ...rest } = scenario.processOptions;
     return { ...scenario, processOptions: Object.keys(own).length === 0 ? rest : { ...rest, [process]: own } };
   };
