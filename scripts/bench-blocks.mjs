@@ -5,12 +5,14 @@ import { runnerImport } from 'vite';
 const TEN_MINUTES = '#v1/raft_processes=9_duration=600s;@100ms..600s_every=100ms_C1_write_x';
 const ONE_MINUTE = '#v1/raft_duration=60s;@100ms..60s_every=100ms_C1_write_x;@30s..30.5s_partition_S1,S2/S3,S4,S5';
 const EDITS = 60;
+/** Presses that bring ten minutes into view. */
+const ZOOMS = 16;
 /** Two frames of a screen of 60 Hz, and what its clock is off by, ms. */
 const TWO_FRAMES_MS = 34;
 
 /** Every run of the gallery is opened and played, one after the other. */
 export async function galleryBlocks(browser, home, say) {
-  const protocols = JSON.parse(execFileSync('node', ['scripts/run.mjs', 'src/cli/list.ts'], { encoding: 'utf8' }));
+  const protocols = printedBy('src/cli/list.ts');
   const page = await watched(browser, home);
   await page.waitForTimeout(3000);
   sayBlocks(say, 'first visit', await blocks(page));
@@ -32,18 +34,30 @@ export async function galleryBlocks(browser, home, say) {
   await page.close();
 }
 
-/** Each is applied as text while the first run plays, sent to its end, seen whole, edited and brought back. */
 export async function hardBlocks(browser, home, say) {
   const { module } = await runnerImport(new URL('hard-runs.ts', import.meta.url).pathname);
-  for (const [name, text] of Object.entries(module.HARD)) {
+  await blocksOf(module.HARD, browser, home, say);
+}
+
+export async function longBlocks(browser, home, say) {
+  await blocksOf(printedBy('scripts/long-runs.ts'), browser, home, say);
+}
+
+function printedBy(entry) {
+  return JSON.parse(execFileSync('node', ['scripts/run.mjs', entry], { encoding: 'utf8' }));
+}
+
+/** Each is applied as text while the first run plays, sent to its end, seen whole, edited and brought back. */
+async function blocksOf(texts, browser, home, say) {
+  for (const [name, text] of Object.entries(texts)) {
     const page = await watched(browser, home);
     await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
     await page.getByLabel('Scenario as text').evaluate(paste, text);
     await page.waitForTimeout(1000);
     await blocks(page);
-    for (const button of ['Apply', 'To the end', 'Zoom out', 'Another seed', 'Undo']) {
+    for (const button of ['Apply', 'To the end', ...Array(ZOOMS).fill('Zoom out'), 'Another seed', 'Undo']) {
       if (!(await press(page, button))) throw new Error(`${name}: no button "${button}"`);
-      await page.waitForTimeout(2500);
+      await page.waitForTimeout(button === 'Zoom out' ? 150 : 2500);
     }
     sayBlocks(say, name, await blocks(page));
     await page.close();

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
-import { galleryBlocks, hardBlocks, undoMemory, whileComputing, whileDragging } from './bench-blocks.mjs';
+import { galleryBlocks, hardBlocks, longBlocks, undoMemory, whileComputing, whileDragging } from './bench-blocks.mjs';
 import { whilePlaying } from './bench-playing.mjs';
 import { whileTyping } from './bench-typing.mjs';
 
@@ -27,6 +27,7 @@ const PARTS = new Map([
   ['computing', whileComputing],
   ['gallery', galleryBlocks],
   ['hard', hardBlocks],
+  ['long', longBlocks],
   ['undo', undoMemory],
 ]);
 const asked = process.argv.length > 2 ? process.argv.slice(2) : [...PARTS.keys()].filter((name) => name !== 'undo');

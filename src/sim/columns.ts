@@ -73,6 +73,11 @@ class Words {
     return this.all.push(word) - 1;
   }
 
+  /** −1: no event of the chunk has it. */
+  find(word: string): number {
+    return this.numbers.get(word) ?? -1;
+  }
+
   get(number: number): string {
     return this.all[number] as string; // every number was given by `numberOf`
   }

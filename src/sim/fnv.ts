@@ -15,7 +15,7 @@ export class Fnv64 {
       low = (low ^ text.charCodeAt(index)) >>> 0;
       const product = low * PRIME_LOW;
       const carry = Math.floor(product / HALF);
-      high = (high * PRIME_LOW + carry + low * 256) % HALF;
+      high = (Math.imul(high, PRIME_LOW) + carry + (low << 8)) >>> 0;
       low = product >>> 0;
     }
     this.high = high;

@@ -34,14 +34,26 @@ export class GrowingOperations {
 
 function readCall(trace: Calls, id: EventId, operations: Operation[]): void {
   const index = trace.subject(id);
-  if (trace.kind(id) === 'invoke') {
-    const asked = trace.extra(id) as OperationInput;
-    const client = trace.lanes[trace.lane(id)] as string;
-    operations[index] = { client, ...asked, invoke: trace.at(id), return: null, result: null, status: 'unknown' };
-  } else {
-    const answer = trace.extra(id) as Answer;
-    operations[index] = { ...(operations[index] as Operation), return: trace.at(id), ...answer };
-  }
+  operations[index] =
+    trace.kind(id) === 'invoke' ? invoked(trace, id) : answered(operations[index] as Operation, trace, id);
+}
+
+/** The operation that this `invoke` begins, as long as it has no answer. */
+export function invoked(trace: Calls, id: EventId): Operation {
+  const client = trace.lanes[trace.lane(id)] as string;
+  return {
+    client,
+    ...(trace.extra(id) as OperationInput),
+    invoke: trace.at(id),
+    return: null,
+    result: null,
+    status: 'unknown',
+  };
+}
+
+/** The same after this `respond`. */
+export function answered(operation: Operation, trace: Calls, id: EventId): Operation {
+  return { ...operation, return: trace.at(id), ...(trace.extra(id) as Answer) };
 }
 
 /** What operation `index`, invoked by the event `invoke`, was answered; undefined: nothing. */

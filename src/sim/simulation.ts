@@ -33,6 +33,9 @@ const KEYFRAMES_OF_LONG = 256;
 /** …but no further than this much work, which a seek still does again within a frame. */
 const MOST_KEYFRAME_WORK = 3072;
 
+/** …nor than took this long, where steps are costly or the machine is slow, real ms. */
+const MOST_KEYFRAME_MS = 12;
+
 /** A keyframe copies the messages in flight: where these are many, one for each so many of them. */
 const FLIGHTS_A_WORK = 8;
 
@@ -52,6 +55,8 @@ export interface Simulation {
 interface Mark {
   readonly keyframe: Keyframe;
   readonly findings: Findings;
+  /** Real ms that the run took from here on, as far as anybody has told. */
+  tookMs?: number;
 }
 
 /** What a simulation keeps out of sight. */
@@ -154,6 +159,13 @@ export function advance(simulation: Simulation, until: TrueTime, budget = Number
   });
 }
 
+/** Tells how long the slice from `before` to `after` took. Like `spacing`, it moves keyframes and changes nothing that can be seen. */
+export function noteTime(before: Simulation, after: Simulation, ms: number): void {
+  const { marks, markCount } = engineOf(after);
+  const mark = marks[markCount - 1] as Mark; // there is always one
+  if (markCount === engineOf(before).markCount) mark.tookMs = (mark.tookMs ?? 0) + ms;
+}
+
 /** The whole run. */
 export function runToEnd(scenario: Scenario, protocol: ProtocolDefinition): Simulation {
   return advance(begin(scenario, protocol), scenario.duration);
@@ -176,7 +188,7 @@ export function amend(simulation: Simulation, scenario: Scenario): Simulation {
   restoreClocks(state, before);
   const amended = handle(state, writer.done(), keyframe.progress.now - 1, 'running', {
     ...engine,
-    marks: engine.marks.slice(0, kept + 1),
+    marks: [...engine.marks.slice(0, kept), { keyframe, findings }],
     markCount: kept + 1,
     findings,
     live: { state, steps: state.steps },
@@ -230,7 +242,9 @@ function workOf({ events, steps, effort }: Readonly<Progress>): number {
 
 /** The work after which the next keyframe is taken. */
 function markDue(marks: readonly Mark[], spacing: number): number {
-  const { progress, inFlight } = (marks[marks.length - 1] as Mark).keyframe; // there is always one
+  const { keyframe, tookMs = 0 } = marks[marks.length - 1] as Mark; // there is always one
+  if (tookMs > MOST_KEYFRAME_MS) return 0;
+  const { progress, inFlight } = keyframe;
   const done = workOf(progress);
   const ofLong = Math.min(done / KEYFRAMES_OF_LONG, MOST_KEYFRAME_WORK);
   return done + Math.floor(Math.max(spacing, inFlight.length / FLIGHTS_A_WORK, ofLong));

@@ -290,6 +290,27 @@ export class Trace {
     return low;
   }
 
+  /** The first event of this kind in [first, end); `end`: there is none. Far quicker than asking each event. */
+  next(kind: EventKind, first: EventId, end: EventId = this.length): EventId {
+    for (let id = first; id < end; id = (id | MASK) + 1) {
+      const slot = this.chunk(id).kind.indexOf(KIND_NUMBER[kind], id & MASK);
+      if (slot >= 0) return Math.min((id & ~MASK) + slot, end);
+    }
+    return end;
+  }
+
+  /** The steps of this name in [first, end), found in the same way. */
+  steps(name: string, first: EventId = 0, end: EventId = this.length): EventId[] {
+    const found: EventId[] = [];
+    for (let start = first & ~MASK; start < end; start += MASK + 1) {
+      const { word, words } = this.chunk(start);
+      const number = words.find(name);
+      for (let slot = word.indexOf(number); slot >= 0 && start + slot < end; slot = word.indexOf(number, slot + 1))
+        if (start + slot >= first && this.kind(start + slot) === 'step') found.push(start + slot);
+    }
+    return found;
+  }
+
   /** Number of events on `lane` that ticked its logical clock. */
   tickCount(lane: number): number {
     return (this.store.ticks[lane] as IdTable).countBelow(this.length);

@@ -10,19 +10,28 @@ import type { Trace } from './trace.ts';
 import type { EventId } from './trace-event.ts';
 import { acknowledgementOf, carriesMessage, isSuperfluous, standingMessages } from './transport/describe.ts';
 import type { Flight, LinkState, ProcessState, World } from './world.ts';
+import { isDrawn } from './world.ts';
+
+/** Messages that are drawn, about: among more no eye and no hand finds one. */
+const MOST_DRAWN = 100;
 
 /** `events`: how many have happened. Most who ask want one process: links and messages are described when they are looked at. */
 export function describeWorld(state: SimulationState, trace: Trace, at: TrueTime, events: number): World {
   const then = pastState(state);
-  const messages = once(() => then.inFlight.toSorted((a, b) => a.sequence - b.sequence));
+  let drawnOneIn = 1;
+  while (then.inFlight.length > drawnOneIn * MOST_DRAWN) drawnOneIn *= 2;
+  const inOrder = (which: (message: MessageInFlight) => boolean) =>
+    then.inFlight.filter(which).sort((a, b) => a.sequence - b.sequence);
+  const described = (message: MessageInFlight) => flightOf(then, message);
   const links = once(() => linkStates(then));
-  const flights = once(() =>
-    messages()
-      .filter(carriesMessage)
-      .map((message) => flightOf(then, message)),
+  const flights = once(() => inOrder(carriesMessage).map(described));
+  const drawnFlights = once(() =>
+    inOrder((one) => carriesMessage(one) && isDrawn(one.send, drawnOneIn)).map(described),
   );
   const undelivered = once(() => standingMessages(then));
-  const acknowledgements = once(() => messages().flatMap((message) => acknowledgementOf(then, message)));
+  const acknowledgements = once(() =>
+    inOrder((one) => !carriesMessage(one)).flatMap((message) => acknowledgementOf(then, message)),
+  );
   return {
     at,
     events,
@@ -33,6 +42,10 @@ export function describeWorld(state: SimulationState, trace: Trace, at: TrueTime
     get flights() {
       return flights();
     },
+    get drawnFlights() {
+      return drawnFlights();
+    },
+    drawnOneIn,
     get undelivered() {
       return undelivered();
     },
@@ -53,6 +66,7 @@ function once<Value extends object>(make: () => Value): () => Value {
 function processState(state: PastState, record: Readonly<ProcessRecord>, trace: Trace, at: TrueTime): ProcessState {
   const { id, lane, status, snapshot, lastEvent, snapshotBefore, clock } = record;
   const last = lastTick(trace, lane, state.events);
+  const inbox = once(() => [...record.inbox].filter(carriesMessage).map((message) => flightOf(state, message)));
   return {
     id,
     lane,
@@ -66,7 +80,9 @@ function processState(state: PastState, record: Readonly<ProcessRecord>, trace: 
     timers: record.timers.map(({ name, setAt, dueAt }) => ({ name, setAt, dueAt })),
     lamport: last < 0 ? 0 : trace.lamport(last),
     vector: trace.lanes.map((_, other) => (last < 0 ? 0 : trace.vector(last, other))),
-    inbox: [...record.inbox].filter(carriesMessage).map((message) => flightOf(state, message)),
+    get inbox() {
+      return inbox();
+    },
   };
 }
 

@@ -92,8 +92,20 @@ export interface World {
   readonly links: readonly LinkState[];
   /** On the wire: of reliable links every copy. */
   readonly flights: readonly Flight[];
+  /** As many of `flights` as a drawing can tell apart, each of them for its whole way. */
+  readonly drawnFlights: readonly Flight[];
+  /** Of so many messages one is drawn: `isDrawn` says which. */
+  readonly drawnOneIn: number;
   /** Of reliable links: messages that no process has yet and of which no copy is on the wire. */
   readonly undelivered: readonly Flight[];
   /** Of reliable links: what acknowledges, on the wire. */
   readonly acknowledgements: readonly Acknowledgement[];
+}
+
+/** Odd, so that numbers that follow each other are far apart. */
+const SCATTER = 0x9e3779b1;
+
+/** Decided by the event that sent it: what is drawn among many is drawn among fewer too. */
+export function isDrawn(send: EventId, oneIn: number): boolean {
+  return Math.imul(send, SCATTER) >>> 0 < 2 ** 32 / oneIn;
 }

@@ -1,6 +1,6 @@
 /** Computing a run without holding up the page: in slices as small as what happens in them is costly. */
 import type { TrueTime } from '../sim/scenario.ts';
-import { advance, type Simulation } from '../sim/simulation.ts';
+import { advance, noteTime, type Simulation } from '../sim/simulation.ts';
 
 /** Work of the first slice: little enough for the costliest steps. */
 const FIRST_SLICE = 32;
@@ -25,8 +25,9 @@ export function advanceFor(
   for (let before = start; ; ) {
     const further = advance(known, until, work);
     if (further === known) return known;
-    known = further;
     const after = now();
+    noteTime(known, further, after - before);
+    known = further;
     const left = ms - (after - start);
     if (left <= 0) return known;
     work = nextSlice(work, after - before, left * SHARE);

@@ -3,6 +3,9 @@
 /** A task that has drawn for this long leaves the next part to another one, real ms. */
 const TURN_MS = 6;
 
+/** After a turn longer than a frame the next waits as long: else one frame would lay out and paint them all, real ms. */
+const FRAME_MS = 16;
+
 /** `draw` runs a change and draws what follows from it before it returns. */
 export function createTurns(draw: (change: () => void) => void) {
   const waiting = new Set<() => void>();
@@ -17,8 +20,9 @@ export function createTurns(draw: (change: () => void) => void) {
         if (performance.now() - start > TURN_MS) break;
       }
     } finally {
-      spentMs += performance.now() - start;
-      timer = waiting.size > 0 ? setTimeout(drawSome) : undefined;
+      const tookMs = performance.now() - start;
+      spentMs += tookMs;
+      timer = waiting.size > 0 ? setTimeout(drawSome, tookMs > FRAME_MS ? FRAME_MS : 0) : undefined;
     }
   };
   return {

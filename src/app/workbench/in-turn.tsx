@@ -23,10 +23,12 @@ export function InTurn({ children }: { readonly children: ReactNode }) {
       setDrawn(true);
     };
     turns.ask(show);
-    const stop = session.subscribe(({ opening, held }) => {
+    const stop = session.subscribe(({ opening, held, simulation }) => {
       const before = seen.getState();
       const isPrompt = touched === seen || (seenNow().still === before.still && !turns.has(show));
-      if (isPrompt && opening === before.state.opening) show();
+      const isSameRun =
+        opening === before.state.opening && simulation.protocol.id === before.state.simulation.protocol.id;
+      if (isPrompt && isSameRun) show();
       else turns.ask(show, held && DRAGGING_MS);
     });
     return () => {

@@ -1,6 +1,6 @@
 /** What is claimed of the algorithm, and what the run says to it. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/claims.ts';
 import { timeText } from '../../base/words.ts';
@@ -159,12 +159,16 @@ function messageOf({ message, type, at }: Verdict, standing: Standing, whole: bo
   return type === 'liveness' ? strings.happened(when) : whole ? strings.held : strings.holdsSoFar;
 }
 
+/** Situations that are listed at first, and with each press. */
+const BATCH = 30;
+
 function Situations({
   matches,
   protocol,
   onSeek,
   onSelectEvent,
 }: Pick<ClaimsPanelProps, 'matches' | 'protocol' | 'onSeek' | 'onSelectEvent'>) {
+  const [listed, setListed] = useState(BATCH);
   if (matches.length === 0) return null;
   const titleOf = (id: string) => protocol.situations.find((situation) => situation.id === id)?.title ?? id;
   return (
@@ -172,7 +176,7 @@ function Situations({
       <h3 className={controls.heading}>{strings.foundInThisRun}</h3>
       <p className={`${controls.hint} ${styles.hint}`}>{strings.interestingMoments}</p>
       <ul className={controls.prompts}>
-        {matches.map(({ situation, at, events }) => (
+        {matches.slice(0, listed).map(({ situation, at, events }) => (
           <li key={`${situation}${at}${events[0] ?? ''}`}>
             <button
               type="button"
@@ -187,6 +191,17 @@ function Situations({
             </button>
           </li>
         ))}
+        {matches.length > listed && (
+          <li>
+            <button
+              type="button"
+              className={`${controls.button} ${styles.event} ${styles.chip}`}
+              onClick={() => setListed(listed + BATCH)}
+            >
+              +{matches.length - listed} …
+            </button>
+          </li>
+        )}
       </ul>
     </section>
   );

@@ -47,7 +47,7 @@ function Grid({ rows, label = strings.logs, termName = 'term' }: LogGridProps) {
   const count = longest + AFTER;
   const room = Math.max(0, (size?.width ?? 0) - NAMES);
   const { scroller, scroll, following, setFollowing, onScroll } = useEnd(count, room);
-  const columns = columnsInView(scroll, room, CELL, count);
+  const columns = columnsInView(scroll, room, CELL, count, following ? 1 : undefined);
   const changed = useChanged(rows, columns);
   const share = ((size?.height ?? 0) - HEADER - FOOT) / rows.length;
   const height = Math.max(ROW.least, Math.min(ROW.most, share));
@@ -107,12 +107,13 @@ function useEnd(count: number, room: number) {
   const scroller = useRef<HTMLDivElement>(null);
   const [scroll, setScroll] = useState(0);
   const [following, setFollowing] = useState(true);
+  // A whole number of columns, so that none is cut in half at the names.
+  const end = Math.floor(Math.max(0, count * CELL - room) / CELL) * CELL;
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || !following || room <= 0) return;
-    // A whole number of columns, so that none is cut in half at the names.
-    element.scrollLeft = Math.floor(Math.max(0, count * CELL - room) / CELL) * CELL;
-  }, [following, count, room]);
+    element.scrollLeft = end;
+  }, [following, end, room]);
 
   const onScroll = () => {
     const element = scroller.current;
@@ -120,7 +121,7 @@ function useEnd(count: number, room: number) {
     setScroll(element.scrollLeft);
     setFollowing(element.scrollLeft + element.clientWidth >= element.scrollWidth - CELL);
   };
-  return { scroller, scroll, following, setFollowing, onScroll };
+  return { scroller, scroll: following ? end : scroll, following, setFollowing, onScroll };
 }
 
 /** Arrows scroll the grid while it has the focus; elsewhere they step through the run. */

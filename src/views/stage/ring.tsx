@@ -1,10 +1,12 @@
 /** Processes on a ring, links between them, messages under way: the world at one moment. */
+
 import { useId, useMemo, useRef } from 'react';
 import * as strings from '#strings/stage.ts';
 import type { Selection, Target } from '../../model/selection.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { Flight, World } from '../../sim/world.ts';
+import { isDrawn } from '../../sim/world.ts';
 import { fetchOnce, lazy } from '../ui/lazy.tsx';
 import type { Playhead } from '../ui/motion.ts';
 import { anchorOf } from '../ui/on-screen.ts';
@@ -28,7 +30,7 @@ import {
   type SceneProtocol,
   shareGone,
 } from './scene.ts';
-import { acknowledgementView, foldedFlights, foldedLosses, recentlyAstray, thinned } from './segments.ts';
+import { acknowledgementView, foldedFlights, foldedLosses, recentlyAstray } from './segments.ts';
 import styles from './stage.module.css';
 import { useOnStage } from './use-on-stage.ts';
 import { useRoving } from './use-roving.ts';
@@ -71,7 +73,9 @@ export function Ring(props: RingProps) {
     share: inSteps(shareGone(view.flight, at), reducedMotion),
   });
   const flights = flightsOf(props, layout).map((view) => place(view, world.at));
-  const acknowledgements = segments ? world.acknowledgements.map(acknowledgementView) : [];
+  const acknowledgements = segments
+    ? world.acknowledgements.filter(({ segment }) => isDrawn(segment, world.drawnOneIn)).map(acknowledgementView)
+    : [];
   const stage = useOnStage({ layout, links, flights, playhead, place });
 
   const { stroke, hover, handlers } = useStagePointer(svg, stage, props);
@@ -175,10 +179,10 @@ function Hatch({ id }: { readonly id: string }) {
 }
 
 function flightsOf({ world, protocol, upcoming = [], segments }: RingProps, layout: RingLayout) {
-  const shown = thinned([
-    ...(segments ? world.flights.map((flight) => ({ flight, behind: 0 })) : foldedFlights(world)),
-    ...upcoming.map((flight) => ({ flight, behind: 0 })),
-  ]);
+  const shown = [
+    ...(segments ? world.drawnFlights.map((flight) => ({ flight, behind: 0 })) : foldedFlights(world)),
+    ...upcoming.filter(({ send }) => isDrawn(send, world.drawnOneIn)).map((flight) => ({ flight, behind: 0 })),
+  ];
   const views = shown.map(({ flight, behind }) => flightView(flight, protocol, world.at, behind));
   return withPills(views, layout);
 }

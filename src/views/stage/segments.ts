@@ -12,28 +12,15 @@ export interface Shown {
 }
 
 /** Segments folded away: each message once, from its send to the moment its process gets it. */
-export function foldedFlights({ flights, undelivered: standing }: World): readonly Shown[] {
+export function foldedFlights({ drawnFlights, undelivered: standing }: World): readonly Shown[] {
   const best = new Map<number, Flight>();
-  for (const flight of flights) {
+  for (const flight of drawnFlights) {
     if (flight.superfluous === true) continue;
     const known = best.get(flight.send);
     if (known === undefined || (known.loss !== undefined && flight.loss === undefined)) best.set(flight.send, flight);
   }
   return [...[...best.values()].map((flight) => ({ flight, behind: 0 })), ...queues(standing)];
 }
-
-/** Messages that are drawn, about: among more no eye and no hand finds one. */
-const MOST_DRAWN = 100;
-
-/** As many as can be told apart, each of them for its whole way: which ones is decided by what they are, not by how many are there. */
-export function thinned(shown: readonly Shown[]): readonly Shown[] {
-  let step = 1;
-  while (shown.length > step * MOST_DRAWN) step *= 2;
-  return step === 1 ? shown : shown.filter(({ flight }) => Math.imul(flight.send, SCATTER) >>> 0 < 2 ** 32 / step);
-}
-
-/** Odd, so that numbers that follow each other are far apart. */
-const SCATTER = 0x9e3779b1;
 
 /** Of those that stand at one place the first. */
 function queues(standing: readonly Flight[]): readonly Shown[] {

@@ -1,6 +1,7 @@
 /** Which words stand above the bands, and where: each stays in view as long as its span does, and none touches another. */
 
 import * as strings from '#strings/timeline.ts';
+import type { TimeSpan } from '../../model/time-span.ts';
 import type { Tone } from '../../sim/protocol.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
@@ -23,8 +24,8 @@ export interface BandLabel {
 const ADVANCE = 6.3;
 const SWATCH = 9;
 const GAP = 8;
-/** Spans looked at in one lane and view: more could not all be labelled. */
-const MOST = 400;
+/** Where roles change more often than this in view, all lanes together, their words keep further apart. */
+const MOST = 150;
 
 export function bandLabels(
   spans: LaneSpans,
@@ -40,13 +41,17 @@ export function bandLabels(
     const span = spans.lanes[row.lane];
     if (row.client || span === undefined) continue;
     const until = Math.min(view.to, reached);
-    const roles = spansIn(span.roles, view.from, until).slice(0, MOST);
-    const outages = spansIn(span.outages, view.from, until).slice(0, MOST);
+    const hasRoom = ({ from, to }: TimeSpan) => (to - from) * scale.rate >= ADVANCE;
+    const roles = spansIn(span.roles, view.from, until).filter(hasRoom);
+    const outages = spansIn(span.outages, view.from, until).filter(hasRoom);
+    const share = MOST / rows.rows.length;
+    const gap = roles.length > share ? scale.width / share : GAP;
     const taken: [number, number][] = [];
     const add = (label: BandLabel | undefined, room: number) => {
       if (label === undefined) return;
       const end = label.x + widthOf(label);
-      if (end - label.x > room || taken.some(([from, to]) => label.x < to + GAP && end + GAP > from)) return;
+      const apart = label.tone === 'leading' || label.tone === 'outage' ? GAP : gap;
+      if (end - label.x > room || taken.some(([from, to]) => label.x < to + apart && end + apart > from)) return;
       taken.push([label.x, end]);
       labels.push(label);
     };

@@ -88,7 +88,7 @@ function flightsOf({ trace, rows, scale, reached }: Plane, { only }: Change) {
   const taken = new Set<string>();
   const plane = { trace, rows, window: { from: -scale.origin / scale.rate, to: 0 }, rate: scale.rate, reached };
   eachFlight(trace, shown(scale), reached, (send, end, ending) => {
-    if (only[send] !== 1 && only[end] !== 1) return;
+    if (taken.size > MOST_ARROWS || (only[send] !== 1 && only[end] !== 1)) return;
     const ends = arrowEnds(plane, send, end, ending);
     if (ends === undefined) return;
     const { x1, y1, x2, y2 } = ends;

@@ -78,6 +78,8 @@ function fillArrows(
 ): void {
   const plane = { trace, rows, window: { from: -scale.origin / scale.rate, to: 0 }, rate: scale.rate, reached };
   const limit = 4 * MOST;
+  // Among so many no arrow of the cone could be followed.
+  if (trace.countAt(scale.window.to) - firstFrom(trace, scale.window.from) > 50 * MOST) return;
   eachFlight(trace, shown(scale), reached, (send, end, ending) => {
     const start = placeIn(trace, cone, send);
     if (start === 'elsewhere') return;

@@ -4,9 +4,10 @@ import type { MessageKind, Tone } from '../../sim/protocol.ts';
 import type { Ends } from './arrow-ends.ts';
 import type { Rows } from './rows.ts';
 
-/** Many messages in one 2-px column between two neighbouring lanes. */
+/** Many messages in one 2-px column, or in several alike side by side, between two neighbouring lanes. */
 export interface Column {
   readonly x: number;
+  readonly width: number;
   readonly y1: number;
   readonly y2: number;
   readonly tone: Tone;
@@ -16,6 +17,8 @@ export interface Column {
 
 /** Width of a column, px. */
 export const COLUMN = 2;
+/** Width of a ×, px. */
+const CROSS = 7;
 /** A flight narrower than this is upright to the eye and joins a column, px. */
 const UPRIGHT = 3;
 /** Messages in one column at which it is drawn at full strength. */
@@ -38,7 +41,9 @@ export class Crowd {
   private readonly width: number;
   private readonly gaps: number;
   private readonly counts: Uint16Array;
+  /** Those that end in one column: messages come in order of their ends. */
   private readonly lines = new Set<number>();
+  private linesEnd = 0;
   private readonly crosses = new Set<number>();
 
   constructor(rows: Rows, width: number) {
@@ -48,9 +53,9 @@ export class Crowd {
     this.counts = new Uint16Array(TONES.length * this.gaps * this.width);
   }
 
-  /** Whether a × is already drawn in this column at this height. */
+  /** Whether a × is already drawn here. */
   seenLoss(x: number, y: number): boolean {
-    return !isNew(this.crosses, Math.round(x / COLUMN) * 4096 + Math.round(y));
+    return !isNew(this.crosses, Math.round(x / CROSS) * 4096 + Math.round(y / CROSS));
   }
 
   /** Whether the message need not be drawn as a line of its own. */
@@ -59,7 +64,10 @@ export class Crowd {
     if (x2 - x1 >= UPRIGHT) {
       const look = (message.form === 'reply' ? 2 : 0) + (message.lost ? 1 : 0);
       const line = ((from * this.rows.rows.length + to) * 4 + look) * 65536 + Math.round(x1 / COLUMN) + 16384;
-      return !isNew(this.lines, line * 65536 + Math.round(x2 / COLUMN));
+      const end = Math.round(x2 / COLUMN);
+      if (end !== this.linesEnd) this.lines.clear();
+      this.linesEnd = end;
+      return !isNew(this.lines, line);
     }
     const column = Math.floor(x1 / COLUMN);
     if (column < 0 || column >= this.width) return true;
@@ -82,8 +90,11 @@ export class Crowd {
         for (let column = 0; column < this.width; column += 1) {
           const count = this.counts[start + column] ?? 0;
           if (count === 0) continue;
+          const x = column * COLUMN;
+          while (count >= FULL && column + 1 < this.width && (this.counts[start + column + 1] ?? 0) >= FULL)
+            column += 1;
           const weight = Math.min(0.16 + (0.42 * count) / FULL, 0.58);
-          columns.push({ x: column * COLUMN, y1: above.y + 4, y2: below.y - 4, tone, weight });
+          columns.push({ x, width: column * COLUMN - x + 1.5, y1: above.y + 4, y2: below.y - 4, tone, weight });
         }
       }
     });
@@ -103,11 +114,17 @@ export function thinned<Batch extends Arrows & { readonly crowded?: boolean }>(
   let ink = 0;
   for (const { lines } of batches)
     for (let at = 0; at < lines.length; at += 4)
-      ink += Math.max(Math.min(lines[at + 2] ?? 0, width) - Math.max(lines[at] ?? 0, 0), 0);
+      ink += Math.max(
+        Math.min(lines[at + 2] ?? 0, width) - Math.max(lines[at] ?? 0, 0),
+        Math.abs((lines[at + 3] ?? 0) - (lines[at + 1] ?? 0)) / 2,
+      );
   const step = Math.ceil(ink / (width * height * MOST_COVER));
   if (step <= 1) return batches;
-  const isKept = (_: number, index: number) => (index >> 2) % step === 0;
-  return batches.map((batch) => ({ ...batch, lines: batch.lines.filter(isKept), heads: [], crowded: true }));
+  return batches.map((batch) => {
+    const lines: number[] = [];
+    for (let at = 0; at < batch.lines.length; at += 4 * step) lines.push(...batch.lines.slice(at, at + 4));
+    return { ...batch, lines, heads: [], crowded: true };
+  });
 }
 
 function isNew(seen: Set<number>, key: number): boolean {

@@ -3,7 +3,7 @@ import type { TrueTime } from '../../sim/scenario.ts';
 import { type Tick, type TimeScale, ticksWithin, xOf } from '../ui/scale.ts';
 
 /** Half the width of the flag, px: it stays whole at the ends of the view. */
-const FLAG = 31;
+const FLAG = 36;
 
 /** Middle of the flag with the time, px; undefined: the playhead is out of view. */
 export function flagAt(cursor: TrueTime, scale: TimeScale): number | undefined {

@@ -1,36 +1,43 @@
 /** Messages as pairs of events: found by bisecting the trace, never by walking all of it. */
 
+import { atOnce } from '../../base/at-once.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
-import { firstFrom, sendOf, type Visit } from './endings.ts';
-import { eachMessage } from './messages.ts';
+import { firstFrom, type Pieces, sendOf, type Visit, walk } from './endings.ts';
+import { finalLosses } from './messages.ts';
 
 /** Calls `visit` for every message whose flight touches `window`, in order of their ends, those without one last. */
 export function eachFlight(trace: Trace, window: TimeSpan, reached: TrueTime, visit: Visit): void {
-  if (trace.streams) return eachMessage(trace, window, reached, visit);
-  const last = trace.countAt(window.to + trace.longestFlight);
-  for (let id = firstFrom(trace, window.from); id < last; id += 1) {
-    const kind = trace.kind(id);
-    if (kind !== 'receive' && kind !== 'lost') continue;
-    const send = sendOf(trace, id);
-    if (send >= 0 && trace.at(send) <= window.to) visit(send, id, kind === 'lost' ? 'lost' : 'arrived');
-  }
-  // Of a log from outside only messages that arrived are known.
-  if (!trace.timeless && window.to > reached - trace.longestFlight) eachFlying(trace, window, reached, visit);
+  atOnce(walkFlights(trace, window, reached, visit));
 }
 
-function eachFlying(trace: Trace, window: TimeSpan, reached: TrueTime, visit: Visit): void {
-  const first = firstFrom(trace, reached - trace.longestFlight);
-  const ended = new Set<EventId>();
-  for (let id = first; id < trace.length; id += 1) {
+export function* walkFlights(trace: Trace, window: TimeSpan, reached: TrueTime, visit: Visit): Pieces {
+  const first = firstFrom(trace, window.from);
+  const { longestFlight } = trace;
+  const sent = trace.countAt(window.to);
+  const youngest = firstFrom(trace, reached - longestFlight);
+  // On reliable links a message whose copy is lost in the window may be received this much later.
+  const last = trace.countAt(window.to + (trace.streams ? 2 : 1) * longestFlight);
+  const final = trace.streams && (yield* finalLosses(trace, Math.min(first, youngest), last, reached));
+  const isEnd = (id: EventId) => {
     const kind = trace.kind(id);
-    if (kind === 'receive' || kind === 'lost') ended.add(trace.cause(id));
-  }
-  for (let id = first; id < trace.length; id += 1) {
-    if (trace.kind(id) === 'send' && !ended.has(id) && trace.at(id) <= window.to) visit(id, -1, 'flying');
-  }
+    return kind === 'receive' || (kind === 'lost' && (final === false || final.has(id)));
+  };
+  yield* walk(first, last, (id) => {
+    const send = trace.cause(id) < sent && isEnd(id) ? sendOf(trace, id) : -1;
+    if (send >= 0) visit(send, id, trace.kind(id) === 'lost' ? 'lost' : 'arrived');
+  });
+  // Of a log from outside only messages that arrived are known.
+  if (trace.timeless || youngest >= sent) return;
+  const ended = new Uint8Array(sent - youngest);
+  yield* walk(youngest, trace.length, (id) => {
+    if (isEnd(id)) ended[trace.cause(id) - youngest] = 1;
+  });
+  yield* walk(youngest, sent, (id) => {
+    if (ended[id - youngest] === 0 && trace.kind(id) === 'send') visit(id, -1, 'flying');
+  });
 }
 
 /** More than this in view is drawn aggregated on a canvas: above it SVG no longer pans smoothly in software. */

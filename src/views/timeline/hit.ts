@@ -1,4 +1,5 @@
 /** What lies under a pointer, found by bisecting the trace; the DOM is not asked. */
+import { atOnce } from '../../base/at-once.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -7,7 +8,7 @@ import { arrowEnds, endsBetween } from './arrow-ends.ts';
 import { firstFrom } from './endings.ts';
 import { eachFlight } from './flights.ts';
 import { type Rows, rowAt } from './rows.ts';
-import { eachSegment } from './segments.ts';
+import { walkSegments } from './segments.ts';
 
 /** How near an event or an arrow counts as under the pointer, px; fingers get the larger one. */
 export const REACH = { fine: 8, coarse: 16 } as const;
@@ -73,13 +74,15 @@ function flightAt(field: Field, x: number, y: number, reach: number): Hit {
     best = { kind: 'flight', send, end };
   });
   if (segments !== true) return best;
-  eachSegment(trace, around, reached, (flight) => {
-    const ends = endsBetween(plane, flight);
-    const away = ends === undefined ? nearest : distanceTo(ends.x1, ends.y1, ends.x2, ends.y2, x, y);
-    if (away >= nearest) return;
-    nearest = away;
-    best = { kind: 'event', event: flight.start };
-  });
+  atOnce(
+    walkSegments(trace, around, reached, (flight) => {
+      const ends = endsBetween(plane, flight);
+      const away = ends === undefined ? nearest : distanceTo(ends.x1, ends.y1, ends.x2, ends.y2, x, y);
+      if (away >= nearest) return;
+      nearest = away;
+      best = { kind: 'event', event: flight.start };
+    }),
+  );
   return best;
 }
 

@@ -1,19 +1,18 @@
 /** Operations of clients: labelled boxes while they are few, bars where they are many. */
-import { memo } from 'react';
+import { memo, useMemo } from 'react';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import { classes } from '../ui/classes.ts';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
 import type { Tones } from '../ui/tones.ts';
-import { useGrown } from '../ui/use-grown.ts';
+
 import styles from './operations.module.css';
-import { grownCalls, type Interval, intervalsIn, type KnownCalls, outcomeText } from './operations.ts';
+import { callsOf, type Interval, intervalsIn, outcomeText } from './operations.ts';
 import type { Row, Rows } from './rows.ts';
 
 /** Boxes with words in one lane; above it bars, of which no two share two pixels. */
 const MOST_BOXES = 60;
-/** Looked at in one lane and view. */
-const MOST = 20_000;
+
 /** Boxes narrower than this say nothing, px. */
 const WORDS_FROM = 26;
 
@@ -37,11 +36,12 @@ export const OperationLayer = memo(function OperationLayer({
   reached,
 }: OperationLayerProps) {
   const view = shown(scale);
-  const calls = useGrown((before: KnownCalls | undefined) => grownCalls(trace, view.to, before)).byLane;
+  const calls = useMemo(() => callsOf(trace), [trace]);
+  const until = Math.min(view.to, reached);
   return rows.rows.map((row) => {
     const own = calls[row.lane];
     if (own === undefined) return null;
-    const found = intervalsIn(own, view.from, Math.min(view.to, reached), MOST);
+    const found = intervalsIn(own, view.from, until, MOST_BOXES + 1);
     const shape = (interval: Interval) => boxOf(interval, row, own.rows, scale, reached);
     return found.length <= MOST_BOXES ? (
       found.map((interval, index) => {
@@ -52,7 +52,13 @@ export const OperationLayer = memo(function OperationLayer({
         return <OperationBox key={interval.index} interval={interval} text={text} box={box} room={room} />;
       })
     ) : (
-      <Bars key={row.lane} found={found} shape={shape} row={row} width={scale.width} />
+      <Bars
+        key={row.lane}
+        found={intervalsIn(own, view.from, until, Infinity, 2 / scale.rate)}
+        shape={shape}
+        row={row}
+        width={scale.width}
+      />
     );
   });
 });
@@ -114,14 +120,11 @@ interface BarsProps {
 
 function Bars({ found, shape, row, width }: BarsProps) {
   const paths = { ok: '', fail: '', unknown: '' };
-  const last = new Map<string, number>();
+
   for (const interval of found) {
     const { status } = interval.operation;
     const box = shape(interval);
-    const key = `${status} ${interval.row}`;
-    // What went wrong is never left out; what went well is, where it would be painted over itself.
-    if (status === 'ok' && box.x + box.width < (last.get(key) ?? -Infinity) + 2) continue;
-    last.set(key, box.x + box.width);
+
     paths[status] +=
       `M${box.x.toFixed(1)},${(box.y - row.top).toFixed(1)}h${box.width.toFixed(1)}v${box.height}h${(-box.width).toFixed(1)}z`;
   }

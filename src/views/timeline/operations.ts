@@ -1,9 +1,10 @@
 /** Clients' operations as intervals on their lanes. */
 import * as strings from '#strings/timeline.ts';
 import { operationText } from '../../sim/operation-text.ts';
+import { answered, invoked } from '../../sim/operations.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
-import type { Operation } from '../../sim/trace-event.ts';
+import type { EventId, Operation } from '../../sim/trace-event.ts';
 
 export interface Interval {
   /** Index into the trace's operations. */
@@ -16,80 +17,76 @@ export interface Interval {
   readonly row: number;
 }
 
-/** One client's intervals in order of invocation, and for each the latest end so far, by which they are bisected. */
+/** One client's operations in order of invocation, as columns of numbers: only those in view become intervals. */
 export interface Calls {
-  readonly intervals: readonly Interval[];
-  readonly latest: readonly TrueTime[];
+  readonly trace: Trace;
+  readonly invokes: readonly EventId[];
+  /** By the index of the operation in the trace; 0: it has none. */
+  readonly responses: Int32Array;
+  readonly to: Float64Array;
+  readonly row: Uint8Array;
   readonly rows: number;
 }
 
 /** Intervals side by side in one lane; more share the last row. */
 const MOST_ROWS = 3;
 
-/** By lane; undefined on the lanes of servers. Intervals that are as they were `before` are not made again. */
-export function callsOf(trace: Trace, before: KnownCalls['byLane'] = []): readonly (Calls | undefined)[] {
-  const { operations, lanes, serverCount } = trace;
-  const byClient = new Map<string, number[]>(lanes.slice(serverCount).map((client) => [client, []]));
-  operations.forEach(({ client }, index) => void byClient.get(client)?.push(index));
-  return lanes.map((client, lane) => {
-    const own = byClient.get(client);
-    return own && stack(operations, own, before[lane]?.intervals ?? []);
-  });
-}
-
-export interface KnownCalls {
-  readonly trace: Trace;
-  readonly byLane: readonly (Calls | undefined)[];
-  /** All calls that began before this moment were there, and answered. */
-  readonly settled: TrueTime;
-}
-
-/** The same for a trace that has grown since, where all that began until `to` had ended already. */
-export function grownCalls(trace: Trace, to: TrueTime, before: KnownCalls | undefined): KnownCalls {
-  if (before?.trace === trace || (before !== undefined && to < before.settled && trace.continues(before.trace)))
-    return before;
-  const open = trace.operations.find((operation) => operation.return === null)?.invoke ?? Infinity;
-  const known = trace.length === 0 ? 0 : trace.at(trace.length - 1);
-  return { trace, byLane: callsOf(trace, before?.byLane), settled: Math.min(open, known) };
-}
-
-/** `own`: the indices of one client's operations. */
-function stack(operations: readonly Operation[], own: readonly number[], before: readonly Interval[]): Calls {
-  const intervals: Interval[] = [];
-  const latest: TrueTime[] = [];
-  const ends: TrueTime[] = [];
-  let end = 0;
-  own.forEach((index, place) => {
-    const operation = operations[index] as Operation; // the index was found there
-    // An answer that never came is drawn up to the client's next try: after that the client itself has given up.
-    const to = operation.return ?? operations[own[place + 1] ?? -1]?.invoke ?? Infinity;
-    let row = 0;
-    while (row < MOST_ROWS - 1 && (ends[row] ?? 0) > operation.invoke) row += 1;
-    ends[row] = Math.max(ends[row] ?? 0, to);
-    end = Math.max(end, to);
-    const known = before[place];
-    const stays = known?.operation === operation && known.to === to && known.row === row;
-    intervals.push(stays ? known : { index, operation, from: operation.invoke, to, row });
-    latest.push(end);
-  });
-  return { intervals, latest, rows: Math.max(ends.length, 1) };
-}
-
-/** The intervals that touch [from, to]; stops after `most`. */
-export function intervalsIn(calls: Calls, from: TrueTime, to: TrueTime, most: number): readonly Interval[] {
-  const { intervals, latest } = calls;
-  let low = 0;
-  let high = intervals.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((latest[middle] ?? 0) < from) low = middle + 1;
-    else high = middle;
+/** By lane; undefined on the lanes of servers. */
+export function callsOf(trace: Trace): readonly (Calls | undefined)[] {
+  const calls = trace.calls();
+  const invokes = trace.lanes.map((): EventId[] => []);
+  const responses = new Int32Array(calls.length);
+  for (const id of calls) {
+    if (trace.kind(id) === 'invoke') invokes[trace.lane(id)]?.push(id);
+    else responses[trace.subject(id)] = id;
   }
+  return invokes.map((own, lane) => (lane < trace.serverCount ? undefined : stack(trace, own, responses)));
+}
+
+function stack(trace: Trace, invokes: readonly EventId[], responses: Int32Array): Calls {
+  const to = new Float64Array(invokes.length);
+  const row = new Uint8Array(invokes.length);
+  const ends: TrueTime[] = [];
+  invokes.forEach((id, place) => {
+    // An answer that never came is drawn up to the client's next try: after that the client itself has given up.
+    const last = responses[trace.subject(id)] || invokes[place + 1];
+    const end = last === undefined ? Infinity : trace.at(last);
+    let free = 0;
+    while (free < MOST_ROWS - 1 && (ends[free] ?? 0) > trace.at(id)) free += 1;
+    ends[free] = Math.max(ends[free] ?? 0, end);
+    to[place] = end;
+    row[place] = free;
+  });
+  return { trace, invokes, responses, to, row, rows: Math.max(ends.length, 1) };
+}
+
+/**
+ * The intervals that touch [from, until]; stops after `most`. One that ends less than `apart` after the last of its row
+ * that went the same way is left out.
+ */
+export function intervalsIn(
+  calls: Calls,
+  from: TrueTime,
+  until: TrueTime,
+  most: number,
+  apart = -Infinity,
+): readonly Interval[] {
+  const { trace, invokes, responses } = calls;
   const found: Interval[] = [];
-  for (let at = low; at < intervals.length && found.length < most; at += 1) {
-    const interval = intervals[at] as Interval;
-    if (interval.from > to) break;
-    if (interval.to >= from) found.push(interval);
+  const ends: Record<Operation['status'], TrueTime[]> = { ok: [], fail: [], unknown: [] };
+  for (let place = 0; place < invokes.length && found.length < most; place += 1) {
+    const to = calls.to[place] ?? 0;
+    if (to < from) continue;
+    const id = invokes[place] ?? 0;
+    if (trace.at(id) > until) break;
+    const index = trace.subject(id);
+    const response = responses[index];
+    const row = calls.row[place] ?? 0;
+    const alike = ends[response ? (trace.extra(response) as Pick<Operation, 'status'>).status : 'unknown'];
+    if (to < (alike[row] ?? -Infinity) + apart) continue;
+    alike[row] = to;
+    const operation = response ? answered(invoked(trace, id), trace, response) : invoked(trace, id);
+    found.push({ index, operation, from: operation.invoke, to, row });
   }
   return found;
 }

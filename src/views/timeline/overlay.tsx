@@ -1,9 +1,11 @@
 /** What is laid over the picture for a moment: the light cone, what is selected, the path between two events, broken claims. */
+
 import { memo, useMemo } from 'react';
 import { type Arrows, addArrow, dotPath, headPath, linePath } from '../../marks/arrow.ts';
 import type { Selection } from '../../model/selection.ts';
 import { causalPath } from '../../sim/causal-path.ts';
 import { compare, lightCone } from '../../sim/causality.ts';
+import { findSend } from '../../sim/find-send.ts';
 import type { Verdict } from '../../sim/protocol.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
@@ -161,9 +163,11 @@ function ChosenMessage({ trace, rows, scale, reached, address, copy }: ChosenMes
   const arrows = useMemo(() => {
     const found: Arrows = { lines: [], heads: [] };
     const window = { from: -scale.origin / scale.rate, to: 0 };
-    eachFlight(trace, scale.window, reached, (send, end, ending) => {
+    const sent = findSend(trace, address);
+    if (sent === undefined) return found;
+    eachFlight(trace, { from: trace.at(sent), to: trace.at(sent) }, reached, (send, end, ending) => {
       const other = !trace.streams && end >= 0 && Math.max(trace.copy(end), 1) !== Math.max(copy, 1);
-      if (trace.address(send) !== address || other) return;
+      if (send !== sent || other) return;
       const ends = arrowEnds({ trace, rows, window, rate: scale.rate, reached }, send, end, ending);
       if (ends !== undefined) addArrow(found, ends.x1, ends.y1, ends.x2, ends.y2, ending === 'arrived' ? 9 : 0);
     });

@@ -72,10 +72,13 @@ function paintBands(pen: Pen, picture: Picture, palette: Palette): void {
 }
 
 function paintColumns(pen: Pen, picture: Picture, palette: Palette): void {
+  let last: Picture['columns'][number] | undefined;
   for (const column of picture.columns) {
-    pen.globalAlpha = column.weight;
-    pen.fillStyle = palette.tone[column.tone];
-    pen.fillRect(column.x, column.y1, 1.5, column.y2 - column.y1);
+    // A colour is parsed each time that it is set.
+    if (column.tone !== last?.tone) pen.fillStyle = palette.tone[column.tone];
+    if (column.weight !== last?.weight) pen.globalAlpha = column.weight;
+    last = column;
+    pen.fillRect(column.x, column.y1, column.width, column.y2 - column.y1);
   }
   pen.globalAlpha = 1;
 }
@@ -198,6 +201,9 @@ function paintCrosses(pen: Pen, points: readonly number[], arm: number, colour: 
     pen.lineTo(x + arm, y + arm);
     pen.moveTo(x - arm, y + arm);
     pen.lineTo(x + arm, y - arm);
+    if (at % BATCH > 0) continue;
+    pen.stroke();
+    pen.beginPath();
   }
   pen.stroke();
 }

@@ -1,4 +1,5 @@
 /** Keeps one picture, wider than the view, and moves it while the view pans inside it; redraws only when it must. */
+
 import { memo, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { TimeSpan } from '../../model/time-span.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
@@ -10,9 +11,10 @@ import type { Tones } from '../ui/tones.ts';
 import { isDense } from './flights.ts';
 import type { LaneSpans } from './lane-spans.ts';
 import styles from './picture.module.css';
-import { type Picture, pictureOf } from './picture.ts';
+import type { Picture } from './picture.ts';
 import { PictureSvg } from './picture-svg.tsx';
 import type { Rows } from './rows.ts';
+import { usePicture } from './use-picture.ts';
 
 const PictureCanvas = lazy(async () => (await import('./picture-canvas.tsx')).PictureCanvas, Sketch);
 
@@ -63,21 +65,24 @@ export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps)
   const frame = useFrame(scale, duration, dense);
   const reached = known > frame.window.to + trace.longestFlight ? Infinity : known;
   const run = useDrawn({ trace, spans, reached, longest: trace.longestFlight }, frame.window);
-  const picture = useMemo(
-    () => pictureOf({ ...run, rows, tones, window: frame.window, rate: frame.rate, dense, segments }),
+  const wanted = useMemo(
+    () => ({ ...run, rows, tones, window: frame.window, rate: frame.rate, dense, segments }),
     [run, rows, tones, frame, dense, segments],
   );
-  const stretch = scale.rate / frame.rate;
-  const transform = `translateX(${xOf(scale, frame.window.from)}px)${stretch === 1 ? '' : ` scaleX(${stretch})`}`;
+  const made = usePicture(wanted);
+  if (made === undefined) return null;
+  const { picture, input } = made;
+  const stretch = scale.rate / input.rate;
+  const transform = `translateX(${xOf(scale, input.window.from)}px)${stretch === 1 ? '' : ` scaleX(${stretch})`}`;
   return (
     <div
       className={classes(styles.pictureLayer, faded && styles.faded)}
       style={{ transform, width: picture.width, height: rows.height }}
-      data-picture={dense ? 'canvas' : 'svg'}
+      data-picture={input.dense ? 'canvas' : 'svg'}
       data-arrows={picture.arrows}
       aria-hidden="true"
     >
-      {dense ? <PictureCanvas picture={picture} theme={theme} /> : <PictureSvg picture={picture} />}
+      {input.dense ? <PictureCanvas picture={picture} theme={theme} /> : <PictureSvg picture={picture} />}
     </div>
   );
 });

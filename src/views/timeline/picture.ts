@@ -2,6 +2,8 @@
  * The heavy part of the diagram as plain numbers: bands, outages, arrows, losses, small marks.
  * SVG and canvas draw the same picture. It is wider than the view, so that panning only moves it.
  */
+
+import { atOnce } from '../../base/at-once.ts';
 import { type Arrows, addArrow } from '../../marks/arrow.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import { payloadOf } from '../../sim/payload.ts';
@@ -13,11 +15,11 @@ import { isTransportStep } from '../../sim/transport/steps.ts';
 import type { Tones } from '../ui/tones.ts';
 import { arrowEnds, endsBetween, within } from './arrow-ends.ts';
 import { type Column, Crowd, thinned } from './crowd.ts';
-import { type Ending, firstFrom, type Visit } from './endings.ts';
-import { eachFlight } from './flights.ts';
+import { type Ending, firstFrom, type Pieces, type Visit, walk } from './endings.ts';
+import { walkFlights } from './flights.ts';
 import { type LaneSpans, spansIn } from './lane-spans.ts';
 import type { Rows } from './rows.ts';
-import { eachSegment, type SegmentFlight } from './segments.ts';
+import { type SegmentFlight, walkSegments } from './segments.ts';
 
 export interface Band {
   readonly x: number;
@@ -83,18 +85,25 @@ export interface PictureInput {
 const HEADLESS = 900;
 
 export function pictureOf(input: PictureInput): Picture {
+  return atOnce(drawPicture(input));
+}
+
+export function* drawPicture(input: PictureInput): Pieces<Picture> {
   const { rows, window, rate } = input;
   const width = (window.to - window.from) * rate;
-  const messages = drawMessages(input, width);
+  const messages = yield* drawMessages(input, width);
   return {
     width,
     height: rows.height,
     bands: bandsOf(input),
     outages: outagesOf(input),
     ...messages,
-    ...smallMarks(input, width),
+    ...(yield* smallMarks(input, width)),
   };
 }
+
+/** Bands that are narrower than this and touch are drawn as one, px. */
+const SLIVER = 4;
 
 function place(input: PictureInput, at: TrueTime): number {
   return (at - input.window.from) * input.rate;
@@ -106,14 +115,23 @@ function bandsOf(input: PictureInput): readonly Band[] {
   const bands: Band[] = [];
   for (const row of rows.rows) {
     if (row.client) continue;
+    const slivers = new Map<Tone, { x: number; width: number }>();
     for (const span of spansIn(spans.lanes[row.lane]?.roles ?? [], window.from, Math.min(window.to, input.reached))) {
       const tone = tones.role(span.role);
       const x = place(input, Math.max(span.from, window.from)) - (span.from < window.from ? 8 : 0);
       const end =
         place(input, Math.min(span.to, input.reached, window.to)) +
         (Math.min(span.to, input.reached) > window.to ? 8 : 0);
+      const width = Math.max(end - x, tone === 'following' ? 1 : 2);
+      const before = slivers.get(tone);
+      if (before !== undefined && width < SLIVER && x <= before.x + before.width) {
+        before.width = x + width - before.x;
+        continue;
+      }
       const height = rows.thickness[tone];
-      bands.push({ x, y: row.y - height / 2, width: Math.max(end - x, tone === 'following' ? 1 : 2), height, tone });
+      const band = { x, y: row.y - height / 2, width, height, tone };
+      if (input.dense && width < SLIVER) slivers.set(tone, band);
+      bands.push(band);
     }
   }
   const order: readonly Tone[] = ['neutral', 'following', 'seeking', 'leading'];
@@ -136,9 +154,9 @@ function outagesOf(input: PictureInput): readonly OutageMark[] {
 
 type Messages = Pick<Picture, 'batches' | 'columns' | 'losses' | 'arrows'>;
 
-function drawMessages(input: PictureInput, width: number): Messages {
+function* drawMessages(input: PictureInput, width: number): Pieces<Messages> {
   const { trace, rows, tones, dense } = input;
-  const batches = new Map<string, PathBatch>();
+  const batches: PathBatch[] = [];
   const losses: number[] = [];
   const crowd = dense ? new Crowd(rows, width) : undefined;
   // Where segments are shown messages step back behind them.
@@ -162,7 +180,12 @@ function drawMessages(input: PictureInput, width: number): Messages {
     const batch = batchOf(batches, tone, form, look);
     addArrow(batch, x1, y1, x2, y2, ending === 'lost' || headless ? 0 : copy ? 5.5 : 7.5);
   };
-  eachFlight(trace, input.window, input.reached, input.complete === true ? draw : someOfThosePassing(input, draw));
+  yield* walkFlights(
+    trace,
+    input.window,
+    input.reached,
+    input.complete === true ? draw : someOfThosePassing(input, draw),
+  );
   const drawSegment = ({ kind, send, ...course }: SegmentFlight) => {
     const ends = endsBetween(input, course);
     if (ends === undefined) return;
@@ -175,8 +198,8 @@ function drawMessages(input: PictureInput, width: number): Messages {
     if (crowd?.takes(ends, crossing) === true) return;
     addArrow(batchOf(batches, tone, form, 'wire'), x1, y1, x2, y2, course.ending === 'arrived' && !headless ? 4.5 : 0);
   };
-  if (input.segments === true) eachSegment(trace, input.window, input.reached, drawSegment);
-  const sorted = [...batches.values()].sort(bySolidity);
+  if (input.segments === true) yield* walkSegments(trace, input.window, input.reached, drawSegment);
+  const sorted = batches.sort(bySolidity);
   const seen = dense ? thinned(sorted, width, rows.height) : sorted;
   return { batches: seen, columns: crowd?.columns() ?? [], losses, arrows };
 }
@@ -216,46 +239,43 @@ function tooClose({ trace, rows, window }: PictureInput, width: number): boolean
   return arrows > most;
 }
 
-function batchOf(
-  batches: Map<string, PathBatch>,
-  tone: Tone,
-  form: MessageKind['form'],
-  look: PathBatch['look'],
-): PathBatch {
-  const key = `${tone} ${form} ${look}`;
-  const known = batches.get(key);
+function batchOf(batches: PathBatch[], tone: Tone, form: MessageKind['form'], look: PathBatch['look']): PathBatch {
+  const known = batches.find((batch) => batch.tone === tone && batch.form === form && batch.look === look);
   if (known !== undefined) return known;
   const batch: PathBatch = { tone, form, look, lines: [], heads: [] };
-  batches.set(key, batch);
+  batches.push(batch);
   return batch;
 }
 
 /** Marks of one lane closer together than this on average say nothing any more and are left to the bands, px. */
 const SPARSE = 9;
 
-/** Steps and timers on the bands, at most one in two pixels of a lane; clock changes always. */
-function smallMarks(input: PictureInput, width: number): Pick<Picture, 'dots' | 'timers' | 'clocks'> {
+/** Steps and timers on the bands, at most one in two pixels of a lane; clock changes wherever they do not cover each other. */
+function* smallMarks(input: PictureInput, width: number): Pieces<Pick<Picture, 'dots' | 'timers' | 'clocks'>> {
   const { trace, window, rows } = input;
   const clocks: number[] = [];
   const dots: number[][] = rows.rows.map(() => []);
   const timers: number[][] = rows.rows.map(() => []);
   const columns = Math.ceil(width / 2) + 1;
   const taken = new Uint8Array(columns * rows.rows.length);
-  const end = trace.countAt(Math.min(window.to, input.reached));
-  for (let id = firstFrom(trace, window.from); id < end; id += 1) {
+  const lastClocks: number[] = [];
+  yield* walk(firstFrom(trace, window.from), trace.countAt(Math.min(window.to, input.reached)), (id) => {
     const kind = trace.kind(id);
-    if (kind !== 'step' && kind !== 'timer' && kind !== 'clock') continue;
-    if (input.segments !== true && isTransportStep(trace, id)) continue;
+    if (kind !== 'step' && kind !== 'timer' && kind !== 'clock') return;
     const lane = trace.lane(id);
     const row = rows.rows[lane];
-    if (row === undefined) continue;
+    if (row === undefined || (input.segments !== true && isTransportStep(trace, id))) return;
     const x = place(input, trace.at(id));
-    if (kind === 'clock') clocks.push(x, row.y);
     const slot = lane * columns + Math.floor(x / 2);
-    if (kind === 'clock' || taken[slot] === 1) continue;
-    taken[slot] = 1;
-    (kind === 'timer' ? timers : dots)[lane]?.push(x, row.y);
-  }
+    if (kind === 'clock') {
+      if (input.dense && x < (lastClocks[lane] ?? -Infinity) + SPARSE) return;
+      lastClocks[lane] = x;
+      clocks.push(x, row.y);
+    } else if (taken[slot] === 0) {
+      taken[slot] = 1;
+      (kind === 'timer' ? timers : dots)[lane]?.push(x, row.y);
+    }
+  });
   const sparse = (marks: readonly number[]) => !input.dense || (marks.length / 2) * SPARSE < width;
   return { clocks, dots: dots.filter(sparse).flat(), timers: timers.filter(sparse).flat() };
 }

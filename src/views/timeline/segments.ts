@@ -5,7 +5,7 @@ import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { isTransportStep } from '../../sim/transport/steps.ts';
-import { type Ending, firstFrom } from './endings.ts';
+import { type Ending, firstFrom, type Pieces, walk } from './endings.ts';
 
 export interface SegmentFlight {
   readonly kind: 'data' | 'ack';
@@ -22,7 +22,7 @@ export interface SegmentFlight {
 }
 
 /** More than are sent on one link. */
-export const MOST_MESSAGES = 10_000_000;
+const MOST_MESSAGES = 10_000_000;
 
 interface Detail {
   readonly to?: string;
@@ -39,18 +39,18 @@ interface Start {
 }
 
 /** Calls `visit` for every copy of a segment whose flight touches `window`. */
-export function eachSegment(
+export function* walkSegments(
   trace: Trace,
   window: TimeSpan,
   reached: TrueTime,
   visit: (flight: SegmentFlight) => void,
-): void {
+): Pieces {
   if (!trace.streams) return;
   const data = new Map<number, Start[]>();
   const acks = new Map<EventId, boolean>();
   const ended = new Set<string>();
   const last = trace.countAt(window.to + trace.longestFlight);
-  for (let id = firstFrom(trace, window.from - trace.longestFlight); id < last; id += 1) {
+  yield* walk(firstFrom(trace, window.from - trace.longestFlight), last, (id) => {
     const kind = trace.kind(id);
     if (isData(trace, id)) {
       const key = messageOfSegment(trace, id);
@@ -58,25 +58,25 @@ export function eachSegment(
     } else if (isSegment(trace, id)) acks.set(id, false);
     else if (kind === 'astray' || kind === 'lost' || isTransportStep(trace, id)) {
       const cause = trace.cause(id);
-      if (cause < 0) continue;
+      if (cause < 0) return;
       const copy = kind === 'step' ? (detailOf(trace, id).copy ?? 1) : Math.max(trace.copy(id), 1);
       const ending = kind === 'step' ? 'arrived' : 'lost';
       if (trace.kind(cause) === 'send') {
         const key = keyOfSend(trace, cause);
         // What was held and is given up later had come.
-        if (!isNew(ended, `${key}/${copy}`)) continue;
+        if (!isNew(ended, `${key}/${copy}`)) return;
         const start = data.get(key)?.findLast((one) => one.copy <= copy);
-        if (start === undefined) continue;
+        if (start === undefined) return;
         start.ended = true;
-        if (trace.at(start.id) > window.to || trace.at(id) < window.from) continue;
+        if (trace.at(start.id) > window.to || trace.at(id) < window.from) return;
         visit({ kind: 'data', start: start.id, end: id, ending, ...lanesOf(trace, start.id), send: cause });
       } else if (acks.has(cause)) {
         acks.set(cause, true);
-        if (trace.at(cause) > window.to || trace.at(id) < window.from) continue;
+        if (trace.at(cause) > window.to || trace.at(id) < window.from) return;
         visit({ kind: 'ack', start: cause, end: id, ending, ...lanesOf(trace, cause), send: -1 });
       }
     }
-  }
+  });
   if (window.to <= reached - trace.longestFlight) return;
   const flying = { end: -1, ending: 'flying', send: -1 } as const;
   for (const start of [...data.values()].flat())
@@ -102,7 +102,7 @@ export function messageOfSegment(trace: Trace, id: EventId): number {
   return (from * trace.lanes.length + to) * MOST_MESSAGES + number;
 }
 
-function keyOfSend(trace: Trace, send: EventId): number {
+export function keyOfSend(trace: Trace, send: EventId): number {
   return (trace.from(send) * trace.lanes.length + trace.to(send)) * MOST_MESSAGES + trace.number(send);
 }
 

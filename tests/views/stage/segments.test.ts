@@ -1,27 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import type { Flight } from '../../../src/sim/world.ts';
-import { thinned } from '../../../src/views/stage/segments.ts';
+import { runToEnd, worldAt } from '../../../src/sim/simulation.ts';
+import { scenarioOf } from '../../laws/run.ts';
 
-const messages = (count: number) =>
-  Array.from({ length: count }, (_, send) => ({ flight: { send } as Flight, behind: 0 }));
+const { scenario, protocol } = scenarioOf('raft processes=16 duration=4s\nnetwork delay=1..5s');
+const run = runToEnd(scenario, protocol);
 
 describe('messages on the stage', () => {
   it('are all drawn where they can be told apart', () => {
-    expect(thinned(messages(100))).toHaveLength(100);
+    const { flights, drawnFlights } = worldAt(run, run.trace.at(run.trace.next('send', 0)));
+    expect(flights).toHaveLength(15);
+    expect(drawnFlights).toEqual(flights);
   });
 
   it('are about 100 of thousands, some of every age', () => {
-    const drawn = thinned(messages(30_000)).map(({ flight }) => flight.send);
-    expect(drawn.length).toBeGreaterThan(50);
-    expect(drawn.length).toBeLessThan(150);
-    for (let from = 0; from < 30_000; from += 3000) {
-      expect(drawn.some((send) => send >= from && send < from + 3000)).toBe(true);
-    }
+    const { flights, drawnFlights } = worldAt(run, 3_000_000);
+    expect(flights.length).toBeGreaterThan(2000);
+    expect(drawnFlights.length).toBeGreaterThan(50);
+    expect(drawnFlights.length).toBeLessThan(150);
+    expect(new Set(drawnFlights.map(({ sentAt }) => Math.floor(sentAt / 500_000))).size).toBe(6);
   });
 
   it('stay on the stage for their whole way while others come and go', () => {
-    const many = messages(30_000);
-    const [before, after] = [many.slice(0, 29_000), many.slice(500)].map((shown) => new Set(thinned(shown)));
-    for (const message of many.slice(500, 29_000)) expect(before?.has(message)).toBe(after?.has(message));
+    const [from, to] = [2_800_000, 3_000_000];
+    const before = worldAt(run, from).drawnFlights.filter(({ arrivesAt }) => arrivesAt > to);
+    expect(worldAt(run, to).drawnFlights.filter(({ sentAt }) => sentAt <= from)).toEqual(before);
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { advance, begin } from '../../../src/sim/simulation.ts';
 import { grownSpans, type KnownSpans, laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
-import { callsOf, grownCalls, intervalsIn, type KnownCalls } from '../../../src/views/timeline/operations.ts';
+
 import { scenarioOf } from '../../laws/run.ts';
 
-/** With crashes and losses: some roles end late, some calls are answered late or never. */
+/** With crashes and losses: some roles end late. */
 const { scenario, protocol } = scenarioOf(`raft clients=2 duration=4s
 network loss=10% delay=1..200ms
 @100ms..4s every=50ms C1 write x
@@ -13,12 +13,12 @@ network loss=10% delay=1..200ms
 @2s..2500ms pause S2`);
 
 describe('a timeline of a run that grows', () => {
-  it('shows in every view what one made anew would show, and keeps what did not change', () => {
+  it('shows what one made anew would show, and keeps what did not change', () => {
     let run = begin(scenario, protocol);
     let spans: KnownSpans | undefined;
-    let calls: (KnownCalls | undefined)[] = [];
+
     let kept = 0;
-    const views = [500_000, 1_200_000, 2_000_000, 4_000_000];
+
     while (run.status === 'running') {
       run = advance(run, scenario.duration, 100);
       const { trace } = run;
@@ -26,15 +26,7 @@ describe('a timeline of a run that grows', () => {
       expect(next.spans).toEqual(laneSpansOf(trace));
       if (next.spans === spans?.spans) kept += 1;
       spans = next;
-      const anew = callsOf(trace);
-      calls = views.map((to, index) => {
-        const known = grownCalls(trace, to, calls[index]);
-        if (known === calls[index]) kept += 1;
-        const shown = (byLane: typeof anew) => byLane.map((own) => own && intervalsIn(own, to - 500_000, to, 1000));
-        expect(shown(known.byLane)).toEqual(shown(anew));
-        return known;
-      });
     }
-    expect(kept).toBeGreaterThan(20);
+    expect(kept).toBeGreaterThan(3);
   });
 });

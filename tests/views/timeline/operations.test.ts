@@ -12,11 +12,17 @@ describe('operations of clients', () => {
   const trace = run.done();
   const calls = callsOf(trace)[1];
   it('lie beside each other where they overlap', () => {
-    expect(calls?.intervals.map((interval) => interval.row)).toEqual([0, 1, 0, 0]);
+    expect(calls && intervalsIn(calls, 0, Infinity, 100).map((interval) => interval.row)).toEqual([0, 1, 0, 0]);
   });
   it('are found by the window, those that began before it included', () => {
     const found = intervalsIn(calls as NonNullable<typeof calls>, 35_000, 60_000, 100);
     expect(found.map((interval) => interval.index)).toEqual([1, 2]);
+  });
+  it('are those of the trace', () => {
+    expect(calls && intervalsIn(calls, 0, Infinity, 100).map(({ operation }) => operation)).toEqual(trace.operations);
+  });
+  it('are thinned where they would cover each other, but one without an answer never behind one that has one', () => {
+    expect(calls && intervalsIn(calls, 0, Infinity, 100, 1e6).map(({ index }) => index)).toEqual([0, 1, 2]);
   });
   it('say what was asked and what came of it', () => {
     expect(trace.operations.map((operation) => outcomeText(operation))).toEqual([

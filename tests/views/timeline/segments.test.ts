@@ -1,5 +1,7 @@
 /** Steps of the transport are folded away in the timeline's picture unless asked for. */
+
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/base/at-once.ts';
 import { runToEnd, worldAt } from '../../../src/sim/simulation.ts';
 import { isTransportStep } from '../../../src/sim/transport/steps.ts';
 import { foldedFlights } from '../../../src/views/stage/segments.ts';
@@ -7,7 +9,7 @@ import { eachFlight } from '../../../src/views/timeline/flights.ts';
 import { laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
 import { pictureOf } from '../../../src/views/timeline/picture.ts';
 import { layoutRows } from '../../../src/views/timeline/rows.ts';
-import { eachSegment, type SegmentFlight } from '../../../src/views/timeline/segments.ts';
+import { type SegmentFlight, walkSegments } from '../../../src/views/timeline/segments.ts';
 import { tonesOf } from '../../../src/views/ui/tones.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
@@ -46,7 +48,7 @@ describe('segments shown', () => {
   it('each transmission and each acknowledgement has one arrow, and an end', () => {
     const { trace, reached } = lossy();
     const flights: SegmentFlight[] = [];
-    eachSegment(trace, { from: 0, to: reached }, reached, (flight) => flights.push(flight));
+    atOnce(walkSegments(trace, { from: 0, to: reached }, reached, (flight) => flights.push(flight)));
     const started = ids(trace).filter((id) => trace.kind(id) === 'step' && trace.word(id) === 'segment');
     const early = started.filter((id) => trace.at(id) < reached - 100_000);
     const drawn = new Set(flights.map(({ start }) => start));
@@ -72,11 +74,13 @@ describe('segments shown', () => {
     const { trace, reached } = lossy('@500ms..700ms crash S2');
     const part = { from: 400_000, to: 900_000 };
     const some: number[] = [];
-    eachSegment(trace, part, reached, ({ end }) => some.push(end));
+    atOnce(walkSegments(trace, part, reached, ({ end }) => some.push(end)));
     const all: number[] = [];
-    eachSegment(trace, { from: 0, to: reached }, reached, ({ start, end }) => {
-      if (end >= 0 && trace.at(start) <= part.to && trace.at(end) >= part.from) all.push(end);
-    });
+    atOnce(
+      walkSegments(trace, { from: 0, to: reached }, reached, ({ start, end }) => {
+        if (end >= 0 && trace.at(start) <= part.to && trace.at(end) >= part.from) all.push(end);
+      }),
+    );
     expect(some).toEqual(all);
   });
 });
