@@ -164,11 +164,11 @@ function talker<Value extends ClockValue>(
 
   return reducer<State, TalkerEvent<Value>>({
     id: rules.kind,
-    start: ({ id, processes, seed, incarnation, options, flaws, stable }: TalkerInput<Value>) => {
-      const counter = stable?.counter ?? rules.zero(processes);
-      const state = { id, processes, seed, incarnation, interval: options.pace, flaws, counter, drawn: 0 };
-      return [state, options.chatter ? [wait(state)] : []];
+    create: ({ id, processes, seed, incarnation, options, flaws }: TalkerInput) => {
+      const counter = rules.zero(processes);
+      return { id, processes, seed, incarnation, interval: options.pace, flaws, counter, drawn: 0 };
     },
+    start: (state, { options }) => [state, options.chatter ? [wait(state)] : []],
     on: {
       pace: atRandom,
       local,
@@ -181,4 +181,4 @@ function talker<Value extends ClockValue>(
   });
 }
 
-type TalkerInput<Value> = ProcessInput<OptionsOf<typeof options>, { readonly counter?: Value }>;
+type TalkerInput = ProcessInput<OptionsOf<typeof options>>;

@@ -8,23 +8,19 @@ import { createActor } from 'xstate';
 import type { CompiledChart } from './compiled-chart.ts';
 import type { Chart, Effect, Machine, Outcome, ProcessEvent, ProcessInput, Reducer, Snapshot } from './machine.ts';
 
-/** For the kernel's own charts (`lifecycle.ts`): the constructors of XState, through this door. */
+/** For `lifecycle.ts` and `define/chart.ts`: the constructors of XState, through this door. */
 export { assign, setup } from 'xstate';
 
 export type { Effect, ProcessEvent } from './machine.ts';
 
-/** State in, state and effects out. A rule names the event that it takes; the chart says when it is applied. */
-type Rule<Context> = (context: Context, event: never) => Outcome<Context>;
-
 /** Fits only a chart that has this context. */
 export type Action<Context> = (given: { readonly context: Context }) => void;
 
-/** The `actions` of a chart: rules over one state, by name. */
-export function actions<Context, Name extends string>(
-  rules: Readonly<Record<Name, Rule<Context>>>,
-): Record<NoInfer<Name>, Action<Context>> {
-  const made = Object.entries<Rule<Context>>(rules).map(([name, rule]) => [name, action(rule)]);
-  return Object.fromEntries(made);
+/** A chart's guard or delay made of a pure function. A compiled chart calls `compute` itself. */
+export function query<Context, Event, Answer>(compute: (context: Context, event: Event) => Answer) {
+  return Object.assign(({ context, event }: { context: Context; event: Event }) => compute(context, event), {
+    compute,
+  });
 }
 
 /**

@@ -26,7 +26,7 @@ interface Given {
 
 /** One transition as it is from one innermost state. */
 interface Arrow {
-  readonly guard: ((given: Given) => boolean) | undefined;
+  readonly guard: Query<boolean> | undefined;
   /** Of the states that are left, of the transition, of the states that are entered. */
   readonly actions: readonly Action[];
   /** undefined: it stays where it is. */
@@ -37,7 +37,8 @@ type Action =
   | { readonly kind: 'compute'; readonly compute: (context: unknown, event: ProcessEvent) => Outcome<unknown> }
   | { readonly kind: 'startTimer'; readonly event: ProcessEvent; readonly id: string; readonly delay: Delay }
   | { readonly kind: 'effect'; readonly effect: Effect };
-type Delay = number | ((given: Given) => number);
+type Delay = number | Query<number>;
+type Query<Answer> = (context: unknown, event: ProcessEvent) => Answer;
 
 /** A process in the middle of an event. */
 interface Reaction {
@@ -92,9 +93,9 @@ function settle(reaction: Reaction): void {
   reaction.changed = everChanged;
 }
 
-function enabled(arrows: readonly Arrow[] | undefined, given: Given): Arrow | undefined {
+function enabled(arrows: readonly Arrow[] | undefined, { context, event }: Given): Arrow | undefined {
   if (arrows === undefined) return undefined;
-  for (const arrow of arrows) if (arrow.guard === undefined || arrow.guard(given)) return arrow;
+  for (const arrow of arrows) if (arrow.guard === undefined || arrow.guard(context, event)) return arrow;
   return undefined;
 }
 
@@ -112,7 +113,11 @@ function follow(reaction: Reaction, { actions, to }: Arrow): void {
       effects.push(action.effect);
     } else {
       const { id, delay } = action;
-      const params = { event: action.event, id, delay: typeof delay === 'number' ? delay : delay(reaction) };
+      const params = {
+        event: action.event,
+        id,
+        delay: typeof delay === 'number' ? delay : delay(reaction.context, event),
+      };
       effects.push({ type: 'xstate.raise', params });
     }
   }
@@ -166,13 +171,14 @@ function arrowOf(path: readonly AnyStateNode[], transition: AnyTransitionDefinit
   const { source, target, guard, actions } = transition;
   const { machine } = source;
   const known = (list: readonly unknown[]) => list.map((one) => actionOf(machine, one) as Action); // `isKnown` has asked
-  const check = typeof guard === 'string' ? machine.implementations.guards[guard] : guard;
+  const named = typeof guard === 'string' ? machine.implementations.guards[guard] : guard;
+  const check = named === undefined ? undefined : queryOf<boolean>(named);
   const [towards] = target ?? [];
-  if (towards === undefined) return { guard: check as Arrow['guard'], actions: known(actions), to: undefined };
+  if (towards === undefined) return { guard: check, actions: known(actions), to: undefined };
   const kept = pathTo(innermostKept(transition, towards)).length;
   const entered = [...pathTo(towards), ...initialWithin(towards)];
   return {
-    guard: check as Arrow['guard'], // `isKnown` has seen a function
+    guard: check,
     actions: known([
       ...path
         .slice(kept)
@@ -243,5 +249,16 @@ function actionOf({ implementations }: Chart, action: unknown): Action | undefin
   if (type !== 'xstate.raise' || typeof event !== 'object' || id === undefined) return undefined;
   const wait = typeof delay === 'string' ? implementations.delays[delay] : delay;
   if (typeof wait !== 'number' && typeof wait !== 'function') return undefined;
-  return { kind: 'startTimer', event: event as ProcessEvent, id, delay: wait as Delay };
+  return {
+    kind: 'startTimer',
+    event: event as ProcessEvent,
+    id,
+    delay: typeof wait === 'number' ? wait : queryOf(wait),
+  };
+}
+
+/** Of a guard or a delay: the function inside one of ours (`actor.ts`), or one around XState's. */
+function queryOf<Answer>(found: unknown): Query<Answer> {
+  const ask = found as ((given: Given) => Answer) & { readonly compute?: Query<Answer> }; // `isKnown` has seen a function
+  return ask.compute ?? ((context, event) => ask({ context, event }));
 }

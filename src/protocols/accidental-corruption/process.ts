@@ -28,9 +28,9 @@ type Next = Outcome<TimeState>;
 
 export const timeProcess = reducer<TimeState, TimeEvent>({
   id: 'accidental-corruption',
-  start: ({ id, processes, options, flaws, incarnation }: TimeInput) => {
+  create: ({ id, processes, options, flaws, incarnation }: TimeInput) => {
     const [asker, ...servers] = processes;
-    const state: TimeState = {
+    return {
       servers: id === asker ? servers : [],
       options,
       trustsFirst: flaws.includes('trust-the-first-server'),
@@ -40,8 +40,11 @@ export const timeProcess = reducer<TimeState, TimeEvent>({
       offers: [],
       accepted: undefined,
     };
-    return [state, id === asker ? [startTimer('interval', options.interval)] : []];
   },
+  start: (state, { id, processes: [asker] }) => [
+    state,
+    id === asker ? [startTimer('interval', state.options.interval)] : [],
+  ],
   on: { interval: askAll, timeout: decide, TimeRequest: tellTime, Time: check },
 });
 

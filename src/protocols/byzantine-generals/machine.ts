@@ -1,27 +1,20 @@
 /** A general as a statechart: it commands or listens, round after round, and decides when the last has ended. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import type { GeneralEvent } from './messages.ts';
-import type { GeneralInput } from './options.ts';
 import { commands, createState, decide, type General, order, receive, relay } from './state.ts';
-
-const chart = setup({
-  types: {} as { context: General; events: GeneralEvent; input: GeneralInput },
-  delays: { round: ({ context }) => context.roundLength },
-  guards: {
-    // A general that crashed has lost what it heard and can only look on.
-    hasCrashed: ({ context }) => context.hasCrashed,
-    commands: ({ context }) => commands(context),
-    lastRound: ({ context }) => context.round === context.depth,
-  },
-  actions: actions({ order, receive, relay, decide }),
-});
 
 const listening = { Order: { actions: 'receive' }, Relay: { actions: 'receive' } } as const;
 
-export const general = chart.createMachine({
+export const general = chart<General, GeneralEvent>(createState)({
   id: 'general',
-  context: ({ input }) => createState(input),
+  delays: { round: (state) => state.roundLength },
+  guards: {
+    // A general that crashed has lost what it heard and can only look on.
+    hasCrashed: (state) => state.hasCrashed,
+    commands,
+    lastRound: (state) => state.round === state.depth,
+  },
+  actions: { order, receive, relay, decide },
   initial: 'starting',
   states: {
     starting: {

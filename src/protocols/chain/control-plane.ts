@@ -71,6 +71,7 @@ export interface ControlState {
 
 type Next = Outcome<ControlState>;
 type ControlStorage = Partial<MemberStorage & { readonly configuration: Configuration }>;
+type ControlInput = ProcessInput<ChainOptions, ControlStorage>;
 type ControlEvent =
   | Of<'Heartbeat' | 'Locate'>
   | RaftMessage
@@ -79,27 +80,30 @@ type ControlEvent =
 
 export const controlPlane = reducer<ControlState, ControlEvent>({
   id: 'control',
-  start: (input: ProcessInput<ChainOptions, ControlStorage>) => {
-    const { processes, clients, options, flaws, stable, reading } = input;
-    const members = processes.filter(isController);
+  create: ({ processes, clients, options, flaws, reading }: ControlInput) => {
     const servers = processes.filter((process) => !isController(process));
-    const { electionTimeout, heartbeat } = options;
-    const [member, effects] =
-      members.length === 1 ? [null, []] : startMember(input, members, stable, { electionTimeout, heartbeat });
-    const state: ControlState = {
+    return {
       servers,
       clients,
       options,
       announcesEarly: flaws.includes('two-configurations'),
-      configuration: stable?.configuration ?? UNCONFIGURED,
+      configuration: UNCONFIGURED,
       reports: freshReports(servers, reading.monotonic),
       announcedAt: 0,
       lookedAt: reading.monotonic,
-      member,
+      member: null,
       waiting: [],
       proposed: '',
     };
-    if (member !== null) return [state, effects];
+  },
+  start: (state, input: ControlInput) => {
+    const { processes, stable, reading } = input;
+    const { electionTimeout, heartbeat } = state.options;
+    const members = processes.filter(isController);
+    if (members.length > 1) {
+      const [member, effects] = startMember(input, members, stable, { electionTimeout, heartbeat });
+      return [{ ...state, member }, effects];
+    }
     // The first chain, or the one that was.
     const [decided, told] = decide(state, { reading });
     return [decided, [...(decided === state ? tellAll(state) : told), startTimer('inspection', heartbeat)]];

@@ -1,30 +1,23 @@
 /** A server of the chain as a statechart: its states are its places, which the control plane gives it. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Snapshot } from '../../sim/protocol.ts';
 import { adopt, announce, handleAlive, handleFetch, handleState, isNewer, sendHeartbeat } from './membership.ts';
 import type { ChainEvent, Of } from './messages.ts';
 import { handleQuery, handleVersion, serveRead } from './reads.ts';
-import { createServer, type Outcome, placeOf, type ServerInput, type ServerState } from './state.ts';
+import { createServer, type Outcome, placeOf, type ServerState } from './state.ts';
 import { handleAck, handleAttach, handleAttached, handleUpdate, orderWrite, redirect } from './updates.ts';
 
-interface At {
-  readonly context: ServerState;
-  readonly event: ChainEvent;
-}
-
 const GUARDS = {
-  isNewer: ({ context, event }: At) =>
-    (event.type === 'Configure' || event.type === 'Refused') && isNewer(context, event),
-  isHead: ({ context }: At) => placeOf(context) === 'head',
-  isMiddle: ({ context }: At) => placeOf(context) === 'middle',
-  isTail: ({ context }: At) => placeOf(context) === 'tail',
-  isAlone: ({ context }: At) => placeOf(context) === 'alone',
-  isRead: ({ event }: At) => event.type === 'Request' && event.payload.op === 'read',
+  isNewer,
+  isHead: (state: ServerState) => placeOf(state) === 'head',
+  isMiddle: (state: ServerState) => placeOf(state) === 'middle',
+  isTail: (state: ServerState) => placeOf(state) === 'tail',
+  isAlone: (state: ServerState) => placeOf(state) === 'alone',
+  isRead: (_: ServerState, { payload }: Of<'Request'>) => payload.op === 'read',
 };
 
-const ACTIONS = actions({
+const ACTIONS = {
   announce,
   sendHeartbeat,
   adopt,
@@ -40,22 +33,18 @@ const ACTIONS = actions({
   handleState,
   handleQuery,
   handleVersion,
-});
+};
 
 function serverMachine(readsAnywhere: boolean) {
-  const chart = setup({
-    types: {} as { context: ServerState; events: ChainEvent; input: ServerInput },
-    delays: { heartbeat: ({ context }) => context.self.options.heartbeat },
-    guards: GUARDS,
-    actions: ACTIONS,
-  });
   const told = { guard: 'isNewer', target: '.placing', actions: 'adopt' } as const;
   const heartbeat = { actions: 'sendHeartbeat', reenter: true } as const;
   const writesElsewhere = [{ guard: 'isRead', actions: 'serveRead' }, { actions: 'redirect' }] as const;
   const writesHere = [{ guard: 'isRead', actions: 'serveRead' }, { actions: 'orderWrite' }] as const;
-  return chart.createMachine({
+  return chart<ServerState, ChainEvent>((input) => createServer(input, readsAnywhere))({
     id: readsAnywhere ? 'craq' : 'chain',
-    context: ({ input }) => createServer(input, readsAnywhere),
+    delays: { heartbeat: (state) => state.self.options.heartbeat },
+    guards: GUARDS,
+    actions: ACTIONS,
     entry: 'announce',
     initial: 'placing',
     on: {

@@ -54,15 +54,12 @@ function refuse(state: Acceptor, to: ProcessId, ballot: Ballot): Outcome<Accepto
 
 export const acceptor = reducer<Acceptor, Of<'Prepare' | 'Accept' | 'Ask'>>({
   id: 'acceptor',
-  start: ({ processes, flaws, stable }: ConsensusInput<Stable>) => [
-    {
-      learners: those('learner', processes),
-      promised: stable?.promised ?? null,
-      accepted: stable?.accepted ?? null,
-      forgetsPromise: flaws.includes('forget-promise'),
-    },
-    [],
-  ],
+  create: ({ processes, flaws }: ConsensusInput) => ({
+    learners: those('learner', processes),
+    promised: null,
+    accepted: null,
+    forgetsPromise: flaws.includes('forget-promise'),
+  }),
   on: {
     Prepare: handlePrepare,
     Accept: handleAccept,

@@ -1,6 +1,5 @@
 /** A learner counts what acceptors have accepted, and asks for it where messages were lost. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { those } from './cast.ts';
@@ -17,16 +16,14 @@ export interface Learner {
   readonly decided: Proposal | null;
 }
 
-type Stable = Pick<Learner, 'decided'>;
-
-function create({ processes, options, flaws, stable }: ConsensusInput<Stable>): Learner {
+function create({ processes, options, flaws }: ConsensusInput): Learner {
   const acceptors = those('acceptor', processes);
   return {
     asked: [...acceptors, ...those('proposer', processes)],
     quorum: quorumOf(acceptors.length, flaws),
     poll: options.poll,
     acceptances: {},
-    decided: stable?.decided ?? null,
+    decided: null,
   };
 }
 
@@ -42,20 +39,15 @@ function decide(state: Learner, decided: Proposal): Outcome<Learner> {
   return state.decided === null ? [{ ...state, decided }, [step('decide', decided)]] : [state, []];
 }
 
-const chart = setup({
-  types: {} as { context: Learner; events: Of<'Accepted' | 'Decided'>; input: ConsensusInput<Stable> },
-  delays: { poll: ({ context }) => context.poll },
-  guards: { isDecided: ({ context }) => context.decided !== null },
-  actions: actions({
-    countAccepted,
-    learnDecision: (state: Learner, { payload }: Of<'Decided'>) => decide(state, payload),
-    askAgain: (state: Learner): Outcome<Learner> => [state, state.asked.map((to) => send(to, 'Ask', {}))],
-  }),
-});
-
-export const learner = chart.createMachine({
+export const learner = chart<Learner, Of<'Accepted' | 'Decided'>>(create)({
   id: 'learner',
-  context: ({ input }) => create(input),
+  delays: { poll: (state) => state.poll },
+  guards: { isDecided: (state) => state.decided !== null },
+  actions: {
+    countAccepted,
+    learnDecision: (state, { payload }: Of<'Decided'>) => decide(state, payload),
+    askAgain: (state) => [state, state.asked.map((to) => send(to, 'Ask', {}))],
+  },
   initial: 'learning',
   states: {
     learning: {

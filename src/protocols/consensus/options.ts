@@ -38,7 +38,7 @@ export const options = defineOptions({
   requestTimeout: { ...CLIENT_OPTIONS.requestTimeout, fallback: 1000 * MS },
 });
 
-export type ConsensusInput<Stable> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type ConsensusInput = ProcessInput<OptionsOf<typeof options>>;
 
 /** How many acceptors a proposer or learner waits for. The flaw `minority-quorum` does with one less than a majority. */
 export function quorumOf(acceptors: number, flaws: readonly string[]): number {

@@ -1,6 +1,5 @@
 /** A proposer: it takes a client's value, asks for promises, and proposes the value that the promises leave it. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import { drawWithin } from '../../sim/randomness.ts';
 import type { ProcessId, Range } from '../../sim/scenario.ts';
@@ -55,7 +54,7 @@ export interface Proposer extends Stable {
 
 type Next = Outcome<Proposer>;
 
-function create({ id, processes, seed, options, flaws, stable, delayBound }: ConsensusInput<Stable>): Proposer {
+function create({ id, processes, seed, options, flaws, delayBound }: ConsensusInput): Proposer {
   const acceptors = those('acceptor', processes);
   return {
     id,
@@ -67,9 +66,9 @@ function create({ id, processes, seed, options, flaws, stable, delayBound }: Con
     coversRoundTrip: options.timeout >= 2 * delayBound,
     backoff: options.backoff,
     thinking: options.thinking,
-    ballot: stable?.ballot ?? null,
-    requested: stable?.requested ?? null,
-    decided: stable?.decided ?? null,
+    ballot: null,
+    requested: null,
+    decided: null,
     highestRound: 0,
     promises: [],
     highestAccepted: null,
@@ -146,48 +145,40 @@ function decide(state: Proposer, decided: Proposal): Next {
 
 const refused = { guard: 'isCurrent', target: 'refused', actions: 'handleRefuse' } as const;
 
-const chart = setup({
-  types: {} as { context: Proposer; events: ConsensusEvent; input: ConsensusInput<Stable> },
+export const proposer = chart<Proposer, ConsensusEvent>(create)({
+  id: 'proposer',
   delays: {
-    timeout: ({ context }) => context.timeout,
-    backoff: ({ context: { id, seed, ballot, backoff } }) =>
-      drawWithin(seed, `${id}/backoff/${ballot?.round ?? 0}`, backoff),
-    thinking: ({ context }) => context.thinking,
+    timeout: (state) => state.timeout,
+    backoff: ({ id, seed, ballot, backoff }) => drawWithin(seed, `${id}/backoff/${ballot?.round ?? 0}`, backoff),
+    thinking: (state) => state.thinking,
   },
   guards: {
-    hasRequest: ({ context }) => context.requested !== null,
-    hasPromises: ({ context }) => context.promises.length >= context.quorum,
-    needsNoThought: ({ context }) => context.thinking === 0,
-    neverBacksOff: ({ context }) => context.neverBacksOff,
-    isChosen: ({ context }) => context.acceptances.length >= context.quorum,
-    isDecided: ({ context }) => context.decided !== null,
-    isCurrent: ({ context, event }) =>
-      (event.type === 'Promise' || event.type === 'Refuse' || event.type === 'Accepted') &&
-      isSame(event.payload.ballot, context.ballot),
+    hasRequest: (state) => state.requested !== null,
+    hasPromises: (state) => state.promises.length >= state.quorum,
+    needsNoThought: (state) => state.thinking === 0,
+    neverBacksOff: (state) => state.neverBacksOff,
+    isChosen: (state) => state.acceptances.length >= state.quorum,
+    isDecided: (state) => state.decided !== null,
+    isCurrent: (state, event: Of<'Promise' | 'Refuse' | 'Accepted'>) => isSame(event.payload.ballot, state.ballot),
   },
-  actions: actions({
+  actions: {
     handleRequest,
     prepare,
     handlePromise,
     propose,
     countAccepted,
     // Somebody has promised a higher ballot: this one is given up.
-    handleRefuse: (state: Proposer, { payload: { promised } }: Of<'Refuse'>): Next => [
+    handleRefuse: (state, { payload: { promised } }: Of<'Refuse'>) => [
       { ...state, highestRound: Math.max(state.highestRound, promised.round) },
       [],
     ],
     announceDecision,
-    learnDecision: (state: Proposer, { payload }: Of<'Decided'>) => decide(state, payload),
-    tellDecision: (state: Proposer, { from }: Of<'Ask'>): Next => [
+    learnDecision: (state, { payload }: Of<'Decided'>) => decide(state, payload),
+    tellDecision: (state, { from }: Of<'Ask'>) => [
       state,
       state.decided === null ? [] : [send(from, 'Decided', state.decided)],
     ],
-  }),
-});
-
-export const proposer = chart.createMachine({
-  id: 'proposer',
-  context: ({ input }) => create(input),
+  },
   initial: 'idle',
   on: {
     Request: { actions: 'handleRequest' },

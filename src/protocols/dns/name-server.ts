@@ -55,7 +55,7 @@ function update(state: NameServer, { from, payload }: Of<'Update'>): Outcome<Nam
 
 export const nameServer = reducer<NameServer, Of<'Query' | 'Update'>>({
   id: 'name-server',
-  start: ({ id, options, stable = EMPTY }: DnsInput<ZoneFile>) => [{ ...stable, id, options }, []],
+  create: ({ id, options }: DnsInput) => ({ ...EMPTY, id, options }),
   on: { Query: reply, Update: update },
 });
 

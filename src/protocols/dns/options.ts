@@ -40,4 +40,4 @@ export const options = defineOptions({
   requestTimeout: { ...CLIENT_OPTIONS.requestTimeout, fallback: 400 * MS },
 });
 
-export type DnsInput<Stable = undefined> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type DnsInput = ProcessInput<OptionsOf<typeof options>>;

@@ -40,8 +40,8 @@ type Outcome = Next<Resolver>;
 /** Queries of one life at most. */
 const A_LIFE = 1_000_000;
 
-function start({ options, flaws, incarnation }: DnsInput): Outcome {
-  const resolver: Resolver = {
+function create({ options, flaws, incarnation }: DnsInput): Resolver {
+  return {
     cache: EMPTY_CACHE,
     searches: {},
     queries: incarnation * A_LIFE,
@@ -50,7 +50,6 @@ function start({ options, flaws, incarnation }: DnsInput): Outcome {
     keepsAbsence: flaws.includes('keep-absence'),
     asksOnce: flaws.includes('ask-once'),
   };
-  return [resolver, []];
 }
 
 function handleLookup(state: Resolver, { from, payload, reading }: Of<'Lookup'>): Outcome {
@@ -147,7 +146,7 @@ type ResolverEvent = Of<'Lookup' | 'Referral' | 'Answer'> | { readonly type: 're
 export const resolverKind = kind({
   machine: reducer<Resolver, ResolverEvent>({
     id: 'resolver',
-    start,
+    create,
     on: { Lookup: handleLookup, Referral: handleReferral, Answer: handleAnswer, retry },
   }),
   timers: ['retry'],

@@ -23,19 +23,19 @@ export interface DriftState {
 
 export const driftProcess = reducer<DriftState, DriftEvent>({
   id: 'drift-skew',
-  start: (input: ProcessInput<DriftOptions, Pick<DriftState, 'setAt'>>) => {
-    const { id, processes, options, flaws, stable, reading } = input;
-    const state: DriftState = {
+  create: (input: ProcessInput<DriftOptions>) => {
+    const { id, processes, options, flaws, reading } = input;
+    return {
       next: processes[(processes.indexOf(id) + 1) % processes.length] ?? id,
       options,
-      setAt: stable?.setAt ?? reading.monotonic,
+      setAt: reading.monotonic,
       readings: 0,
       last: undefined,
       took: undefined,
       ignoresDrift: flaws.includes('ignore-drift'),
     };
-    return [state, [startTimer('interval', options.interval)]];
   },
+  start: (state) => [state, [startTimer('interval', state.options.interval)]],
   on: { interval: readClock, Time: compare },
 });
 

@@ -53,25 +53,23 @@ export interface Replica {
 }
 
 type Next = Outcome<Replica>;
-type Input = ProcessInput<OptionsOf<typeof options>, Pick<Replica, 'keys' | 'done'>>;
+type Input = ProcessInput<OptionsOf<typeof options>>;
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({
   id: 'dvv',
-  start: ({ id, processes, seed, incarnation, options, flaws, stable }: Input) => {
-    const state: Replica = {
-      id,
-      peers: processes.filter((peer) => peer !== id),
-      seed,
-      incarnation,
-      gossip: options.gossip,
-      rounds: 0,
-      schemes: schemesFor(options.stamps, flaws),
-      ignoresContext: flaws.includes('ignore-context'),
-      keys: stable?.keys ?? {},
-      done: stable?.done ?? {},
-    };
-    return [state, [startGossip(state)]];
-  },
+  create: ({ id, processes, seed, incarnation, options, flaws }: Input) => ({
+    id,
+    peers: processes.filter((peer) => peer !== id),
+    seed,
+    incarnation,
+    gossip: options.gossip,
+    rounds: 0,
+    schemes: schemesFor(options.stamps, flaws),
+    ignoresContext: flaws.includes('ignore-context'),
+    keys: {},
+    done: {},
+  }),
+  start: (state) => [state, [startGossip(state)]],
   on: { Get: serveGet, Put: servePut, Sync: merge, gossip },
 });
 

@@ -2,9 +2,9 @@
  * The browser: it asks for the document, and once that is complete for the resources it names; with HTTP/1.1 one at a
  * time on each connection, otherwise all at once. The page is loaded when every resource is complete.
  */
-import { setup } from 'xstate';
+
 import { Queue } from '../../base/queue.ts';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import { cancelTimer, invoke, type Operation, respond, startTimer } from '../../sim/define/effects.ts';
 import type { Effect, Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -43,7 +43,7 @@ type RequestTimeout = { readonly type: 'requestTimeout'; readonly get: Get };
 
 const NEW_PAGE = { incarnation: null, waiting: [0], busy: {}, buffers: {}, pieces: {}, complete: [] };
 
-function create({ id, processes, clients, options, flaws, stable }: HttpInput<Pick<Browser, 'load'>>): Browser {
+function create({ id, processes, clients, options, flaws }: HttpInput): Browser {
   return {
     server: processes[clients.indexOf(id) % processes.length] ?? '',
     version: options.version,
@@ -52,7 +52,7 @@ function create({ id, processes, clients, options, flaws, stable }: HttpInput<Pi
     timeout: options.timeout,
     rules: { anyOrder: flaws.includes('deliver-out-of-order'), keepsDuplicates: flaws.includes('no-de-duplication') },
     queue: Queue.empty(),
-    load: stable?.load ?? 0,
+    load: 0,
     ...NEW_PAGE,
   };
 }
@@ -144,35 +144,26 @@ function complete(state: Browser, resource: number, of: number): Next<Browser> {
   return [next, [step('complete', { load, resource, of }), ...found, ...effects]];
 }
 
-const chart = setup({
-  types: {} as { context: Browser; events: HttpEvent | Ask | RequestTimeout; input: HttpInput<Pick<Browser, 'load'>> },
-  delays: { pageTimeout: ({ context }) => PAGE_TIMEOUT * context.timeout },
+export const browser = chart<Browser, HttpEvent | Ask | RequestTimeout>(create)({
+  id: 'browser',
+  delays: { pageTimeout: (state) => PAGE_TIMEOUT * state.timeout },
   guards: {
-    hasNext: ({ context }) => context.queue.length > 0,
-    isLoaded: ({ context }) => context.complete.length > context.resources,
+    hasNext: (state) => state.queue.length > 0,
+    isLoaded: (state) => state.complete.length > state.resources,
   },
-  actions: actions({
-    enqueue: (state: Browser, { operation }: Ask): Next<Browser> => {
-      return [{ ...state, queue: state.queue.push(operation) }, []];
-    },
+  actions: {
+    enqueue: (state, { operation }: Ask) => [{ ...state, queue: state.queue.push(operation) }, []],
     begin,
-    requestAgain: (state: Browser, { get }: RequestTimeout): Next<Browser> => {
-      return [state, get.load === state.load ? transmitGet(state, get) : []];
-    },
+    requestAgain: (state, { get }: RequestTimeout) => [state, get.load === state.load ? transmitGet(state, get) : []],
     handleGetAck,
     handleData,
-    acknowledge: (state: Browser, event: Of<'Data'>): Next<Browser> => [state, [ackOf(event)]],
-    finish: (state: Browser): Next<Browser> => [state, [respond(`${state.complete.length} resources`)]],
-    giveUp: (state: Browser): Next<Browser> => {
+    acknowledge: (state, event: Of<'Data'>) => [state, [ackOf(event)]],
+    finish: (state) => [state, [respond(`${state.complete.length} resources`)]],
+    giveUp: (state) => {
       const told = step('give-up', { load: state.load, complete: state.complete.length });
       return [state, [told, respond(null, 'fail')]];
     },
-  }),
-});
-
-export const browser = chart.createMachine({
-  id: 'browser',
-  context: ({ input }) => create(input),
+  },
   initial: 'idle',
   on: { ask: { actions: 'enqueue' } },
   states: {

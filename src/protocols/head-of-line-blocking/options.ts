@@ -51,4 +51,4 @@ export const options = defineOptions({
   },
 });
 
-export type HttpInput<Stable = unknown> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type HttpInput = ProcessInput<OptionsOf<typeof options>>;

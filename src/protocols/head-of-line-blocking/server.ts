@@ -2,9 +2,9 @@
  * The server cuts resources into packets and sends them in turn, one each `pace`. A packet is considered lost when three
  * that were sent after it on the same connection are acknowledged (RFC 5681 §3.2, RFC 9002 §6.1.1), or after a timeout.
  */
-import { setup } from 'xstate';
+
 import { own } from '../../base/own.ts';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
 import type { Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -155,21 +155,16 @@ function hasToSend({ responses, inFlight }: Server): boolean {
   return responses.length > 0 || inFlight.some(({ lost }) => lost);
 }
 
-const chart = setup({
-  types: {} as { context: Server; events: HttpEvent | Retransmit; input: HttpInput },
-  delays: { pace: ({ context }) => context.pace },
-  guards: { hasToSend: ({ context }) => hasToSend(context), hasNothing: ({ context }) => !hasToSend(context) },
-  actions: actions({
+export const server = chart<Server, HttpEvent | Retransmit>(create)({
+  id: 'server',
+  delays: { pace: (state) => state.pace },
+  guards: { hasToSend, hasNothing: (state) => !hasToSend(state) },
+  actions: {
     handleGet,
     handleAck,
-    retransmit: (state: Server, { packet }: Retransmit) => declareLost(state, (one) => nameOf(one) === packet),
+    retransmit: (state, { packet }: Retransmit) => declareLost(state, (one) => nameOf(one) === packet),
     transmit,
-  }),
-});
-
-export const server = chart.createMachine({
-  id: 'server',
-  context: ({ input }) => create(input),
+  },
   initial: 'idle',
   on: { Get: { actions: 'handleGet' }, Ack: { actions: 'handleAck' }, retransmit: { actions: 'retransmit' } },
   states: {

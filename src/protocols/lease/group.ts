@@ -2,7 +2,9 @@
  * The store as a Raft group (`raft/embedded.ts`). The lease is a value that the group agrees on, changed by compare-and-swap
  * through the log; only the leader answers, and only it counts the time to live.
  */
+
 import type { Effect } from '../../sim/actor.ts';
+import type { WithReading } from '../../sim/define/messages.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import {
@@ -19,17 +21,7 @@ import {
   storageOf,
 } from '../raft/embedded.ts';
 import { storesOf } from './cast.ts';
-import {
-  type Acquire,
-  type From,
-  type Grant,
-  type Release,
-  type Renew,
-  type StoreEvent,
-  send,
-  step,
-  type Told,
-} from './messages.ts';
+import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
 import type { LeaseInput, LeaseOptions } from './options.ts';
 
 const KEY = 'lease';
@@ -104,7 +96,7 @@ export function heldIn({ member, firstToken }: GroupContext): Held {
 }
 
 /** A change of the lease that has been applied is told and answered by the leader; a new leader grants the time anew. */
-function follow(before: GroupContext, [member, effects]: Outcome<Member>, { reading }: Told): GroupOutcome {
+function follow(before: GroupContext, [member, effects]: Outcome<Member>, { reading }: WithReading): GroupOutcome {
   const { ttl } = before.options;
   const leads = isInCharge(member);
   const opened = leads && !isInCharge(before.member);
@@ -133,7 +125,7 @@ function follow(before: GroupContext, [member, effects]: Outcome<Member>, { read
 }
 
 /** The change is proposed on condition that nothing has changed meanwhile. */
-function change(before: GroupContext, next: Held, proposed: Proposed, told: Told): GroupOutcome {
+function change(before: GroupContext, next: Held, proposed: Proposed, told: WithReading): GroupOutcome {
   const context = { ...before, proposed };
   const value = `${next.holder ?? '-'} ${next.token} ${next.request} ${next.renewals}`;
   const expected = decidedValue(context.member, KEY);
@@ -154,7 +146,7 @@ function elsewhere(context: GroupContext, event: StoreEvent): readonly Effect[] 
   return [send(event.from, 'Redirect', { request: event.payload.request, store })];
 }
 
-function serveAcquire(context: GroupContext, event: From<'Acquire', Acquire>): GroupOutcome {
+function serveAcquire(context: GroupContext, event: Of<'Acquire'>): GroupOutcome {
   const { from, payload, reading } = event;
   const { request } = payload;
   const held = heldIn(context);
@@ -170,7 +162,7 @@ function serveAcquire(context: GroupContext, event: From<'Acquire', Acquire>): G
   return [context, deny(context, from, request, held.token)];
 }
 
-function serveRenew(context: GroupContext, event: From<'Renew', Renew>): GroupOutcome {
+function serveRenew(context: GroupContext, event: Of<'Renew'>): GroupOutcome {
   const { from, payload } = event;
   const held = heldIn(context);
   if (held.holder !== from || held.token !== payload.token)
@@ -179,7 +171,7 @@ function serveRenew(context: GroupContext, event: From<'Renew', Renew>): GroupOu
   return change(context, next, { how: 'renew', to: from, request: payload.request }, event);
 }
 
-function serveRelease(context: GroupContext, event: From<'Release', Release>): GroupOutcome {
+function serveRelease(context: GroupContext, event: Of<'Release'>): GroupOutcome {
   const held = heldIn(context);
   if (held.holder !== event.from || held.token !== event.payload.token) return [context, []];
   return change(context, { ...held, holder: null }, { how: 'release', to: null, request: 0 }, event);
@@ -193,7 +185,7 @@ function deny(context: GroupContext, to: ProcessId, request: number, token: numb
 }
 
 /** As leader: a lease whose time is over by the own clock is taken back, through the log like everything else. */
-export function look(context: GroupContext, told: Told): GroupOutcome {
+export function look(context: GroupContext, told: WithReading): GroupOutcome {
   const held = heldIn(context);
   const over = held.holder !== null && !context.neverExpires && told.reading.monotonic >= context.deadline;
   if (!over || !isInCharge(context.member) || context.proposed !== null) return [context, []];

@@ -1,6 +1,7 @@
 /** A holder as a statechart: waiting, asking, holding; and while holding three things at once. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+
+import { chart } from '../../sim/define/chart.ts';
+import type { WithReading } from '../../sim/define/messages.ts';
 import {
   ask,
   askForMore,
@@ -8,7 +9,6 @@ import {
   extend,
   giveBack,
   type HolderContext,
-  type HolderOutcome,
   heldLongEnough,
   isAnswer,
   isHint,
@@ -22,38 +22,30 @@ import {
   wait,
 } from './holder.ts';
 import { begin, isForThis, looked, take, write } from './holder-work.ts';
-import type { HolderEvent, Told } from './messages.ts';
-import type { LeaseInput } from './options.ts';
+import type { HolderEvent, Of } from './messages.ts';
 
-/** Timers bring the clock's reading, as messages do: the protocol `readsClock`. */
-const clockOf = (event: HolderEvent): Told => event;
-
-const chart = setup({
-  types: {} as { context: HolderContext; events: HolderEvent; input: LeaseInput<Pick<HolderContext, 'request'>> },
+export const holderMachine = chart<HolderContext, HolderEvent>(createHolder)({
+  id: 'holder',
   delays: {
-    retry: ({ context }) => retryDelay(context),
-    requestTimeout: ({ context }) => context.options.requestTimeout,
-    validity: ({ context, event }) => Math.max(1, timeLeft(context, clockOf(event))),
-    renewEvery: ({ context }) => context.options.renewEvery,
-    interval: ({ context }) => context.options.interval,
-    work: ({ context }) => context.options.work,
+    retry: retryDelay,
+    requestTimeout: (state) => state.options.requestTimeout,
+    validity: (state, event) => Math.max(1, timeLeft(state, event)),
+    renewEvery: (state) => state.options.renewEvery,
+    interval: (state) => state.options.interval,
+    work: (state) => state.options.work,
   },
   guards: {
-    isUsable: ({ context, event }) => (event.type === 'Grant' || event.type === 'Renewed') && isUsable(context, event),
-    isAnswer: ({ context, event }) => (event.type === 'Renewed' || event.type === 'Deny') && isAnswer(context, event),
-    isHint: ({ context, event }) => event.type === 'Redirect' && isHint(context, event),
-    isForThis: ({ context, event }) =>
-      (event.type === 'Value' || event.type === 'Written') && isForThis(context, event),
-    isFenced: ({ context, event }) =>
-      (event.type === 'Value' || event.type === 'Written') &&
-      isForThis(context, event) &&
-      !event.payload.accepted &&
-      context.options.check === 'token',
-    isValid: ({ context, event }) => isValid(context, clockOf(event)),
-    mayWrite: ({ context, event }) => !context.options.recheck || isValid(context, clockOf(event)),
-    heldLongEnough: ({ context, event }) => heldLongEnough(context, clockOf(event)),
+    isUsable,
+    isAnswer,
+    isHint,
+    isForThis,
+    isFenced: (state, event: Of<'Value' | 'Written'>) =>
+      isForThis(state, event) && !event.payload.accepted && state.options.check === 'token',
+    isValid,
+    mayWrite: (state, event: WithReading) => !state.options.recheck || isValid(state, event),
+    heldLongEnough,
   },
-  actions: actions({
+  actions: {
     ask,
     takeHold,
     wait,
@@ -62,19 +54,14 @@ const chart = setup({
     askForMore,
     lose,
     giveBack,
-    findItOver: (context: HolderContext): HolderOutcome => {
-      const [lost, effects] = lose(context);
-      return [lost, [looked(context, false), ...effects]];
+    findItOver: (state) => {
+      const [lost, effects] = lose(state);
+      return [lost, [looked(state, false), ...effects]];
     },
     begin,
     take,
     write,
-  }),
-});
-
-export const holderMachine = chart.createMachine({
-  id: 'holder',
-  context: ({ input }) => createHolder(input),
+  },
   initial: 'waiting',
   states: {
     waiting: {

@@ -1,22 +1,20 @@
 /** What a holder does with its lease: read the value, work on it, write it back. */
+import type { WithReading } from '../../sim/define/messages.ts';
 import type { HolderContext, HolderOutcome } from './holder.ts';
-import { type Fetch, type From, send, step, type Told, type Value, type Write, type Written } from './messages.ts';
+import { type Fetch, type Of, send, step, type Write } from './messages.ts';
 
 /** The lease was looked at and found valid: from here on the clock goes on and nobody looks. */
-export function begin(context: HolderContext, _: Told): HolderOutcome {
+export function begin(context: HolderContext, _: WithReading): HolderOutcome {
   const number = context.number + 1;
   const reads: Fetch = { token: context.token, number };
   return [{ ...context, number }, [looked(context, true), send(context.resource, 'Fetch', reads)]];
 }
 
-export function isForThis(
-  { token, number }: HolderContext,
-  { payload }: From<'Value' | 'Written', Value | Written>,
-): boolean {
+export function isForThis({ token, number }: HolderContext, { payload }: Of<'Value' | 'Written'>): boolean {
   return payload.token === token && payload.number === number;
 }
 
-export function take(context: HolderContext, { payload }: From<'Value', Value>): HolderOutcome {
+export function take(context: HolderContext, { payload }: Of<'Value'>): HolderOutcome {
   return [{ ...context, seen: payload.version, value: payload.value }, []];
 }
 

@@ -1,20 +1,12 @@
 /** One that wants the lease: asks for it, believes in it by its own clock, renews it, loses it. */
+
 import type { Effect } from '../../sim/actor.ts';
+import type { WithReading } from '../../sim/define/messages.ts';
 import type { ClockReading } from '../../sim/protocol.ts';
 import { drawWithin } from '../../sim/randomness.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { resourceOf, storesOf } from './cast.ts';
-import {
-  type Acquire,
-  type Deny,
-  type From,
-  type Grant,
-  type Redirect,
-  type Release,
-  type Renew,
-  send,
-  type Told,
-} from './messages.ts';
+import { type Acquire, type Grant, type Of, type Release, type Renew, send } from './messages.ts';
 import type { LeaseInput, LeaseOptions } from './options.ts';
 
 /** A request to the store that is under way. */
@@ -52,14 +44,7 @@ export interface HolderContext {
 
 export type HolderOutcome = readonly [HolderContext, readonly Effect[]];
 
-export function createHolder({
-  id,
-  seed,
-  processes,
-  options,
-  flaws,
-  stable,
-}: LeaseInput<Pick<HolderContext, 'request'>>): HolderContext {
+export function createHolder({ id, seed, processes, options, flaws }: LeaseInput): HolderContext {
   const stores = storesOf(processes);
   return {
     part: 'holder',
@@ -69,7 +54,7 @@ export function createHolder({
     stores,
     resource: resourceOf(processes),
     trustsWallClock: flaws.includes('trust-local-clock'),
-    request: stable?.request ?? 0,
+    request: 0,
     waits: 0,
     store: stores[0] ?? '',
     asked: null,
@@ -88,7 +73,7 @@ export function retryDelay({ seed, id, request, waits, options }: HolderContext)
 }
 
 /** The same request goes out again while its answer could still be worth something; after that a new one. */
-export function ask(context: HolderContext, { reading }: Told): HolderOutcome {
+export function ask(context: HolderContext, { reading }: WithReading): HolderOutcome {
   const { asked, options } = context;
   const repeated = asked !== null && reading.monotonic - asked.at < options.ttl / 2;
   const request = repeated ? asked.request : context.request + 1;
@@ -105,10 +90,7 @@ function nextStore(context: HolderContext): HolderContext {
     : { ...context, store: stores[(stores.indexOf(store) + 1) % stores.length] ?? store };
 }
 
-export function isAnswer(
-  { asked }: HolderContext,
-  { payload }: From<'Grant' | 'Renewed' | 'Deny', Deny | Grant>,
-): boolean {
+export function isAnswer({ asked }: HolderContext, { payload }: Of<'Grant' | 'Renewed' | 'Deny'>): boolean {
   return asked !== null && asked.request === payload.request;
 }
 
@@ -119,7 +101,7 @@ function trustedUntil({ options, asked, trustsWallClock }: HolderContext, { ttl,
 }
 
 /** What is left, by the clock that is asked. */
-export function timeLeft({ validUntil, trustsWallClock }: HolderContext, { reading }: Told): number {
+export function timeLeft({ validUntil, trustsWallClock }: HolderContext, { reading }: WithReading): number {
   return validUntil - clockOf(reading, trustsWallClock);
 }
 
@@ -127,12 +109,12 @@ function clockOf({ monotonic, wall }: ClockReading, trustsWallClock: boolean): n
   return trustsWallClock ? wall : monotonic;
 }
 
-export function isUsable(context: HolderContext, event: From<'Grant' | 'Renewed', Grant>): boolean {
+export function isUsable(context: HolderContext, event: Of<'Grant' | 'Renewed'>): boolean {
   if (!isAnswer(context, event)) return false;
   return trustedUntil(context, event.payload) > clockOf(event.reading, context.trustsWallClock);
 }
 
-export function takeHold(context: HolderContext, event: From<'Grant', Grant>): HolderOutcome {
+export function takeHold(context: HolderContext, event: Of<'Grant'>): HolderOutcome {
   const { payload, reading, from } = event;
   return [
     {
@@ -149,7 +131,7 @@ export function takeHold(context: HolderContext, event: From<'Grant', Grant>): H
 }
 
 /** As holder: asks for more time; a repetition keeps its number, and the time it is counted from. */
-export function askForMore(context: HolderContext, { reading }: Told): HolderOutcome {
+export function askForMore(context: HolderContext, { reading }: WithReading): HolderOutcome {
   const { asked, token } = context;
   const request = asked?.request ?? context.request + 1;
   const renew: Renew = { request, token };
@@ -157,26 +139,26 @@ export function askForMore(context: HolderContext, { reading }: Told): HolderOut
   return [next, [send(next.store, 'Renew', renew)]];
 }
 
-export function extend(context: HolderContext, event: From<'Renewed', Grant>): HolderOutcome {
+export function extend(context: HolderContext, event: Of<'Renewed'>): HolderOutcome {
   return [{ ...context, validUntil: trustedUntil(context, event.payload), store: event.from, asked: null }, []];
 }
 
 /** What its own clock says about its lease. */
-export function isValid(context: HolderContext, told: Told): boolean {
+export function isValid(context: HolderContext, told: WithReading): boolean {
   return timeLeft(context, told) > 0;
 }
 
-export function heldLongEnough({ heldSince, options }: HolderContext, { reading }: Told): boolean {
+export function heldLongEnough({ heldSince, options }: HolderContext, { reading }: WithReading): boolean {
   return options.hold > 0 && reading.monotonic - heldSince >= options.hold;
 }
 
 /** A hint that leads on: another store than the one that was asked. */
-export function isHint({ asked, store, stores }: HolderContext, { payload }: From<'Redirect', Redirect>): boolean {
+export function isHint({ asked, store, stores }: HolderContext, { payload }: Of<'Redirect'>): boolean {
   return asked?.request === payload.request && payload.store !== store && stores.includes(payload.store);
 }
 
 /** The same request, to the store that is said to lead. */
-export function turn(context: HolderContext, { payload }: From<'Redirect', Redirect>): HolderOutcome {
+export function turn(context: HolderContext, { payload }: Of<'Redirect'>): HolderOutcome {
   const { request, store } = payload;
   const { token } = context;
   const repeated = token === 0 ? send(store, 'Acquire', { request }) : send(store, 'Renew', { request, token });
@@ -195,7 +177,7 @@ export function lose(context: HolderContext): HolderOutcome {
 }
 
 /** Somebody else has it: the next try comes later. Where another process grants the lease, that one is asked. */
-export function wait(context: HolderContext, { payload }: From<'Deny', Deny>): HolderOutcome {
+export function wait(context: HolderContext, { payload }: Of<'Deny'>): HolderOutcome {
   const { store } = payload;
   return lose(store === null || !context.stores.includes(store) ? nextStore(context) : { ...context, store });
 }

@@ -1,7 +1,8 @@
 /** The resource that the lease protects: one value, and the check that it makes itself, whatever a writer believes. */
+
 import { reducer } from '../../sim/define/kind.ts';
 import type { Outcome as Next } from '../../sim/protocol.ts';
-import { type Fetch, type From, type ResourceEvent, send, step, type Write } from './messages.ts';
+import { type Of, type ResourceEvent, send, step } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 
 export interface ResourceStable {
@@ -30,7 +31,7 @@ function age(context: ResourceContext, shown: { readonly token: number; readonly
 }
 
 /** A read counts too: from now on nothing older than it may write, or its writer would overwrite what it has not seen. */
-export function serveFetch(context: ResourceContext, { from, payload }: From<'Fetch', Fetch>): Outcome {
+export function serveFetch(context: ResourceContext, { from, payload }: Of<'Fetch'>): Outcome {
   const { token, number } = payload;
   const older = age(context, payload) < 0;
   const accepted = context.takesAll || context.check === 'version' || !older;
@@ -40,7 +41,7 @@ export function serveFetch(context: ResourceContext, { from, payload }: From<'Fe
   return [next, [step('read', { client: from, token, version, accepted }), answered]];
 }
 
-export function serveWrite(context: ResourceContext, { from, payload }: From<'Write', Write>): Outcome {
+export function serveWrite(context: ResourceContext, { from, payload }: Of<'Write'>): Outcome {
   const { token, number, seen, value } = payload;
   // The same write once more, doubled by the network: it has been done.
   if (age(context, payload) === 0 && context.wrote)
@@ -56,8 +57,10 @@ export function serveWrite(context: ResourceContext, { from, payload }: From<'Wr
 
 export const resourceMachine = reducer<ResourceContext, ResourceEvent>({
   id: 'resource',
-  start({ options, flaws, stable }: LeaseInput<Partial<ResourceStable>>) {
-    return [{ ...EMPTY, ...stable, check: options.check, takesAll: flaws.includes('no-check-at-store') }, []];
-  },
+  create: ({ options, flaws }: LeaseInput) => ({
+    ...EMPTY,
+    check: options.check,
+    takesAll: flaws.includes('no-check-at-store'),
+  }),
   on: { Fetch: serveFetch, Write: serveWrite },
 });

@@ -1,13 +1,13 @@
 /** The store as a statechart: alone, where the lease is free or held and ends by itself, or as a member of a Raft group. */
-import { setup } from 'xstate';
+
 import { assert } from '../../base/assert.ts';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
+import type { WithReading } from '../../sim/define/messages.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { RaftMessage, RaftTimer } from '../raft/embedded.ts';
 import { storesOf } from './cast.ts';
 import { createGroup, type GroupContext, look, openGroup, passToRaft, serve } from './group.ts';
-import type { Acquire, From, Renew, StoreEvent } from './messages.ts';
-import type { LeaseInput } from './options.ts';
+import type { Of, StoreEvent } from './messages.ts';
 import {
   createStore,
   denyRenewal,
@@ -29,39 +29,6 @@ const LOOK = 25_000;
 type Context = StoreContext | GroupContext;
 type Rule<State, Event> = (context: State, event: Event) => Outcome<State>;
 
-const chart = setup({
-  types: {} as {
-    context: Context;
-    events: StoreEvent | RaftMessage | RaftTimer;
-    input: LeaseInput<Record<string, never>>;
-  },
-  delays: { ttl: ({ context }) => alone(context).remaining, look: LOOK },
-  guards: {
-    isHeldAtStart: ({ context }) => alone(context).holder !== null,
-    mayGrant: ({ context, event }) =>
-      event.type === 'Acquire' && (isOver(alone(context), event) || mayGrant(alone(context), event)),
-    isHeldUnder: ({ context, event }) =>
-      (event.type === 'Renew' || event.type === 'Release') &&
-      !isOver(alone(context), event) &&
-      isHeldUnder(alone(context), event),
-    isOver: ({ context, event }) => isOver(alone(context), event),
-    ends: ({ context }) => !alone(context).neverExpires,
-    isGroup: ({ context }) => context.part === 'group',
-  },
-  actions: actions({
-    grant: ofStore(upToDate<From<'Acquire', Acquire>>(grant)),
-    repeatOrDeny: ofStore(upToDate<From<'Acquire', Acquire>>(repeatOrDeny)),
-    renew: ofStore(renew),
-    denyRenewal: ofStore(upToDate<From<'Renew', Renew>>(denyRenewal)),
-    release: ofStore(release),
-    expire: ofStore(expire),
-    open: ofGroup(openGroup),
-    passToRaft: ofGroup(passToRaft),
-    serve: ofGroup(serve),
-    look: ofGroup(look),
-  }),
-});
-
 /** In the states of a single store the context is that of one. */
 function alone(context: Context): StoreContext {
   assert(context.part === 'store', 'a member of a group is in a state of a single store');
@@ -79,9 +46,32 @@ function ofGroup<Event>(rule: Rule<GroupContext, Event>): Rule<Context, Event> {
   };
 }
 
-export const storeMachine = chart.createMachine({
+export const storeMachine = chart<Context, StoreEvent | RaftMessage | RaftTimer>((input) =>
+  storesOf(input.processes).length > 1 ? createGroup(input) : createStore(input),
+)({
   id: 'store',
-  context: ({ input }) => (storesOf(input.processes).length > 1 ? createGroup(input) : createStore(input)),
+  delays: { ttl: (state) => alone(state).remaining, look: () => LOOK },
+  guards: {
+    isHeldAtStart: (state) => alone(state).holder !== null,
+    mayGrant: (state, event: Of<'Acquire'>) => isOver(alone(state), event) || mayGrant(alone(state), event),
+    isHeldUnder: (state, event: Of<'Renew' | 'Release'>) =>
+      !isOver(alone(state), event) && isHeldUnder(alone(state), event),
+    isOver: (state, event: WithReading) => isOver(alone(state), event),
+    ends: (state) => !alone(state).neverExpires,
+    isGroup: (state) => state.part === 'group',
+  },
+  actions: {
+    grant: ofStore(upToDate<Of<'Acquire'>>(grant)),
+    repeatOrDeny: ofStore(upToDate<Of<'Acquire'>>(repeatOrDeny)),
+    renew: ofStore(renew),
+    denyRenewal: ofStore(upToDate<Of<'Renew'>>(denyRenewal)),
+    release: ofStore<unknown>(release),
+    expire: ofStore<unknown>(expire),
+    open: ofGroup<unknown>(openGroup),
+    passToRaft: ofGroup(passToRaft),
+    serve: ofGroup(serve),
+    look: ofGroup(look),
+  },
   initial: 'deciding',
   states: {
     // Where a restart finds the lease.

@@ -1,17 +1,9 @@
 /** The store that grants the lease: one key with compare-and-swap and a time to live, on its own clock. */
+
 import type { Effect } from '../../sim/actor.ts';
+import type { WithReading } from '../../sim/define/messages.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
-import {
-  type Acquire,
-  type From,
-  type Grant,
-  type Release,
-  type Renew,
-  type StoreEvent,
-  send,
-  step,
-  type Told,
-} from './messages.ts';
+import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
 import type { LeaseInput, LeaseOptions } from './options.ts';
 
 /** On stable storage before anybody hears of a grant. */
@@ -41,15 +33,14 @@ export type StoreOutcome = readonly [StoreContext, readonly Effect[]];
  * After a restart the store cannot know how much of the lease has passed, so a holder has it whole once more:
  * waiting too long is slow, not wrong.
  */
-export function createStore({ id, options, flaws, stable, reading }: LeaseInput<Partial<StoreStable>>): StoreContext {
-  const { token = 0, holder = null, request = 0 } = stable ?? {};
+export function createStore({ id, options, flaws, reading }: LeaseInput): StoreContext {
   return {
     part: 'store',
     id,
     options,
-    token,
-    holder,
-    request,
+    token: 0,
+    holder: null,
+    request: 0,
     deadline: reading.monotonic + options.ttl,
     remaining: options.ttl,
     forgetsGrants: flaws.includes('forget-grants'),
@@ -62,11 +53,11 @@ export function stableStore({ token, holder, request, forgetsGrants }: StoreCont
 }
 
 /** Nobody has it, or its holder asks anew because it has lost what it knew. */
-export function mayGrant({ holder, request }: StoreContext, { from, payload }: From<'Acquire', Acquire>): boolean {
+export function mayGrant({ holder, request }: StoreContext, { from, payload }: Of<'Acquire'>): boolean {
   return holder === null || (holder === from && payload.request > request);
 }
 
-export function grant(context: StoreContext, { from, payload, reading }: From<'Acquire', Acquire>): StoreOutcome {
+export function grant(context: StoreContext, { from, payload, reading }: Of<'Acquire'>): StoreOutcome {
   const { ttl } = context.options;
   const token = context.token + 1;
   const granted = prolonged({ ...context, token, holder: from, request: payload.request }, reading.monotonic);
@@ -77,10 +68,7 @@ export function grant(context: StoreContext, { from, payload, reading }: From<'A
 }
 
 /** The same request again, its answer was lost: the same answer. One that is older or another's: no. */
-export function repeatOrDeny(
-  context: StoreContext,
-  { from, payload, reading }: From<'Acquire', Acquire>,
-): StoreOutcome {
+export function repeatOrDeny(context: StoreContext, { from, payload, reading }: Of<'Acquire'>): StoreOutcome {
   const { holder, request, token } = context;
   if (holder === from && request === payload.request) {
     const left = context.deadline - reading.monotonic;
@@ -95,14 +83,11 @@ export function repeatOrDeny(
   ];
 }
 
-export function isHeldUnder(
-  { holder, token }: StoreContext,
-  { from, payload }: From<'Renew' | 'Release', Release>,
-): boolean {
+export function isHeldUnder({ holder, token }: StoreContext, { from, payload }: Of<'Renew' | 'Release'>): boolean {
   return holder === from && token === payload.token;
 }
 
-export function renew(context: StoreContext, { from, payload, reading }: From<'Renew', Renew>): StoreOutcome {
+export function renew(context: StoreContext, { from, payload, reading }: Of<'Renew'>): StoreOutcome {
   const { token, options } = context;
   return [
     prolonged(context, reading.monotonic),
@@ -113,7 +98,7 @@ export function renew(context: StoreContext, { from, payload, reading }: From<'R
   ];
 }
 
-export function denyRenewal(context: StoreContext, { from, payload }: From<'Renew', Renew>): StoreOutcome {
+export function denyRenewal(context: StoreContext, { from, payload }: Of<'Renew'>): StoreOutcome {
   return [
     context,
     [
@@ -132,7 +117,7 @@ export function expire(context: StoreContext): StoreOutcome {
 }
 
 /** The timer can be late, after a pause: what comes meanwhile finds the lease over all the same. */
-export function isOver({ holder, deadline, neverExpires }: StoreContext, { reading }: Told): boolean {
+export function isOver({ holder, deadline, neverExpires }: StoreContext, { reading }: WithReading): boolean {
   return holder !== null && !neverExpires && reading.monotonic >= deadline;
 }
 

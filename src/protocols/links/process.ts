@@ -29,13 +29,11 @@ interface LinkProcess {
   readonly accepted: number;
 }
 
-type Input = ProcessInput<OptionsOf<typeof options>, Pick<LinkProcess, 'sent'>>;
+type Input = ProcessInput<OptionsOf<typeof options>>;
 
-function start({ id, processes, options: { interval }, stable }: Input): Outcome<LinkProcess> {
+function create({ id, processes, options: { interval } }: Input): LinkProcess {
   const [sender = id, receiver = id] = processes;
-  const receives = id === receiver;
-  const process = { sender, receiver, receives, interval, sent: stable?.sent ?? 0, last: 0, accepted: 0 };
-  return [process, receives ? [] : [startTimer('interval', interval)]];
+  return { sender, receiver, receives: id === receiver, interval, sent: 0, last: 0, accepted: 0 };
 }
 
 function sendItem(process: LinkProcess): Outcome<LinkProcess> {
@@ -58,7 +56,8 @@ function handleItem(process: LinkProcess, { from, payload: { number } }: ItemEve
 
 export const linkProcess = reducer<LinkProcess, ItemEvent | { readonly type: 'interval' }>({
   id: 'links',
-  start,
+  create,
+  start: (state) => [state, state.receives ? [] : [startTimer('interval', state.interval)]],
   on: { interval: sendItem, Item: handleItem },
 });
 

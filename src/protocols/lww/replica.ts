@@ -51,25 +51,23 @@ export interface Replica {
 }
 
 type Next = Outcome<Replica>;
-type Input = ProcessInput<OptionsOf<typeof options>, Pick<Replica, 'store' | 'seen' | 'answered'>>;
+type Input = ProcessInput<OptionsOf<typeof options>>;
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({
   id: 'lww',
-  start: ({ id, processes, options, flaws, stable }: Input) => {
-    const state: Replica = {
-      id,
-      peers: processes.filter((other) => other !== id),
-      stamps: options.stamps,
-      gossip: options.gossip,
-      trustsWallClock: flaws.includes('wall-clock-stamps'),
-      store: stable?.store ?? PersistentMap.empty(),
-      seen: stable?.seen ?? 0,
-      answered: stable?.answered ?? PersistentMap.empty(),
-      turn: 0,
-      discarded: PersistentMap.empty(),
-    };
-    return [state, [startTimer('gossip', state.gossip)]];
-  },
+  create: ({ id, processes, options, flaws }: Input) => ({
+    id,
+    peers: processes.filter((other) => other !== id),
+    stamps: options.stamps,
+    gossip: options.gossip,
+    trustsWallClock: flaws.includes('wall-clock-stamps'),
+    store: PersistentMap.empty(),
+    seen: 0,
+    answered: PersistentMap.empty(),
+    turn: 0,
+    discarded: PersistentMap.empty(),
+  }),
+  start: (state) => [state, [startTimer('gossip', state.gossip)]],
   on: { Request: serve, Spread: merge, gossip },
 });
 

@@ -27,9 +27,9 @@ type Next = Outcome<MeasureState>;
 
 export const measureProcess = reducer<MeasureState, MeasureEvent>({
   id: 'monotonic',
-  start: ({ id, processes, options, flaws, incarnation, reading }: ProcessInput<MeasureOptions>) => {
+  create: ({ id, processes, options, flaws, incarnation, reading }: ProcessInput<MeasureOptions>) => {
     const [first = id] = processes;
-    const state: MeasureState = {
+    return {
       source: first === id ? null : first,
       options,
       began: reading,
@@ -39,8 +39,10 @@ export const measureProcess = reducer<MeasureState, MeasureEvent>({
       round: incarnation * ROUNDS_A_LIFE,
       usesTimeOfDay: flaws.includes('measure-with-time-of-day'),
     };
-    const polls = state.source === null ? [] : [startTimer('poll', options.poll)];
-    return [state, [startTimer('job', options.job), ...polls]];
+  },
+  start: (state) => {
+    const polls = state.source === null ? [] : [startTimer('poll', state.options.poll)];
+    return [state, [startTimer('job', state.options.job), ...polls]];
   },
   on: { job: measure, poll: askForTime, Request: reply, Reply: correct },
 });

@@ -1,7 +1,8 @@
 /** One chart for both parts: a server replies to one request after the other, a client asks, listens and corrects. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+
+import { chart } from '../../sim/define/chart.ts';
 import { slewClock } from '../../sim/define/effects.ts';
+import type { WithReading } from '../../sim/define/messages.ts';
 import type { NtpEvent } from './messages.ts';
 import {
   createState,
@@ -11,38 +12,32 @@ import {
   isAwaited,
   isLast,
   isServer,
-  type NtpInput,
   type NtpState,
   poll,
   reply,
 } from './state.ts';
 
-const chart = setup({
-  types: {} as { context: NtpState; events: NtpEvent | { readonly type: 'slewEnd' }; input: NtpInput },
+export const ntpProcess = chart<NtpState, NtpEvent | ({ readonly type: 'slewEnd' } & WithReading)>(createState)({
+  id: 'ntp',
   delays: {
-    poll: ({ context }) => context.options.poll,
-    requestTimeout: ({ context }) => context.options.requestTimeout,
-    processing: ({ context }) => context.options.processing,
+    poll: (state) => state.options.poll,
+    requestTimeout: (state) => state.options.requestTimeout,
+    processing: (state) => state.options.processing,
   },
   guards: {
-    isServer: ({ context }) => isServer(context),
-    hasMore: ({ context }) => context.queue.length > 1,
-    isLast: ({ context, event }) => event.type === 'Reply' && isLast(context, event),
-    isAwaited: ({ context, event }) => event.type === 'Reply' && isAwaited(context, event),
+    isServer,
+    hasMore: (state) => state.queue.length > 1,
+    isLast,
+    isAwaited,
   },
-  actions: actions({
+  actions: {
     enqueue,
     reply,
     poll,
     handleReply,
     decide,
-    endSlew: (state: NtpState) => [state, [slewClock(0)]],
-  }),
-});
-
-export const ntpProcess = chart.createMachine({
-  id: 'ntp',
-  context: ({ input }) => createState(input),
+    endSlew: (state) => [state, [slewClock(0)]],
+  },
   initial: 'starting',
   // A slew goes on while the next round begins.
   on: { slewEnd: { actions: 'endSlew' } },

@@ -32,14 +32,17 @@ export interface Accrual {
 
 type Next = Outcome<Accrual>;
 
-function start({ id, processes, seed, options, flaws, incarnation, reading }: AccrualInput): Next {
+function create({ id, processes, options, flaws, incarnation, reading }: AccrualInput): Accrual {
   const intervals = PersistentVector.of(firstGuess(options.firstEstimate));
   const peer: Peer = { suspected: false, newest: null, lastAt: reading.monotonic, intervals };
   const peers = Object.fromEntries(processes.filter((process) => process !== id).map((process) => [process, peer]));
+  return { peers, options, life: incarnation, sent: 0, flaws };
+}
+
+function start(state: Accrual, { id, seed, options, incarnation }: AccrualInput): Next {
   // Not all speak at the same moment.
   const phase = drawWithin(seed, `${id}/phase/${incarnation}`, [0, options.period]);
-  const timers = [startTimer('period', phase), startTimer('check', options.check)];
-  return [{ peers, options, life: incarnation, sent: 0, flaws }, timers];
+  return [state, [startTimer('period', phase), startTimer('check', options.check)]];
 }
 
 function sendHeartbeats(state: Accrual): Next {
@@ -113,6 +116,7 @@ export function learntOf({ peers, options, flaws }: Accrual, name: ProcessId): D
 
 export const detector = reducer<Accrual, AccrualEvent>({
   id: 'accrual',
+  create,
   start,
   on: { period: sendHeartbeats, check, Heartbeat: handleHeartbeat },
 });

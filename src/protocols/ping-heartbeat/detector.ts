@@ -35,17 +35,21 @@ export interface Detector {
 type Next = Outcome<Detector>;
 
 /** Suspicions are memory: after a restart everybody is trusted until silence says otherwise. */
-function start({ id, processes, seed, options, flaws, incarnation }: DetectorInput): Next {
+function create({ id, processes, options, flaws, incarnation }: DetectorInput): Detector {
   const { style, period, timeout } = options;
   const names = processes.filter((process) => process !== id);
   const unknown = { suspected: false, arrivals: 0, unanswered: [] };
   const peers = Object.fromEntries(names.map((name) => [name, unknown]));
-  const state: Detector = { peers, style, period, timeout, life: incarnation, round: 0, flaws };
+  return { peers, style, period, timeout, life: incarnation, round: 0, flaws };
+}
+
+function start(state: Detector, { id, seed, incarnation }: DetectorInput): Next {
+  const { peers, style, period, flaws } = state;
   // Not all speak at the same moment.
   const phase = drawWithin(seed, `${id}/phase/${incarnation}`, [0, period]);
   // Where heartbeats are awaited, silence counts from the start on; a ping starts its own timeout.
-  const waits = style === 'heartbeat' && !flaws.includes('wait-for-first');
-  return [state, [startTimer('period', phase), ...(waits ? names.map((name) => startTimeout(state, name)) : [])]];
+  const awaited = style === 'heartbeat' && !flaws.includes('wait-for-first') ? Object.keys(peers) : [];
+  return [state, [startTimer('period', phase), ...awaited.map((name) => startTimeout(state, name))]];
 }
 
 /** The period is over: everybody gets a heartbeat or a ping. */
@@ -108,6 +112,7 @@ function handleTimeout(state: Detector, { peer: name, round }: Of<'timeout'>): N
 
 export const detector = reducer<Detector, DetectorEvent>({
   id: 'detector',
+  create,
   start,
   on: {
     period: speak,

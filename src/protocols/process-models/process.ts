@@ -37,15 +37,19 @@ export interface Counter {
 
 type Stable = Partial<Stored & Pick<Counter, 'asked'>>;
 
-function start(input: ProcessInput<OptionsOf<typeof options>, Stable>): Outcome<Counter> {
+function create(input: ProcessInput<OptionsOf<typeof options>, Stable>): Counter {
   const { id, processes, options, flaws, stable = {} } = input;
   const [server = id] = processes;
-  const { count = 0, done = 0, asked = 1 } = stable;
+  const { count = 0, done = 0 } = stable;
   const disk = { count, done };
   const serves = id === server;
   const repliesFirst = flaws.includes('reply-before-writing');
   const { interval } = options;
-  const counter = { serves, server, interval, repliesFirst, memory: disk, disk, asked, told: 0 };
+  return { serves, server, interval, repliesFirst, memory: disk, disk, asked: 1, told: 0 };
+}
+
+function start(counter: Counter): Outcome<Counter> {
+  const { serves, interval, repliesFirst, disk } = counter;
   if (!serves) return [counter, [startTimer('interval', interval)]];
   return [counter, [step('load', disk), ...(repliesFirst ? [startTimer('flush', 5 * interval)] : [])]];
 }
@@ -82,6 +86,7 @@ function handleAdded(counter: Counter, { payload }: Of<'Added'>): Outcome<Counte
 
 export const counterProcess = reducer<Counter, CounterEvent | { readonly type: 'interval' | 'flush' }>({
   id: 'counter',
+  create,
   start,
   on: { Add: handleAdd, Added: handleAdded, interval: ask, flush },
 });

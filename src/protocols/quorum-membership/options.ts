@@ -37,4 +37,4 @@ export const options = defineOptions({
   },
 });
 
-export type MemberInput<Stable> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type MemberInput = ProcessInput<OptionsOf<typeof options>>;

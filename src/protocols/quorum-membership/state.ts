@@ -1,9 +1,11 @@
 /** What one process knows of the group, and the rules: heartbeat, acknowledge, vote, count, obey. */
+
 import { own } from '../../base/own.ts';
 import { startTimer } from '../../sim/define/effects.ts';
+import type { WithReading } from '../../sim/define/messages.ts';
 import type { Effect, Outcome } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
-import { includes, type Member, type MemberEvent, type Of, send, step } from './messages.ts';
+import { includes, type Member, type Of, send, step } from './messages.ts';
 import type { MemberInput } from './options.ts';
 
 const MILLION = 1_000_000;
@@ -24,9 +26,10 @@ export interface MemberState extends Stable {
   readonly peers: readonly ProcessId[];
   /** How many are a majority. */
   readonly needed: number;
-  readonly options: MemberInput<Stable>['options'];
+  readonly options: MemberInput['options'];
   readonly trustsItself: boolean;
   readonly declaresAlone: boolean;
+  readonly hasRestarted: boolean;
   readonly round: number;
   /** When the last rounds were sent, by the own clock. */
   readonly sent: readonly { readonly round: number; readonly at: number }[];
@@ -40,9 +43,7 @@ export interface MemberState extends Stable {
 
 type Next = Outcome<MemberState>;
 
-/** After a crash a process begins a new epoch: what was promised in the old one does not count. */
-export function create({ id, processes, options, flaws, stable, incarnation, reading }: MemberInput<Partial<Stable>>) {
-  const { epoch = 1, votes = [], dead = [] } = stable ?? {};
+export function create({ id, processes, options, flaws, incarnation, reading }: MemberInput) {
   const peers = processes.filter((other) => other !== id);
   return {
     id,
@@ -51,9 +52,10 @@ export function create({ id, processes, options, flaws, stable, incarnation, rea
     options,
     trustsItself: flaws.includes('trust-yourself'),
     declaresAlone: flaws.includes('declare-alone'),
-    epoch: incarnation === 0 ? epoch : epoch + 1,
-    votes,
-    dead,
+    hasRestarted: incarnation > 0,
+    epoch: 1,
+    votes: [],
+    dead: [],
     round: 0,
     sent: [],
     ackedUntil: {},
@@ -62,12 +64,14 @@ export function create({ id, processes, options, flaws, stable, incarnation, rea
   } satisfies MemberState;
 }
 
+/** After a crash a process begins a new epoch: what was promised in the old one does not count. */
 export function start(state: MemberState): Next {
-  return [state, [startTimer('heartbeat', state.options.heartbeat), startTimer('interval', state.options.interval)]];
+  const next = state.hasRestarted ? { ...state, epoch: state.epoch + 1 } : state;
+  return [next, [startTimer('heartbeat', state.options.heartbeat), startTimer('interval', state.options.interval)]];
 }
 
 /** Whoever has not been heard for one timeout is voted dead; then all are told. */
-export function heartbeat(before: MemberState, { reading }: MemberEvent): Next {
+export function heartbeat(before: MemberState, { reading }: WithReading): Next {
   const now = reading.monotonic;
   const { timeout, heartbeat } = before.options;
   // After a pause of its own it has heard nobody, and cannot judge whether they were there.
@@ -155,12 +159,12 @@ export function supporters({ id, peers, ackedUntil }: MemberState, now: number):
 }
 
 /** Whether it may act now: a majority has heard it lately, by its own clock. */
-export function mayAct(state: MemberState, { reading }: MemberEvent): boolean {
+export function mayAct(state: MemberState, { reading }: WithReading): boolean {
   return state.trustsItself || supporters(state, reading.monotonic).length >= state.needed;
 }
 
 /** Local µs until too few acknowledgements count, as far as it is known now. */
-export function timeLeft(state: MemberState, { reading }: MemberEvent): number {
+export function timeLeft(state: MemberState, { reading }: WithReading): number {
   if (state.trustsItself) return state.options.timeout;
   const ends = state.peers.map((peer) => own(state.ackedUntil, peer) ?? 0).sort((a, b) => b - a);
   return Math.max(1, (ends[state.needed - 2] ?? 0) - reading.monotonic);
@@ -179,7 +183,7 @@ export function rejoin(state: MemberState): Next {
 }
 
 /** What only a member may do. */
-export function work(state: MemberState, event: MemberEvent): Next {
+export function work(state: MemberState, event: WithReading): Next {
   const acts = mayAct(state, event) ? [step('act', { epoch: state.epoch })] : [];
   return [state, [...acts, startTimer('interval', state.options.interval)]];
 }

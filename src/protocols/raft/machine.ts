@@ -1,6 +1,5 @@
 /** A Raft process as a statechart: roles are states, the rules of figure 2 are its guards and actions. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import {
   becomeLeader,
   countVote,
@@ -20,30 +19,29 @@ import {
   refuseEntries,
   serveRequest,
 } from './replication.ts';
-import { createContext, type Outcome, type RaftContext, type RaftInput } from './state.ts';
+import { createContext, type RaftContext } from './state.ts';
 import { enterTerm } from './term.ts';
 
-const chart = setup({
-  types: {} as { context: RaftContext; events: RaftEvent; input: RaftInput },
+export const raftProcess = chart<RaftContext, RaftEvent>(createContext)({
+  id: 'raft',
   delays: {
-    electionTimeout: ({ context }) => electionTimeout(context),
-    heartbeat: ({ context }) => context.self.options.heartbeat,
+    electionTimeout,
+    heartbeat: (state) => state.self.options.heartbeat,
   },
   guards: {
-    laterTerm: ({ context, event }) => event.type !== 'Request' && event.payload.term > context.term,
-    currentOrLaterTerm: ({ context, event }) => event.type === 'AppendEntries' && event.payload.term >= context.term,
-    grantsVote: ({ context, event }) => event.type === 'RequestVote' && grantsVote(context, event),
-    isPromised: ({ context, event }) => isPromised(context, event),
-    makesMajority: ({ context, event }) => event.type === 'RequestVoteReply' && winsWith(context, event),
+    laterTerm: (state, { payload }: Exclude<RaftEvent, Of<'Request'>>) => payload.term > state.term,
+    currentOrLaterTerm: (state, event: Of<'AppendEntries'>) => event.payload.term >= state.term,
+    grantsVote,
+    isPromised,
+    makesMajority: winsWith,
   },
-  actions: actions({
+  actions: {
     startElection,
     handleRequestVote,
     countVote,
-    becomeLeader: (context: RaftContext, event: Of<'RequestVoteReply'>) =>
-      becomeLeader(countVote(context, event)[0], event),
-    enterTerm: (context: RaftContext, event: Of<'RequestVoteReply' | 'AppendEntriesReply'>): Outcome => [
-      enterTerm(context, event.payload.term),
+    becomeLeader: (state, event: Of<'RequestVoteReply'>) => becomeLeader(countVote(state, event)[0], event),
+    enterTerm: (state, event: Of<'RequestVoteReply' | 'AppendEntriesReply'>) => [
+      enterTerm(state, event.payload.term),
       [],
     ],
     appendEntries,
@@ -52,12 +50,7 @@ const chart = setup({
     handleAppendEntriesReply,
     serveRequest,
     redirect,
-  }),
-});
-
-export const raftProcess = chart.createMachine({
-  id: 'raft',
-  context: ({ input }) => createContext(input),
+  },
   initial: 'follower',
   states: {
     follower: {

@@ -83,12 +83,11 @@ export function majorityOf(count: number): number {
 }
 
 export function createContext(input: RaftInput): RaftContext {
-  const { stable } = input;
   return {
     self: constitution(input),
-    term: stable?.term ?? 0,
-    votedFor: stable?.votedFor ?? null,
-    log: stable?.log ?? EMPTY_LOG,
+    term: 0,
+    votedFor: null,
+    log: EMPTY_LOG,
     commitIndex: 0,
     lastApplied: 0,
     state: EMPTY,

@@ -2,8 +2,7 @@
  * The port: one queue of bounded length for all senders, served in order, one request at a time.
  * What comes while the queue is full is dropped without a word, as a switch does (Kleppmann 2017, ch. 8, figure 8-2).
  */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { Micros, ProcessId } from '../../sim/scenario.ts';
 import { type Of, type Request, send, step } from './messages.ts';
@@ -50,26 +49,18 @@ function serve(state: Port): Next {
   ];
 }
 
-const chart = setup({
-  types: {} as { context: Port; events: Of<'Request'>; input: StormInput },
-  delays: { service: ({ context }) => context.service },
-  guards: {
-    hasWork: ({ context }) => context.queue.length > 0,
-    hasMore: ({ context }) => context.queue.length > 1,
-  },
-  actions: actions({ accept, serve }),
-});
+function create({ options: { capacity, service }, flaws }: StormInput): Port {
+  return { queue: [], capacity, service, served: 0, dropped: 0, flaws };
+}
 
-export const port = chart.createMachine({
+export const port = chart<Port, Of<'Request'>>(create)({
   id: 'port',
-  context: ({ input: { options, flaws } }) => ({
-    queue: [],
-    capacity: options.capacity,
-    service: options.service,
-    served: 0,
-    dropped: 0,
-    flaws,
-  }),
+  delays: { service: (state) => state.service },
+  guards: {
+    hasWork: (state) => state.queue.length > 0,
+    hasMore: (state) => state.queue.length > 1,
+  },
+  actions: { accept, serve },
   initial: 'idle',
   on: { Request: { actions: 'accept' } },
   states: {

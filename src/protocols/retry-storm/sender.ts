@@ -41,8 +41,8 @@ type Timeout = { readonly type: 'requestTimeout'; readonly request: number; read
 type BackOff = { readonly type: 'backOff'; readonly request: number };
 type Interval = { readonly type: 'interval'; readonly reading: ClockReading };
 
-function start({ id, processes, seed, options, flaws, incarnation, reading }: StormInput): Next {
-  const state: Sender = {
+function create({ id, processes, seed, options, flaws, incarnation }: StormInput): Sender {
+  return {
     id,
     port: processes.find(isPort),
     seed,
@@ -57,7 +57,6 @@ function start({ id, processes, seed, options, flaws, incarnation, reading }: St
     givenUp: 0,
     retries: 0,
   };
-  return [state, [startInterval(state, reading)]];
 }
 
 /** To the next new request: about an interval, a shorter one during the surge. */
@@ -143,6 +142,7 @@ export function isRetrying({ open }: Sender): boolean {
 
 export const sender = reducer<Sender, Of<'Reply'> | Interval | Timeout | BackOff>({
   id: 'sender',
-  start,
+  create,
+  start: (state, { reading }) => [state, [startInterval(state, reading)]],
   on: { interval: arrive, requestTimeout: handleTimeout, backOff: retry, Reply: handleReply },
 });

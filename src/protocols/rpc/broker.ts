@@ -36,14 +36,15 @@ export interface Broker extends Stable {
 
 type Next = Outcome<Broker>;
 
-function start({ processes, options, flaws, stable }: RpcInput<Stable>): Next {
-  const state: Broker = {
+function create({ processes, options, flaws }: RpcInput): Broker {
+  return {
     consumer: serverOf(processes),
     timeout: options.timeout,
     inMemory: flaws.includes('broker-in-memory'),
-    ...(stable ?? { messages: PersistentVector.empty(), taken: 0, keys: PersistentMap.empty() }),
+    messages: PersistentVector.empty(),
+    taken: 0,
+    keys: PersistentMap.empty(),
   };
-  return deliver(state);
 }
 
 /** Numbers go on in any case: a message is never taken for another one. */
@@ -84,6 +85,7 @@ export function heldBy({ messages, taken }: Broker): number {
 
 export const broker = reducer<Broker, Of<'Publish'> | Of<'Ack'> | { readonly type: 'redeliver' }>({
   id: 'broker',
-  start,
+  create,
+  start: deliver,
   on: { Publish: handlePublish, Ack: handleAck, redeliver: deliver },
 });

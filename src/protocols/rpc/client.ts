@@ -33,9 +33,9 @@ type Next = Outcome<Client>;
 type Ask = { readonly type: 'ask'; readonly operation: Operation };
 type Retry = { readonly type: 'retry'; readonly request: number };
 
-function start({ id, processes, options, flaws, stable }: RpcInput<Pick<Client, 'request'>>): Next {
+function create({ id, processes, options, flaws }: RpcInput): Client {
   const broker = brokerOf(processes);
-  const state: Client = {
+  return {
     id,
     to: broker ?? serverOf(processes),
     verb: broker === undefined ? 'Request' : 'Publish',
@@ -43,11 +43,10 @@ function start({ id, processes, options, flaws, stable }: RpcInput<Pick<Client, 
     timeout: options.timeout,
     queue: Queue.empty(),
     open: {},
-    request: stable?.request ?? 0,
+    request: 0,
     answered: 0,
     flaws,
   };
-  return [state, []];
 }
 
 /** Begins what can begin: one payment where the client waits for each reply, otherwise all of them. */
@@ -103,7 +102,7 @@ export function isWaiting({ open }: Client): boolean {
 
 export const client = reducer<Client, Ask | Retry | Of<'Reply'> | Of<'Confirm'>>({
   id: 'client',
-  start,
+  create,
   on: {
     ask: (state, { operation }) => beginNext({ ...state, queue: state.queue.push(operation) }),
     retry,

@@ -27,4 +27,4 @@ export const options = defineOptions({
   },
 });
 
-export type RpcInput<Stable> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type RpcInput = ProcessInput<OptionsOf<typeof options>>;

@@ -46,10 +46,10 @@ export interface Server extends Stable {
 type Next = Outcome<Server>;
 type Work = { readonly type: 'work'; readonly job: number };
 
-function start({ id, seed, options, flaws, stable, incarnation }: RpcInput<Stable>): Next {
-  const { ledger, keys } = stable ?? { ledger: PersistentVector.empty<Entry>(), keys: PersistentMap.empty<number>() };
+function create({ id, seed, options, flaws, incarnation }: RpcInput): Server {
+  const stored: Stable = { ledger: PersistentVector.empty(), keys: PersistentMap.empty() };
   const address = `${id}/work/${incarnation}`;
-  return [{ seed, work: options.work, jobs: {}, begun: 0, address, ledger, keys, flaws }, []];
+  return { seed, work: options.work, jobs: {}, begun: 0, address, ...stored, flaws };
 }
 
 export function serverStorage({ ledger, keys, flaws }: Server): Stable {
@@ -93,7 +93,7 @@ function reply({ client, payment, delivery }: Job, receipt: number | null): Effe
 
 export const server = reducer<Server, Of<'Request'> | Of<'Deliver'> | Work>({
   id: 'server',
-  start,
+  create,
   on: {
     Request: (state, { from, payload }) => beginJob(state, { client: from, payment: payload, delivery: null }),
     Deliver: (state, { from, payload: { number, client, payment } }) =>

@@ -3,23 +3,17 @@
  * Guards and targets stand here, arithmetic in `state.ts`. The statechart view draws this very machine, and the kernel
  * records each change of its state as a change of role.
  */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import type { PingEvent } from './messages.ts';
-import { answer, createState, endsRound, type PingInput, type PingState, ping, rest } from './state.ts';
+import { answer, createState, endsRound, type PingState, ping, rest } from './state.ts';
 
-const chart = setup({
-  types: {} as { context: PingState; events: PingEvent; input: PingInput },
+export const pinger = chart<PingState, PingEvent>(createState)({
+  id: 'skeleton',
   // Local µs: the kernel turns them into true time through the process's own clock.
   // A delay that is a matter of chance is drawn by address: `drawWithin(seed, `${id}/interval/${round}`, range)`.
-  delays: { interval: ({ context }) => context.interval },
-  guards: { endsRound: ({ context, event }) => endsRound(context, event) },
-  actions: actions({ ping, answer, rest }),
-});
-
-export const pinger = chart.createMachine({
-  id: 'skeleton',
-  context: ({ input }) => createState(input),
+  delays: { interval: (state) => state.interval },
+  guards: { endsRound },
+  actions: { ping, answer, rest },
   initial: 'resting',
   // Whatever it waits for, a process answers.
   on: { Ping: { actions: 'answer' } },

@@ -28,16 +28,16 @@ export interface PingState {
   readonly forgetsCount: boolean;
 }
 
-export type PingInput = ProcessInput<OptionsOf<typeof options>, Pick<PingState, 'round'>>;
+export type PingInput = ProcessInput<OptionsOf<typeof options>>;
 
 /** At the start of a run, and again after every restart: then `stable` is what was on stable storage. */
 export function createState(input: PingInput): PingState {
-  const { id, processes, stable, flaws } = input;
+  const { id, processes, flaws } = input;
   return {
     id,
     next: processes[(processes.indexOf(id) + 1) % processes.length] ?? id,
     interval: input.options.interval,
-    round: stable?.round ?? 0,
+    round: 0,
     answered: 0,
     forgetsCount: flaws.includes('forget-count'),
   };

@@ -14,4 +14,4 @@ export const options = defineOptions({
   requestTimeout: { ...CLIENT_OPTIONS.requestTimeout, fallback: 200 * MS },
 });
 
-export type ReplicaInput<Stable> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type ReplicaInput = ProcessInput<OptionsOf<typeof options>>;

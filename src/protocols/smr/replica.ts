@@ -1,7 +1,7 @@
 /** One replica: it keeps the log on disk and the state in memory, and applies entries in the order of the log. */
-import { setup } from 'xstate';
+
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import type { Effect, Outcome } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEvent, send, step } from './messages.ts';
@@ -37,13 +37,13 @@ type Next = Outcome<Replica>;
 /** Entries in one message at most: a replica that was away for long asks again. */
 const BATCH = 64;
 
-function create({ id, processes, options, flaws, stable, reading }: ReplicaInput<Stable>): Replica {
+function create({ id, processes, options, flaws, reading }: ReplicaInput): Replica {
   return {
     id,
     sequencer: processes[0] ?? id,
     others: processes.filter((other) => other !== id),
     catchUp: options.catchUp,
-    log: stable?.log ?? PersistentVector.empty(),
+    log: PersistentVector.empty(),
     applied: 0,
     logDigest: '',
     state: EMPTY,
@@ -124,23 +124,18 @@ function applyNext(replica: Replica, wall: number, replayed: boolean): Next {
   return [{ ...replica, applied: index, logDigest, state, waiting }, [step('apply', detail), ...replies]];
 }
 
-const chart = setup({
-  types: {} as { context: Replica; events: ReplicaEvent; input: ReplicaInput<Stable> },
-  delays: { catchUp: ({ context }) => context.catchUp },
-  guards: { isSequencer: ({ context }) => isSequencer(context) },
-  actions: actions({
-    replay: (state: Replica) => applyAll(state, state.startedAt, true),
+export const replica = chart<Replica, ReplicaEvent>(create)({
+  id: 'replica',
+  delays: { catchUp: (state) => state.catchUp },
+  guards: { isSequencer },
+  actions: {
+    replay: (state) => applyAll(state, state.startedAt, true),
     handleRequest,
     order,
     handleEntries,
     handleFetch,
-    fetchMissing: (state: Replica): Next => [state, [send(state.sequencer, 'Fetch', { after: state.log.length })]],
-  }),
-});
-
-export const replica = chart.createMachine({
-  id: 'replica',
-  context: ({ input }) => create(input),
+    fetchMissing: (state) => [state, [send(state.sequencer, 'Fetch', { after: state.log.length })]],
+  },
   // After a crash: the whole log once more, from the first entry on.
   entry: 'replay',
   initial: 'applying',

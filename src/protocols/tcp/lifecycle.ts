@@ -1,9 +1,10 @@
 /** What the application does to a connection, and how one ends. */
 
 import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
+import type { WithReading } from '../../sim/define/messages.ts';
 import type { ClockReading } from '../../sim/protocol.ts';
 import { collapse } from './congestion.ts';
-import { type OwnEvent, step } from './messages.ts';
+import { step } from './messages.ts';
 import { readRest } from './receiving.ts';
 import { transmit } from './sending.ts';
 import { begin, inTurn, isFinReceived, isSynAcknowledged, numberOf, type Outcome, type TcpContext } from './state.ts';
@@ -32,13 +33,13 @@ export function askToClose(context: TcpContext): Outcome {
 }
 
 /** The application closes: FIN goes out after the last byte. */
-export function close(context: TcpContext, { reading }: OwnEvent): Outcome {
+export function close(context: TcpContext, { reading }: WithReading): Outcome {
   const send = { ...context.send, finished: true, closedLast: isFinReceived(context) };
   return transmit({ ...context, send }, reading);
 }
 
 /** Nothing came back in time. */
-export function timeOut(context: TcpContext, { reading }: OwnEvent): Outcome {
+export function timeOut(context: TcpContext, { reading }: WithReading): Outcome {
   const rewind = (now: TcpContext): Outcome => [
     { ...now, timing: backOff(now), send: { ...now.send, next: now.send.una } },
     [],

@@ -2,8 +2,9 @@
  * One end of a connection: the states of RFC 9293, figure 5. A segment is handled once; what it has changed, such as a FIN
  * that is acknowledged now, then leads to the next state.
  */
-import { setup } from 'xstate';
-import { type Action, action, actions } from '../../sim/actor.ts';
+
+import { type Action, action } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import { passBottleneck } from './bottleneck.ts';
 import {
   acceptSyn,
@@ -30,15 +31,9 @@ import {
   STATES,
   type StateName,
   type TcpContext,
-  type TcpInput,
 } from './state.ts';
 
-type Arguments = { readonly context: TcpContext; readonly event: TcpEvent };
 type Rule = (context: TcpContext, event: SegmentEvent) => Outcome;
-
-function ofSegment(holds: (context: TcpContext, event: SegmentEvent) => boolean): (given: Arguments) => boolean {
-  return ({ context, event }) => 'payload' in event && holds(context, event);
-}
 
 /** What a state does with a segment that has come through the narrowest link. */
 function onSegment(rule: Rule): Rule {
@@ -46,20 +41,20 @@ function onSegment(rule: Rule): Rule {
 }
 
 const GUARDS = {
-  opens: ({ context }: Arguments) => opensAgain(context),
-  listens: ({ context }: Arguments) => !context.opens && context.peer !== undefined,
-  isDropped: ofSegment(isDropped),
-  answersSyn: ofSegment(answersSyn),
-  resets: ofSegment(resets),
-  resetsListener: ofSegment((context, event) => isListener(context) && resets(context, event)),
-  lastTry: ({ context }: Arguments) => isLastTry(context),
-  lastTryOfListener: ({ context }: Arguments) => isListener(context) && isLastTry(context),
-  synAcknowledged: ({ context }: Arguments) => isSynAcknowledged(context),
-  finReceived: ({ context }: Arguments) => isFinReceived(context),
-  finAcknowledged: ({ context }: Arguments) => isFinAcknowledged(context),
+  opens: opensAgain,
+  listens: (context: TcpContext) => !context.opens && context.peer !== undefined,
+  isDropped,
+  answersSyn,
+  resets,
+  resetsListener: (context: TcpContext, event: SegmentEvent) => isListener(context) && resets(context, event),
+  lastTry: isLastTry,
+  lastTryOfListener: (context: TcpContext) => isListener(context) && isLastTry(context),
+  synAcknowledged: isSynAcknowledged,
+  finReceived: isFinReceived,
+  finAcknowledged: isFinAcknowledged,
 };
 
-const ACTIONS = actions({
+const ACTIONS = {
   open,
   wake: (context: TcpContext): Outcome => [{ ...context, quiet: false }, []],
   drop,
@@ -76,17 +71,7 @@ const ACTIONS = actions({
   abortUnanswered: abort('no answer'),
   abortReset: abort('reset'),
   abortRefused: abort('refused'),
-});
-
-const chart = setup({
-  types: {} as { context: TcpContext; events: TcpEvent; input: TcpInput },
-  delays: {
-    pause: ({ context: { settings, quiet, opens } }) => (quiet ? 2 * settings.msl : opens ? settings.idle : 0),
-    timeWait: ({ context }) => (context.flaws.includes('no-time-wait') ? 0 : 2 * context.settings.msl),
-  },
-  guards: GUARDS,
-  actions: ACTIONS,
-});
+};
 
 interface Way {
   readonly guard?: keyof typeof GUARDS;
@@ -120,10 +105,10 @@ function tell(state: StateName): Action<TcpContext> {
   });
 }
 
-const retransmit: readonly Way[] = [
+const retransmit = [
   { guard: 'lastTry', target: 'closed', actions: 'abortUnanswered' },
   { actions: 'timeOut' },
-];
+] as const;
 const reset: Way = { guard: 'resets', target: 'closed', actions: 'abortReset' };
 /** While a connection exists. */
 const connected = {
@@ -133,9 +118,14 @@ const connected = {
   ...segments({ actions: 'handleSegment' }, { RST: [reset] }),
 } as const;
 
-export const tcpProcess = chart.createMachine({
+export const tcpProcess = chart<TcpContext, TcpEvent>(createContext)({
   id: 'tcp',
-  context: ({ input }) => createContext(input),
+  delays: {
+    pause: ({ settings, quiet, opens }) => (quiet ? 2 * settings.msl : opens ? settings.idle : 0),
+    timeWait: (state) => (state.flaws.includes('no-time-wait') ? 0 : 2 * state.settings.msl),
+  },
+  guards: GUARDS,
+  actions: ACTIONS,
   initial: 'closed',
   states: {
     closed: {

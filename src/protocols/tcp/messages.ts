@@ -1,9 +1,10 @@
 /** Segments, told apart by what they are for, and the steps that the ends record. */
+
 import { inMs } from '../../base/words.ts';
-import { type EventsOf, message } from '../../sim/define/messages.ts';
+import { type EventsOf, message, type WithReading } from '../../sim/define/messages.ts';
 import type { StepsOf } from '../../sim/define/reader.ts';
 import { vocabularyOf } from '../../sim/define/vocabulary.ts';
-import type { ClockReading, Tone } from '../../sim/protocol.ts';
+import type { Tone } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
@@ -70,10 +71,9 @@ export function bytes(count: number): string {
   return count === 1 ? '1 byte' : `${count} bytes`;
 }
 
-type Timed = { readonly reading: ClockReading };
-export type SegmentEvent = EventsOf<typeof messages> & Timed;
+export type SegmentEvent = EventsOf<typeof messages> & WithReading;
 /** Timers, and what the application asks for. */
-export type OwnEvent = Timed & { readonly type: 'retransmit' | 'persist' | 'read' | 'close' };
+type OwnEvent = WithReading & { readonly type: 'retransmit' | 'persist' | 'read' | 'close' };
 export type TcpEvent = SegmentEvent | OwnEvent;
 
 const vocabulary = vocabularyOf(messages, steps);

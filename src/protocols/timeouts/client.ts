@@ -2,9 +2,9 @@
  * The client: one request at a time, and a timeout. When it runs out the request may have been lost, the server may have
  * crashed, be slow or have answered in vain: the client cannot tell which (Kleppmann 2017, ch. 8, figure 8-1).
  */
-import { setup } from 'xstate';
+
 import { Queue } from '../../base/queue.ts';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import { invoke, type Operation, respond } from '../../sim/define/effects.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { Micros, ProcessId } from '../../sim/scenario.ts';
@@ -24,15 +24,14 @@ interface Client {
   readonly flaws: readonly string[];
 }
 
-type Stable = Pick<Client, 'request'>;
 type Next = Outcome<Client>;
 
-function create({ processes, clients, id, options, flaws, stable }: TimeoutInput<Stable>): Client {
+function create({ processes, clients, id, options, flaws }: TimeoutInput): Client {
   return {
     server: processes[clients.indexOf(id) % processes.length] ?? '',
     timeout: options.timeout,
     queue: Queue.empty(),
-    request: stable?.request ?? 0,
+    request: 0,
     suspects: false,
     answered: 0,
     givenUp: 0,
@@ -79,26 +78,21 @@ function giveUp(state: Client): Next {
 
 type Asked = { readonly type: 'ask'; readonly operation: Operation };
 
-const chart = setup({
-  types: {} as { context: Client; events: Of<'Reply'> | Asked; input: TimeoutInput<Stable> },
-  delays: { timeout: ({ context }) => context.timeout },
+export const client = chart<Client, Of<'Reply'> | Asked>(create)({
+  id: 'client',
+  delays: { timeout: (state) => state.timeout },
   guards: {
-    givesUp: ({ context }) => !context.flaws.includes('wait-for-ever'),
-    hasNext: ({ context }) => context.queue.length > 0,
-    isAnswer: ({ context, event }) => event.type === 'Reply' && event.payload.request === context.request,
+    givesUp: (state) => !state.flaws.includes('wait-for-ever'),
+    hasNext: (state) => state.queue.length > 0,
+    isAnswer: (state, event: Of<'Reply'>) => event.payload.request === state.request,
   },
-  actions: actions({
-    enqueue: (state: Client, { operation }: Asked): Next => [{ ...state, queue: state.queue.push(operation) }, []],
+  actions: {
+    enqueue: (state, { operation }: Asked) => [{ ...state, queue: state.queue.push(operation) }, []],
     begin,
     finish,
     trust,
     giveUp,
-  }),
-});
-
-export const client = chart.createMachine({
-  id: 'client',
-  context: ({ input }) => create(input),
+  },
   initial: 'idle',
   on: { ask: { actions: 'enqueue' }, Reply: { actions: 'trust' } },
   states: {

@@ -20,4 +20,4 @@ export const options = defineOptions({
   },
 });
 
-export type TimeoutInput<Stable> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type TimeoutInput = ProcessInput<OptionsOf<typeof options>>;

@@ -1,7 +1,7 @@
 /** The server: values by key on its disk, and a time that each request takes it. */
-import { setup } from 'xstate';
+
 import { Queue } from '../../base/queue.ts';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import { drawWithin } from '../../sim/randomness.ts';
 import type { Micros, Range } from '../../sim/scenario.ts';
@@ -19,11 +19,8 @@ interface Server {
   readonly address: string;
 }
 
-type Stable = Pick<Server, 'values'>;
-
-function create({ id, seed, options, stable, incarnation }: TimeoutInput<Stable>): Server {
-  const values = stable?.values ?? {};
-  return { seed, work: options.work, queue: Queue.empty(), values, address: `${id}/work/${incarnation}` };
+function create({ id, seed, options, incarnation }: TimeoutInput): Server {
+  return { seed, work: options.work, queue: Queue.empty(), values: {}, address: `${id}/work/${incarnation}` };
 }
 
 /** The oldest request takes effect, and only then is answered: a crash between the two is what no client can see. */
@@ -44,25 +41,17 @@ function workTime({ seed, address, work, queue: { first } }: Server): Micros {
   return first === undefined ? 0 : drawWithin(seed, `${address}/${first.from}/${first.payload.request}`, work);
 }
 
-const chart = setup({
-  types: {} as { context: Server; events: Of<'Request'>; input: TimeoutInput<Stable> },
-  delays: { work: ({ context }) => workTime(context) },
-  guards: {
-    hasWork: ({ context }) => context.queue.length > 0,
-    hasMore: ({ context }) => context.queue.length > 1,
-  },
-  actions: actions({
-    enqueue: (state: Server, request: Of<'Request'>): Outcome<Server> => [
-      { ...state, queue: state.queue.push(request) },
-      [],
-    ],
-    serve,
-  }),
-});
-
-export const server = chart.createMachine({
+export const server = chart<Server, Of<'Request'>>(create)({
   id: 'server',
-  context: ({ input }) => create(input),
+  delays: { work: workTime },
+  guards: {
+    hasWork: (state) => state.queue.length > 0,
+    hasMore: (state) => state.queue.length > 1,
+  },
+  actions: {
+    enqueue: (state, request: Of<'Request'>) => [{ ...state, queue: state.queue.push(request) }, []],
+    serve,
+  },
   initial: 'idle',
   on: { Request: { actions: 'enqueue' } },
   states: {

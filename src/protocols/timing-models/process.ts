@@ -1,6 +1,5 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import { kind } from '../../sim/define/kind.ts';
 import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
@@ -30,13 +29,13 @@ interface Exchange {
   readonly suspects: boolean;
 }
 
-type Input = ProcessInput<OptionsOf<typeof options>, Pick<Exchange, 'request'>>;
+type Input = ProcessInput<OptionsOf<typeof options>>;
 
 /** Parts per million that a clock of a synchronous system may run fast: the timeout is longer by as much. */
 const DRIFT_PPM = 200;
 const MILLION = 1_000_000;
 
-function create({ id, processes, options, flaws, delayBound, stable }: Input): Exchange {
+function create({ id, processes, options, flaws, delayBound }: Input): Exchange {
   const [asker = id, answerer = id] = processes;
   const work = delayBound; // a process stands still no longer than a message may take
   const bound = 2 * delayBound + work;
@@ -46,7 +45,7 @@ function create({ id, processes, options, flaws, delayBound, stable }: Input): E
     interval: options.interval,
     bound,
     timeout: lengthened(flaws.includes('forget-the-way-back') ? delayBound + work : bound),
-    request: stable?.request ?? 0,
+    request: 0,
     suspects: false,
   };
 }
@@ -77,19 +76,14 @@ function trust(exchange: Exchange, { payload }: TimingEvent): Outcome<Exchange> 
   return [{ ...exchange, suspects: false }, [step('trust', { process: exchange.answerer, ...payload })]];
 }
 
-const chart = setup({
-  types: {} as { context: Exchange; events: TimingEvent; input: Input },
-  delays: { interval: ({ context }) => context.interval, timeout: ({ context }) => context.timeout },
-  guards: {
-    asks: ({ context }) => context.asks,
-    isAwaited: ({ context, event }) => event.payload.request === context.request,
-  },
-  actions: actions({ ask, answer, trust, suspect }),
-});
-
-export const timingProcess = chart.createMachine({
+export const timingProcess = chart<Exchange, TimingEvent>(create)({
   id: 'timing',
-  context: ({ input }) => create(input),
+  delays: { interval: (state) => state.interval, timeout: (state) => state.timeout },
+  guards: {
+    asks: (state) => state.asks,
+    isAwaited: (state, event: TimingEvent) => event.payload.request === state.request,
+  },
+  actions: { ask, answer, trust, suspect },
   initial: 'starting',
   states: {
     starting: { always: [{ guard: 'asks', target: 'resting' }, { target: 'answering' }] },

@@ -1,6 +1,5 @@
 /** A server is ready, or it waits for a timestamp to pass. */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import { startTimer } from '../../sim/define/effects.ts';
 import type { WithReading } from '../../sim/define/messages.ts';
 import type { ServerEvent } from './messages.ts';
@@ -10,7 +9,6 @@ import {
   enqueue,
   handleSafeTime,
   hasPassed,
-  type ServerInput,
   type ServerState,
   sendSafeTime,
   serve,
@@ -19,28 +17,23 @@ import {
 
 type Event = ServerEvent | ({ readonly type: 'safeInterval' } & WithReading);
 
-const chart = setup({
-  types: {} as { context: ServerState; events: Event; input: ServerInput },
-  delays: { commitWait: ({ context }) => context.wait },
+export const truetimeServer = chart<ServerState, Event>(createState)({
+  id: 'truetime',
+  delays: { commitWait: (state) => state.wait },
   guards: {
-    isWaiting: ({ context }) => context.pending !== null,
-    isReady: ({ context }) => context.pending === null,
-    hasPassed: ({ context, event }) => hasPassed(context, event),
+    isWaiting: (state) => state.pending !== null,
+    isReady: (state) => state.pending === null,
+    hasPassed,
   },
-  actions: actions({
-    start: (state: ServerState) => [state, [startTimer('safeInterval', state.options.safeInterval)]],
+  actions: {
+    start: (state) => [state, [startTimer('safeInterval', state.options.safeInterval)]],
     sendSafeTime,
     handleSafeTime,
     enqueue,
     serve,
     commit,
     waitAgain,
-  }),
-});
-
-export const truetimeServer = chart.createMachine({
-  id: 'truetime',
-  context: ({ input }) => createState(input),
+  },
   entry: 'start',
   on: { safeInterval: { actions: 'sendSafeTime' }, Safe: { actions: 'handleSafeTime' } },
   initial: 'serving',

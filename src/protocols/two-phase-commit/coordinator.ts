@@ -2,8 +2,7 @@
  * The coordinator: it asks all participants to prepare, and commits only where all have voted yes.
  * Only a commit is written to stable storage. What it knows nothing of was aborted: presumed abort.
  */
-import { setup } from 'xstate';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
 import type { Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -39,14 +38,14 @@ export interface Coordinator {
 
 type Stable = Pick<Coordinator, 'txn' | 'unconfirmed' | 'answered'>;
 
-function create({ processes, id, options, flaws, stable }: CommitInput<Stable>): Coordinator {
+function create({ processes, id, options, flaws }: CommitInput): Coordinator {
   return {
     participants: processes.filter((process) => process !== id),
     voteTimeout: options.voteTimeout,
     repeat: options.inquiry,
-    txn: stable?.txn ?? 0,
-    unconfirmed: stable?.unconfirmed ?? [],
-    answered: stable?.answered ?? {},
+    txn: 0,
+    unconfirmed: [],
+    answered: {},
     current: null,
     yes: [],
     queue: [],
@@ -134,38 +133,26 @@ function isLastYes({ current, participants, yes, ignoresVotes }: Coordinator, { 
   return payload.txn === current?.txn && (payload.yes || ignoresVotes) && complete;
 }
 
-const chart = setup({
-  types: {} as {
-    context: Coordinator;
-    events: CommitEvent | { readonly type: 'repeat' };
-    input: CommitInput<Stable>;
-  },
-  delays: { voteTimeout: ({ context }) => context.voteTimeout },
+export const coordinator = chart<Coordinator, CommitEvent | { readonly type: 'repeat' }>(create)({
+  id: 'coordinator',
+  delays: { voteTimeout: (state) => state.voteTimeout },
   guards: {
-    hasWork: ({ context }) => context.queue.length > 0,
-    allYes: ({ context, event }) => event.type === 'Vote' && isLastYes(context, event),
-    isNo: ({ context, event }) =>
-      event.type === 'Vote' &&
-      event.payload.txn === context.current?.txn &&
-      !event.payload.yes &&
-      !context.ignoresVotes,
-    isCounted: ({ context, event }) => event.type === 'Vote' && event.payload.txn === context.current?.txn,
+    hasWork: (state) => state.queue.length > 0,
+    allYes: isLastYes,
+    isNo: (state, event: Of<'Vote'>) =>
+      event.payload.txn === state.current?.txn && !event.payload.yes && !state.ignoresVotes,
+    isCounted: (state, event: Of<'Vote'>) => event.payload.txn === state.current?.txn,
   },
-  actions: actions({
+  actions: {
     enqueue,
     prepare,
     countVote,
-    commit: (state: Coordinator) => decide(state, 'commit'),
-    abort: (state: Coordinator) => decide(state, 'abort'),
+    commit: (state) => decide(state, 'commit'),
+    abort: (state) => decide(state, 'abort'),
     repeat,
     handleAck,
     answerInquiry,
-  }),
-});
-
-export const coordinator = chart.createMachine({
-  id: 'coordinator',
-  context: ({ input }) => create(input),
+  },
   initial: 'idle',
   // After a crash it goes on with what it has committed.
   entry: 'repeat',

@@ -35,7 +35,7 @@ export const options = defineOptions({
   ...CLIENT_OPTIONS,
 });
 
-export type CommitInput<Stable> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type CommitInput = ProcessInput<OptionsOf<typeof options>>;
 
 /** The transaction manager is told by its name: `T1`. */
 export function isCoordinator(process: ProcessId): boolean {

@@ -2,9 +2,9 @@
  * A participant: once it has voted yes it may neither commit nor abort by itself. It is in doubt, and its data stay
  * locked, until somebody who knows tells it how the transaction ended.
  */
-import { setup } from 'xstate';
+
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { actions } from '../../sim/actor.ts';
+import { chart } from '../../sim/define/chart.ts';
 import type { Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type CommitEvent, type Of, type Outcome, send, step, type Write } from './messages.ts';
@@ -26,16 +26,16 @@ export interface Participant {
 
 type Stable = Pick<Participant, 'values' | 'prepared' | 'decided'>;
 
-function create({ id, processes, options, flaws, stable }: CommitInput<Stable>): Participant {
+function create({ id, processes, options, flaws }: CommitInput): Participant {
   return {
     coordinator: processes.find(isCoordinator) ?? id,
     others: processes.filter((process) => process !== id && !isCoordinator(process)),
     votesYes: options.vote === 'yes',
     inquiry: options.inquiry,
     cooperative: options.termination === 'cooperative',
-    values: stable?.values ?? {},
-    prepared: stable?.prepared ?? null,
-    decided: stable?.decided ?? PersistentMap.empty(),
+    values: {},
+    prepared: null,
+    decided: PersistentMap.empty(),
     forgetsVote: flaws.includes('forget-vote'),
     guesses: flaws.includes('guess-when-in-doubt'),
   };
@@ -104,23 +104,18 @@ function answerInquiry(state: Participant, { from, payload: { txn } }: Of<'AskOu
   return [next, [...effects, send(from, 'Decision', { txn, outcome: next.decided.get(String(txn)) ?? 'abort' })]];
 }
 
-const chart = setup({
-  types: {} as { context: Participant; events: CommitEvent; input: CommitInput<Stable> },
-  delays: { inquiry: ({ context }) => context.inquiry },
-  guards: {
-    canPrepare: ({ context, event }) =>
-      event.type === 'Prepare' && context.votesYes && context.decided.get(String(event.payload.txn)) === undefined,
-    isSame: ({ context, event }) => event.type === 'Prepare' && event.payload.txn === context.prepared?.txn,
-    isPrepared: ({ context }) => context.prepared !== null,
-    isAwaited: ({ context, event }) => event.type === 'Decision' && event.payload.txn === context.prepared?.txn,
-    guesses: ({ context }) => context.guesses,
-  },
-  actions: actions({ voteYes, voteNo, voteAgain, handleDecision, inquire, guess, answerInquiry }),
-});
-
-export const participant = chart.createMachine({
+export const participant = chart<Participant, CommitEvent>(create)({
   id: 'participant',
-  context: ({ input }) => create(input),
+  delays: { inquiry: (state) => state.inquiry },
+  guards: {
+    canPrepare: (state, event: Of<'Prepare'>) =>
+      state.votesYes && state.decided.get(String(event.payload.txn)) === undefined,
+    isSame: (state, event: Of<'Prepare'>) => event.payload.txn === state.prepared?.txn,
+    isPrepared: (state) => state.prepared !== null,
+    isAwaited: (state, event: Of<'Decision'>) => event.payload.txn === state.prepared?.txn,
+    guesses: (state) => state.guesses,
+  },
+  actions: { voteYes, voteNo, voteAgain, handleDecision, inquire, guess, answerInquiry },
   initial: 'working',
   on: { Decision: { actions: 'handleDecision' }, AskOutcome: { actions: 'answerInquiry' } },
   states: {

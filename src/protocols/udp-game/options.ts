@@ -20,4 +20,4 @@ export const options = defineOptions({
   },
 });
 
-export type GameInput<Stable> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type GameInput = ProcessInput<OptionsOf<typeof options>>;

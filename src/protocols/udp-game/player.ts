@@ -34,24 +34,22 @@ export interface Player {
 
 export const player = reducer<Player, GameEvent>({
   id: 'player',
-  start: ({ id, processes, seed, options, flaws, stable, incarnation }: GameInput<Pick<Player, 'inputs'>>) => {
-    const state: Player = {
-      id,
-      server: processes.find((process) => !isPlayer(process)) ?? '',
-      seed,
-      interval: options.inputs,
-      incarnation,
-      inputs: stable?.inputs ?? 0,
-      heading: draw(seed, `${id}/heading/${incarnation}`) < 0.5 ? -1 : 1,
-      shown: 0,
-      places: {},
-      arrived: 0,
-      late: 0,
-      showsAll: flaws.includes('show-what-arrives'),
-      waitsForEach: flaws.includes('wait-for-each'),
-    };
-    return [state, [startTimer('inputs', state.interval)]];
-  },
+  create: ({ id, processes, seed, options, flaws, incarnation }: GameInput) => ({
+    id,
+    server: processes.find((process) => !isPlayer(process)) ?? '',
+    seed,
+    interval: options.inputs,
+    incarnation,
+    inputs: 0,
+    heading: draw(seed, `${id}/heading/${incarnation}`) < 0.5 ? -1 : 1,
+    shown: 0,
+    places: {},
+    arrived: 0,
+    late: 0,
+    showsAll: flaws.includes('show-what-arrives'),
+    waitsForEach: flaws.includes('wait-for-each'),
+  }),
+  start: (state) => [state, [startTimer('inputs', state.interval)]],
   on: { inputs: steer, Snapshot: show },
 });
 

@@ -21,11 +21,11 @@ export interface Server extends Snapshot {
 
 export const server = reducer<Server, GameEvent>({
   id: 'server',
-  start: ({ processes, options, stable }: GameInput<Snapshot>) => {
+  create: ({ processes, options }: GameInput) => {
     const places = Object.fromEntries(processes.filter(isPlayer).map((player) => [player, LENGTH / 2]));
-    const { tick } = options;
-    return [{ tick, inputs: {}, ...(stable ?? { number: 0, places }) }, [startTimer('tick', tick)]];
+    return { tick: options.tick, inputs: {}, number: 0, places };
   },
+  start: (state) => [state, [startTimer('tick', state.tick)]],
   on: { tick: move, Input: steer },
 });
 

@@ -7,6 +7,7 @@ import type {
   GalleryRun,
   Monitor,
   ProtocolDefinition,
+  Reducer,
   Role,
   RoleDetail,
   Situation,
@@ -16,7 +17,7 @@ import type {
 import type { Json, OperationKind, ProcessId } from '../scenario.ts';
 import type { TraceEvent } from '../trace-event.ts';
 import { readFields } from './initial.ts';
-import { type Cast, describe, durableOf, epochNameOf, type Kind, kind, reducer, roleOf } from './kind.ts';
+import { type Cast, describe, durableOf, epochNameOf, type Kind, kind, roleOf } from './kind.ts';
 import { inWords, type MessageSpecs, messageKinds, type StepSpecs } from './messages.ts';
 import { type OptionSpecs, optionDefinitions } from './options.ts';
 import { tellGiveUp, tellRole } from './tell.ts';
@@ -81,7 +82,7 @@ export interface ProtocolSpec extends Partial<Passed> {
 
 const MOST_PROCESSES = 16;
 /** There is nothing to ask for. */
-const IDLE_CLIENT = kind({ machine: reducer({ id: 'idle', start: () => [{}, []], on: {} }) });
+const IDLE_CLIENT = kind<Reducer>({ machine: { id: 'idle', start: () => [{}, []], on: {} } });
 
 export function defineProtocol(spec: ProtocolSpec): ProtocolDefinition {
   const { kinds, cast, messages, steps = {}, processes = { usual: 3 }, clients = 0 } = spec;

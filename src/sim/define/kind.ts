@@ -1,24 +1,23 @@
 /** One kind of process: its chart or reducer, what of its state survives a crash, and how it is described. */
-import type { ContextFrom } from 'xstate';
+
 import type { Result } from '../../base/result.ts';
-import type { Chart, Fact, Machine, ProcessDescription, Reducer, Snapshot } from '../protocol.ts';
+import type { Fact, Machine, Outcome, ProcessDescription, ProcessInput, Reducer, Snapshot } from '../protocol.ts';
 import type { Json, ProcessId } from '../scenario.ts';
 import type { World } from '../world.ts';
+import type { ChartOf } from './chart.ts';
 import type { InitialFields } from './initial.ts';
+import { type Create, restore } from './restore.ts';
 
 /** The state that a machine keeps. */
-export type StateOf<Of extends Machine> = Of extends Chart
-  ? ContextFrom<Of>
-  : Of extends Reducer<infer State>
-    ? State
-    : never;
+export type StateOf<Of extends Machine> =
+  Of extends ChartOf<infer State> ? State : Of extends Reducer<infer State> ? State : never;
 
 /** Paxos numbers its ballots by round and proposer: two proposers both have a first one. */
 export type EpochNumber = number | { readonly round: number; readonly process: ProcessId };
 
 export interface KindSpec<Of extends Machine, State = StateOf<Of>> {
   readonly machine: Of;
-  /** What stable storage holds: names of fields, or what a function makes of the state. Left out: nothing survives. */
+  /** The fields that a restart restores: their names, or what a function makes of the state. Left out: none. */
   readonly durable?: readonly (keyof State & string)[] | ((state: State) => unknown);
   /** What `initial S1 term=6` may say, by field or as a whole: it becomes what stable storage holds. Left out: nothing. */
   readonly initial?: InitialFields | ((values: Readonly<Record<string, Json>>) => Result<unknown, string>);
@@ -53,11 +52,20 @@ export function kind<Of extends Machine>(spec: KindSpec<Of>): Kind {
   return spec;
 }
 
+interface ReducerSpec<State, Event extends { readonly type: string }> extends Omit<Reducer<State, Event>, 'start'> {
+  readonly create: Create<State>;
+  /** What it does first, with its stored fields restored; left out: nothing. */
+  start?(state: State, input: ProcessInput): Outcome<State>;
+}
+
 /** A process without phases, with the types of its events. */
-export function reducer<State, Event extends { readonly type: string }>(
-  definition: Reducer<State, Event>,
-): Reducer<State, Event> {
-  return definition;
+export function reducer<State extends object, Event extends { readonly type: string }>({
+  id,
+  create,
+  start = (state) => [state, []],
+  on,
+}: ReducerSpec<State, Event>): Reducer<State, Event> {
+  return { id, start: (input) => start(restore(create, input), input), on };
 }
 
 /** The state of a process if it is of this kind; undefined: it is of another. */

@@ -4,10 +4,10 @@
  */
 import { Queue } from '../../base/queue.ts';
 import type { Writable } from '../../base/writable.ts';
-import { actions, setup } from '../actor.ts';
 import { operationText } from '../operation-text.ts';
 import type { Effect, Outcome, ProcessInput } from '../protocol.ts';
 import type { Json, OptionValue, ProcessId } from '../scenario.ts';
+import { chart } from './chart.ts';
 import { invoke, type Operation, respond, step } from './effects.ts';
 import { type Kind, kind } from './kind.ts';
 import type { MessageSpecs, PayloadOf } from './messages.ts';
@@ -182,19 +182,19 @@ function rulesOf<Memory>(spec: RetryingClientSpec<Memory>) {
 
 function clientMachine<Memory>(spec: RetryingClientSpec<Memory>) {
   type State = ClientState<Memory>;
-  type Next = Outcome<State>;
   const { begin, learn, redirection, isAnswer, retry, giveUp, follow, finish } = rulesOf(spec);
-  const chart = setup({
-    types: {} as { context: State; events: Received; input: ClientInput<Memory> },
-    delays: { requestTimeout: ({ context }) => Number(context.options.requestTimeout) },
+  const types = Object.keys(spec.replies);
+  return chart<State, Received>((input) => createState(input, spec))({
+    id: 'client',
+    delays: { requestTimeout: (state) => Number(state.options.requestTimeout) },
     guards: {
-      isAnswer: ({ context, event }) => isAnswer(context, event),
-      redirects: ({ context, event }) => redirection(context, event) !== false,
-      isIdle: ({ context }) => context.current === null,
-      lastTry: ({ context }) => context.tries >= Number(context.options.maxTries ?? 1),
+      isAnswer,
+      redirects: (state, event: Received) => redirection(state, event) !== false,
+      isIdle: (state) => state.current === null,
+      lastTry: (state) => state.tries >= Number(state.options.maxTries ?? 1),
     },
-    actions: actions({
-      enqueue: (state: State, { operation }: Received): Next => {
+    actions: {
+      enqueue: (state, { operation }: Received) => {
         const next = copyOf(state);
         next.queue = state.queue.push(operation);
         return [next, []];
@@ -202,15 +202,10 @@ function clientMachine<Memory>(spec: RetryingClientSpec<Memory>) {
       begin,
       retry,
       giveUp,
-      learn: (state: State, event: Received): Next => [learn(state, event), []],
+      learn: (state, event: Received) => [learn(state, event), []],
       follow,
       finish,
-    }),
-  });
-  const types = Object.keys(spec.replies);
-  return chart.createMachine({
-    id: 'client',
-    context: ({ input }) => createState(input, spec),
+    },
     initial: 'idle',
     states: {
       idle: {
@@ -246,7 +241,7 @@ function clientMachine<Memory>(spec: RetryingClientSpec<Memory>) {
 }
 
 function createState<Memory>(input: ClientInput<Memory>, spec: RetryingClientSpec<Memory>): ClientState<Memory> {
-  const { id, seed, processes, clients, options, flaws, stable } = input;
+  const { id, seed, processes, clients, options, flaws } = input;
   return {
     id,
     seed,
@@ -256,7 +251,7 @@ function createState<Memory>(input: ClientInput<Memory>, spec: RetryingClientSpe
     flaws,
     queue: Queue.empty(),
     current: null,
-    request: stable?.request ?? 0,
+    request: 0,
     tries: 0,
     redirects: 0,
     redirectedTo: null,
