@@ -16,6 +16,16 @@ export function inMs(micros: number, digits = 1): string {
   return `${(micros / 1000).toFixed(digits)} ms`;
 }
 
+/** `150 ms`, `0.25 ms` from µs: a setting, with the digits that it has. */
+export function msText(micros: number): string {
+  return `${micros / 1000} ms`;
+}
+
+/** `2 s`, `0.8 s` from µs: a setting, with the digits that it has. */
+export function secondsText(micros: number): string {
+  return `${micros / 1_000_000} s`;
+}
+
 /** `3.000 s`: a moment, from µs. */
 export function timeText(at: number, decimals = 3): string {
   return `${(at / 1_000_000).toFixed(decimals)} s`;

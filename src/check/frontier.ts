@@ -3,8 +3,10 @@
  * to. Calls take effect just in time, only when an answer demands it (Lowe 2017, “Testing for linearizability”, §4).
  * Immutable: keyframes of a run keep references to it.
  */
+
 import type { Json } from '../sim/scenario.ts';
-import { effectOn, explains, type OperationInput, onlyObserves, type State } from './register.ts';
+import type { OperationInput } from '../sim/trace-event.ts';
+import { effectOn, explains, onlyObserves, type State } from './register.ts';
 
 /** A call that has no answer yet. */
 interface Pending {

@@ -1,7 +1,8 @@
 /** A history as checkers read it: what certainly did not happen left out, keys apart, order made explicit. */
+
 import type { Json, ProcessId } from '../sim/scenario.ts';
-import type { Operation } from '../sim/trace-event.ts';
-import { type OperationInput, onlyObserves } from './register.ts';
+import type { Operation, OperationInput } from '../sim/trace-event.ts';
+import { onlyObserves } from './register.ts';
 
 /** One operation that may have taken effect. */
 export interface CheckedOperation extends OperationInput {

@@ -1,13 +1,11 @@
 /** The object that histories are about: a register that holds one string, read, written, compared-and-set, appended to. */
+
 import { unreachable } from '../base/assert.ts';
 import type { Json } from '../sim/scenario.ts';
-import type { Operation } from '../sim/trace-event.ts';
+import type { OperationInput } from '../sim/trace-event.ts';
 
 /** What a register holds; null: nothing was written yet. */
 export type State = string | null;
-
-/** What an operation asks for. */
-export type OperationInput = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
 
 /** What the register holds after the operation took effect on `state`, whatever was answered. */
 export function effectOn(state: State, asked: OperationInput): State {

@@ -23,11 +23,11 @@ export function toPerfetto(trace: Trace, protocol: Words, title: string, duratio
     ]),
     ...roles(trace, duration),
     ...trace.operations.map(
-      ({ client, op, key, value, expected, invoke, return: answered, status, result }): Entry => ({
+      ({ client, invoke, return: answered, status, result, ...asked }): Entry => ({
         ph: 'X',
         pid: PID,
         tid: trace.lanes.indexOf(client) + 1,
-        name: operationText({ op, key, value, expected }),
+        name: operationText(asked),
         cat: 'operation',
         ts: invoke,
         dur: Math.max((answered ?? duration) - invoke, INSTANT),

@@ -1,10 +1,10 @@
 /** A client of an algorithm made of code: one operation at a time, asked again of the next process until it is answered. */
+
 import { action, type Effect, setup } from '../sim/actor.ts';
 import type { ProcessInput } from '../sim/protocol.ts';
 import type { Json, ProcessId } from '../sim/scenario.ts';
-import type { Operation } from '../sim/trace-event.ts';
+import type { OperationInput } from '../sim/trace-event.ts';
 
-type OperationInput = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
 type Answer = Readonly<Record<string, Json>>;
 type ClientEvent =
   | { readonly type: 'ask'; readonly operation: OperationInput }

@@ -1,13 +1,7 @@
 /** What a client asks for, in the few words that messages, logs, timelines and sentences share. */
-import { unreachable } from '../base/assert.ts';
-import type { OperationKind } from './scenario.ts';
 
-interface OperationInput {
-  readonly op: OperationKind;
-  readonly key: string;
-  readonly value?: string | undefined;
-  readonly expected?: string | null | undefined;
-}
+import { unreachable } from '../base/assert.ts';
+import type { OperationInput } from './trace-event.ts';
 
 /** `x=1`, `read x`, `x:1→2`, `x+=a`. */
 export function operationText({ op, key, value = '', expected = null }: OperationInput): string {

@@ -1,6 +1,7 @@
 /** Clients' operations, put together from the events of a trace. */
+
 import type { ProcessId, TrueTime } from './scenario.ts';
-import type { EventId, EventKind, Operation } from './trace-event.ts';
+import type { EventId, EventKind, Operation, OperationInput } from './trace-event.ts';
 
 /** What there is to read of clients' calls: a trace. */
 interface Calls {
@@ -15,7 +16,6 @@ interface Calls {
   extra(id: EventId): unknown;
 }
 
-type OperationInput = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
 type Answer = Pick<Operation, 'result' | 'status'>;
 
 /** The operations of a trace that grows: read on from where they stood. */

@@ -112,7 +112,7 @@ export interface Fact {
   /** The parts of a value that has some: they unfold. */
   readonly inside?: DataTree;
   /** Kept in stable storage, so that it survives a crash. */
-  readonly stable: boolean;
+  readonly stable?: boolean;
 }
 
 /** null: not decided yet. */
@@ -143,9 +143,9 @@ export interface StateClaim<Past = unknown> {
 
 /**
  * Watches one claim while the run grows. `Memory` must be immutable: keyframes keep references to it.
- * A safety monitor that has found a violation is not asked again.
+ * A safety monitor that has found a violation is not asked again. `Event`: what `on` names, where that is narrower.
  */
-export interface Monitor<Memory = unknown> {
+export interface Monitor<Memory = unknown, Event = TraceEvent> {
   readonly id: string;
   /** The claim as a sentence. */
   readonly claim: string;
@@ -153,10 +153,10 @@ export interface Monitor<Memory = unknown> {
   /** Paper and section. */
   readonly source: string;
   /** Names of steps, or kinds of event, on which `observe` is called; `*`: every event. */
-  readonly on: readonly string[];
+  readonly on: readonly Topic<Event>[];
   readonly start: Memory;
   /** Called once for each event named in `on`, after the whole event was carried out. */
-  observe(memory: Memory, world: LiveWorld, event: TraceEvent): readonly [Memory, Finding | undefined];
+  observe(memory: Memory, world: LiveWorld, event: Event): readonly [Memory, Finding | undefined];
   /** The same claim without time, where it is code: `verify` asks this one. */
   readonly untimed?: StateClaim;
   /** Asked when the run has reached its end. */
@@ -164,15 +164,18 @@ export interface Monitor<Memory = unknown> {
 }
 
 /** A monitor whose place in the definition says whether it is about safety or liveness. */
-export type Claim<Memory = unknown> = Omit<Monitor<Memory>, 'type'>;
+export type Claim<Memory = unknown, Event = TraceEvent> = Omit<Monitor<Memory, Event>, 'type'>;
+
+/** The names of these steps; any word where the events are not narrowed. */
+type Topic<Event> = (Event & { readonly name: string })['name'];
 
 /** A moment worth naming that breaks no claim, e.g. a split vote. */
-export interface Situation<Memory = unknown> {
+export interface Situation<Memory = unknown, Event = TraceEvent> {
   readonly id: string;
   readonly title: string;
-  readonly on: readonly string[];
+  readonly on: readonly Topic<Event>[];
   readonly start: Memory;
-  observe(memory: Memory, world: LiveWorld, event: TraceEvent): readonly [Memory, readonly EventId[] | undefined];
+  observe(memory: Memory, world: LiveWorld, event: Event): readonly [Memory, readonly EventId[] | undefined];
 }
 
 export interface Match {

@@ -62,6 +62,9 @@ export type EventBody =
 export type EventKind = EventBody['kind'];
 export type TraceEvent = Stamped & EventBody;
 
+/** What a client is asked for. */
+export type OperationInput = Pick<Operation, 'op' | 'key' | 'value' | 'expected'>;
+
 /** One client operation; times in µs of true time. */
 export interface Operation {
   readonly client: ProcessId;

@@ -30,8 +30,8 @@ export const accidentalCorruption = defineProtocol({
           servers.length === 0
             ? []
             : [
-                { name: 'accepted', value: accepted === undefined ? '–' : timeText(accepted), stable: false },
-                { name: 'answers', value: offers.map(({ server }) => server).join(' ') || '–', stable: false },
+                { name: 'accepted', value: accepted === undefined ? '–' : timeText(accepted) },
+                { name: 'answers', value: offers.map(({ server }) => server).join(' ') || '–' },
               ],
       }),
     }),

@@ -1,5 +1,6 @@
 /** What is accepted is the time, as far as a majority of the servers knows it. */
 
+import { broken } from '../../sim/define/finding.ts';
 import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Claim } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -26,7 +27,7 @@ export const validTime: Claim<ReadonlySet<ProcessId>> = {
     const error = Math.abs(step.detail.time - event.at);
     if (error <= step.detail.bound + ROUNDING) return [faulty, undefined];
     const message = `${process} accepts a time that is ${Math.round(error / 1000)} ms wrong.`;
-    return [faulty, { holds: false, events: [event.id], message }];
+    return [faulty, broken([event.id], message)];
   },
 };
 

@@ -1,5 +1,7 @@
 /** The two interactive consistency conditions (Lamport, Shostak, Pease 1982, §1), for as many traitors as were prepared for. */
+
 import { count } from '../../base/words.ts';
+import { broken } from '../../sim/define/finding.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Claim, Finding, LiveWorld, Situation } from '../../sim/protocol.ts';
@@ -68,7 +70,7 @@ function watching(
 function judged({ events, message }: NonNullable<Violation>, world: LiveWorld): Finding {
   const { processes } = world;
   const state = stateOf(general, world.snapshotOf(processes[0] ?? ''));
-  if (state === undefined || state.enough || state.promisesAnyway) return { holds: false, events, message };
+  if (state === undefined || state.enough || state.promisesAnyway) return broken(events, message);
   const traitors = Number(world.option('traitors'));
   const why = `That is not promised: ${processes.length} generals are too few for ${count(traitors, 'traitor')}, it takes ${3 * traitors + 1}.`;
   return { holds: null, events, message: `${message}. ${why}` };

@@ -1,7 +1,8 @@
 /** The sentence of the moment: who tells whom what, which reports contradict each other, and what the generals make of it. */
+
 import { own } from '../../base/own.ts';
 import { count, listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
+import { statesIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { general } from './machine.ts';
@@ -30,8 +31,8 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   }
 }
 
-function generalsIn({ processes }: World): readonly General[] {
-  return processes.flatMap(({ snapshot }) => stateOf(general, snapshot) ?? []);
+function generalsIn(world: World): readonly General[] {
+  return statesIn(general, world);
 }
 
 /** What is on its way, with who told whom. */

@@ -1,7 +1,9 @@
 /** A client of the chain: writes go to the head, reads to the tail (with CRAQ to any server). */
+
 import type { Effect } from '../../sim/actor.ts';
 import { type ClientState, retryingClient } from '../../sim/define/retrying-client.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
+import type { OperationInput } from '../../sim/trace-event.ts';
 import { type Configuration, chainOf, headOf, isController, tailOf, UNCONFIGURED } from './configuration.ts';
 import { type messages, send } from './messages.ts';
 
@@ -19,7 +21,7 @@ export function chainClient(readsAnywhere: boolean) {
     isNews(configuration, client) ? { ...client.memory, configuration } : client.memory;
   return retryingClient<Memory, typeof messages>({
     memory: ({ id, clients }) => ({ number: clients.indexOf(id), configuration: UNCONFIGURED }),
-    ask: (client) => ask(client, readsAnywhere),
+    ask: (client, operation) => ask(client, operation, readsAnywhere),
     replies: {
       Reply: {
         isAnswer: ({ done }) => done,
@@ -34,9 +36,9 @@ export function chainClient(readsAnywhere: boolean) {
 }
 
 /** A client that was told nothing asks the control plane first; so does one without an answer: the chain may have changed. */
-function ask(client: Client, readsAnywhere: boolean): readonly Effect[] {
-  const { id, request, current, servers, tries, redirects, memory } = client;
-  const { op = 'read', key = '', value = null, expected = null } = current ?? {};
+function ask(client: Client, operation: OperationInput, readsAnywhere: boolean): readonly Effect[] {
+  const { id, request, servers, tries, redirects, memory } = client;
+  const { op, key, value = null, expected = null } = operation;
   const target = op === 'read' ? readerIn(client, readsAnywhere) : headOf(memory.configuration);
   const locate = () => servers.filter(isController).map((controller) => send(controller, 'Locate', {}));
   if (target === undefined) return locate();

@@ -1,11 +1,13 @@
 /** Claims about the chain itself: one an epoch, histories that are prefixes, acknowledgements that mean what they say. */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { broken } from '../../sim/define/finding.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
 import { chainOf, predecessorOf } from './configuration.ts';
-import { detailOf, type Update } from './messages.ts';
+import { detailOf, type steps, type Update } from './messages.ts';
 import { serverOf } from './server.ts';
 import { lastSeq, type ServerState } from './state.ts';
 
@@ -14,45 +16,38 @@ const SOURCE = 'van Renesse, Schneider: Chain Replication, 2004';
 /** By epoch: the chain that was heard of first, and where. */
 type Chains = PersistentMap<{ readonly chain: string; readonly event: EventId; readonly process: ProcessId }>;
 
-export const oneChain: Monitor<Chains> = {
+export const oneChain: Monitor<Chains, Step<typeof steps, 'configure'>> = {
   id: 'one-chain-an-epoch',
   claim: 'All servers in an epoch agree on the chain.',
   type: 'safety',
   source: `${SOURCE}, §3`,
   on: ['configure'],
   start: PersistentMap.empty(),
-  observe(chains, _world, event) {
-    const taken = detailOf('configure', event);
-    if (taken === undefined || event.process === undefined) return [chains, undefined];
+  observe(chains, _world, step) {
+    const taken = step.detail;
     const epoch = String(taken.epoch);
     const chain = taken.chain.join(' → ');
     const first = chains.get(epoch);
-    if (first === undefined) return [chains.set(epoch, { chain, event: event.id, process: event.process }), undefined];
+    if (first === undefined) return [chains.set(epoch, { chain, event: step.id, process: step.process }), undefined];
     if (first.chain === chain) return [chains, undefined];
-    return [
-      chains,
-      broken(
-        [first.event, event.id],
-        `${event.process} takes on ${chain} as epoch ${epoch}, which is ${first.chain} for ${first.process}.`,
-      ),
-    ];
+    const message = `${step.process} takes on ${chain} as epoch ${epoch}, which is ${first.chain} for ${first.process}.`;
+    return [chains, broken([first.event, step.id], message)];
   },
 };
 
 /** By process: the event of its latest update. */
 type Latest = PersistentMap<EventId>;
 
-export const updatePropagation: Monitor<Latest> = {
+export const updatePropagation: Monitor<Latest, Step<typeof steps, 'update' | 'sync'>> = {
   id: 'update-propagation',
   claim: 'In one epoch each server has only updates that its predecessor has, in the same order.',
   type: 'safety',
   source: `${SOURCE}, §3.1: Update Propagation Invariant`,
   on: ['update', 'sync'],
   start: PersistentMap.empty(),
-  observe(latest, world, event) {
-    if (event.process === undefined) return [latest, undefined];
-    const next = detailOf('update', event) === undefined ? latest : latest.set(event.process, event.id);
-    return [next, atUpdate(latest, world, event, event.process)];
+  observe(latest, world, step) {
+    const next = detailOf('update', step) === undefined ? latest : latest.set(step.process, step.id);
+    return [next, atUpdate(latest, world, step, step.process)];
   },
 };
 
@@ -87,30 +82,24 @@ function isSame(one: Update, other: Update | undefined): boolean {
   return other !== undefined && one.seq === other.seq && one.client === other.client && one.request === other.request;
 }
 
-export const inProcessRequests: Monitor<Latest> = {
+export const inProcessRequests: Monitor<Latest, Step<typeof steps, 'clean' | 'update' | 'sync'>> = {
   id: 'in-process',
   claim: 'If a server counts an update as acknowledged, every server after it has the update.',
   type: 'safety',
   source: `${SOURCE}, §3.2: Inprocess Requests Invariant`,
   on: ['clean', 'update', 'sync'],
   start: PersistentMap.empty(),
-  observe(latest, world, event) {
-    const { process } = event;
-    if (process === undefined) return [latest, undefined];
-    const seq = detailOf('clean', event)?.seq;
-    if (seq === undefined) return [latest.set(process, event.id), undefined];
+  observe(latest, world, step) {
+    const { process } = step;
+    const seq = detailOf('clean', step)?.seq;
+    if (seq === undefined) return [latest.set(process, step.id), undefined];
     const own = serverOf(world.snapshotOf(process));
     if (own === undefined) return [latest, undefined];
     const chain = chainOf(own.configuration);
     const lacking = chain.slice(chain.indexOf(process) + 1).find((other) => lacks(world, own, other, seq));
     if (lacking === undefined) return [latest, undefined];
-    return [
-      latest,
-      broken(
-        [latest.get(lacking) ?? event.id, event.id],
-        `${process} counts update ${seq} as acknowledged, and ${lacking} after it has never had it.`,
-      ),
-    ];
+    const message = `${process} counts update ${seq} as acknowledged, and ${lacking} after it has never had it.`;
+    return [latest, broken([latest.get(lacking) ?? step.id, step.id], message)];
   },
 };
 

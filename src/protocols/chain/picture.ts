@@ -5,7 +5,7 @@ import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Flight, ProcessState, World } from '../../sim/world.ts';
 import { type Configuration, chainOf, isController, UNCONFIGURED } from './configuration.ts';
-import { type ControlState, controlPlane } from './control-plane.ts';
+import { controlPlane } from './control-plane.ts';
 import { describeCommand, messageOf, type Update } from './messages.ts';
 import { objectsOf } from './objects.ts';
 import { serverOf } from './server.ts';
@@ -55,12 +55,6 @@ function placeIn(chain: readonly ProcessId[], id: ProcessId): string {
   if (index < 0) return 'not in the chain';
   if (chain.length === 1) return 'head and tail';
   return index === 0 ? 'head' : index === chain.length - 1 ? 'tail' : '';
-}
-
-/** undefined: no process of the control plane. */
-export function controllerOf({ processes }: World, process: ProcessId): ControlState | undefined {
-  const found = processes.find(({ id }) => id === process);
-  return found && stateOf(controlPlane, found.snapshot);
 }
 
 /** The latest chain that the control plane has decided; what a member of a group knew is lost with it. */

@@ -1,11 +1,13 @@
 /** The sentence of the moment: where an update is, who mends the chain, and what stands still until then. */
+
 import { listOf } from '../../base/words.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { chainOf, isController, positionOf, predecessorOf, successorOf } from './configuration.ts';
-import { leads } from './control-plane.ts';
-import { controllerOf, decidedChain } from './picture.ts';
+import { controlPlane, leads } from './control-plane.ts';
+import { decidedChain } from './picture.ts';
 import { serverOf } from './server.ts';
 import { inProcess, type ServerState } from './state.ts';
 
@@ -53,7 +55,7 @@ function ofCrash(process: ProcessId, world: World): string | undefined {
 function ofConfiguration(process: ProcessId, epoch: number, world: World): string | undefined {
   const configuration = decidedChain(world);
   // A member of a group that only learns what its leader has decided is no news.
-  const controller = controllerOf(world, process);
+  const controller = stateIn(controlPlane, world, process);
   if (controller === undefined || !leads(controller) || configuration.epoch !== epoch) return undefined;
   const chain = chainOf(configuration);
   const row = chain.join(' → ');

@@ -1,6 +1,8 @@
 /** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
+
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { broken } from '../../sim/define/finding.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
@@ -63,11 +65,10 @@ function judge(world: LiveWorld, waiting: readonly ProcessId[], since: Waiting['
       : open(`Awaited: ${names}. Nothing is promised before ${timeText(when)}, when delays are bounded.`);
   }
   if (!isOverdue(world, since.at)) return open(`Awaited since ${timeText(since.at)}: ${names}.`);
-  return {
-    holds: false,
-    events: [since.event],
-    message: `${names} could decide since ${timeText(since.at)}, delays are bounded, and ${ATTEMPTS} attempts were not enough.`,
-  };
+  return broken(
+    [since.event],
+    `${names} could decide since ${timeText(since.at)}, delays are bounded, and ${ATTEMPTS} attempts were not enough.`,
+  );
 }
 
 /** Who has not decided and could. */

@@ -1,9 +1,10 @@
 /** Moments worth naming that break nothing. */
 
+import type { Step } from '../../sim/define/reader.ts';
 import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Situation } from '../../sim/protocol.ts';
 import type { EventId } from '../../sim/trace-event.ts';
-import { ballotText, stepOf, steps } from './messages.ts';
+import { ballotText, steps } from './messages.ts';
 
 interface Last {
   readonly ballot: string;
@@ -11,19 +12,17 @@ interface Last {
 }
 
 /** A proposer had its majority of promises, and an acceptor has promised somebody else in between. */
-export const overtaken: Situation<readonly Last[]> = {
+export const overtaken: Situation<readonly Last[], Step<typeof steps, 'propose' | 'refuse'>> = {
   id: 'overtaken',
   title: 'A proposer is overtaken between its two phases',
   on: ['propose', 'refuse'],
   start: [],
-  observe(proposals, _world, event) {
-    const step = stepOf(event);
-    if (step?.name !== 'propose' && step?.name !== 'refuse') return [proposals, undefined];
+  observe(proposals, _world, step) {
     const ballot = ballotText(step.detail.ballot);
-    if (step.name === 'propose') return [[...proposals, { ballot, event: event.id }], undefined];
+    if (step.name === 'propose') return [[...proposals, { ballot, event: step.id }], undefined];
     const own = proposals.find((one) => one.ballot === ballot);
     // One match a ballot.
-    return own === undefined ? [proposals, undefined] : [proposals.filter((one) => one !== own), [own.event, event.id]];
+    return own === undefined ? [proposals, undefined] : [proposals.filter((one) => one !== own), [own.event, step.id]];
   },
 };
 

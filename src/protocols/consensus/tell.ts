@@ -1,5 +1,5 @@
 /** The sentence of the moment: what a proposer may propose and why, and when a value is chosen. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn, statesIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { acceptor } from './acceptor.ts';
@@ -32,9 +32,8 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   }
 }
 
-function ofProposal(process: string, { value, adopted }: Proposed, { processes }: World): string | undefined {
-  const snapshot = processes.find(({ id }) => id === process)?.snapshot;
-  const state = snapshot === undefined ? undefined : stateOf(proposer, snapshot);
+function ofProposal(process: string, { value, adopted }: Proposed, world: World): string | undefined {
+  const state = stateIn(proposer, world, process);
   if (state === undefined) return undefined;
   const { requested, promises, acceptors, highestAccepted } = state;
   const majority = majorityOf(acceptors.length);
@@ -50,8 +49,8 @@ function ofProposal(process: string, { value, adopted }: Proposed, { processes }
   return `A promise reported ${value}. So ${process} must propose ${value}, not its own ${requested}.`;
 }
 
-function ofAccepted(process: string, { ballot, value }: Proposal, { processes }: World): string {
-  const accepted = processes.flatMap(({ snapshot }) => stateOf(acceptor, snapshot) ?? []);
+function ofAccepted(process: string, { ballot, value }: Proposal, world: World): string {
+  const accepted = statesIn(acceptor, world);
   const votes = accepted.filter((one) => isSame(one.accepted?.ballot ?? null, ballot)).length;
   const majority = majorityOf(accepted.length);
   return votes < majority

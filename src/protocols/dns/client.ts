@@ -9,9 +9,8 @@ export const client = retryingClient<{ readonly resolver: ProcessId }, typeof me
     const resolvers = processes.filter(isResolver);
     return { resolver: resolvers[clients.indexOf(id) % resolvers.length] ?? '' };
   },
-  ask({ current, request, tries, flaws, memory: { resolver } }) {
-    if (current === null || (tries > 1 && flaws.includes('ask-once'))) return [];
-    const { op, key: name, value = '' } = current;
+  ask({ request, tries, flaws, memory: { resolver } }, { op, key: name, value = '' }) {
+    if (tries > 1 && flaws.includes('ask-once')) return [];
     return [
       op === 'read' ? send(resolver, 'Lookup', { request, name }) : send(AUTHORITY, 'Update', { request, name, value }),
     ];

@@ -1,4 +1,5 @@
 /** What clients ask resolvers, and resolvers the name servers. */
+import { msText } from '../../base/words.ts';
 import { type EventsOf, message } from '../../sim/define/messages.ts';
 import { vocabularyOf } from '../../sim/define/vocabulary.ts';
 import type { ClockReading } from '../../sim/protocol.ts';
@@ -57,7 +58,7 @@ export const steps = {
     { client, name, value, cached }: RecordDetail & { readonly client: ProcessId; readonly cached: boolean },
   ) => `${who} answers ${client}: ${name} ${isValue(value)}${cached ? ', from its cache' : ''}`,
   store: (who: ProcessId, { name, value, ttl }: RecordDetail & { readonly ttl: number }) =>
-    `${who} caches for ${ttl / 1000} ms: ${name} ${isValue(value)}`,
+    `${who} caches for ${msText(ttl)}: ${name} ${isValue(value)}`,
   change: (who: ProcessId, { name, value, version }: RecordDetail) =>
     `${who} ${value === null ? `deletes ${name}` : `sets ${name} to ${value}`}, version ${version}`,
   fail: (who: ProcessId, { name, server }: { readonly name: string; readonly server: ProcessId }) =>

@@ -3,11 +3,13 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { broken } from '../../sim/define/finding.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Claim, LiveWorld, Situation } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { isResolver } from './cast.ts';
-import { stepOf } from './messages.ts';
+import { stepOf, type steps } from './messages.ts';
 
 interface Memory {
   /** By `R1 www`: when the time to live of its answer is over. */
@@ -36,7 +38,7 @@ export const boundedAge: Claim<Memory> = {
     // One µs for clocks that round.
     if (late <= 1 || memory.drifted.includes(process)) return [memory, undefined];
     const message = `${process} still gives its answer for ${detail.name} ${inMs(late, 0)} after the time to live is over.`;
-    return [memory, { holds: false, events: [event.id], message }];
+    return [memory, broken([event.id], message)];
   },
 };
 
@@ -67,7 +69,7 @@ export const lookupsEnd = whileTimely<Waiting>(
       const late = all.find(([client, { at }]) => isLate(world, client, Math.max(at, disturbedAt)));
       if (late === undefined) return undefined;
       const [client, { event }] = late;
-      return { holds: false, events: [event], message: `${client} still waits, with everything up and connected.` };
+      return broken([event], `${client} still waits, with everything up and connected.`);
     },
   },
   (world) => Number(world.option('timeout')),
@@ -88,16 +90,15 @@ function isLate(world: LiveWorld, client: ProcessId, since: TrueTime): boolean {
 }
 
 /** The answer was right when it was stored, and is not any more. */
-export const stale: Situation<PersistentMap<EventId>> = {
+export const stale: Situation<PersistentMap<EventId>, Step<typeof steps, 'change' | 'answer'>> = {
   id: 'stale',
   title: 'A client gets an old answer',
   on: ['change', 'answer'],
   start: PersistentMap.empty(),
-  observe(changes, _world, event) {
-    const step = stepOf(event);
-    if (step?.name === 'change')
-      return [changes.set(`${step.detail.name} ${step.detail.version - 1}`, event.id), undefined];
-    const change = step?.name === 'answer' ? changes.get(`${step.detail.name} ${step.detail.version}`) : undefined;
-    return [changes, change === undefined ? undefined : [change, event.id]];
+  observe(changes, _world, step) {
+    if (step.name === 'change')
+      return [changes.set(`${step.detail.name} ${step.detail.version - 1}`, step.id), undefined];
+    const change = changes.get(`${step.detail.name} ${step.detail.version}`);
+    return [changes, change === undefined ? undefined : [change, step.id]];
   },
 };

@@ -153,13 +153,12 @@ export const resolverKind = kind({
   role: ({ searches }) => (Object.keys(searches).length === 0 ? 'resting' : 'walking'),
   describe: ({ cache, searches }) => {
     const lookups = Object.entries(searches).map(([name, { server }]) => `${name} at ${server}`);
-    const fact = (name: string, value: string) => ({ name, value, stable: false });
     return {
       badge: `${cache.answers.size} cached`,
       facts: [
-        fact('looks up', lookups.join(', ') || '–'),
-        ...cache.answers.entries().map(([name, { value }]) => fact(name, value ?? 'does not exist')),
-        ...cache.referrals.entries().map(([zone, { server }]) => fact(`zone ${zone}`, server)),
+        { name: 'looks up', value: lookups.join(', ') || '–' },
+        ...cache.answers.entries().map(([name, { value }]) => ({ name, value: value ?? 'does not exist' })),
+        ...cache.referrals.entries().map(([zone, { server }]) => ({ name: `zone ${zone}`, value: server })),
       ],
     };
   },

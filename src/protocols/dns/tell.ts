@@ -1,5 +1,6 @@
 /** The sentence of the moment: who asks whom, what is cached, and which answer is old. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { secondsText } from '../../base/words.ts';
+import { statesIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { calledOf } from './cast.ts';
@@ -20,7 +21,7 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   switch (step?.name) {
     case 'store': {
       const { name, value, ttl } = step.detail;
-      return `The authority says: ${name} is ${value ?? 'no known name'}. ${process} may use this answer for ${ttl / 1_000_000} s.`;
+      return `The authority says: ${name} is ${value ?? 'no known name'}. ${process} may use this answer for ${secondsText(ttl)}.`;
     }
     case 'change':
       return `The address of ${step.detail.name} changes to ${step.detail.value ?? 'none'}. Nobody tells the caches.`;
@@ -39,7 +40,7 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
 }
 
 /** What the authority says now; null: there is no such name. */
-export function recordOf({ processes }: World, name: string): string | null {
-  const states = processes.flatMap(({ snapshot }) => stateOf(nameServer, snapshot) ?? []);
+export function recordOf(world: World, name: string): string | null {
+  const states = statesIn(nameServer, world);
   return states.map(({ records }) => records.get(name)?.value).find((value) => value != null) ?? null;
 }

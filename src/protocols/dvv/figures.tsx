@@ -1,6 +1,6 @@
 /** The writes of a key as columns: above, who had read what; below, which of them a replica keeps under each encoding. */
 
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { World } from '../../sim/world.ts';
 import { Empty, type FigureProps, type Figures, Panel, useScan } from '../../views/figure/parts.ts';
@@ -76,8 +76,7 @@ function lastState(trace: Trace, { events, processes }: World): LastState | unde
 
 /** By encoding, the one that answers clients first. */
 function statesOf(world: World, process: string, key: string) {
-  const found = world.processes.find(({ id }) => id === process);
-  const state = found === undefined ? undefined : stateOf(replica, found.snapshot);
+  const state = stateIn(replica, world, process);
   return (state?.schemes ?? []).map(({ id }) => ({ scheme: id, state: state?.keys[key]?.[id] ?? nothing }));
 }
 

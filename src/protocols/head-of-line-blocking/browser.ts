@@ -5,9 +5,10 @@
 
 import { Queue } from '../../base/queue.ts';
 import { chart } from '../../sim/define/chart.ts';
-import { cancelTimer, invoke, type Operation, respond, startTimer } from '../../sim/define/effects.ts';
+import { cancelTimer, invoke, respond, startTimer } from '../../sim/define/effects.ts';
 import type { Effect, Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
+import type { OperationInput } from '../../sim/trace-event.ts';
 import { type Data, type Get, type HttpEvent, type Of, send, step, type Version } from './messages.ts';
 import type { HttpInput } from './options.ts';
 import { EMPTY_BUFFER, type ReceiveBuffer, type Rules, receive } from './receive-buffer.ts';
@@ -23,7 +24,7 @@ export interface Browser {
   readonly timeout: number;
   readonly rules: Rules;
   /** Pages asked for while another one loads. */
-  readonly queue: Queue<Operation>;
+  readonly queue: Queue<OperationInput>;
   /** Survives a crash: packets of an earlier page are not taken for this one's. */
   readonly load: number;
   /** Of the server that answered first; null: none yet. Packets of another incarnation belong to no connection of this page. */
@@ -38,7 +39,7 @@ export interface Browser {
   readonly complete: readonly number[];
 }
 
-type Ask = { readonly type: 'ask'; readonly operation: Operation };
+type Ask = { readonly type: 'ask'; readonly operation: OperationInput };
 type RequestTimeout = { readonly type: 'requestTimeout'; readonly get: Get };
 
 const NEW_PAGE = { incarnation: null, waiting: [0], busy: {}, buffers: {}, pieces: {}, complete: [] };

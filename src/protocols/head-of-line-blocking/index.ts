@@ -25,9 +25,9 @@ export const headOfLineBlocking = defineProtocol({
       describe: ({ responses, inFlight }) => ({
         ...(responses.length === 0 ? {} : { badge: `${responses.length} to send` }),
         facts: [
-          { name: 'resources to send', value: String(responses.length), stable: false },
-          { name: 'packets not acknowledged', value: String(inFlight.length), stable: false },
-          { name: 'packets to send again', value: String(inFlight.filter(({ lost }) => lost).length), stable: false },
+          { name: 'resources to send', value: String(responses.length) },
+          { name: 'packets not acknowledged', value: String(inFlight.length) },
+          { name: 'packets to send again', value: String(inFlight.filter(({ lost }) => lost).length) },
         ],
       }),
     }),
@@ -39,9 +39,9 @@ export const headOfLineBlocking = defineProtocol({
         facts: [
           { name: 'version', value: version, stable: true },
           { name: 'pages', value: String(load), stable: true },
-          { name: 'complete', value: `${complete.length} of ${resources + 1}`, stable: false },
-          { name: 'not yet asked for', value: waiting.join(' ') || '–', stable: false },
-          { name: 'packets held back', value: String(heldIn(buffers)), stable: false },
+          { name: 'complete', value: `${complete.length} of ${resources + 1}` },
+          { name: 'not yet asked for', value: waiting.join(' ') || '–' },
+          { name: 'packets held back', value: String(heldIn(buffers)) },
         ],
       }),
     }),

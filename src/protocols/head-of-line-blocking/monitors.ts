@@ -1,13 +1,15 @@
 /** What a page may rely on, whatever carries it: the bytes of a resource in order, each once, and all of them in the end. */
+
 import { own } from '../../base/own.ts';
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
-import type { FoundStep } from '../../sim/define/reader.ts';
+import { broken } from '../../sim/define/finding.ts';
+import type { FoundStep, Step } from '../../sim/define/reader.ts';
 import type { Claim, Finding, LiveWorld, Monitor, Situation } from '../../sim/protocol.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { PAGE_TIMEOUT } from './browser.ts';
-import { type Data, messageOf, stepOf } from './messages.ts';
+import { type Data, messageOf, stepOf, type steps } from './messages.ts';
 
 const BYTES = 'RFC 9293 §3.4; RFC 9000 §2.2';
 
@@ -22,35 +24,31 @@ function resourceOf({ process, detail }: FoundStep<{ readonly load: number; read
 }
 
 /** Memory: by resource, the piece that was delivered last. */
-export const inOrder: Claim<PersistentMap<Piece>> = {
+export const inOrder: Claim<PersistentMap<Piece>, Step<typeof steps, 'deliver'>> = {
   id: 'in-order',
   claim: 'The pieces of a resource are delivered in order.',
   source: BYTES,
   on: ['deliver'],
   start: PersistentMap.empty(),
-  observe(last, _world, event) {
-    const step = stepOf(event);
-    if (step?.name !== 'deliver') return [last, undefined];
+  observe(last, _world, step) {
     const name = resourceOf(step);
     const index = step.detail.index;
     const before = last.get(name);
-    if (index === (before?.index ?? -1) + 1) return [last.set(name, { index, event: event.id }), undefined];
-    const events = before === undefined ? [event.id] : [before.event, event.id];
+    if (index === (before?.index ?? -1) + 1) return [last.set(name, { index, event: step.id }), undefined];
+    const events = before === undefined ? [step.id] : [before.event, step.id];
     const after = before === undefined ? 'first' : `after piece ${before.index + 1}`;
-    return [last, { holds: false, events, message: `${name}: piece ${index + 1} is delivered ${after}.` }];
+    return [last, broken(events, `${name}: piece ${index + 1} is delivered ${after}.`)];
   },
 };
 
 /** Memory: by resource, the pieces delivered so far. */
-export const whole: Claim<PersistentMap<readonly number[]>> = {
+export const whole: Claim<PersistentMap<readonly number[]>, Step<typeof steps, 'deliver' | 'complete'>> = {
   id: 'whole',
   claim: 'A complete resource has each of its pieces exactly once.',
   source: BYTES,
   on: ['deliver', 'complete'],
   start: PersistentMap.empty(),
-  observe(pieces, _world, event) {
-    const step = stepOf(event);
-    if (step?.name !== 'deliver' && step?.name !== 'complete') return [pieces, undefined];
+  observe(pieces, _world, step) {
     const name = resourceOf(step);
     const delivered = pieces.get(name) ?? [];
     if (step.name === 'deliver') return [pieces.set(name, [...delivered, step.detail.index]), undefined];
@@ -59,7 +57,7 @@ export const whole: Claim<PersistentMap<readonly number[]>> = {
     );
     if (missing === undefined && delivered.length === step.detail.of) return [pieces, undefined];
     const wrong = missing === undefined ? 'has a piece twice' : `lacks piece ${missing + 1}`;
-    return [pieces, { holds: false, events: [event.id], message: `${name} is called complete but ${wrong}.` }];
+    return [pieces, broken([step.id], `${name} is called complete but ${wrong}.`)];
   },
 };
 
@@ -130,7 +128,7 @@ function judgeLoads({ open, disturbed, abandoned }: Loads, world: LiveWorld): Fi
   const [client, { event }] = late;
   const isUp = [...world.processes, client].every((process) => world.statusOf(process) === 'up');
   return isUp && world.processes.every((process) => world.connected(process, client))
-    ? { holds: false, events: [event], message: `${client} still waits for its page.` }
+    ? broken([event], `${client} still waits for its page.`)
     : undefined;
 }
 

@@ -26,16 +26,16 @@ const shared = {
     holder: kind({
       machine: holderMachine,
       durable: ['request'],
-      role: ({ token }, state) => (token > 0 ? 'holder' : state),
+      role: (_, state) => (state === 'holding' ? 'holder' : state),
       epoch: { name: 'token', of: ({ token }) => token || null },
       describe: ({ request, token, validUntil, number, seen }) => ({
         ...(token > 0 ? { badge: `token ${token}` } : {}),
         facts: [
           { name: 'requests', value: String(request), stable: true },
-          { name: 'token', value: token > 0 ? String(token) : '–', stable: false },
-          { name: 'lease valid until', value: token > 0 ? timeText(validUntil) : '–', stable: false },
-          { name: 'updates', value: String(number), stable: false },
-          { name: 'version read', value: String(seen), stable: false },
+          { name: 'token', value: token > 0 ? String(token) : '–' },
+          { name: 'lease valid until', value: token > 0 ? timeText(validUntil) : '–' },
+          { name: 'updates', value: String(number) },
+          { name: 'version read', value: String(seen) },
         ],
       }),
     }),
@@ -56,7 +56,7 @@ const shared = {
           facts: [
             { name: 'holder', value: holder ?? 'nobody', stable: true },
             { name: 'last token', value: String(token), stable: true },
-            { name: 'lease ends at', value: holder === null ? '–' : timeText(state.deadline), stable: false },
+            { name: 'lease ends at', value: holder === null ? '–' : timeText(state.deadline) },
           ],
         };
       },

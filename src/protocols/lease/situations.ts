@@ -1,10 +1,11 @@
 /** Moments of a lease worth a name. */
 
+import type { Step } from '../../sim/define/reader.ts';
 import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Situation } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
-import { detailOf, steps } from './messages.ts';
+import { steps } from './messages.ts';
 
 /** By process: the event with which it began to believe in its lease. */
 type Believers = Readonly<Record<ProcessId, EventId>>;
@@ -31,15 +32,15 @@ const refused = situationAt(
 );
 
 /** Memory: who was granted the lease last. */
-const takeover: Situation<{ readonly client: string; readonly event: EventId } | null> = {
+const takeover: Situation<{ readonly client: string; readonly event: EventId } | null, Step<typeof steps, 'grant'>> = {
   id: 'takeover',
   title: 'Another process gets the lease',
   on: ['grant'],
   start: null,
-  observe(last, _, event) {
-    const client = detailOf('grant', event)?.client;
+  observe(last, _, step) {
+    const { client } = step.detail;
     if (client == null) return [last, undefined];
-    const now = { client, event: event.id };
+    const now = { client, event: step.id };
     return [now, last !== null && last.client !== now.client ? [last.event, now.event] : undefined];
   },
 };

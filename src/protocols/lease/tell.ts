@@ -1,10 +1,13 @@
 /** The sentence of the moment: who gets the lease, who loses it, and who does not know. */
-import { count, listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
+
+import { count, listOf, secondsText } from '../../base/words.ts';
+import { stateIn, statesIn } from '../../sim/define/kind.ts';
+import type { StepsOf } from '../../sim/define/reader.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { partOf } from './cast.ts';
 import { holderMachine } from './holder-machine.ts';
+import { stepOf, type steps } from './messages.ts';
 import { resourceMachine } from './resource.ts';
 import { storeMachine } from './store-machine.ts';
 
@@ -14,7 +17,7 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   const part = partOf(process);
   switch (event.kind) {
     case 'step':
-      return ofStep(event, process, world);
+      return ofStep(event, world);
     case 'timer':
       if (event.timer !== 'validity' || tokenOf(world(), process) !== 0) return undefined;
       return `By its own clock the lease of ${process} is over. It stops writing.`;
@@ -35,10 +38,10 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   }
 }
 
-type Step = Extract<TraceEvent, { kind: 'step' }>;
-
-function ofStep({ name, at, detail }: Step, process: string, world: () => World): string | undefined {
-  const { client, token, ttl } = detail;
+function ofStep(event: TraceEvent, world: () => World): string | undefined {
+  const step = stepOf(event);
+  if (step === undefined) return undefined;
+  const { name, at, process, detail } = step;
   switch (name) {
     case 'role':
       if (at === 0) return ofStart(world());
@@ -46,18 +49,16 @@ function ofStep({ name, at, detail }: Step, process: string, world: () => World)
         ? `${process} is elected leader of the store. The lease is in its log, so it stays with its holder.`
         : undefined;
     case 'grant':
-      return `${process} grants the lease to ${client} for ${Number(ttl) / 1_000_000} s. Its token is ${token}.`;
+      return `${process} grants the lease to ${detail.client} for ${secondsText(detail.ttl)}. Its token is ${detail.token}.`;
     case 'release':
-      return `${client} gives the lease back. The next to ask gets it.`;
+      return `${detail.client} gives the lease back. The next to ask gets it.`;
     case 'expire':
-      return `${client} has not renewed its lease for ${Number(ttl) / 1_000_000} s: ${process} ends it.`;
+      return `${detail.client} has not renewed its lease for ${secondsText(detail.ttl)}: ${process} ends it.`;
     case 'check':
-      return detail.valid === false
-        ? `${process} looks at its clock: its lease is over, so it does not write.`
-        : undefined;
+      return !detail.valid ? `${process} looks at its clock: its lease is over, so it does not write.` : undefined;
     case 'read':
     case 'write':
-      return ofRequest(name, detail, process, world);
+      return ofRequest(step, world);
     default:
       return undefined;
   }
@@ -71,31 +72,29 @@ function ofStart({ processes }: World): string {
 
 /** News only where it is refused, or replaces what its writer has not read. */
 function ofRequest(
-  name: 'read' | 'write',
-  { client, token, seen, version, accepted }: Step['detail'],
-  process: string,
+  { name, process, detail }: Extract<StepsOf<typeof steps>, { name: 'read' | 'write' }>,
   world: () => World,
 ): string | undefined {
-  if (accepted === true)
-    return name === 'read' || seen === version
+  const { client, token, version, accepted } = detail;
+  const seen = name === 'write' ? detail.seen : version;
+  if (accepted)
+    return seen === version
       ? undefined
       : `${client} overwrites version ${version} but has read version ${seen}: the updates between are lost.`;
-  const highest = world().processes.flatMap(({ snapshot }) => stateOf(resourceMachine, snapshot)?.token ?? [])[0] ?? 0;
-  if (name === 'read' && Number(token) === highest)
+  const highest = statesIn(resourceMachine, world())[0]?.token ?? 0;
+  if (name === 'read' && token === highest)
     return `${process} has answered a later request with token ${token}. It refuses the read of ${client}.`;
-  return Number(token) < highest
+  return token < highest
     ? `${process} has seen token ${highest}. It refuses the ${name} of ${client} with token ${token}.`
     : `${process} refuses the write of ${client}: it has read version ${seen}, and now there is version ${version}.`;
 }
 
-function forgets({ processes }: World, process: string): boolean {
-  const found = processes.find(({ id }) => id === process);
-  const state = found === undefined ? undefined : stateOf(storeMachine, found.snapshot);
+function forgets(world: World, process: string): boolean {
+  const state = stateIn(storeMachine, world, process);
   return state?.part === 'store' && state.forgetsGrants;
 }
 
 /** The token under which a holder believes to hold the lease; 0: none. */
-function tokenOf({ processes }: World, process: string): number {
-  const found = processes.find(({ id }) => id === process);
-  return (found && stateOf(holderMachine, found.snapshot)?.token) ?? 0;
+function tokenOf(world: World, process: string): number {
+  return stateIn(holderMachine, world, process)?.token ?? 0;
 }

@@ -1,5 +1,7 @@
 /** What links promise, read off the messages themselves and not off what the processes believe. */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
+import { broken } from '../../sim/define/finding.ts';
 import type { Claim, LiveWorld, Situation } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
@@ -27,7 +29,7 @@ export const atMostOnce: Claim<Seen> = {
     if (number === undefined) return [memory, undefined];
     const earlier = memory.events.get(number);
     if (earlier === undefined) return [withItem(memory, number, event.id), undefined];
-    return [memory, { holds: false, events: [earlier, event.id], message: `Item ${number} is received twice.` }];
+    return [memory, broken([earlier, event.id], `Item ${number} is received twice.`)];
   },
 };
 
@@ -43,7 +45,7 @@ export const inOrder: Claim<Seen> = {
     const { last } = memory;
     if (last === undefined || last.number <= number) return [withItem(memory, number, event.id), undefined];
     const message = `Item ${number} is received after item ${last.number}.`;
-    return [memory, { holds: false, events: [last.event, event.id], message }];
+    return [memory, broken([last.event, event.id], message)];
   },
 };
 
@@ -67,7 +69,7 @@ export const noForgery: Claim<Receipt> = {
     const from = world.transport === 'authenticated' ? forger(receipt, event) : undefined;
     if (from === undefined || receipt === undefined) return [receipt, undefined];
     const message = `${event.process} accepts a message that ${from} has sent in the name of ${world.processes[0]}.`;
-    return [receipt, { holds: false, events: [receipt.event, event.id], message }];
+    return [receipt, broken([receipt.event, event.id], message)];
   },
 };
 
@@ -118,7 +120,7 @@ export const delivered: Claim<Open> = {
     // Whatever was sent later is received after it.
     return world.keeps(message) || !reachable || !world.connected(sender, receiver)
       ? { holds: null, events: [], message: `${sender} still repeats item ${number}.` }
-      : { holds: false, events: [event], message: `Item ${number} is never received.` };
+      : broken([event], `Item ${number} is never received.`);
   },
 };
 

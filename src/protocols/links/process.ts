@@ -71,8 +71,8 @@ export const linkKind = kind({
     badge: String(receives ? last : sent),
     facts: receives
       ? [
-          { name: 'accepted', value: String(accepted), stable: false },
-          { name: 'last item', value: String(last), stable: false },
+          { name: 'accepted', value: String(accepted) },
+          { name: 'last item', value: String(last) },
         ]
       : [{ name: 'sent', value: String(sent), stable: true }],
   }),

@@ -1,5 +1,5 @@
 /** The sentence of the moment: what the link has done to an item. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { FORGED_FROM, stepOf } from './messages.ts';
@@ -35,7 +35,6 @@ function ofLoss(message: string, refused: boolean, { processes: [sender, receive
     : `Item ${number} is lost. Nobody sends it again.`;
 }
 
-function lastItem({ processes }: World, process: string): number {
-  const found = processes.find(({ id }) => id === process);
-  return (found === undefined ? undefined : stateOf(linkProcess, found.snapshot))?.last ?? 0;
+function lastItem(world: World, process: string): number {
+  return stateIn(linkProcess, world, process)?.last ?? 0;
 }

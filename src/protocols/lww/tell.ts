@@ -1,5 +1,5 @@
 /** The sentence of the moment: which write gets which timestamp, and which one is lost for it. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { stampText, stepOf } from './messages.ts';
@@ -14,8 +14,7 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
     return `${process} accepts ${key}=${value}. Its timestamp is ${stampText(stamp)}.`;
   }
   const { key, value } = detail;
-  const found = world().processes.find(({ id }) => id === process);
-  const kept = found === undefined ? undefined : stateOf(replica, found.snapshot)?.store.get(key);
+  const kept = stateIn(replica, world(), process)?.store.get(key);
   return kept === undefined
     ? undefined
     : `${process} keeps ${key}=${kept.value}, which has the latest timestamp: ${stampText(kept.stamp)}. It discards ${key}=${value}.`;

@@ -1,5 +1,7 @@
 /** What a measured duration must never be, and what a jump of the clock makes of one. */
+
 import { inMs } from '../../base/words.ts';
+import { broken } from '../../sim/define/finding.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Claim } from '../../sim/protocol.ts';
@@ -23,7 +25,7 @@ export const neverNegative: Claim<Jumps> = {
     if (duration >= 0) return [jumps, undefined];
     const jump = jumps[process];
     const message = `${process} measures that a job took ${inMs(duration, 3)}.`;
-    return [jumps, { holds: false, events: [...(jump === undefined ? [] : [jump]), event.id], message }];
+    return [jumps, broken([...(jump === undefined ? [] : [jump]), event.id], message)];
   },
 };
 

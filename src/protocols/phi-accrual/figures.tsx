@@ -2,7 +2,7 @@
 
 import { area, line, scaleLinear } from 'd3';
 import { useId } from 'react';
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import marks from '../../views/figure/marks.module.css';
 import {
   type FigureProps,
@@ -44,8 +44,7 @@ type Point = readonly [at: number, phi: number];
 function Phi({ world, trace, scenario, onSeek, whole }: FigureProps & { readonly whole: boolean }) {
   const courses = useScan(trace, trace.length, scanCourses, scenario.processes);
   const [main] = courses;
-  const observer = world.processes.find(({ id }) => id === main?.observer);
-  const state = observer === undefined ? undefined : stateOf(detector, observer.snapshot);
+  const state = stateIn(detector, world, main?.observer);
   if (main === undefined || state === undefined) return null;
   const { threshold, period } = state.options;
   const { at } = world;

@@ -1,8 +1,10 @@
 /** What an accrual detector promises: its level is the published formula, and silence without end crosses any threshold. */
+
 import { present } from '../../base/assert.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { completeness } from '../../check/detection/completeness.ts';
 import { trustedAgain } from '../../check/detection/trusted-again.ts';
+import { broken } from '../../sim/define/finding.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { Micros, ProcessId } from '../../sim/scenario.ts';
@@ -118,7 +120,7 @@ function judge(
   // Told in thousandths: a difference of one is a matter of rounding, and so are the last digits of a huge one.
   if (Math.abs(right - told) <= Math.max(0.001, told * 1e-12)) return undefined;
   const message = `${event.process} computes φ = ${told.toFixed(3)} for ${subject}. The formula gives ${right.toFixed(3)}.`;
-  return { holds: false, events: [event.id], message };
+  return broken([event.id], message);
 }
 
 function levelOf({ intervals, lastAt }: Learnt, settings: AccrualOptions, now: Micros): number {

@@ -1,5 +1,5 @@
 /** The sentence of the moment: how long the silence is, how long it usually is, and what φ makes of it. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { detector, learntOf } from './detector.ts';
@@ -13,11 +13,10 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
     return 'Each process learns how regularly heartbeats arrive. φ says how unusual the silence since the last one is.';
   if (name === 'trust') return `A heartbeat of ${subject} arrives, φ falls: ${observer} trusts it again.`;
   if (name !== 'suspect') return undefined;
-  const { processes } = world();
-  const found = processes.find(({ id }) => id === observer);
-  const state = found === undefined ? undefined : stateOf(detector, found.snapshot);
+  const now = world();
+  const state = stateIn(detector, now, observer);
   if (state === undefined) return undefined;
-  const isDown = processes.find(({ id }) => id === subject)?.status === 'crashed';
+  const isDown = now.processes.find(({ id }) => id === subject)?.status === 'crashed';
   const usual = Math.round(learntOf(state, subject).mean / 1000);
   const verdict = isDown ? 'rightly' : 'wrongly';
   return `${subject} usually speaks every ${usual} ms. φ is above ${state.options.threshold} now: ${observer} suspects ${subject}, ${verdict}.`;

@@ -1,5 +1,6 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { msText } from '../../base/words.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { detector } from './detector.ts';
@@ -12,15 +13,14 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   if (name === 'trust') return `${observer} hears from ${subject} again and trusts it.`;
   if (name === 'role') return world().at === 0 ? opening(world()) : undefined;
   if (name !== 'suspect') return undefined;
-  const { processes } = world();
-  const found = processes.find(({ id }) => id === observer);
-  const state = found === undefined ? undefined : stateOf(detector, found.snapshot);
+  const now = world();
+  const state = stateIn(detector, now, observer);
   if (state === undefined) return undefined;
-  const status = processes.find(({ id }) => id === subject)?.status;
+  const status = now.processes.find(({ id }) => id === subject)?.status;
   if (state.flaws.includes('old-deadline'))
     return `The timeout of an earlier message runs out: ${observer} suspects ${subject}. ${verdictOn(subject, status)}`;
   const silence = state.style === 'ping' ? `${subject} did not answer a ping` : `No heartbeat from ${subject}`;
-  return `${silence} for ${state.timeout / 1000} ms: ${observer} suspects it. ${verdictOn(subject, status)}`;
+  return `${silence} for ${msText(state.timeout)}: ${observer} suspects it. ${verdictOn(subject, status)}`;
 }
 
 function verdictOn(subject: string, status: string | undefined): string {

@@ -101,12 +101,12 @@ export const counterKind = kind({
     badge: serves ? `count ${memory.count}` : `told ${told}`,
     facts: serves
       ? [
-          { name: 'count in memory', value: String(memory.count), stable: false },
+          { name: 'count in memory', value: String(memory.count) },
           { name: 'count on disk', value: String(disk.count), stable: true },
         ]
       : [
           { name: 'asks for addition', value: String(asked), stable: true },
-          { name: 'was told', value: String(told), stable: false },
+          { name: 'was told', value: String(told) },
         ],
   }),
 });

@@ -34,7 +34,7 @@ export const quorumMembership = defineProtocol({
             { name: 'epoch', value: String(state.epoch), stable: true },
             { name: 'has voted dead', value: namesOf(state.votes), stable: true },
             { name: 'declared dead', value: namesOf(state.dead), stable: true },
-            { name: 'heard by', value: granted.join(' '), stable: false },
+            { name: 'heard by', value: granted.join(' ') },
           ],
           ...(role === 'member' ? {} : { votes: { granted, needed: state.needed } }),
         };

@@ -46,10 +46,8 @@ export const actsWithConsent: Claim<Obedience> = {
     const epoch = detailOf('act', event)?.epoch ?? Infinity;
     const death = own(memory.dead, process);
     if (memory.excused || death === undefined || death.epoch < epoch) return [memory, undefined];
-    return [
-      memory,
-      broken([death.event, event.id], `${process} acts in epoch ${epoch}, in which it was declared dead.`),
-    ];
+    const message = `${process} acts in epoch ${epoch}, in which it was declared dead.`;
+    return [memory, broken([death.event, event.id], message)];
   },
 };
 

@@ -3,6 +3,7 @@
 import { type ClientState, nextServer, retryingClient } from '../../sim/define/retrying-client.ts';
 import { drawWithin } from '../../sim/randomness.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
+import type { OperationInput } from '../../sim/trace-event.ts';
 import { type Command, type messages, send, step } from './messages.ts';
 
 interface Memory {
@@ -30,9 +31,8 @@ function target(client: Client): ProcessId {
 }
 
 /** A read from any server says what must be in it: what the client has seen, so that time does not run backwards for it. */
-function commandOf({ current, id, request, memory, options, flaws }: Client): Command | undefined {
-  if (current === null) return undefined;
-  const { op, key, value = null, expected = null } = current;
+function commandOf({ id, request, memory, options, flaws }: Client, operation: OperationInput): Command {
+  const { op, key, value = null, expected = null } = operation;
   const session = op === 'read' && options.reads === 'pinned-follower' && !flaws.includes('forget-session');
   return { op, key, value, expected, client: id, request, ...(session ? { after: memory.seen } : {}) };
 }
@@ -43,10 +43,7 @@ export const raftClient = retryingClient<Memory, typeof messages>({
     return { server: own, pinned: own, seen: stable?.seen ?? 0 };
   },
   durable: ({ seen }) => ({ seen }),
-  ask: (client) => {
-    const command = commandOf(client);
-    return command === undefined ? [] : [send(target(client), 'Request', command)];
-  },
+  ask: (client, operation) => [send(target(client), 'Request', commandOf(client, operation))],
   // Redirections do not count as tries: a leader that was cut off and a follower that points at it would keep the
   // client between the two for ever.
   retry: ({ memory, options, servers, current }) =>

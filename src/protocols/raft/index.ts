@@ -55,9 +55,9 @@ export const raft = defineProtocol({
               lastIndex(log) === 0 ? 'empty' : `${lastIndex(log)} entries, last of term ${termAt(log, lastIndex(log))}`,
             stable: true,
           },
-          { name: 'commit index', value: String(commitIndex), stable: false },
-          { name: 'last applied', value: String(lastApplied), stable: false },
-          { name: 'leader', value: leader ?? 'not known', stable: false },
+          { name: 'commit index', value: String(commitIndex) },
+          { name: 'last applied', value: String(lastApplied) },
+          { name: 'leader', value: leader ?? 'not known' },
           {
             name: 'state machine',
             value:
@@ -65,7 +65,6 @@ export const raft = defineProtocol({
                 .entries()
                 .map(([key, value]) => `${key}=${value}`)
                 .join(' ') || 'empty',
-            stable: false,
           },
         ],
         ...(role !== 'follower' ? { votes: { granted: votes, needed: majorityOf(self.processes.length) } } : {}),

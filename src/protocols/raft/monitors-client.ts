@@ -55,13 +55,8 @@ export const acknowledgedSurvives: Monitor<Promises> = {
     if (lost === undefined) return [next, undefined];
     const { value = null, expected = null, ...asked } = world.asked(lost.operation);
     const text = describeCommand({ ...asked, value, expected, request: 0 });
-    return [
-      next,
-      broken(
-        [lost.event, event.id],
-        `${process} became leader of term ${term} without ${text}, which ${asked.client} was told is done.`,
-      ),
-    ];
+    const message = `${process} became leader of term ${term} without ${text}, which ${asked.client} was told is done.`;
+    return [next, broken([lost.event, event.id], message)];
   },
 };
 

@@ -1,11 +1,14 @@
 /** Claims about what is committed and applied (Raft §5.4, figure 3). */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { broken } from '../../sim/define/finding.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { termAt } from './log.ts';
+import type { steps } from './messages.ts';
 import { contextOf, electionIn, leads, numberOf } from './monitors-finding.ts';
 import { majorityOf } from './state.ts';
 
@@ -17,20 +20,19 @@ interface Replicated {
 }
 
 /** What a crashed process has written is on its disk still, and counts. */
-export const committedOnMajority: Monitor<Replicated> = {
+export const committedOnMajority: Monitor<Replicated, Step<typeof steps, 'append' | 'commit'>> = {
   id: 'committed-on-majority',
   claim: 'An entry is committed only when it is in the logs of a majority.',
   type: 'safety',
   source: 'Raft §5.3, §5.4',
   on: ['append', 'commit'],
   start: { highest: 0, appended: PersistentVector.empty() },
-  observe(memory, world, event) {
-    const { process } = event;
+  observe(memory, world, step) {
+    const { process } = step;
     const { highest, appended } = memory;
-    const index = numberOf(event, 'index');
-    if (event.kind === 'step' && event.name === 'append')
-      return [{ highest, appended: appended.set(index - 1, event.id) }, undefined];
-    if (process === undefined || index <= highest) return [memory, undefined];
+    const { index } = step.detail;
+    if (step.name === 'append') return [{ highest, appended: appended.set(index - 1, step.id) }, undefined];
+    if (index <= highest) return [memory, undefined];
     const { processes } = world;
     const term = termAt(contextOf(world, process).log, index);
     // Logs that agree on an entry agree on all before it (log matching), so the last one speaks for the others.
@@ -39,7 +41,7 @@ export const committedOnMajority: Monitor<Replicated> = {
     const message = `${process} commits entry ${index}, which only ${holders.join(' and ')} of ${processes.length} have.`;
     const written = appended.get(index - 1);
     const next = { highest: index, appended };
-    return [next, broken(written === undefined ? [event.id] : [written, event.id], message)];
+    return [next, broken(written === undefined ? [step.id] : [written, step.id], message)];
   },
 };
 
@@ -150,23 +152,21 @@ interface Applied {
 }
 
 /** Memory: by index − 1, what was applied there first. A process that restarts applies everything again, and must agree. */
-export const stateMachineSafety: Monitor<PersistentVector<Applied>> = {
+export const stateMachineSafety: Monitor<PersistentVector<Applied>, Step<typeof steps, 'apply'>> = {
   id: 'state-machine-safety',
   claim: 'No two processes apply different entries at the same index, restarts included.',
   type: 'safety',
   source: 'Raft §5.4.3, figure 3',
   on: ['apply'],
   start: PersistentVector.empty(),
-  observe(applied, _, event) {
-    if (event.kind !== 'step' || event.process === undefined) return [applied, undefined];
-    const index = numberOf(event, 'index');
-    const term = numberOf(event, 'term');
-    const value = String(event.detail.value ?? 'a no-op');
+  observe(applied, _, step) {
+    const { index, term } = step.detail;
+    const value = step.detail.value ?? 'a no-op';
     const first = applied.get(index - 1);
     if (first === undefined)
-      return [applied.set(index - 1, { term, value, process: event.process, event: event.id }), undefined];
+      return [applied.set(index - 1, { term, value, process: step.process, event: step.id }), undefined];
     if (first.term === term && first.value === value) return [applied, undefined];
-    const message = `At index ${index} ${first.process} applied ${first.value} (term ${first.term}), but ${event.process} applied ${value} (term ${term}).`;
-    return [applied, broken([first.event, event.id], message)];
+    const message = `At index ${index} ${first.process} applied ${first.value} (term ${first.term}), but ${step.process} applied ${value} (term ${term}).`;
+    return [applied, broken([first.event, step.id], message)];
   },
 };

@@ -1,9 +1,12 @@
 /** Claims about elections: one leader a term, one vote a term. */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { broken } from '../../sim/define/finding.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Monitor } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
+import type { steps } from './messages.ts';
 import { electionIn } from './monitors-finding.ts';
 
 /** Who was elected or voted for, and by which event. */
@@ -33,21 +36,20 @@ export const electionSafety: Monitor<PersistentMap<Choice>> = {
 };
 
 /** Memory: by process and term, whom it voted for. It is the world's, not the process's: a crash does not touch it. */
-export const oneVoteATerm: Monitor<PersistentMap<Choice>> = {
+export const oneVoteATerm: Monitor<PersistentMap<Choice>, Step<typeof steps, 'vote'>> = {
   id: 'one-vote-a-term',
   claim: 'A process votes for at most one candidate in a term, crashes included.',
   type: 'safety',
   source: 'Raft §5.2, figure 2',
   on: ['vote'],
   start: PersistentMap.empty(),
-  observe(votes, _, event) {
-    if (event.kind !== 'step') return [votes, undefined];
-    const { term, candidate } = event.detail;
-    const key = `${event.process}/${term}`;
+  observe(votes, _, step) {
+    const { term, candidate } = step.detail;
+    const key = `${step.process}/${term}`;
     const earlier = votes.get(key);
-    if (earlier === undefined) return [votes.set(key, { of: String(candidate), event: event.id }), undefined];
+    if (earlier === undefined) return [votes.set(key, { of: candidate, event: step.id }), undefined];
     if (earlier.of === candidate) return [votes, undefined];
-    const message = `${event.process} voted for ${earlier.of} and then for ${candidate} in term ${term}.`;
-    return [votes, broken([earlier.event, event.id], message)];
+    const message = `${step.process} voted for ${earlier.of} and then for ${candidate} in term ${term}.`;
+    return [votes, broken([earlier.event, step.id], message)];
   },
 };

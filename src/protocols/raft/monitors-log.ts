@@ -1,14 +1,16 @@
 /** Claims about logs alone (Raft §5.3, figure 3). */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { broken } from '../../sim/define/finding.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Monitor } from '../../sim/protocol.ts';
 import { hash } from '../../sim/randomness.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { entryAt, type Log, lastIndex } from './log.ts';
-import { describeCommand } from './messages.ts';
-import { contextOf, numberOf } from './monitors-finding.ts';
+import { describeCommand, type steps } from './messages.ts';
+import { contextOf } from './monitors-finding.ts';
 
 /** Memory: by process, the event by which it became leader; null: it does not lead. */
 export const leaderAppendOnly: Monitor<PersistentMap<EventId | null>> = {
@@ -38,33 +40,32 @@ interface Prefixes {
   readonly seen: PersistentMap<{ readonly digest: number; readonly process: ProcessId; readonly event: EventId }>;
 }
 
-export const logMatching: Monitor<Prefixes> = {
+export const logMatching: Monitor<Prefixes, Step<typeof steps, 'append' | 'truncate'>> = {
   id: 'log-matching',
   claim: 'If two logs have an entry with the same index and term, they are the same up to it.',
   type: 'safety',
   source: 'Raft §5.3, figure 3',
   on: ['append', 'truncate'],
   start: { chains: PersistentMap.empty(), seen: PersistentMap.empty() },
-  observe(prefixes, world, event) {
-    if (event.kind !== 'step' || event.process === undefined) return [prefixes, undefined];
+  observe(prefixes, world, step) {
     const { chains, seen } = prefixes;
-    const { process } = event;
-    const index = numberOf(event, event.name === 'truncate' ? 'from' : 'index');
+    const { process } = step;
+    const index = step.name === 'truncate' ? step.detail.from : step.detail.index;
     // Entries of the scenario's `initial` made no step: they are read off the log once. What a stimulus does
     // to a log begins at `index`, so that the log after it is what it was up to there.
     const before = chains.get(process) ?? chainOf(contextOf(world, process).log, index - 1);
-    if (event.name === 'truncate') return [{ chains: chains.set(process, before.take(index - 1)), seen }, undefined];
-    const { term, value } = event.detail;
-    const digest = link(before, index, Number(term), value as string | null);
+    if (step.name === 'truncate') return [{ chains: chains.set(process, before.take(index - 1)), seen }, undefined];
+    const { term, value } = step.detail;
+    const digest = link(before, index, term, value);
     const key = `${index}/${term}`;
     const first = seen.get(key);
     const next = {
       chains: chains.set(process, before.take(index - 1).push(digest)),
-      seen: first === undefined ? seen.set(key, { digest, process, event: event.id }) : seen,
+      seen: first === undefined ? seen.set(key, { digest, process, event: step.id }) : seen,
     };
     if (first === undefined || first.digest === digest) return [next, undefined];
     const message = `${first.process} and ${process} both have an entry of term ${term} at index ${index}, but their logs are not the same up to it.`;
-    return [next, broken([first.event, event.id], message)];
+    return [next, broken([first.event, step.id], message)];
   },
 };
 

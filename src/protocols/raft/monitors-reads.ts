@@ -4,13 +4,16 @@ import { PersistentMap } from '../../base/persistent-map.ts';
 import { lagsTooFar, rateOf, whileClocksAgree } from '../../check/clock-premise.ts';
 import { linearizabilityMonitor } from '../../check/monitor.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { broken } from '../../sim/define/finding.ts';
 import { rangeOf } from '../../sim/define/options.ts';
 import { allConnected } from '../../sim/define/reach.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { lastIndex, termAt } from './log.ts';
-import { contextOf, leads, numberOf } from './monitors-finding.ts';
+import type { steps } from './messages.ts';
+import { contextOf, leads } from './monitors-finding.ts';
 import { shortestTimeout } from './monitors-liveness.ts';
 
 const checker = linearizabilityMonitor('Raft §8; Ongaro’s dissertation §6.4', {
@@ -51,7 +54,7 @@ type Seen = PersistentMap<{ readonly index: number; readonly event: EventId }>;
  * Reads that show longer and longer prefixes of one log, each client's own writes among them, are in the log's order:
  * that is what sequential consistency needs.
  */
-export const readsInOrder: Monitor<Seen> = {
+export const readsInOrder: Monitor<Seen, Step<typeof steps, 'seen'>> = {
   id: 'reads-in-order',
   claim:
     'With reads by log, read index or a pinned follower no client sees less than it has seen before: sequential consistency.',
@@ -59,20 +62,14 @@ export const readsInOrder: Monitor<Seen> = {
   source: 'Lamport 1979; Terry et al. 1994: session guarantees',
   on: ['seen'],
   start: PersistentMap.empty(),
-  observe(seen, world, event) {
+  observe(seen, world, step) {
     if (!['read-index', 'pinned-follower'].includes(String(world.option('reads')))) return [seen, undefined];
-    const client: ProcessId = event.process ?? '';
-    const index = numberOf(event, 'index');
+    const client: ProcessId = step.process;
+    const { index } = step.detail;
     const before = seen.get(client);
-    if (before === undefined || index >= before.index) return [seen.set(client, { index, event: event.id }), undefined];
-    return [
-      seen,
-      {
-        holds: false,
-        events: [before.event, event.id],
-        message: `${client} is shown the state up to index ${index}, and has seen it up to ${before.index}.`,
-      },
-    ];
+    if (before === undefined || index >= before.index) return [seen.set(client, { index, event: step.id }), undefined];
+    const message = `${client} is shown the state up to index ${index}, and has seen it up to ${before.index}.`;
+    return [seen, broken([before.event, step.id], message)];
   },
   conclude: (_, world) =>
     ['lease', 'leader-local', 'any-follower'].includes(String(world.option('reads'))) ? notPromised(world) : undefined,
@@ -109,7 +106,7 @@ const convergesInTime: Monitor<Quiet> = {
     const behind = processes.find((_, place) => applied[place] !== most);
     if (behind === undefined)
       return { holds: true, events: [], message: `All have applied the log up to index ${most}.` };
-    return { holds: false, events: [], message: `${behind} has not applied what others have, though all is quiet.` };
+    return broken([], `${behind} has not applied what others have, though all is quiet.`);
   },
 };
 

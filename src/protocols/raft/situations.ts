@@ -1,8 +1,11 @@
 /** Moments of a Raft run worth naming; none of them breaks a claim. */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Situation } from '../../sim/protocol.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { termAt } from './log.ts';
+import type { steps } from './messages.ts';
 import { contextOf, electionIn, leads, numberOf } from './monitors-finding.ts';
 
 interface Election {
@@ -108,32 +111,35 @@ const leaderUnseated: Situation<Reigns> = {
 };
 
 /** Memory: the highest index committed so far. */
-const committedIndirectly: Situation<number> = {
+const committedIndirectly: Situation<number, Step<typeof steps, 'commit'>> = {
   id: 'committed-by-later-term',
   title: 'An entry of an old term is committed along with one of a later term',
   on: ['commit'],
   start: 0,
-  observe(highest, world, event) {
-    const index = numberOf(event, 'index');
-    if (index <= highest || event.process === undefined) return [highest, undefined];
-    const { log, term, leader } = contextOf(world, event.process);
+  observe(highest, world, step) {
+    const { index } = step.detail;
+    if (index <= highest) return [highest, undefined];
+    const { log, term, leader } = contextOf(world, step.process);
     // Terms never fall along a log: the first new entry is the oldest (§5.4.2).
-    const indirect = leader === event.process && termAt(log, highest + 1) < term;
-    return [index, indirect ? [event.id] : undefined];
+    const indirect = leader === step.process && termAt(log, highest + 1) < term;
+    return [index, indirect ? [step.id] : undefined];
   },
 };
 
 /** Memory: by client, how far it has seen, and the event that showed it. */
-const timeBackwards: Situation<PersistentMap<{ readonly index: number; readonly event: EventId }>> = {
+const timeBackwards: Situation<
+  PersistentMap<{ readonly index: number; readonly event: EventId }>,
+  Step<typeof steps, 'seen'>
+> = {
   id: 'time-backwards',
   title: 'A client sees time run backwards',
   on: ['seen'],
   start: PersistentMap.empty(),
-  observe(seen, _, event) {
-    const index = numberOf(event, 'index');
-    const before = seen.get(event.process ?? '');
-    if (before !== undefined && index < before.index) return [seen, [before.event, event.id]];
-    return [seen.set(event.process ?? '', { index, event: event.id }), undefined];
+  observe(seen, _, step) {
+    const { index } = step.detail;
+    const before = seen.get(step.process);
+    if (before !== undefined && index < before.index) return [seen, [before.event, step.id]];
+    return [seen.set(step.process, { index, event: step.id }), undefined];
   },
 };
 

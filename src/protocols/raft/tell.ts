@@ -1,6 +1,7 @@
 /** The sentence of the moment: who does what now and why, with its numbers. */
+
 import { listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn, stateOf } from '../../sim/define/kind.ts';
 import type { Snapshot } from '../../sim/protocol.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
@@ -11,7 +12,7 @@ import { majorityOf, type RaftContext } from './state.ts';
 export function tell(event: TraceEvent, world: () => World): string | undefined {
   const { process } = event;
   if (process === undefined) return undefined;
-  const state = () => stateIn(world(), process);
+  const state = () => stateIn(raftProcess, world(), process);
   switch (event.kind) {
     case 'step':
       if (event.name === 'role') return ofRole(event.at, process, event.detail, world);
@@ -58,16 +59,11 @@ function ofVote(process: string, from: string, state: RaftContext | undefined): 
 
 /** A commit is news once: when the leader learns of it. */
 function ofCommit(process: string, index: number, world: World): string | undefined {
-  const state = stateIn(world, process);
+  const state = stateIn(raftProcess, world, process);
   if (state === undefined || state.leader !== process) return undefined;
   const holders = state.self.processes.filter((_, place) => (state.matchIndex[place] ?? 0) >= index);
   const all = state.self.processes.length;
   return holders.length >= majorityOf(all)
     ? `Entry ${index} is on ${listOf(holders)}, a majority of ${all}: it is committed.`
     : `Entry ${index} is only on ${listOf(holders)}, no majority of ${all}. ${process} commits it all the same.`;
-}
-
-function stateIn(world: World, process: string): RaftContext | undefined {
-  const found = world.processes.find(({ id }) => id === process);
-  return found === undefined ? undefined : stateOf(raftProcess, found.snapshot);
 }

@@ -1,5 +1,5 @@
 /** The port's queue, and whether anybody still waits for what is in it. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn, statesIn } from '../../sim/define/kind.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { World } from '../../sim/world.ts';
 import type { Request } from './messages.ts';
@@ -12,11 +12,10 @@ export interface Waiting extends Request {
   readonly wanted: boolean;
 }
 
-export function queueOf({ processes }: World): readonly Waiting[] {
-  const queue = processes.flatMap(({ snapshot }) => stateOf(port, snapshot)?.queue ?? []);
+export function queueOf(world: World): readonly Waiting[] {
+  const queue = statesIn(port, world).flatMap((state) => state.queue);
   return queue.map((one) => {
-    const from = processes.find(({ id }) => id === one.from);
-    const open = from === undefined ? undefined : stateOf(sender, from.snapshot)?.open[one.request];
+    const open = stateIn(sender, world, one.from)?.open[one.request];
     return { ...one, wanted: open?.attempt === one.attempt && !open.resting };
   });
 }

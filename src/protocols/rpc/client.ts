@@ -2,12 +2,14 @@
  * The client sends each payment again until it has a reply. A retry carries the key of the first try: only that tells the
  * server that it is no new payment.
  */
+
 import { Queue } from '../../base/queue.ts';
 import type { Effect } from '../../sim/actor.ts';
-import { cancelTimer, invoke, type Operation, startTimer } from '../../sim/define/effects.ts';
+import { cancelTimer, invoke, startTimer } from '../../sim/define/effects.ts';
 import { reducer } from '../../sim/define/kind.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { Micros, ProcessId } from '../../sim/scenario.ts';
+import type { OperationInput } from '../../sim/trace-event.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';
@@ -20,7 +22,7 @@ export interface Client {
   readonly blocks: boolean;
   readonly timeout: Micros;
   /** Operations that wait while the client is blocked. */
-  readonly queue: Queue<Operation>;
+  readonly queue: Queue<OperationInput>;
   /** Payments without a reply so far, by number. Lost in a crash. */
   readonly open: Readonly<Record<string, Payment>>;
   /** Number of the last payment. On stable storage, for keys are made of it. */
@@ -30,7 +32,7 @@ export interface Client {
 }
 
 type Next = Outcome<Client>;
-type Ask = { readonly type: 'ask'; readonly operation: Operation };
+type Ask = { readonly type: 'ask'; readonly operation: OperationInput };
 type Retry = { readonly type: 'retry'; readonly request: number };
 
 function create({ id, processes, options, flaws }: RpcInput): Client {

@@ -1,6 +1,6 @@
 /** What the client believes beside what was booked: a line from each try to its effect. */
 
-import { stateOf } from '../../sim/define/kind.ts';
+import { statesIn } from '../../sim/define/kind.ts';
 import marks from '../../views/figure/marks.module.css';
 import {
   type FigureProps,
@@ -33,7 +33,7 @@ const MOST = 40;
 export function TriesAndEffects({ world, trace, scenario, onSelect }: FigureProps) {
   const payments = useScan(trace, world.events, scanPayments).slice(-MOST);
   const middle = brokerOf(scenario.processes);
-  const held = world.processes.flatMap(({ snapshot }) => stateOf(broker, snapshot) ?? []).map(heldBy)[0];
+  const held = statesIn(broker, world).map(heldBy)[0];
   return (
     <Panel label={payments.map(describe).join(' ') || 'No payment yet.'} least={HEAD + 2 * ROW.least} usual={USUAL}>
       {(size) => (

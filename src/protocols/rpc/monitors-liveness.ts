@@ -2,6 +2,7 @@
 
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { broken } from '../../sim/define/finding.ts';
 import { rangeOf } from '../../sim/define/options.ts';
 import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
@@ -56,7 +57,7 @@ function judge(debts: Debts, world: LiveWorld, paid: string, late: string): Find
   if (!isWhole(world)) return undefined;
   const overdue = open.find(({ at }) => world.now - Math.max(at, debts.stirred) > longestDebt(world));
   if (overdue === undefined) return undefined;
-  return { holds: false, events: [overdue.event], message: `${overdue.payment} ${late}` };
+  return broken([overdue.event], `${overdue.payment} ${late}`);
 }
 
 function isWhole(world: LiveWorld): boolean {

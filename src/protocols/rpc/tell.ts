@@ -1,9 +1,12 @@
 /** The sentence of the moment: what was booked, and what a second try did. */
+
 import type { TraceEvent } from '../../sim/trace-event.ts';
+import { stepOf } from './messages.ts';
 
 export function tell(event: TraceEvent): string | undefined {
-  if (event.kind !== 'step' || event.process === undefined) return undefined;
-  const { process, name, detail } = event;
+  const step = stepOf(event);
+  if (step === undefined) return undefined;
+  const { process, name, detail } = step;
   switch (name) {
     case 'retry':
       return `${process} got no reply, so it sends payment ${detail.request} again. It cannot know whether it was booked.`;

@@ -15,20 +15,19 @@ const end = kind({
   machine: tcpProcess,
   epoch: { name: 'connection', of: (end) => (end.connection === 0 ? null : numberOf(end)) },
   describe: ({ send, receive, congestion, timing, total, connection, life }) => {
-    const fact = (name: string, value: string) => ({ name, value, stable: false });
     return {
       ...(connection === 0 ? {} : { badge: `#${numberOf({ life, connection })}` }),
       facts: [
-        fact('acknowledged', `${Math.max(0, Math.min(send.una - 1, total))} of ${total} bytes`),
-        fact('in flight', bytes(inFlight({ send }))),
-        fact('room at the other end', bytes(Math.max(0, send.edge - send.next))),
-        fact('congestion window', bytes(congestion.cwnd)),
-        fact('slow start threshold', bytes(congestion.ssthresh)),
-        fact('smoothed round trip', timing.srtt === undefined ? 'not measured' : inMs(timing.srtt)),
-        fact('retransmission timeout', inMs(timing.rto)),
-        fact('read by the application', bytes(receive.read)),
-        fact('in the receive buffer', bytes(receive.unread.length)),
-        fact('held out of order', bytes(receive.held.reduce((sum, { data }) => sum + data.length, 0))),
+        { name: 'acknowledged', value: `${Math.max(0, Math.min(send.una - 1, total))} of ${total} bytes` },
+        { name: 'in flight', value: bytes(inFlight({ send })) },
+        { name: 'room at the other end', value: bytes(Math.max(0, send.edge - send.next)) },
+        { name: 'congestion window', value: bytes(congestion.cwnd) },
+        { name: 'slow start threshold', value: bytes(congestion.ssthresh) },
+        { name: 'smoothed round trip', value: timing.srtt === undefined ? 'not measured' : inMs(timing.srtt) },
+        { name: 'retransmission timeout', value: inMs(timing.rto) },
+        { name: 'read by the application', value: bytes(receive.read) },
+        { name: 'in the receive buffer', value: bytes(receive.unread.length) },
+        { name: 'held out of order', value: bytes(receive.held.reduce((sum, { data }) => sum + data.length, 0)) },
       ],
     };
   },

@@ -1,5 +1,6 @@
 /** What the stream promises: nothing wrong is delivered, nothing of an older connection, and in the end all of it. */
 
+import { broken } from '../../sim/define/finding.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import { connectedBothWays } from '../../sim/define/reach.ts';
 import type { Claim, Finding, LiveWorld } from '../../sim/protocol.ts';
@@ -38,7 +39,7 @@ export const isPrefix: Claim<Delivered> = {
     if (memory.origins.outlived || (expected === data && from === (memory.places[process] ?? 0) + 1))
       return [known, undefined];
     const message = `${process} reads “${data}” as bytes ${from} to ${to}, but ${peer} wrote “${expected}”.`;
-    return [known, { holds: false, events: [event.id], message }];
+    return [known, broken([event.id], message)];
   },
 };
 
@@ -57,7 +58,7 @@ export const noOldSegment: Claim<Origins> = {
     const met = memory.met[process];
     if (arrival === undefined || memory.outlived || arrival.connection === met) return [memory, undefined];
     const message = `${process} accepts a segment of connection ${arrival.connection} in connection ${met}.`;
-    return [memory, { holds: false, events: [arrival.event, arrival.received, event.id], message }];
+    return [memory, broken([arrival.event, arrival.received, event.id], message)];
   },
 };
 
@@ -105,7 +106,7 @@ export const arrivesWhole: Claim<Progress> = {
 
 function judge(memory: Progress, world: LiveWorld): Finding {
   const undecided = (message: string): Finding => ({ holds: null, events: [], message });
-  const violated = (message: string): Finding => ({ holds: false, events: [memory.last], message });
+  const violated = (message: string): Finding => broken([memory.last], message);
   if (memory.cutShort) return undecided('A connection was aborted.');
   const openers = world.processes.flatMap((id) => endOf(world, id) ?? []).filter(({ opens }) => opens);
   const opener = openers.find((one) => !isWhole(memory, one, world));

@@ -1,4 +1,5 @@
 /** What the receive window promises: the sender never has more under way than the other end has room for. */
+import { broken } from '../../sim/define/finding.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import type { Claim } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -39,7 +40,7 @@ export const withinWindow: Claim<Uses> = {
     if (step?.name !== 'segment') return [uses, undefined];
     const [next, beyond] = withSent(use, step.detail, space);
     const message = `${process} sends ${beyond} bytes more than the receiver has room for.`;
-    return [{ ...others, [process]: next }, beyond > 0 ? { holds: false, events: [event.id], message } : undefined];
+    return [{ ...others, [process]: next }, beyond > 0 ? broken([event.id], message) : undefined];
   },
 };
 

@@ -1,5 +1,5 @@
 /** The sentences of the moment: what an end has just learnt, and what it does about it. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { tcpProcess } from './machine.ts';
@@ -24,8 +24,7 @@ function ofWindow({ process, detail }: Extract<TcpStep, { name: 'window' }>, wor
     case 'slow-start':
       return `Slow start: the ${WINDOW} of ${process} doubles every round trip.`;
     case 'avoidance': {
-      const snapshot = world().processes.find(({ id }) => id === process)?.snapshot;
-      const mss = (snapshot && stateOf(tcpProcess, snapshot))?.settings.mss ?? 0;
+      const mss = stateIn(tcpProcess, world(), process)?.settings.mss ?? 0;
       const isFirst = cwnd < ssthresh + 2 * mss;
       return isFirst
         ? `Above ${ssthresh} bytes the ${WINDOW} of ${process} grows by only one segment a round trip.`
@@ -110,8 +109,7 @@ const ENTERED: ReadonlyMap<string, (process: string) => string> = new Map([
 export function tellConnection(event: TraceEvent, world: () => World): string | undefined {
   const step = stepOf(event);
   if (step?.name === 'state' && step.detail.state === 'TIME-WAIT') {
-    const snapshot = world().processes.find(({ id }) => id === step.process)?.snapshot;
-    if (snapshot && stateOf(tcpProcess, snapshot)?.flaws.includes('no-time-wait'))
+    if (stateIn(tcpProcess, world(), step.process)?.flaws.includes('no-time-wait'))
       return `${step.process} does not wait until old segments are gone. A new connection may receive them.`;
   }
   if (step?.name === 'segment' && step.detail.again) {

@@ -5,9 +5,10 @@
 
 import { Queue } from '../../base/queue.ts';
 import { chart } from '../../sim/define/chart.ts';
-import { invoke, type Operation, respond } from '../../sim/define/effects.ts';
+import { cancelTimer, invoke, respond, startTimer } from '../../sim/define/effects.ts';
 import type { Outcome } from '../../sim/protocol.ts';
 import type { Micros, ProcessId } from '../../sim/scenario.ts';
+import type { OperationInput } from '../../sim/trace-event.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
 
@@ -15,10 +16,9 @@ interface Client {
   readonly server: ProcessId;
   readonly timeout: Micros;
   /** Operations that wait while another is under way. */
-  readonly queue: Queue<Operation>;
+  readonly queue: Queue<OperationInput>;
   /** Number of the request under way or the last one. On stable storage, for replies name it. */
   readonly request: number;
-  readonly suspects: boolean;
   readonly answered: number;
   readonly givenUp: number;
   readonly flaws: readonly string[];
@@ -32,7 +32,6 @@ function create({ processes, clients, id, options, flaws }: TimeoutInput): Clien
     timeout: options.timeout,
     queue: Queue.empty(),
     request: 0,
-    suspects: false,
     answered: 0,
     givenUp: 0,
     flaws,
@@ -47,40 +46,40 @@ function begin(state: Client): Next {
   return [
     { ...state, queue: state.queue.rest(), request },
     // The protocol offers no other operations.
-    [invoke(operation), send(state.server, 'Request', { request, op: op === 'write' ? op : 'read', key, value })],
+    [
+      invoke(operation),
+      send(state.server, 'Request', { request, op: op === 'write' ? op : 'read', key, value }),
+      startTimer('timeout', state.timeout),
+    ],
   ];
 }
 
 /** The reply to the request under way. */
 function finish(state: Client, { payload }: Of<'Reply'>): Next {
-  const [next, effects] = trust({ ...state, answered: state.answered + 1 });
-  return [next, [respond(payload.result), ...effects]];
+  return [{ ...state, answered: state.answered + 1 }, [cancelTimer('timeout'), respond(payload.result)]];
 }
 
 /** A late reply does not help its request any more, but it shows that the server is up. */
 function trust(state: Client): Next {
-  return state.suspects ? [{ ...state, suspects: false }, [step('trust', { process: state.server })]] : [state, []];
+  return [state, [step('trust', { process: state.server })]];
 }
 
 /** Whether the request took effect is not known: to say that it failed would be a guess. */
 function giveUp(state: Client): Next {
-  const { suspects, server, request, flaws } = state;
+  const { request, flaws } = state;
   const guesses = flaws.includes('timeout-means-failure');
   return [
-    { ...state, suspects: true, givenUp: state.givenUp + 1 },
-    [
-      step('report', { request, outcome: guesses ? 'failed' : 'unknown' }),
-      ...(guesses ? [respond(null, 'fail')] : []),
-      ...(suspects ? [] : [step('suspect', { process: server })]),
-    ],
+    { ...state, givenUp: state.givenUp + 1 },
+    [step('report', { request, outcome: guesses ? 'failed' : 'unknown' }), ...(guesses ? [respond(null, 'fail')] : [])],
   ];
 }
 
-type Asked = { readonly type: 'ask'; readonly operation: Operation };
+type Asked = { readonly type: 'ask'; readonly operation: OperationInput };
 
-export const client = chart<Client, Of<'Reply'> | Asked>(create)({
+export const client = chart<Client, Of<'Reply'> | Asked | { readonly type: 'timeout' }>(create)({
   id: 'client',
-  delays: { timeout: (state) => state.timeout },
+  // The timeout is no `after`: it runs on when a late reply changes the state.
+  delays: {},
   guards: {
     givesUp: (state) => !state.flaws.includes('wait-for-ever'),
     hasNext: (state) => state.queue.length > 0,
@@ -92,15 +91,40 @@ export const client = chart<Client, Of<'Reply'> | Asked>(create)({
     finish,
     trust,
     giveUp,
+    suspect: (state) => [state, [step('suspect', { process: state.server })]],
   },
-  initial: 'idle',
-  on: { ask: { actions: 'enqueue' }, Reply: { actions: 'trust' } },
+  initial: 'trusting',
+  on: { ask: { actions: 'enqueue' } },
   states: {
-    idle: { always: { guard: 'hasNext', target: 'waiting' } },
-    waiting: {
-      entry: 'begin',
-      after: { timeout: { guard: 'givesUp', target: 'idle', actions: 'giveUp' } },
-      on: { Reply: { guard: 'isAnswer', target: 'idle', actions: 'finish' } },
+    trusting: {
+      initial: 'idle',
+      states: {
+        idle: { always: { guard: 'hasNext', target: 'waiting', actions: 'begin' } },
+        waiting: {
+          on: {
+            timeout: { guard: 'givesUp', target: '#client.suspecting', actions: ['giveUp', 'suspect'] },
+            Reply: { guard: 'isAnswer', target: 'idle', actions: 'finish' },
+          },
+        },
+      },
+    },
+    suspecting: {
+      initial: 'idle',
+      states: {
+        idle: {
+          always: { guard: 'hasNext', target: 'waiting', actions: 'begin' },
+          on: { Reply: { target: '#client.trusting', actions: 'trust' } },
+        },
+        waiting: {
+          on: {
+            timeout: { guard: 'givesUp', target: 'idle', actions: 'giveUp' },
+            Reply: [
+              { guard: 'isAnswer', target: '#client.trusting', actions: ['finish', 'trust'] },
+              { target: '#client.trusting.waiting', actions: 'trust' },
+            ],
+          },
+        },
+      },
     },
   },
 });

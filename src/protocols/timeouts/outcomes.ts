@@ -5,7 +5,7 @@ import type { Scan } from '../../sim/scan.ts';
 import type { Micros, ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
-import { messageAt, stepAt, type steps } from './messages.ts';
+import { messageAt, messages, stepAt, type steps } from './messages.ts';
 
 export interface RequestOutcome {
   readonly client: ProcessId;
@@ -45,14 +45,14 @@ export function scanOutcomes(): Scan<readonly RequestOutcome[]> {
 function begin(drafts: Map<string, Draft>, client: ProcessId, send: EventId, trace: Trace): void {
   const message = messageAt(trace, send);
   if (message?.type !== 'Request') return;
-  const { request, op, key, value } = message.payload;
+  const { request } = message.payload;
   drafts.set(`${client} ${request}`, {
     client,
     server: trace.lanes[trace.to(send)] ?? '',
     request,
     send,
     sentAt: trace.at(send),
-    op: op === 'write' ? `write ${key}=${value}` : `read ${key}`,
+    op: messages.Request.caption(message.payload),
     seen: 'waiting',
     after: null,
     truth: 'on the way',

@@ -1,4 +1,5 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
+import { msText } from '../../base/words.ts';
 import { chart } from '../../sim/define/chart.ts';
 import { kind } from '../../sim/define/kind.ts';
 import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
@@ -110,9 +111,9 @@ export const timingKind = kind({
     badge: !asks ? 'answers' : suspects ? `${answerer} down?` : `request ${request}`,
     facts: asks
       ? [
-          { name: 'timeout 2d + r', value: `${timeout / MS} ms`, stable: false },
+          { name: 'timeout 2d + r', value: `${msText(timeout)}` },
           { name: 'last request', value: String(request), stable: true },
-          { name: `suspects ${answerer}`, value: suspects ? 'yes' : 'no', stable: false },
+          { name: `suspects ${answerer}`, value: suspects ? 'yes' : 'no' },
         ]
       : [],
   }),

@@ -1,8 +1,11 @@
 /** External consistency, and the condition on clocks that it rests on. */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
+import { broken } from '../../sim/define/finding.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Claim, LiveWorld, Situation } from '../../sim/protocol.ts';
 import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
-import { detailOf, type Interval, type Stamped } from './messages.ts';
+import { detailOf, type Interval, type Stamped, type steps } from './messages.ts';
 
 interface Commit {
   readonly timestamp: number;
@@ -49,7 +52,7 @@ export const externalConsistency: Claim<Memory> = {
     const { floor } = transaction;
     if (floor === undefined || timestamp > floor.timestamp) return [memory, undefined];
     const message = `${name} (${key}=${value}) has timestamp ${timestamp}. ${floor.name} was done before it began, and has ${floor.timestamp}.`;
-    return [memory, { holds: false, events: [floor.event, event.id], message }];
+    return [memory, broken([floor.event, event.id], message)];
   },
 };
 
@@ -86,20 +89,18 @@ interface Waiting extends Interval {
 }
 
 /** Two servers stamp while either could be the earlier one: by the intervals alone nobody can say. */
-export const overlapping: Situation<readonly Waiting[]> = {
+export const overlapping: Situation<readonly Waiting[], Step<typeof steps, 'prepare'>> = {
   id: 'overlapping',
   title: 'Two intervals overlap: the clocks cannot tell which write was first',
   on: ['prepare'],
   start: [],
-  observe(waiting, _world, event) {
-    const write = detailOf('prepare', event);
-    if (write === undefined) return [waiting, undefined];
-    const { earliest, latest } = write;
-    const now: Waiting = { process: event.process ?? '', earliest, latest, event: event.id };
+  observe(waiting, _world, step) {
+    const { earliest, latest } = step.detail;
+    const now: Waiting = { process: step.process, earliest, latest, event: step.id };
     const met = waiting.find(
       (one) => one.process !== now.process && one.earliest <= now.latest && now.earliest <= one.latest,
     );
-    return [[...waiting, now].slice(-KEPT), met === undefined ? undefined : [met.event, event.id]];
+    return [[...waiting, now].slice(-KEPT), met === undefined ? undefined : [met.event, step.id]];
   },
 };
 

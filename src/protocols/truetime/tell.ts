@@ -1,5 +1,5 @@
 /** The sentence of the moment: which timestamp a write gets, how long it waits, and when clients may see it. */
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { truetimeServer } from './machine.ts';
@@ -10,8 +10,7 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   const prepared = detailOf('prepare', event);
   if (prepared !== undefined) {
     const { key, value, earliest, latest, timestamp } = prepared;
-    const server = world().processes.find(({ id }) => id === process);
-    const hurries = server !== undefined && stateOf(truetimeServer, server.snapshot)?.neverWaits;
+    const hurries = stateIn(truetimeServer, world(), process)?.neverWaits;
     const clock = `The clock of ${process} says ${whole(earliest)} to ${whole(latest)} ms.`;
     return `${clock} ${key}=${value} gets timestamp ${whole(timestamp)}${hurries ? '.' : ' and waits.'}`;
   }

@@ -6,79 +6,61 @@ import { chart } from '../../sim/define/chart.ts';
 import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
 import type { Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
-import { type CommitEvent, type Of, type Outcome, send, step } from './messages.ts';
-import type { CommitInput } from './options.ts';
+import {
+  type CommitEvent,
+  type Of,
+  type Outcome,
+  type Reply,
+  type Request,
+  send,
+  step,
+  type Write,
+} from './messages.ts';
+import type { CommitInput, Settings } from './options.ts';
 
-interface Transaction {
-  readonly txn: number;
-  readonly client: ProcessId;
-  readonly request: number;
-  readonly key: string;
-  readonly value: string;
-}
+type Requested = Request & { readonly client: ProcessId };
 
-export interface Coordinator {
+export interface Coordinator extends Settings {
   readonly participants: readonly ProcessId[];
-  readonly voteTimeout: number;
-  readonly repeat: number;
   /** Number of the last transaction begun. On stable storage: no number is used twice. */
   readonly txn: number;
   /** Committed, and not yet confirmed by these. On stable storage until it is empty. */
   readonly unconfirmed: readonly { readonly txn: number; readonly by: readonly ProcessId[] }[];
   /** The last answer to each client, for a request that comes again. On stable storage. */
-  readonly answered: Readonly<Record<ProcessId, { readonly request: number; readonly outcome: Outcome }>>;
+  readonly answered: Readonly<Record<ProcessId, Reply>>;
   /** The transaction whose votes are collected, and who has voted yes. */
-  readonly current: Transaction | null;
+  readonly current: (Requested & Write) | null;
   readonly yes: readonly ProcessId[];
   /** Requests that wait for their turn. */
-  readonly queue: readonly Of<'Request'>[];
-  readonly forgetsDecision: boolean;
-  readonly ignoresVotes: boolean;
+  readonly queue: readonly Requested[];
 }
 
-type Stable = Pick<Coordinator, 'txn' | 'unconfirmed' | 'answered'>;
-
 function create({ processes, id, options, flaws }: CommitInput): Coordinator {
-  return {
-    participants: processes.filter((process) => process !== id),
-    voteTimeout: options.voteTimeout,
-    repeat: options.inquiry,
-    txn: 0,
-    unconfirmed: [],
-    answered: {},
-    current: null,
-    yes: [],
-    queue: [],
-    forgetsDecision: flaws.includes('forget-decision'),
-    ignoresVotes: flaws.includes('ignore-a-no'),
-  };
+  const participants = processes.filter((process) => process !== id);
+  return { options, flaws, participants, txn: 0, unconfirmed: [], answered: {}, current: null, yes: [], queue: [] };
 }
 
 /** The flaw keeps the commit record in memory only. */
-export function coordinatorStorage({ txn, unconfirmed, answered, forgetsDecision }: Coordinator): Stable {
-  return { txn, unconfirmed: forgetsDecision ? [] : unconfirmed, answered };
+export function coordinatorStorage({ txn, unconfirmed, answered, flaws }: Coordinator) {
+  return { txn, unconfirmed: flaws.includes('forget-decision') ? [] : unconfirmed, answered };
 }
 
-function enqueue(state: Coordinator, event: Of<'Request'>): Next<Coordinator> {
-  const { from, payload } = event;
+function enqueue(state: Coordinator, { from, payload }: Of<'Request'>): Next<Coordinator> {
   const before = state.answered[from];
   if (before?.request === payload.request) return [state, [send(from, 'Reply', before)]];
-  const known = [state.current, ...state.queue.map((one) => ({ client: one.from, request: one.payload.request }))];
-  if (known.some((one) => one?.client === from && one.request === payload.request)) return [state, []];
-  return [{ ...state, queue: [...state.queue, event] }, []];
+  const isKnown = [state.current, ...state.queue].some(
+    (one) => one?.client === from && one.request === payload.request,
+  );
+  return [isKnown ? state : { ...state, queue: [...state.queue, { ...payload, client: from }] }, []];
 }
 
 /** Phase 1: everybody is asked to prepare. */
 function prepare(state: Coordinator): Next<Coordinator> {
   const [first, ...queue] = state.queue;
   if (first === undefined) return [state, []];
-  const { request, key, value } = first.payload;
-  const txn = state.txn + 1;
-  const current = { txn, client: first.from, request, key, value };
-  return [
-    { ...state, txn, queue, current, yes: [] },
-    [step('begin', { txn, key, value }), ...state.participants.map((to) => send(to, 'Prepare', { txn, key, value }))],
-  ];
+  const write = { txn: state.txn + 1, key: first.key, value: first.value };
+  const next = { ...state, txn: write.txn, queue, current: { ...first, ...write }, yes: [] };
+  return [next, [step('begin', write), ...state.participants.map((to) => send(to, 'Prepare', write))]];
 }
 
 function countVote(state: Coordinator, { from }: Of<'Vote'>): Next<Coordinator> {
@@ -98,7 +80,7 @@ function decide(state: Coordinator, outcome: Outcome): Next<Coordinator> {
       step('decide', { txn, outcome }),
       ...participants.map((to) => send(to, 'Decision', { txn, outcome })),
       send(client, 'Reply', answer),
-      ...(outcome === 'commit' ? [startTimer('repeat', state.repeat)] : []),
+      ...(outcome === 'commit' ? [startTimer('repeat', state.options.inquiry)] : []),
     ],
   ];
 }
@@ -109,7 +91,7 @@ function repeat(state: Coordinator): Next<Coordinator> {
   const again = state.unconfirmed.flatMap(({ txn, by }) =>
     by.map((to) => send(to, 'Decision', { txn, outcome: 'commit' })),
   );
-  return [state, [...again, startTimer('repeat', state.repeat)]];
+  return [state, [...again, startTimer('repeat', state.options.inquiry)]];
 }
 
 /** When all have confirmed, nobody will ask any more: the record can go. */
@@ -128,20 +110,21 @@ function answerInquiry(state: Coordinator, { from, payload: { txn } }: Of<'AskOu
   return [state, [send(from, 'Decision', { txn, outcome: committed ? 'commit' : 'abort' })]];
 }
 
-function isLastYes({ current, participants, yes, ignoresVotes }: Coordinator, { from, payload }: Of<'Vote'>): boolean {
-  const complete = new Set([...yes, from]).size === participants.length;
-  return payload.txn === current?.txn && (payload.yes || ignoresVotes) && complete;
+function isCounted({ current }: Coordinator, { payload }: Of<'Vote'>): boolean {
+  return payload.txn === current?.txn;
 }
 
 export const coordinator = chart<Coordinator, CommitEvent | { readonly type: 'repeat' }>(create)({
   id: 'coordinator',
-  delays: { voteTimeout: (state) => state.voteTimeout },
+  delays: { voteTimeout: (state) => state.options.voteTimeout },
   guards: {
     hasWork: (state) => state.queue.length > 0,
-    allYes: isLastYes,
-    isNo: (state, event: Of<'Vote'>) =>
-      event.payload.txn === state.current?.txn && !event.payload.yes && !state.ignoresVotes,
-    isCounted: (state, event: Of<'Vote'>) => event.payload.txn === state.current?.txn,
+    isCounted,
+    isNo: (state, vote: Of<'Vote'>) =>
+      isCounted(state, vote) && !vote.payload.yes && !state.flaws.includes('ignore-a-no'),
+    // Asked after `isNo`.
+    allYes: (state, vote: Of<'Vote'>) =>
+      isCounted(state, vote) && new Set([...state.yes, vote.from]).size === state.participants.length,
   },
   actions: {
     enqueue,

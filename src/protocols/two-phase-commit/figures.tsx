@@ -24,6 +24,7 @@ import { coordinator, coordinatorStorage } from './coordinator.ts';
 import { messageOf } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant, participantStorage } from './participant.ts';
+import { participantsOf } from './tell.ts';
 import { scanTransactions, type Transaction } from './transactions.ts';
 
 const HEAD = 30;
@@ -39,7 +40,7 @@ const ENDED = { commit: 'committed', abort: 'aborted' };
 
 export function Transactions({ world, trace }: FigureProps) {
   const all = useScan(trace, world.events, scanTransactions);
-  const participants = world.processes.filter(({ id, client }) => !client && !isCoordinator(id));
+  const participants = participantsOf(world);
   const manager = world.processes.find(({ id }) => isCoordinator(id));
   const now = all.at(-1);
   const waiting = trace.operations.filter(

@@ -4,10 +4,9 @@ import { kind } from '../../sim/define/kind.ts';
 import { retryingClient } from '../../sim/define/retrying-client.ts';
 import { readRuns } from '../../sim/define/runs.ts';
 import { coordinator, coordinatorStorage } from './coordinator.ts';
-import { flaws } from './flaws.ts';
 import { messages, send, steps } from './messages.ts';
 import { atomicity, blocked, commitNeedsAll, nobodyLeftInDoubt } from './monitors.ts';
-import { isCoordinator, options } from './options.ts';
+import { flaws, isCoordinator, options } from './options.ts';
 import { participant, participantStorage } from './participant.ts';
 import { tell } from './tell.ts';
 
@@ -27,8 +26,8 @@ export const twoPhaseCommit = defineProtocol({
         badge: current === null ? 'coordinator' : `txn ${current.txn}`,
         ...(current === null ? {} : { votes: { granted: yes, needed: participants.length } }),
         facts: [
-          { name: 'voting on', value: current === null ? '–' : `${current.key}=${current.value}`, stable: false },
-          { name: 'votes yes', value: yes.join(' ') || '–', stable: false },
+          { name: 'voting on', value: current === null ? '–' : `${current.key}=${current.value}` },
+          { name: 'votes yes', value: yes.join(' ') || '–' },
           { name: 'committed, not confirmed', value: unconfirmed.map(({ txn }) => txn).join(' ') || '–', stable: true },
         ],
       }),
@@ -46,12 +45,8 @@ export const twoPhaseCommit = defineProtocol({
     }),
     client: retryingClient<undefined, typeof messages>({
       memory: () => undefined,
-      ask: ({ servers, request, current }) => [
-        send(servers.find(isCoordinator) ?? '', 'Request', {
-          request,
-          key: current?.key ?? '',
-          value: current?.value ?? '',
-        }),
+      ask: ({ servers, request }, { key, value = '' }) => [
+        send(servers.find(isCoordinator) ?? '', 'Request', { request, key, value }),
       ],
       replies: { Reply: { failed: ({ outcome }) => outcome === 'abort' } },
     }),

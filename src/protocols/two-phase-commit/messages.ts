@@ -7,25 +7,17 @@ export type Outcome = 'commit' | 'abort';
 /** `txn` counts the coordinator's transactions. */
 type Transaction = { readonly txn: number };
 export type Write = Transaction & { readonly key: string; readonly value: string };
+export type Request = { readonly request: number; readonly key: string; readonly value: string };
+export type Reply = { readonly request: number; readonly outcome: Outcome };
+type Vote = Transaction & { readonly yes: boolean };
+type Decision = Transaction & { readonly outcome: Outcome };
 
 export const messages = {
-  Request: message<{ readonly request: number; readonly key: string; readonly value: string }>({
-    caption: ({ key, value }) => `${key}=${value}`,
-  }),
-  Reply: message<{ readonly request: number; readonly outcome: Outcome }>({
-    reply: true,
-    caption: ({ outcome }) => (outcome === 'commit' ? 'committed' : 'aborted'),
-  }),
+  Request: message<Request>({ caption: ({ key, value }) => `${key}=${value}` }),
+  Reply: message<Reply>({ reply: true, caption: ({ outcome }) => (outcome === 'commit' ? 'committed' : 'aborted') }),
   Prepare: message<Write>({ tone: 'seeking', caption: ({ key, value }) => `prepare ${key}=${value}` }),
-  Vote: message<Transaction & { readonly yes: boolean }>({
-    reply: true,
-    tone: 'seeking',
-    caption: ({ yes }) => (yes ? 'yes' : 'no'),
-  }),
-  Decision: message<Transaction & { readonly outcome: Outcome }>({
-    tone: 'leading',
-    caption: ({ outcome }) => outcome,
-  }),
+  Vote: message<Vote>({ reply: true, tone: 'seeking', caption: ({ yes }) => (yes ? 'yes' : 'no') }),
+  Decision: message<Decision>({ tone: 'leading', caption: ({ outcome }) => outcome }),
   Ack: message<Transaction>({ reply: true, tone: 'leading', caption: () => 'done' }),
   /** A participant in doubt asks how it ended. */
   AskOutcome: message<Transaction>({ tone: 'following', caption: () => 'how did it end?' }),
@@ -34,12 +26,10 @@ export const messages = {
 export const steps = {
   begin: (who: ProcessId, { txn, key, value }: Write) =>
     `${who} begins transaction ${txn}: it asks everybody to prepare ${key}=${value}`,
-  vote: (who: ProcessId, { txn, yes }: { readonly txn: number; readonly yes: boolean }) =>
-    `${who} votes ${yes ? 'yes' : 'no'} on transaction ${txn}`,
-  decide: (who: ProcessId, { txn, outcome }: { readonly txn: number; readonly outcome: Outcome }) =>
+  vote: (who: ProcessId, { txn, yes }: Vote) => `${who} votes ${yes ? 'yes' : 'no'} on transaction ${txn}`,
+  decide: (who: ProcessId, { txn, outcome }: Decision) =>
     `${who} ${outcome === 'commit' ? 'commits' : 'aborts'} transaction ${txn}`,
-  end: (who: ProcessId, { txn }: { readonly txn: number }) =>
-    `${who} forgets transaction ${txn}: every participant has confirmed`,
+  end: (who: ProcessId, { txn }: Transaction) => `${who} forgets transaction ${txn}: every participant has confirmed`,
 };
 
 export type CommitEvent = EventsOf<typeof messages>;

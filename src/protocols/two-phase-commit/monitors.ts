@@ -4,59 +4,46 @@ import { PersistentMap } from '../../base/persistent-map.ts';
 import { broken } from '../../sim/define/finding.ts';
 import { stateOf } from '../../sim/define/kind.ts';
 import { allConnected } from '../../sim/define/reach.ts';
+import type { Step } from '../../sim/define/reader.ts';
 import type { Claim, Situation } from '../../sim/protocol.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
-import { type Outcome, stepOf } from './messages.ts';
+import type { EventId } from '../../sim/trace-event.ts';
+import type { Outcome, steps } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';
 
 const SOURCE = 'Bernstein, Hadzilacos, Goodman 1987, §7.3';
 
-interface Decision {
-  readonly process: string;
-  readonly txn: string;
-  readonly outcome: Outcome;
-  readonly event: EventId;
-}
-
-function decisionIn(event: TraceEvent): Decision | undefined {
-  const step = stepOf(event);
-  if (step?.name !== 'decide') return undefined;
-  return { process: step.process, txn: String(step.detail.txn), outcome: step.detail.outcome, event: step.id };
-}
+type Decision = { readonly process: string; readonly outcome: Outcome; readonly event: EventId };
 
 /** Memory: by transaction, its first decision. */
-export const atomicity: Claim<PersistentMap<Decision>> = {
+export const atomicity: Claim<PersistentMap<Decision>, Step<typeof steps, 'decide'>> = {
   id: 'atomicity',
   claim: 'All who decide on a transaction decide the same.',
   source: `${SOURCE}, AC1`,
   on: ['decide'],
   start: PersistentMap.empty(),
-  observe(first, _, event) {
-    const now = decisionIn(event);
-    if (now === undefined) return [first, undefined];
-    const before = first.get(now.txn);
-    if (before === undefined) return [first.set(now.txn, now), undefined];
-    if (before.outcome === now.outcome) return [first, undefined];
-    const message = `Transaction ${now.txn}: ${before.process} decides ${before.outcome}, ${now.process} decides ${now.outcome}.`;
-    return [first, broken([before.event, now.event], message)];
+  observe(first, _, { id, process, detail: { txn, outcome } }) {
+    const before = first.get(String(txn));
+    if (before === undefined) return [first.set(String(txn), { process, outcome, event: id }), undefined];
+    if (before.outcome === outcome) return [first, undefined];
+    const message = `Transaction ${txn}: ${before.process} decides ${before.outcome}, ${process} decides ${outcome}.`;
+    return [first, broken([before.event, id], message)];
   },
 };
 
 /** Memory: by transaction, the event of a vote against it. */
-export const commitNeedsAll: Claim<PersistentMap<EventId>> = {
+export const commitNeedsAll: Claim<PersistentMap<EventId>, Step<typeof steps, 'vote' | 'decide'>> = {
   id: 'commit-needs-all',
   claim: 'A transaction is committed only where every participant has voted yes.',
   source: `${SOURCE}, AC3`,
   on: ['vote', 'decide'],
   start: PersistentMap.empty(),
-  observe(refused, _, event) {
-    const step = stepOf(event);
-    if (step?.name === 'vote' && !step.detail.yes) return [refused.set(String(step.detail.txn), step.id), undefined];
-    const now = decisionIn(event);
-    const no = now === undefined ? undefined : refused.get(now.txn);
-    if (now?.outcome !== 'commit' || no === undefined) return [refused, undefined];
-    return [refused, broken([no, now.event], `${now.process} commits transaction ${now.txn} although one voted no.`)];
+  observe(refused, _, { id, process, name, detail }) {
+    const txn = String(detail.txn);
+    if (name === 'vote') return [detail.yes ? refused : refused.set(txn, id), undefined];
+    const no = refused.get(txn);
+    if (detail.outcome === 'abort' || no === undefined) return [refused, undefined];
+    return [refused, broken([no, id], `${process} commits transaction ${txn} although one voted no.`)];
   },
 };
 
@@ -75,7 +62,7 @@ export const nobodyLeftInDoubt: Claim<number> = {
     if (world.duration - disturbed < CALM || !allConnected(world)) return undefined;
     const late = world.processes.find((process) => {
       const state = stateOf(participant, world.snapshotOf(process));
-      return state !== undefined && state.prepared !== null && world.duration - disturbed > 8 * state.inquiry;
+      return state !== undefined && state.prepared !== null && world.duration - disturbed > 8 * state.options.inquiry;
     });
     return late === undefined
       ? { holds: true, events: [], message: '' }

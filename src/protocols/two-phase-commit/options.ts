@@ -1,4 +1,5 @@
-/** The knobs of two-phase commit, and whatever every process is started with. */
+/** What a scenario can choose: options, rules to leave out, and who coordinates. */
+import { defineFlaws } from '../../sim/define/flaws.ts';
 import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
 import type { ProcessInput } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -35,7 +36,40 @@ export const options = defineOptions({
   ...CLIENT_OPTIONS,
 });
 
+export const flaws = defineFlaws([
+  {
+    id: 'forget-vote',
+    title: 'Votes in memory only',
+    rule: 'A participant writes its yes to stable storage before it sends it.',
+    source: 'Gray 1978, §5.8.3',
+    breaks: ['atomicity'],
+  },
+  {
+    id: 'forget-decision',
+    title: 'Decisions in memory only',
+    rule: 'The coordinator writes a commit to stable storage before it tells anybody.',
+    source: 'Mohan, Lindsay, Obermarck 1986, §3',
+    breaks: ['atomicity'],
+  },
+  {
+    id: 'guess-when-in-doubt',
+    title: 'Guess when in doubt',
+    rule: 'A participant that has voted yes waits until somebody tells it the outcome.',
+    source: 'Bernstein, Hadzilacos, Goodman 1987, §7.4',
+    breaks: ['atomicity'],
+  },
+  {
+    id: 'ignore-a-no',
+    title: 'Ignore a no',
+    rule: 'The coordinator commits only where every vote is yes.',
+    source: 'Bernstein, Hadzilacos, Goodman 1987, §7.3, AC3',
+    breaks: ['commit-needs-all', 'atomicity'],
+  },
+]);
+
 export type CommitInput = ProcessInput<OptionsOf<typeof options>>;
+/** What each process keeps of its input. */
+export type Settings = Pick<CommitInput, 'options' | 'flaws'>;
 
 /** The transaction manager is told by its name: `T1`. */
 export function isCoordinator(process: ProcessId): boolean {

@@ -8,42 +8,26 @@ import { chart } from '../../sim/define/chart.ts';
 import type { Outcome as Next } from '../../sim/protocol.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { type CommitEvent, type Of, type Outcome, send, step, type Write } from './messages.ts';
-import { type CommitInput, isCoordinator } from './options.ts';
+import { type CommitInput, isCoordinator, type Settings } from './options.ts';
 
-export interface Participant {
+export interface Participant extends Settings {
   readonly coordinator: ProcessId;
   readonly others: readonly ProcessId[];
-  readonly votesYes: boolean;
-  readonly inquiry: number;
-  readonly cooperative: boolean;
   /** On stable storage, all three: its data, the transaction that it has voted yes on, and how others ended. */
   readonly values: Readonly<Record<string, string>>;
   readonly prepared: Write | null;
   readonly decided: PersistentMap<Outcome>;
-  readonly forgetsVote: boolean;
-  readonly guesses: boolean;
 }
 
-type Stable = Pick<Participant, 'values' | 'prepared' | 'decided'>;
-
 function create({ id, processes, options, flaws }: CommitInput): Participant {
-  return {
-    coordinator: processes.find(isCoordinator) ?? id,
-    others: processes.filter((process) => process !== id && !isCoordinator(process)),
-    votesYes: options.vote === 'yes',
-    inquiry: options.inquiry,
-    cooperative: options.termination === 'cooperative',
-    values: {},
-    prepared: null,
-    decided: PersistentMap.empty(),
-    forgetsVote: flaws.includes('forget-vote'),
-    guesses: flaws.includes('guess-when-in-doubt'),
-  };
+  const coordinator = processes.find(isCoordinator) ?? id;
+  const others = processes.filter((process) => process !== id && process !== coordinator);
+  return { options, flaws, coordinator, others, values: {}, prepared: null, decided: PersistentMap.empty() };
 }
 
 /** The flaw keeps the vote in memory only. */
-export function participantStorage({ values, prepared, decided, forgetsVote }: Participant): Stable {
-  return { values, prepared: forgetsVote ? null : prepared, decided };
+export function participantStorage({ values, prepared, decided, flaws }: Participant) {
+  return { values, prepared: flaws.includes('forget-vote') ? null : prepared, decided };
 }
 
 /** The vote is on stable storage before it is sent: it is a promise to be able to commit. */
@@ -78,8 +62,7 @@ function end(state: Participant, txn: number, outcome: Outcome): Next<Participan
 }
 
 function handleDecision(state: Participant, { from, payload: { txn, outcome } }: Of<'Decision'>): Next<Participant> {
-  const known = state.prepared?.txn === txn || state.decided.get(String(txn)) !== undefined;
-  const [next, effects] = known || outcome === 'abort' ? end(state, txn, outcome) : [state, []];
+  const [next, effects] = state.prepared?.txn === txn || outcome === 'abort' ? end(state, txn, outcome) : [state, []];
   // An abort needs no confirmation: whoever asks again is told the same.
   const confirms = outcome === 'commit' && from === state.coordinator;
   return [next, confirms ? [...effects, send(from, 'Ack', { txn })] : effects];
@@ -87,9 +70,9 @@ function handleDecision(state: Participant, { from, payload: { txn, outcome } }:
 
 /** The termination protocol: somebody may know, or may not have voted yet. */
 function inquire(state: Participant): Next<Participant> {
-  const { prepared, coordinator, others, cooperative } = state;
+  const { prepared, coordinator, others, options } = state;
   if (prepared === null) return [state, []];
-  const asked = cooperative ? [coordinator, ...others] : [coordinator];
+  const asked = options.termination === 'cooperative' ? [coordinator, ...others] : [coordinator];
   return [state, asked.map((to) => send(to, 'AskOutcome', { txn: prepared.txn }))];
 }
 
@@ -106,14 +89,14 @@ function answerInquiry(state: Participant, { from, payload: { txn } }: Of<'AskOu
 
 export const participant = chart<Participant, CommitEvent>(create)({
   id: 'participant',
-  delays: { inquiry: (state) => state.inquiry },
+  delays: { inquiry: (state) => state.options.inquiry },
   guards: {
     canPrepare: (state, event: Of<'Prepare'>) =>
-      state.votesYes && state.decided.get(String(event.payload.txn)) === undefined,
+      state.options.vote === 'yes' && state.decided.get(String(event.payload.txn)) === undefined,
     isSame: (state, event: Of<'Prepare'>) => event.payload.txn === state.prepared?.txn,
     isPrepared: (state) => state.prepared !== null,
     isAwaited: (state, event: Of<'Decision'>) => event.payload.txn === state.prepared?.txn,
-    guesses: (state) => state.guesses,
+    guesses: (state) => state.flaws.includes('guess-when-in-doubt'),
   },
   actions: { voteYes, voteNo, voteAgain, handleDecision, inquire, guess, answerInquiry },
   initial: 'working',

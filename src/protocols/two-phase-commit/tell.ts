@@ -27,14 +27,12 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
   }
 }
 
-function participantsOf({ processes }: World): World['processes'] {
+export function participantsOf({ processes }: World): World['processes'] {
   return processes.filter(({ id, client }) => !client && !isCoordinator(id));
 }
 
 function doubtful(world: World): readonly string[] {
-  return participantsOf(world).flatMap(({ id, snapshot }) =>
-    stateOf(participant, snapshot)?.prepared == null ? [] : [id],
-  );
+  return world.processes.flatMap(({ id, snapshot }) => (stateOf(participant, snapshot)?.prepared == null ? [] : [id]));
 }
 
 function ofYes(process: string, world: World): string {
@@ -55,10 +53,11 @@ function ofDecision(process: string, txn: number, commits: boolean, world: World
     return `${process} ${commits ? 'commits' : 'aborts'} transaction ${txn} and unlocks its data.`;
   const all = participantsOf(world).length;
   if (!commits) return `${process} has no yes from all ${all}: it aborts transaction ${txn}.`;
-  const state = stateIn(coordinator, world, process);
+  const flaws = stateIn(coordinator, world, process)?.flaws ?? [];
   const yes = doubtful(world);
-  if (state?.ignoresVotes && yes.length < all) return `Only ${listOf(yes)} voted yes. ${process} commits all the same.`;
-  return state?.forgetsDecision
+  if (flaws.includes('ignore-a-no') && yes.length < all)
+    return `Only ${listOf(yes)} voted yes. ${process} commits all the same.`;
+  return flaws.includes('forget-decision')
     ? `All ${all} have voted yes: ${process} tells everybody to commit, but writes nothing to disk.`
     : `All ${all} have voted yes: ${process} writes the commit to disk, then tells everybody.`;
 }

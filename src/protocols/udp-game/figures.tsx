@@ -3,7 +3,7 @@
 import { scaleLinear } from 'd3';
 import { useId, useMemo } from 'react';
 import { inMs } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateOf, statesIn } from '../../sim/define/kind.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { ProcessState } from '../../sim/world.ts';
 import marks from '../../views/figure/marks.module.css';
@@ -48,7 +48,7 @@ export function Screens({ world, trace, scenario, onSeek }: FigureProps) {
   /** The whole run, so that the scale stands still. */
   const all = useScan(trace, trace.length, scanScreens);
   const most = useMemo(() => Math.max(2 * OLD, ...all.map((one) => oldestAge(one, known))), [all, known]);
-  const truth = world.processes.flatMap(({ snapshot }) => stateOf(server, snapshot) ?? [])[0]?.places ?? {};
+  const truth = statesIn(server, world)[0]?.places ?? {};
   const players = world.processes.flatMap((process) => {
     const state = stateOf(player, process.snapshot);
     return state === undefined ? [] : [{ process, state, screen: all.find((one) => one.player === process.id) }];

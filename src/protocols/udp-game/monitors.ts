@@ -1,7 +1,9 @@
 /** What a screen may not do: go back. And what it should not do for ever: stand still. */
+
 import { own } from '../../base/own.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { broken } from '../../sim/define/finding.ts';
 import { connectedBothWays } from '../../sim/define/reach.ts';
 import { situationAt } from '../../sim/define/situation-at.ts';
 import type { Claim, Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
@@ -26,7 +28,7 @@ export const neverBack: Claim<Readonly<Record<ProcessId, { readonly number: numb
     if (before === undefined || number >= before.number)
       return [{ ...others, [process]: { number, event: event.id } }, undefined];
     const message = `${process} sees snapshot ${number} after snapshot ${before.number}.`;
-    return [shown, { holds: false, events: [before.event, event.id], message }];
+    return [shown, broken([before.event, event.id], message)];
   },
 };
 

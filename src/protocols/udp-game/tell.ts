@@ -1,6 +1,7 @@
 /** The sentence of the moment: which snapshot was lost or late, and how old the picture is for it. */
+
 import { count } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
+import { statesIn } from '../../sim/define/kind.ts';
 import type { TraceEvent } from '../../sim/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 import { detailOf } from './messages.ts';
@@ -20,7 +21,7 @@ export function tell(event: TraceEvent, world: () => World): string | undefined 
     return `Snapshot ${late.number} reaches ${process} after snapshot ${late.shown}. It is old by now, so ${process} drops it.`;
   const shown = detailOf('show', event);
   if (shown === undefined) return undefined;
-  const now = world().processes.flatMap(({ snapshot }) => stateOf(server, snapshot) ?? [])[0]?.number ?? 0;
+  const now = statesIn(server, world())[0]?.number ?? 0;
   const behind = now - shown.number;
   if (behind >= OLD)
     return `${process} sees snapshot ${shown.number}, but the server is at ${now}: the picture is ${count(behind, 'tick')} old.`;

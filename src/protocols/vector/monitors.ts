@@ -3,6 +3,7 @@
  * Each new event is held against two events of each process: along a process stamps only grow, so that the events
  * below a stamp are the first ones, those above it the last ones, and borders tell of all the others.
  */
+import { broken } from '../../sim/define/finding.ts';
 import type { Finding, LiveWorld, Monitor, Situation } from '../../sim/protocol.ts';
 import { knownOf, noStamps, type Stamped, type Stamps, stampedIn, stampsOf, withStamp } from '../stamped-history.ts';
 import { isLess, type Vector } from './clock.ts';
@@ -62,7 +63,7 @@ function held(
 }
 
 function found(earlier: Stamped<Vector>, later: Stamped<Vector>, message: string): Finding {
-  return { holds: false, events: [earlier.event, later.event], message };
+  return broken([earlier.event, later.event], message);
 }
 
 interface Front {

@@ -161,7 +161,7 @@ function rolesOf({ roles, kinds }: ProtocolSpec): readonly Role[] {
       return { title: inWords(id).toLowerCase(), ...role, id };
     });
   const names = Object.entries(kinds).flatMap(([name, { machine }]) =>
-    name === 'client' ? [] : leafStates(machine).map(({ path, key }) => path.join('.') || key),
+    name === 'client' ? [] : leafStates(machine).map(({ path, key }) => path[0] ?? key),
   );
   return [...new Set(names)].map((id, place) => ({ id, title: id, tone: TONES[place] ?? 'neutral' }));
 }

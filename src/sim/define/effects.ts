@@ -1,14 +1,8 @@
 /** What a process does to the world, as data: a handler returns these beside its new state. */
-import type { Effect } from '../actor.ts';
-import type { Json, Micros, OperationKind, ProcessId } from '../scenario.ts';
 
-/** An operation that a client was asked for. */
-export interface Operation {
-  readonly op: OperationKind;
-  readonly key: string;
-  readonly value?: string;
-  readonly expected?: string | null;
-}
+import type { Effect } from '../actor.ts';
+import type { Json, Micros, ProcessId } from '../scenario.ts';
+import type { OperationInput } from '../trace-event.ts';
 
 export function send(to: ProcessId, type: string, payload: Json): Effect {
   return { type: 'send', params: { to, type, payload } };
@@ -42,7 +36,7 @@ export function slewClock(ppm: number): Effect {
 }
 
 /** A client begins an operation: what follows is caused by it. */
-export function invoke(operation: Operation): Effect {
+export function invoke(operation: OperationInput): Effect {
   return { type: 'invoke', params: operation };
 }
 

@@ -24,8 +24,8 @@ export interface KindSpec<Of extends Machine, State = StateOf<Of>> {
   /** What `initial` would have to say of a process as it is now, where that is a function: code in a scenario reads it. */
   readonly initialOf?: (state: State) => Readonly<Record<string, Json>>;
   /**
-   * The role that it has; left out: the state of its chart, and none for a client. Recorded by the kernel whenever it
-   * changes.
+   * The role that it has; left out: the outermost state of its chart, and none for a client. Recorded by the kernel
+   * whenever it changes.
    */
   readonly role?: (state: State, value: string) => string;
   /**
@@ -75,9 +75,18 @@ export function stateOf<Of extends Machine>(machine: Of, snapshot: Snapshot): St
 }
 
 /** The state of a process of the world if it is of this kind. */
-export function stateIn<Of extends Machine>(machine: Of, world: World, process: ProcessId): StateOf<Of> | undefined {
+export function stateIn<Of extends Machine>(
+  machine: Of,
+  world: World,
+  process: ProcessId | undefined,
+): StateOf<Of> | undefined {
   const found = world.processes.find(({ id }) => id === process);
   return found === undefined ? undefined : stateOf(machine, found.snapshot);
+}
+
+/** The states of all processes of this kind. */
+export function statesIn<Of extends Machine>(machine: Of, { processes }: World): StateOf<Of>[] {
+  return processes.flatMap<StateOf<Of>>(({ snapshot }) => stateOf(machine, snapshot) ?? []);
 }
 
 export function durableOf({ durable }: Kind, state: Readonly<Record<string, unknown>>): unknown {
@@ -86,7 +95,7 @@ export function durableOf({ durable }: Kind, state: Readonly<Record<string, unkn
 }
 
 export function roleOf({ role }: Kind, { context, value }: Snapshot): string {
-  const state = leafName(value);
+  const state = outermost(value);
   return role === undefined ? state : role(context, state);
 }
 
@@ -129,10 +138,9 @@ function inFewWords(value: unknown): string | undefined {
   return undefined;
 }
 
-/** The innermost state, e.g. `waiting` of `{ client: 'waiting' }`. */
-function leafName(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return String(value);
-  return leafName(Object.values(value)[0]);
+/** `holding` of `{ holding: 'reading' }`: what goes on within a state does not change the role. */
+function outermost(value: string | object): string {
+  return typeof value === 'string' ? value : String(Object.keys(value)[0]);
 }
 
 /** Processes of several kinds, told by their names. */

@@ -20,6 +20,12 @@ export type StepsOf<Steps extends StepSpecs> = {
   };
 }[keyof Steps & string];
 
+/** The whole event of a step with one of these names: what a claim observes that is `on` them alone. */
+export type Step<Steps extends StepSpecs, Name extends keyof Steps & string> = Pick<
+  TraceEvent,
+  'cause' | 'clock' | 'lamport' | 'vector'
+> & { readonly kind: 'step' } & StepsOf<Pick<Steps, Name>>;
+
 export interface FoundStep<Detail> {
   readonly id: EventId;
   readonly at: TrueTime;

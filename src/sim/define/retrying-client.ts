@@ -2,13 +2,15 @@
  * The client that asks, waits and asks again: one operation at a time, the same request number until it is answered.
  * A protocol says whom it asks and how it reads replies; what it remembers of them is its `memory`.
  */
+
 import { Queue } from '../../base/queue.ts';
 import type { Writable } from '../../base/writable.ts';
 import { operationText } from '../operation-text.ts';
 import type { Effect, Outcome, ProcessInput } from '../protocol.ts';
 import type { Json, OptionValue, ProcessId } from '../scenario.ts';
+import type { OperationInput } from '../trace-event.ts';
 import { chart } from './chart.ts';
-import { invoke, type Operation, respond, step } from './effects.ts';
+import { invoke, respond, step } from './effects.ts';
 import { type Kind, kind } from './kind.ts';
 import type { MessageSpecs, PayloadOf } from './messages.ts';
 
@@ -24,8 +26,8 @@ export interface ClientState<Memory> {
   readonly options: Readonly<Record<string, OptionValue>>;
   readonly flaws: readonly string[];
   /** Operations asked for while another was under way. */
-  readonly queue: Queue<Operation>;
-  readonly current: Operation | null;
+  readonly queue: Queue<OperationInput>;
+  readonly current: OperationInput | null;
   /** Operations begun so far; on stable storage, or a retry could be taken for a new request. */
   readonly request: number;
   readonly tries: number;
@@ -60,7 +62,7 @@ export interface RetryingClientSpec<Memory, Messages extends MessageSpecs = Mess
   /** What of its memory survives a crash, beside the number of requests; comes back as `stable` of the input. */
   readonly durable?: (memory: Memory) => Partial<Memory>;
   /** Sends the operation under way; `tries` counts from 1. */
-  readonly ask: (client: ClientState<Memory>) => readonly Effect[];
+  readonly ask: (client: ClientState<Memory>, operation: OperationInput) => readonly Effect[];
   /** Before each further try: whom to ask now. */
   readonly retry?: (client: ClientState<Memory>) => Memory;
   /** By type of message. */
@@ -71,7 +73,7 @@ interface Received {
   readonly type: string;
   readonly from: ProcessId;
   readonly payload: { readonly request?: number };
-  readonly operation: Operation;
+  readonly operation: OperationInput;
 }
 
 /** `retryingClient<Memory, typeof messages>({ … })`: the messages give each reply its type. */
@@ -84,10 +86,10 @@ export function retryingClient<Memory, Messages extends MessageSpecs>(
     durable: ({ request, memory }: ClientState<Memory>) => ({ ...spec.durable?.(memory), request }),
     describe: ({ current, request, tries, queue }: ClientState<Memory>) => ({
       facts: [
-        { name: 'operation', value: current === null ? 'none' : operationText(current), stable: false },
+        { name: 'operation', value: current === null ? 'none' : operationText(current) },
         { name: 'requests', value: String(request), stable: true },
-        { name: 'tries', value: String(current === null ? 0 : tries), stable: false },
-        { name: 'waiting', value: String(queue.length), stable: false },
+        { name: 'tries', value: String(current === null ? 0 : tries) },
+        { name: 'waiting', value: String(queue.length) },
       ],
     }),
   });
@@ -138,9 +140,9 @@ function rulesOf<Memory>(spec: RetryingClientSpec<Memory>) {
     begun.queue = queue;
     begun.request = state.request + 1;
     startTry(begun, 1);
-    return [begun, [invoke(operation), ...spec.ask(begun)]];
+    return [begun, [invoke(operation), ...spec.ask(begun, operation)]];
   };
-  const askAgain = (state: State): Next => [state, state.current === null ? [] : spec.ask(state)];
+  const askAgain = (state: State): Next => [state, state.current === null ? [] : spec.ask(state, state.current)];
   const learn = (state: State, { type, payload, from }: Received): State => {
     const memory = spec.replies[type]?.learn?.(state, payload, from) ?? state.memory;
     return memory === state.memory ? state : withMemory(state, memory);
