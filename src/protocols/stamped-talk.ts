@@ -3,16 +3,31 @@
  * what Lamport's clock and vector clocks have in common. A protocol adds the clock's rules, its claims and its words.
  */
 
-import { defineProtocol, type ProtocolSpec } from '../sim/define/define-protocol.ts';
-import { startTimer, step } from '../sim/define/effects.ts';
-import type { InitialFields } from '../sim/define/initial.ts';
-import { kind, reducer } from '../sim/define/kind.ts';
-import { type EventsOf, message, senderOf } from '../sim/define/messages.ts';
-import { defineOptions, MS, type OptionsOf } from '../sim/define/options.ts';
+import { senderOf } from '../sim/define/messages.ts';
+import type {
+  EventsOf,
+  InitialFields,
+  OptionsOf,
+  Outcome,
+  ProcessId,
+  ProcessInput,
+  Prompt,
+  ProtocolDefinition,
+  ProtocolSpec,
+  Range,
+} from '../sim/define.ts';
+import {
+  defineOptions,
+  defineProtocol,
+  drawWithin,
+  kind,
+  MS,
+  message,
+  reducer,
+  startTimer,
+  step,
+} from '../sim/define.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../sim/logical-clock.ts';
-import type { Outcome, ProcessInput, Prompt, ProtocolDefinition } from '../sim/protocol.ts';
-import { drawWithin } from '../sim/randomness.ts';
-import type { ProcessId, Range } from '../sim/scenario.ts';
 
 /** The rules of a logical clock, and how it speaks of itself. */
 export interface ClockRules<Value extends ClockValue> {

@@ -3,7 +3,7 @@
 import { type ScaleLinear, scaleLinear } from 'd3';
 import { useMemo } from 'react';
 import { listOf, timeText } from '../../base/words.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { type FigureProps, type Figures, Label, Name, Note, Panel, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';

@@ -1,9 +1,6 @@
 /** Accidental corruption: a checksum, a range check and a majority of time servers, against accidents and not against malice. */
 import { timeText } from '../../base/words.ts';
-import { defineProtocol } from '../../sim/define/define-protocol.ts';
-import { defineFlaws } from '../../sim/define/flaws.ts';
-import { kind } from '../../sim/define/kind.ts';
-import { readRuns } from '../../sim/define/runs.ts';
+import { defineFlaws, defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { behaviours, lie } from './lies.ts';
 import { messages, steps } from './messages.ts';
 import { outvoted, rejected, validTime } from './monitors.ts';

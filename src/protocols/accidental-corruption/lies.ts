@@ -1,6 +1,5 @@
 /** How a faulty server's answers differ from what it meant to say. */
-import type { HonestMessage } from '../../sim/protocol.ts';
-import type { Json } from '../../sim/scenario.ts';
+import type { HonestMessage, Json } from '../../sim/define.ts';
 import { checksumOf, messageOf } from './messages.ts';
 
 export const behaviours = ['flip-bit', 'nonsense', 'ahead'];

@@ -1,9 +1,7 @@
 /** What a time server is asked and answers, with a checksum against accidents on the way. */
 import { listOf, timeText } from '../../base/words.ts';
-import { type EventsOf, message, type WithReading } from '../../sim/define/messages.ts';
-import { vocabularyOf } from '../../sim/define/vocabulary.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../sim/define.ts';
 import { Fnv64 } from '../../sim/fnv.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
 
 /** The server's time of day, µs. */
 export type Time = { readonly round: number; readonly time: number; readonly checksum: string };

@@ -1,9 +1,6 @@
 /** What is accepted is the time, as far as a majority of the servers knows it. */
 
-import { broken } from '../../sim/define/finding.ts';
-import { situationAt } from '../../sim/define/situation-at.ts';
-import type { Claim } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { broken, type Claim, type ProcessId, situationAt } from '../../sim/define.ts';
 import { stepOf, steps } from './messages.ts';
 
 /** Readings are whole µs. */

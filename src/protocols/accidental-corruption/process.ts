@@ -1,8 +1,5 @@
 /** The first process asks all others for the time and believes what survives three tests: checksum, range, majority. */
-import { startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
 import { agree, type Offer } from './agree.ts';
 import { checksumOf, type Of, type Reason, send, step, type TimeEvent } from './messages.ts';
 import type { TimeInput } from './options.ts';

@@ -1,8 +1,5 @@
 /** Round by round: which times each answer allows, against true time, and what the asker made of it. */
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { payloadAt, type Reason, stepAt } from './messages.ts';
 
 export type Verdict = 'waits' | 'agrees' | 'outvoted' | 'unused' | Reason;

@@ -1,8 +1,6 @@
 /** The sentence of the moment: what a server said, and which test it passed or failed. */
 import { count, inMs, listOf, timeText } from '../../base/words.ts';
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { stepOf } from './messages.ts';
 import { timeProcess } from './process.ts';
 

@@ -2,8 +2,7 @@
 
 import { useMemo } from 'react';
 import { listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProcessId, Scenario } from '../../sim/scenario.ts';
+import { type ProcessId, type Scenario, stateOf } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { type FigureProps, type Figures, Label, Name, Panel, Reading } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';

@@ -1,8 +1,6 @@
 /** What traitors do to the messages they would honestly have sent. They choose values; paths and others' signatures are not theirs. */
 
-import type { HonestMessage } from '../../sim/protocol.ts';
-import { draw } from '../../sim/randomness.ts';
-import type { Json } from '../../sim/scenario.ts';
+import { draw, type HonestMessage, type Json } from '../../sim/define.ts';
 import { messageOf, type Report } from './messages.ts';
 import { sign } from './signatures.ts';
 

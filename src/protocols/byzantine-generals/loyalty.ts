@@ -3,10 +3,8 @@
  * general whose word does not come in time is as bad as one: so whoever was corrupt when it spoke, was down or paused,
  * ended a round at the wrong time, or sent what was lost or late counts among the m.
  */
-import { stateOf } from '../../sim/define/kind.ts';
-import type { LiveWorld } from '../../sim/protocol.ts';
-import type { Address, ProcessId } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { Address, EventId, LiveWorld, ProcessId, TraceEvent } from '../../sim/define.ts';
+import { stateOf } from '../../sim/define.ts';
 import { general } from './machine.ts';
 import { stepOf } from './messages.ts';
 

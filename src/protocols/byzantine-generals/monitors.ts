@@ -1,12 +1,7 @@
 /** The two interactive consistency conditions (Lamport, Shostak, Pease 1982, §1), for as many traitors as were prepared for. */
-
 import { count } from '../../base/words.ts';
-import { broken } from '../../sim/define/finding.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import { situationAt } from '../../sim/define/situation-at.ts';
-import type { Claim, Finding, LiveWorld, Situation } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation } from '../../sim/define.ts';
+import { broken, situationAt, stateOf } from '../../sim/define.ts';
 import { type Decision, FOLLOWED, follow, type Loyalty, loyalDecisions, NOTHING_KNOWN } from './loyalty.ts';
 import { general } from './machine.ts';
 import { keyOf, messageOf, steps } from './messages.ts';

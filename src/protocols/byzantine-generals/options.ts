@@ -1,6 +1,5 @@
 /** The order, how many traitors the generals are prepared for, how long a round is, whether orders are signed. */
-import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { ProcessInput } from '../../sim/protocol.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
 
 export const options = defineOptions({
   order: {

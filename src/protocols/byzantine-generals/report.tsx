@@ -1,7 +1,6 @@
 /** One report in the figure: a flag that falls down the column of who says it, to the row of who listens. */
 
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { World } from '../../sim/world.ts';
+import type { ProcessId, World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { Name, Note, shareGone } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';

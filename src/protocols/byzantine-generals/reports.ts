@@ -1,7 +1,5 @@
 /** Who told whom what, as it really was: what the figure shows and no general can see. */
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Trace } from '../../sim/define.ts';
 import { keyOf, messageOf, type Path, stepOf, type Value } from './messages.ts';
 
 export interface Told {

@@ -1,7 +1,6 @@
 /** What one general knows, and the rules of OM(m) and SM(m) as plain functions. Lamport, Shostak, Pease 1982. */
 import { own } from '../../base/own.ts';
-import type { Effect, Outcome as Next } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { Effect, Outcome as Next, ProcessId } from '../../sim/define.ts';
 import { DEFAULT_VALUE, type GeneralEvent, keyOf, type Report, send, step, type Value } from './messages.ts';
 import type { GeneralInput } from './options.ts';
 import { sign, verifies } from './signatures.ts';

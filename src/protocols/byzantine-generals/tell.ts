@@ -1,10 +1,7 @@
 /** The sentence of the moment: who tells whom what, which reports contradict each other, and what the generals make of it. */
-
 import { own } from '../../base/own.ts';
 import { count, listOf } from '../../base/words.ts';
-import { statesIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { statesIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { general } from './machine.ts';
 import { DEFAULT_VALUE, keyOf, messageOf, type Report, stepOf, type Value } from './messages.ts';
 import type { General } from './state.ts';

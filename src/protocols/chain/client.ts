@@ -1,9 +1,6 @@
 /** A client of the chain: writes go to the head, reads to the tail (with CRAQ to any server). */
-
-import type { Effect } from '../../sim/actor.ts';
-import { type ClientState, retryingClient } from '../../sim/define/retrying-client.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { OperationInput } from '../../sim/trace-event.ts';
+import type { ClientState, Effect, OperationInput, ProcessId } from '../../sim/define.ts';
+import { retryingClient } from '../../sim/define.ts';
 import { type Configuration, chainOf, headOf, isController, tailOf, UNCONFIGURED } from './configuration.ts';
 import { type messages, send } from './messages.ts';
 

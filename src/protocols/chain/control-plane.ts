@@ -4,12 +4,8 @@
  * (`raft/embedded.ts`): the leader proposes them, and nobody acts on one before it is applied.
  */
 import type { Writable } from '../../base/writable.ts';
-import type { Effect } from '../../sim/actor.ts';
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { Effect, Outcome, ProcessId, ProcessInput, WithReading } from '../../sim/define.ts';
+import { cancelTimer, reducer, startTimer } from '../../sim/define.ts';
 import {
   decidedValue,
   isConfirmed,

@@ -1,22 +1,10 @@
 /** The chain: updates go down, acknowledgements come back up, and each server shows what it has. */
 
 import { epochClass } from '../../marks/epoch-colour.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { World } from '../../sim/world.ts';
+import { stateOf, type World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  type FigureProps,
-  type Figures,
-  Label,
-  MessageMark,
-  markWidth,
-  Name,
-  Note,
-  Panel,
-  Reading,
-  swatch,
-  Tile,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures } from '../../views/figure/parts.ts';
+import { Label, MessageMark, markWidth, Name, Note, Panel, Reading, swatch, Tile } from '../../views/figure/parts.ts';
 import { type Configuration, chainOf } from './configuration.ts';
 import { controlPlane, leads } from './control-plane.ts';
 import styles from './figures.module.css';

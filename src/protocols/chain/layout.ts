@@ -1,5 +1,5 @@
 /** Where the figure puts the chain: in a row, or from top to bottom where the page is narrow. */
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId } from '../../sim/define.ts';
 import { isController } from './configuration.ts';
 
 export interface Box {

@@ -1,11 +1,7 @@
 /** Claims about the chain itself: one an epoch, histories that are prefixes, acknowledgements that mean what they say. */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step, TraceEvent } from '../../sim/define.ts';
+import { broken } from '../../sim/define.ts';
 import { chainOf, predecessorOf } from './configuration.ts';
 import { detailOf, type steps, type Update } from './messages.ts';
 import { serverOf } from './server.ts';
@@ -24,9 +20,8 @@ export const oneChain: Monitor<Chains, Step<typeof steps, 'configure'>> = {
   on: ['configure'],
   start: PersistentMap.empty(),
   observe(chains, _world, step) {
-    const taken = step.detail;
-    const epoch = String(taken.epoch);
-    const chain = taken.chain.join(' → ');
+    const epoch = String(step.detail.epoch);
+    const chain = step.detail.chain.join(' → ');
     const first = chains.get(epoch);
     if (first === undefined) return [chains.set(epoch, { chain, event: step.id, process: step.process }), undefined];
     if (first.chain === chain) return [chains, undefined];
@@ -46,7 +41,7 @@ export const updatePropagation: Monitor<Latest, Step<typeof steps, 'update' | 's
   on: ['update', 'sync'],
   start: PersistentMap.empty(),
   observe(latest, world, step) {
-    const next = detailOf('update', step) === undefined ? latest : latest.set(step.process, step.id);
+    const next = step.name === 'sync' ? latest : latest.set(step.process, step.id);
     return [next, atUpdate(latest, world, step, step.process)];
   },
 };
@@ -91,8 +86,8 @@ export const inProcessRequests: Monitor<Latest, Step<typeof steps, 'clean' | 'up
   start: PersistentMap.empty(),
   observe(latest, world, step) {
     const { process } = step;
-    const seq = detailOf('clean', step)?.seq;
-    if (seq === undefined) return [latest.set(process, step.id), undefined];
+    if (step.name !== 'clean') return [latest.set(process, step.id), undefined];
+    const { seq } = step.detail;
     const own = serverOf(world.snapshotOf(process));
     if (own === undefined) return [latest, undefined];
     const chain = chainOf(own.configuration);

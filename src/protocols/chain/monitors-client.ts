@@ -1,10 +1,7 @@
 /** What clients were promised: an acknowledged write is kept. */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import { broken, type EventId, type LiveWorld, type Monitor, type ProcessId } from '../../sim/define.ts';
 import { headOf } from './configuration.ts';
 import { describeCommand } from './messages.ts';
 import { serverOf } from './server.ts';

@@ -1,5 +1,5 @@
 /** The knobs of chain replication; durations in µs. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define.ts';
 
 export const options = defineOptions({
   heartbeat: {

@@ -1,9 +1,7 @@
 /** The chain as its figure shows it: who is where, which versions each server has, and what travels between them. */
 import { count } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Flight, ProcessState, World } from '../../sim/world.ts';
+import type { Flight, ProcessId, ProcessState, ProtocolDefinition, World } from '../../sim/define.ts';
+import { stateOf } from '../../sim/define.ts';
 import { type Configuration, chainOf, isController, UNCONFIGURED } from './configuration.ts';
 import { controlPlane } from './control-plane.ts';
 import { describeCommand, messageOf, type Update } from './messages.ts';

@@ -1,7 +1,5 @@
 /** A server of the chain as a statechart: its states are its places, which the control plane gives it. */
-import { chart } from '../../sim/define/chart.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { Snapshot } from '../../sim/protocol.ts';
+import { chart, type Snapshot, stateOf } from '../../sim/define.ts';
 import { adopt, announce, handleAlive, handleFetch, handleState, isNewer, sendHeartbeat } from './membership.ts';
 import type { ChainEvent, Of } from './messages.ts';
 import { handleQuery, handleVersion, serveRead } from './reads.ts';

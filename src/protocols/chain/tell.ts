@@ -1,10 +1,6 @@
 /** The sentence of the moment: where an update is, who mends the chain, and what stands still until then. */
-
 import { listOf } from '../../base/words.ts';
-import { stateIn } from '../../sim/define/kind.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { type ProcessId, stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { chainOf, isController, positionOf, predecessorOf, successorOf } from './configuration.ts';
 import { controlPlane, leads } from './control-plane.ts';
 import { decidedChain } from './picture.ts';

@@ -1,7 +1,5 @@
 /** An acceptor promises, accepts and refuses. Both answers are on its disk before they leave (Paxos Made Simple, §2.5). */
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type Outcome, type ProcessId, reducer } from '../../sim/define.ts';
 import { those } from './cast.ts';
 import { type Ballot, isBelow, isSame, type Of, type Proposal, send, step } from './messages.ts';
 import type { ConsensusInput } from './options.ts';

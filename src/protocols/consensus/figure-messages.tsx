@@ -1,7 +1,7 @@
 /** Messages between a ballot's proposer and the acceptors, on their way through the ballot's column. */
 
 import { own } from '../../base/own.ts';
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { boxAround, shareGone, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';

@@ -2,22 +2,10 @@
 
 import { type ReactNode, useMemo } from 'react';
 import { epochClass } from '../../marks/epoch-colour.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProcessState } from '../../sim/world.ts';
+import { type ProcessState, stateOf } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  boxAround,
-  type FigureProps,
-  type Figures,
-  Label,
-  Name,
-  Note,
-  Panel,
-  type Point,
-  type Size,
-  Tile,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures, Point, Size } from '../../views/figure/parts.ts';
+import { boxAround, Label, Name, Note, Panel, Tile, useScan } from '../../views/figure/parts.ts';
 import { acceptor } from './acceptor.ts';
 import { partOf } from './cast.ts';
 import { type Colours, Messages, type Places } from './figure-messages.tsx';

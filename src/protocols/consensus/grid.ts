@@ -1,7 +1,4 @@
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace } from '../../sim/define.ts';
 import { majorityOf, partOf } from './cast.ts';
 import { type Ballot, ballotStartedBy, ballotText, compareBallots, type Proposal, stepAt } from './messages.ts';
 

@@ -1,7 +1,5 @@
 /** A learner counts what acceptors have accepted, and asks for it where messages were lost. */
-import { chart } from '../../sim/define/chart.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { chart, type Outcome, type ProcessId } from '../../sim/define.ts';
 import { those } from './cast.ts';
 import { ballotText, type Of, type Proposal, send, step } from './messages.ts';
 import { type ConsensusInput, quorumOf } from './options.ts';

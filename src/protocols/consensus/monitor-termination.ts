@@ -1,13 +1,8 @@
 /** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
-
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import { broken } from '../../sim/define/finding.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import { connectedBothWays } from '../../sim/define/reach.ts';
-import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, stateOf } from '../../sim/define.ts';
 import { majorityOf, partOf, those } from './cast.ts';
 import { learner } from './learner.ts';
 import { proposer } from './proposer.ts';

@@ -1,6 +1,5 @@
 /** The knobs of Paxos, and whatever every process is started with. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { ProcessInput } from '../../sim/protocol.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
 import { majorityOf } from './cast.ts';
 
 export const options = defineOptions({

@@ -1,8 +1,5 @@
 /** A proposer: it takes a client's value, asks for promises, and proposes the value that the promises leave it. */
-import { chart } from '../../sim/define/chart.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import { drawWithin } from '../../sim/randomness.ts';
-import type { ProcessId, Range } from '../../sim/scenario.ts';
+import { chart, drawWithin, type Outcome, type ProcessId, type Range } from '../../sim/define.ts';
 import { those } from './cast.ts';
 import {
   type Ballot,

@@ -1,9 +1,6 @@
 /** Moments worth naming that break nothing. */
 
-import type { Step } from '../../sim/define/reader.ts';
-import { situationAt } from '../../sim/define/situation-at.ts';
-import type { Situation } from '../../sim/protocol.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import { type EventId, type Situation, type Step, situationAt } from '../../sim/define.ts';
 import { ballotText, steps } from './messages.ts';
 
 interface Last {

@@ -1,7 +1,5 @@
 /** The sentence of the moment: what a proposer may propose and why, and when a value is chosen. */
-import { stateIn, statesIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, statesIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { acceptor } from './acceptor.ts';
 import { majorityOf } from './cast.ts';
 import { type Ballot, ballotStartedBy, ballotText, isSame, type Proposal, stepOf } from './messages.ts';

@@ -1,8 +1,5 @@
 /** What resolvers held and when, against what the authority said: read from the trace, for drawing and for counting. */
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../sim/define.ts';
 import { AUTHORITY } from './cast.ts';
 import { stepAt } from './messages.ts';
 

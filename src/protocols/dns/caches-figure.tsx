@@ -1,10 +1,10 @@
 /** What each resolver had in its cache and when, under what the authority said: bars over time. */
 
-import type { TrueTime } from '../../sim/scenario.ts';
+import type { TrueTime } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
+import type { FigureProps, TimeToX } from '../../views/figure/parts.ts';
 import {
   Empty,
-  type FigureProps,
   Panel,
   pageAt,
   Reading,
@@ -12,7 +12,6 @@ import {
   swatch,
   TICKS,
   TimeStrip,
-  type TimeToX,
   timeToX,
   useScan,
 } from '../../views/figure/parts.ts';

@@ -1,6 +1,5 @@
 /** A client: it reads names through its resolver, and changes them at the authority. */
-import { retryingClient } from '../../sim/define/retrying-client.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type ProcessId, retryingClient } from '../../sim/define.ts';
 import { AUTHORITY, isResolver } from './cast.ts';
 import { type messages, send } from './messages.ts';
 

@@ -1,22 +1,10 @@
 /** A lookup: the tree of name servers, the resolver that walks down it, and its cache as bars that run out. */
 
 import { timeText } from '../../base/words.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
-import type { Flight, ProcessState, World } from '../../sim/world.ts';
+import type { EventId, Flight, ProcessId, ProcessState, Trace, World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  type Box,
-  type FigureProps,
-  MessageMark,
-  Name,
-  Panel,
-  type Point,
-  Reading,
-  Tile,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { Box, FigureProps, Point } from '../../views/figure/parts.ts';
+import { MessageMark, Name, Panel, Reading, Tile, useScan } from '../../views/figure/parts.ts';
 import { type CacheHistory, type Holding, outdatedAt, scanCaches } from './cache-history.ts';
 import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from './cast.ts';
 import styles from './lookup-figure.module.css';

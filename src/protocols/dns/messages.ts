@@ -1,9 +1,6 @@
 /** What clients ask resolvers, and resolvers the name servers. */
 import { msText } from '../../base/words.ts';
-import { type EventsOf, message } from '../../sim/define/messages.ts';
-import { vocabularyOf } from '../../sim/define/vocabulary.ts';
-import type { ClockReading } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type ClockReading, type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
 
 /** A client's question; `request` counts those of one client from 1. */
 export type Lookup = { readonly request: number; readonly name: string };

@@ -3,11 +3,8 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Claim, LiveWorld, Situation } from '../../sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TrueTime } from '../../sim/define.ts';
+import { broken } from '../../sim/define.ts';
 import { isResolver } from './cast.ts';
 import { stepOf, type steps } from './messages.ts';
 

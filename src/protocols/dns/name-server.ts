@@ -1,9 +1,7 @@
 /** A name server: the root and `com` refer to who knows more; the authority answers, and is where records change. */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { kind, reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { Json, ProcessId } from '../../sim/scenario.ts';
+import { type Json, kind, type Outcome, type ProcessId, reducer } from '../../sim/define.ts';
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import { type Of, send, step } from './messages.ts';
 import type { DnsInput } from './options.ts';

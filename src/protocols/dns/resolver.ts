@@ -3,10 +3,7 @@
  * (RFC 1034 §5.3.3). Its cache is in memory: after a crash it asks again.
  */
 import { own } from '../../base/own.ts';
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import { kind, reducer } from '../../sim/define/kind.ts';
-import type { Outcome as Next } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { cancelTimer, kind, type Outcome as Next, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
 import { type Cache, cachedAnswer, EMPTY_CACHE, nearestServer, withAnswer, withReferral } from './cache.ts';
 import { type Answer, type Of, send, step } from './messages.ts';
 import type { DnsInput } from './options.ts';

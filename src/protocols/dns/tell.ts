@@ -1,8 +1,6 @@
 /** The sentence of the moment: who asks whom, what is cached, and which answer is old. */
 import { secondsText } from '../../base/words.ts';
-import { statesIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { statesIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { calledOf } from './cast.ts';
 import { messageOf, stepOf } from './messages.ts';
 import { nameServer } from './name-server.ts';

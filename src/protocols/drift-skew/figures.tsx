@@ -1,8 +1,6 @@
 /** The clocks of the run: how far each is off, what its process believes, and which timers ran out early or late. */
 
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { ProcessState } from '../../sim/world.ts';
+import { type ProcessId, type ProcessState, stateOf } from '../../sim/define.ts';
 import { amount, type ClockMark, type ClockTrack } from '../../views/clocks/clock-track.ts';
 import { type ClockDescription, Clocks } from '../../views/clocks/clocks.tsx';
 import type { FigureProps, Figures } from '../../views/figure/parts.ts';

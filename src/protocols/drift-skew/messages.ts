@@ -1,8 +1,6 @@
 /** What a process tells its neighbour, and what it records of its clock; µs. */
 import { inMs, timeText } from '../../base/words.ts';
-import { type EventsOf, message, type WithReading } from '../../sim/define/messages.ts';
-import { vocabularyOf } from '../../sim/define/vocabulary.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../sim/define.ts';
 
 /** The clock's reading, and the interval that true time lies in if the clock keeps its promise. */
 export type Reading = { readonly wall: number; readonly earliest: number; readonly latest: number };

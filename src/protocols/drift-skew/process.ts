@@ -1,8 +1,5 @@
 /** A process that reads its clock again and again, says between which two times it must be, and tells a neighbour. */
-import { startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type Outcome, type ProcessId, type ProcessInput, reducer, startTimer } from '../../sim/define.ts';
 import { type DriftEvent, type Reading, send, step } from './messages.ts';
 import type { DriftOptions } from './options.ts';
 

@@ -1,6 +1,6 @@
 /** The sentence of the moment: what a clock reads, what is true, and whether its process allows for the difference. */
 import { inMs } from '../../base/words.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
+import type { TraceEvent } from '../../sim/define.ts';
 import { detailOf } from './messages.ts';
 import { misses } from './monitors.ts';
 

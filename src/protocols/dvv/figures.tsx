@@ -1,8 +1,6 @@
 /** The writes of a key as columns: above, who had read what; below, which of them a replica keeps under each encoding. */
 
-import { stateIn } from '../../sim/define/kind.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type Trace, type World } from '../../sim/define.ts';
 import { Empty, type FigureProps, type Figures, Panel, useScan } from '../../views/figure/parts.ts';
 import { keptBy } from './kept.ts';
 import { KeptWrites } from './kept-writes.tsx';

@@ -3,8 +3,7 @@
  * A write knows what its writer had been shown of the key, and all that those writes knew.
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, TraceEvent } from '../../sim/define.ts';
 import { type Basis, type Each, type Held, type SchemeId, type StateDetail, stepOf } from './messages.ts';
 
 const SCHEMES: readonly SchemeId[] = ['dotted', 'server', 'client'];

@@ -1,11 +1,7 @@
 /** A replica: answers reads, carries out writes, and gossips all it holds to one other replica at a time. */
 
-import { startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { Effect, Outcome, ProcessInput } from '../../sim/protocol.ts';
-import { drawWithin } from '../../sim/randomness.ts';
-import type { ProcessId, Range } from '../../sim/scenario.ts';
+import type { Effect, OptionsOf, Outcome, ProcessId, ProcessInput, Range } from '../../sim/define.ts';
+import { defineOptions, drawWithin, MS, reducer, startTimer } from '../../sim/define.ts';
 import { type Each, type KeyState, type Of, type ReplicaEvent, type Seen, send, step } from './messages.ts';
 import { nothing, type Scheme, schemesFor } from './schemes.ts';
 

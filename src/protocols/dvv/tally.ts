@@ -1,7 +1,5 @@
 /** What each encoding has got wrong up to a moment, counted as the run goes on. */
-import type { Scan } from '../../sim/scan.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Scan, Trace } from '../../sim/define.ts';
 import { type History, judge, noHistory } from './history.ts';
 import type { SchemeId } from './messages.ts';
 import { type Basis, stepAt } from './messages.ts';

@@ -1,6 +1,6 @@
 /** The sentence of the moment: what a write replaces, and what it stands beside. */
 import { listOf } from '../../base/words.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
+import type { TraceEvent } from '../../sim/define.ts';
 import { stepOf } from './messages.ts';
 
 /** Values that a sentence can name. */

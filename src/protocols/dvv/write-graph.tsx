@@ -1,7 +1,7 @@
 /** Writes as cards, a row for each client; an arrow goes from what a client had read to the write that replaced it. */
 
 import { type Arrows, addArrow, headPath, linePath } from '../../marks/arrow.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { boxAround, Name, Note, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';

@@ -2,13 +2,9 @@
  * The browser: it asks for the document, and once that is complete for the resources it names; with HTTP/1.1 one at a
  * time on each connection, otherwise all at once. The page is loaded when every resource is complete.
  */
-
 import { Queue } from '../../base/queue.ts';
-import { chart } from '../../sim/define/chart.ts';
-import { cancelTimer, invoke, respond, startTimer } from '../../sim/define/effects.ts';
-import type { Effect, Outcome as Next } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { OperationInput } from '../../sim/trace-event.ts';
+import type { Effect, Outcome as Next, OperationInput, ProcessId } from '../../sim/define.ts';
+import { cancelTimer, chart, invoke, respond, startTimer } from '../../sim/define.ts';
 import { type Data, type Get, type HttpEvent, type Of, send, step, type Version } from './messages.ts';
 import type { HttpInput } from './options.ts';
 import { EMPTY_BUFFER, type ReceiveBuffer, type Rules, receive } from './receive-buffer.ts';

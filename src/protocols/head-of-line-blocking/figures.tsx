@@ -1,15 +1,12 @@
 /** The waterfall of a page, one for each browser: who waits for the lost packet is one colour. */
 
 import { timeText } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
+import { stateOf, type Trace, type TrueTime } from '../../sim/define.ts';
 import { scanEach } from '../../sim/scan.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
 import marks from '../../views/figure/marks.module.css';
+import type { FigureProps, Figures, TimeToX } from '../../views/figure/parts.ts';
 import {
   Cross,
-  type FigureProps,
-  type Figures,
   Label,
   Note,
   Panel,
@@ -17,7 +14,6 @@ import {
   Reading,
   TICKS,
   TimeStrip,
-  type TimeToX,
   timeToX,
   useScan,
 } from '../../views/figure/parts.ts';

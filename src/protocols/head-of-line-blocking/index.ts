@@ -1,7 +1,5 @@
 /** HTTP/1.1, HTTP/2 and HTTP/3 load one page: what is delivered in order decides who waits for a lost packet. */
-import { defineProtocol } from '../../sim/define/define-protocol.ts';
-import { kind } from '../../sim/define/kind.ts';
-import { readRuns } from '../../sim/define/runs.ts';
+import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { browser } from './browser.ts';
 import { flaws } from './flaws.ts';
 import { messages, steps } from './messages.ts';

@@ -1,8 +1,6 @@
 /** What browser and server send each other, and the steps that they record. */
 import { count, listOf } from '../../base/words.ts';
-import { type EventsOf, message } from '../../sim/define/messages.ts';
-import { vocabularyOf } from '../../sim/define/vocabulary.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
 
 export type Version = 'http1' | 'http2' | 'http3';
 

@@ -1,13 +1,20 @@
 /** What a page may rely on, whatever carries it: the bytes of a resource in order, each once, and all of them in the end. */
-
 import { own } from '../../base/own.ts';
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { FoundStep, Step } from '../../sim/define/reader.ts';
-import type { Claim, Finding, LiveWorld, Monitor, Situation } from '../../sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type {
+  Claim,
+  EventId,
+  Finding,
+  FoundStep,
+  LiveWorld,
+  Monitor,
+  ProcessId,
+  Situation,
+  Step,
+  TrueTime,
+} from '../../sim/define.ts';
+import { broken } from '../../sim/define.ts';
 import { PAGE_TIMEOUT } from './browser.ts';
 import { type Data, messageOf, stepOf, type steps } from './messages.ts';
 

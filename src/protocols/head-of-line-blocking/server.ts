@@ -2,12 +2,8 @@
  * The server cuts resources into packets and sends them in turn, one each `pace`. A packet is considered lost when three
  * that were sent after it on the same connection are acknowledged (RFC 5681 §3.2, RFC 9002 §6.1.1), or after a timeout.
  */
-
 import { own } from '../../base/own.ts';
-import { chart } from '../../sim/define/chart.ts';
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import type { Outcome as Next } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { cancelTimer, chart, type Outcome as Next, type ProcessId, startTimer } from '../../sim/define.ts';
 import { type Data, type HttpEvent, type Of, send, step } from './messages.ts';
 import type { HttpInput } from './options.ts';
 

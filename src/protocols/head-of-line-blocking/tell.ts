@@ -1,8 +1,6 @@
 /** The sentence of the moment: which packet is missing, and who waits for it. */
 import { count } from '../../base/words.ts';
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { type Browser, browser } from './browser.ts';
 import { detailOf, type Version } from './messages.ts';
 

@@ -1,8 +1,5 @@
 /** The resources of a page as a waterfall: known, asked for, arriving, held back, complete; read from the trace. */
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { type Data, messageAt, stepAt } from './messages.ts';
 
 export interface Packet {

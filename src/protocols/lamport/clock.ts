@@ -1,5 +1,5 @@
 /** Lamport's clock: one counter a process (Lamport 1978, “Conditions for our system of clocks”, rules IR1 and IR2). */
-import { wholeNumber } from '../../sim/define/initial.ts';
+import { wholeNumber } from '../../sim/define.ts';
 import type { ClockRules } from '../stamped-talk.ts';
 
 export const lamportClock: ClockRules<number> = {

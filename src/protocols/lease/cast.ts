@@ -1,5 +1,5 @@
 /** Who takes part: stores `K1…`, holders `S1…`, one resource `R1`; the letter tells which is which. */
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId } from '../../sim/define.ts';
 
 export type Part = 'store' | 'holder' | 'resource';
 

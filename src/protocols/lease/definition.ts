@@ -1,9 +1,6 @@
 /** What `lease` and `fencing` have in common: the same processes, watched for different claims. */
 import { timeText } from '../../base/words.ts';
-import { defineProtocol, type ProtocolSpec } from '../../sim/define/define-protocol.ts';
-import { wholeNumber } from '../../sim/define/initial.ts';
-import { kind } from '../../sim/define/kind.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
+import { defineProtocol, kind, type ProtocolDefinition, type ProtocolSpec, wholeNumber } from '../../sim/define.ts';
 import { peerRoles, raftOf } from '../raft/embedded.ts';
 import { checkCast, namedCast, partOf } from './cast.ts';
 import { heldIn, stableGroup } from './group.ts';

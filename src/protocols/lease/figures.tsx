@@ -2,19 +2,10 @@
 
 import type { PointerEvent } from 'react';
 import { epochClass } from '../../marks/epoch-colour.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  Cross,
-  type FigureProps,
-  type Figures,
-  Label,
-  Name,
-  Note,
-  Panel,
-  type Size,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures, Size } from '../../views/figure/parts.ts';
+import { Cross, Label, Name, Note, Panel, useScan } from '../../views/figure/parts.ts';
 import { overlapsOf } from '../../views/leases/ownership.ts';
 import { pointIn } from '../../views/ui/on-screen.ts';
 import { type TimeScale, ticksOf, timeAt, timeScale, xOf } from '../../views/ui/scale.ts';

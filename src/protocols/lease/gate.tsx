@@ -1,10 +1,7 @@
 /** The resource as a gate: it remembers the highest token that it has seen and turns lower ones away. */
 
 import { epochClass } from '../../marks/epoch-colour.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { type EventId, type ProcessId, stateOf, type World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { boxAround, Label, Note, shareGone, Tile } from '../../views/figure/parts.ts';
 import { type TimeScale, xOf } from '../../views/ui/scale.ts';

@@ -2,11 +2,7 @@
  * The store as a Raft group (`raft/embedded.ts`). The lease is a value that the group agrees on, changed by compare-and-swap
  * through the log; only the leader answers, and only it counts the time to live.
  */
-
-import type { Effect } from '../../sim/actor.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { Effect, Outcome, ProcessId, WithReading } from '../../sim/define.ts';
 import {
   decidedValue,
   isInCharge,

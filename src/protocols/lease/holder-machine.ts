@@ -1,7 +1,5 @@
 /** A holder as a statechart: waiting, asking, holding; and while holding three things at once. */
-
-import { chart } from '../../sim/define/chart.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
+import { chart, type WithReading } from '../../sim/define.ts';
 import {
   ask,
   askForMore,

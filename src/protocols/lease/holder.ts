@@ -1,10 +1,5 @@
 /** One that wants the lease: asks for it, believes in it by its own clock, renews it, loses it. */
-
-import type { Effect } from '../../sim/actor.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { ClockReading } from '../../sim/protocol.ts';
-import { drawWithin } from '../../sim/randomness.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type ClockReading, drawWithin, type Effect, type ProcessId, type WithReading } from '../../sim/define.ts';
 import { resourceOf, storesOf } from './cast.ts';
 import { type Acquire, type Grant, type Of, type Release, type Renew, send } from './messages.ts';
 import type { LeaseInput, LeaseOptions } from './options.ts';

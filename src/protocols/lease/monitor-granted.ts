@@ -1,11 +1,8 @@
 /** The claim that somebody gets the lease at all: what a time to live is for. */
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import { rangeOf } from '../../sim/define/options.ts';
-import { connectedBothWays } from '../../sim/define/reach.ts';
-import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
+import { connectedBothWays, rangeOf } from '../../sim/define.ts';
 import { partOf } from './cast.ts';
 import { detailOf } from './messages.ts';
 

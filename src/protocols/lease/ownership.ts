@@ -1,8 +1,5 @@
 /** Grants, beliefs and writes read off a trace, for the drawing. */
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace, TraceEvent, TrueTime } from '../../sim/define.ts';
 import { partOf } from './cast.ts';
 import { stepOf } from './messages.ts';
 

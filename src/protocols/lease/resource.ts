@@ -1,7 +1,5 @@
 /** The resource that the lease protects: one value, and the check that it makes itself, whatever a writer believes. */
-
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome as Next } from '../../sim/protocol.ts';
+import { type Outcome as Next, reducer } from '../../sim/define.ts';
 import { type Of, type ResourceEvent, send, step } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 

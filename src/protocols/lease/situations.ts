@@ -1,10 +1,6 @@
 /** Moments of a lease worth a name. */
 
-import type { Step } from '../../sim/define/reader.ts';
-import { situationAt } from '../../sim/define/situation-at.ts';
-import type { Situation } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import { type EventId, type ProcessId, type Situation, type Step, situationAt } from '../../sim/define.ts';
 import { steps } from './messages.ts';
 
 /** By process: the event with which it began to believe in its lease. */

@@ -1,9 +1,6 @@
 /** The store as a statechart: alone, where the lease is free or held and ends by itself, or as a member of a Raft group. */
-
 import { assert } from '../../base/assert.ts';
-import { chart } from '../../sim/define/chart.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { Outcome } from '../../sim/protocol.ts';
+import { chart, type Outcome, type WithReading } from '../../sim/define.ts';
 import type { RaftMessage, RaftTimer } from '../raft/embedded.ts';
 import { storesOf } from './cast.ts';
 import { createGroup, type GroupContext, look, openGroup, passToRaft, serve } from './group.ts';

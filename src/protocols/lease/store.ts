@@ -1,8 +1,5 @@
 /** The store that grants the lease: one key with compare-and-swap and a time to live, on its own clock. */
-
-import type { Effect } from '../../sim/actor.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { Effect, ProcessId, WithReading } from '../../sim/define.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
 import type { LeaseInput, LeaseOptions } from './options.ts';
 

@@ -1,10 +1,6 @@
 /** The sentence of the moment: who gets the lease, who loses it, and who does not know. */
-
 import { count, listOf, secondsText } from '../../base/words.ts';
-import { stateIn, statesIn } from '../../sim/define/kind.ts';
-import type { StepsOf } from '../../sim/define/reader.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { type StepsOf, stateIn, statesIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { partOf } from './cast.ts';
 import { holderMachine } from './holder-machine.ts';
 import { stepOf, type steps } from './messages.ts';

@@ -1,18 +1,10 @@
 /** Numbered items: a row of what was sent, and under it what arrived, with holes and duplicates in their places. */
 
+import type { ProcessId } from '../../sim/define.ts';
 import { scanEach } from '../../sim/scan.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  type FigureProps,
-  type Figures,
-  Name,
-  Note,
-  Panel,
-  shareGone,
-  Tile,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures } from '../../views/figure/parts.ts';
+import { Name, Note, Panel, shareGone, Tile, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { FORGED_FROM } from './messages.ts';
 import { type ItemState, type SentItem, scanStream } from './streams.ts';

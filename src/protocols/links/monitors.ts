@@ -1,10 +1,7 @@
 /** What links promise, read off the messages themselves and not off what the processes believe. */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { Claim, LiveWorld, Situation } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent } from '../../sim/define.ts';
+import { broken } from '../../sim/define.ts';
 import { stepOf } from './messages.ts';
 
 const SOURCE = 'Cachin, Guerraoui, Rodrigues: Reliable and Secure Distributed Programming, §2.4';

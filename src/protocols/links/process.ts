@@ -1,10 +1,6 @@
 /** A sender counts items to a receiver, which accepts whatever comes from the sender. Others send items nobody asked for. */
-import { startTimer } from '../../sim/define/effects.ts';
-import { wholeNumber } from '../../sim/define/initial.ts';
-import { kind, reducer } from '../../sim/define/kind.ts';
-import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../sim/define.ts';
 import { FORGED_FROM, type ItemEvent, send, step } from './messages.ts';
 
 export const options = defineOptions({

@@ -1,8 +1,5 @@
 /** What a sender has sent on one link, and what has become of each item: read from the trace. */
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace } from '../../sim/define.ts';
 import { messageAt } from './messages.ts';
 
 /** `late`: received after an item that was sent later. */

@@ -1,7 +1,5 @@
 /** The sentence of the moment: what the link has done to an item. */
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { FORGED_FROM, stepOf } from './messages.ts';
 import { linkProcess } from './process.ts';
 

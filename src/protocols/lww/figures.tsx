@@ -1,20 +1,9 @@
 /** Writes in the order in which they were accepted, above the order of their timestamps: crossed lines are clocks that disagree. */
 
-import type { Scan } from '../../sim/scan.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Scan, Trace } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  Empty,
-  type FigureProps,
-  type Figures,
-  Label,
-  Note,
-  Panel,
-  type Point,
-  Tile,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures, Point } from '../../views/figure/parts.ts';
+import { Empty, Label, Note, Panel, Tile, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { isLater, stampText, stepAt, type Version } from './messages.ts';
 

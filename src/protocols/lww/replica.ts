@@ -1,10 +1,7 @@
 /** One replica: it accepts writes, gives them timestamps, and keeps of every key the version with the latest one. */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import { defineOptions, MS, reducer, startTimer } from '../../sim/define.ts';
 import { isLater, type Of, type ReplicaEvent, type Stamp, send, step, type Version } from './messages.ts';
 
 export const options = defineOptions({

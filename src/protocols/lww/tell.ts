@@ -1,7 +1,5 @@
 /** The sentence of the moment: which write gets which timestamp, and which one is lost for it. */
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { stampText, stepOf } from './messages.ts';
 import { replica } from './replica.ts';
 

@@ -1,6 +1,6 @@
 /** One job on both clocks of its process, and how far all clocks are from true time. */
 
-import type { ProcessState } from '../../sim/world.ts';
+import type { ProcessState } from '../../sim/define.ts';
 import { signed } from '../../views/clocks/clock-track.ts';
 import { type ClockDescription, Clocks } from '../../views/clocks/clocks.tsx';
 import type { FigureProps, Figures } from '../../views/figure/parts.ts';

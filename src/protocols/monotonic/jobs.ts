@@ -1,8 +1,5 @@
 /** The jobs of a run as both clocks measured them, read off its trace. */
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { World } from '../../sim/world.ts';
+import { type ProcessId, stateOf, type Trace, type World } from '../../sim/define.ts';
 import { type Measured, stepsIn } from './messages.ts';
 import { type MeasureState, measureProcess } from './process.ts';
 

@@ -1,11 +1,6 @@
 /** What a measured duration must never be, and what a jump of the clock makes of one. */
-
 import { inMs } from '../../base/words.ts';
-import { broken } from '../../sim/define/finding.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import { situationAt } from '../../sim/define/situation-at.ts';
-import type { Claim } from '../../sim/protocol.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import { broken, type Claim, type EventId, situationAt, stateOf } from '../../sim/define.ts';
 import { detailOf, steps } from './messages.ts';
 import { measureProcess } from './process.ts';
 

@@ -1,9 +1,6 @@
 /** A process that does job after job and measures each on both of its clocks, while its time of day is kept right. */
-import { startTimer, stepClock } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { ClockReading, Outcome, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ClockReading, Outcome, ProcessId, ProcessInput, WithReading } from '../../sim/define.ts';
+import { reducer, startTimer, stepClock } from '../../sim/define.ts';
 import { type Measured, type MeasureEvent, type Of, send, step } from './messages.ts';
 import type { MeasureOptions } from './options.ts';
 

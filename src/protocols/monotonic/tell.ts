@@ -1,7 +1,6 @@
 /** The sentence of the moment: what a job took on either clock, and when the time of day is set. */
 import { inMs } from '../../base/words.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import type { TraceEvent, World } from '../../sim/define.ts';
 import { detailOf } from './messages.ts';
 
 /** Less than this the two clocks are the same to a reader, µs. */

@@ -1,7 +1,5 @@
 /** The exchange under way at the playhead, read off a trace: its four timestamps, as far as they have been taken. */
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Trace, TrueTime } from '../../sim/define.ts';
 import { payloadAt, stepAt } from './messages.ts';
 
 export interface Timestamp {

@@ -1,11 +1,8 @@
 /** Two drawings: the last exchange with its arithmetic, and the clocks with what their processes believe. */
 
 import { inMs } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { FoundStep } from '../../sim/define/reader.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { ProcessState, World } from '../../sim/world.ts';
+import type { FoundStep, ProcessId, ProcessState, Trace, World } from '../../sim/define.ts';
+import { stateOf } from '../../sim/define.ts';
 import { amount, type Certainty, type ClockMark } from '../../views/clocks/clock-track.ts';
 import { type ClockDescription, Clocks } from '../../views/clocks/clocks.tsx';
 import { courseOf, pointAt } from '../../views/clocks/course.ts';

@@ -1,8 +1,5 @@
 /** One chart for both parts: a server replies to one request after the other, a client asks, listens and corrects. */
-
-import { chart } from '../../sim/define/chart.ts';
-import { slewClock } from '../../sim/define/effects.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
+import { chart, slewClock, type WithReading } from '../../sim/define.ts';
 import type { NtpEvent } from './messages.ts';
 import {
   createState,

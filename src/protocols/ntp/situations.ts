@@ -1,5 +1,5 @@
 /** Moments of NTP worth a name that break no promise. */
-import { situationAt } from '../../sim/define/situation-at.ts';
+import { situationAt } from '../../sim/define.ts';
 import { steps } from './messages.ts';
 
 export const situations = [

@@ -1,9 +1,7 @@
 /** What one process knows: a server its requests, a client the replies and how it corrects its clock. */
 import { Queue } from '../../base/queue.ts';
-import { cancelTimer, slewClock, startTimer, stepClock } from '../../sim/define/effects.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { Outcome as Next, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { Outcome as Next, ProcessId, ProcessInput, WithReading } from '../../sim/define.ts';
+import { cancelTimer, slewClock, startTimer, stepClock } from '../../sim/define.ts';
 import { type Agreement, agreementOf } from './agreement.ts';
 import { type Correction, delayOf, type Exchange, type Of, offsetOf, ROUNDS_A_LIFE, send, step } from './messages.ts';
 import type { NtpOptions } from './options.ts';

@@ -1,8 +1,6 @@
 /** The sentence of the moment: what a client computes from its timestamps, and what it does to its clock. */
 import { inMs, listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateOf, type TraceEvent, type World } from '../../sim/define.ts';
 import { ntpProcess } from './machine.ts';
 import { type Correction, detailOf } from './messages.ts';
 

@@ -1,9 +1,6 @@
 /** φ against time, and what drew it: one observer's view of one peer. */
 
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { stepAt } from './messages.ts';
 
 export interface Course {

@@ -3,11 +3,7 @@
  * between heartbeats, for each peer by itself (Hayashibara et al. 2004, §4).
  */
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import { startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import { drawWithin } from '../../sim/randomness.ts';
-import type { Micros, ProcessId } from '../../sim/scenario.ts';
+import { drawWithin, type Micros, type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
 import { type Distribution, distributionOf, firstGuess, phi } from './formula.ts';
 import { type AccrualEvent, type Heartbeat, isNewer, send, step } from './messages.ts';
 import type { AccrualInput, AccrualOptions } from './options.ts';

@@ -2,20 +2,17 @@
 
 import { area, line, scaleLinear } from 'd3';
 import { useId } from 'react';
-import { stateIn } from '../../sim/define/kind.ts';
+import { stateIn } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
+import type { FigureProps, Figures, Size, TimeToX } from '../../views/figure/parts.ts';
 import {
-  type FigureProps,
-  type Figures,
   Label,
   outline,
   Panel,
   Phrase,
   Reading,
-  type Size,
   TICKS,
   TimeStrip,
-  type TimeToX,
   timeToX,
   useScan,
 } from '../../views/figure/parts.ts';

@@ -3,7 +3,7 @@
  * Deterministic to the last bit: `base/elementary.ts` instead of `Math`.
  */
 import { exp, lnNormalTail, softplus } from '../../base/elementary.ts';
-import type { Micros } from '../../sim/scenario.ts';
+import type { Micros } from '../../sim/define.ts';
 
 export type Model = 'normal' | 'logistic' | 'exponential';
 

@@ -2,8 +2,7 @@
 
 import { area, scaleLinear } from 'd3';
 import { inMs } from '../../base/words.ts';
-import { MS } from '../../sim/define/options.ts';
-import type { Micros, TrueTime } from '../../sim/scenario.ts';
+import { type Micros, MS, type TrueTime } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { Note } from '../../views/figure/parts.ts';
 import type { Course } from './courses.ts';

@@ -1,14 +1,10 @@
 /** What an accrual detector promises: its level is the published formula, and silence without end crosses any threshold. */
-
 import { present } from '../../base/assert.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { completeness } from '../../check/detection/completeness.ts';
 import { trustedAgain } from '../../check/detection/trusted-again.ts';
-import { broken } from '../../sim/define/finding.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { Micros, ProcessId } from '../../sim/scenario.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
+import type { Finding, LiveWorld, Micros, Monitor, ProcessId, TraceEvent } from '../../sim/define.ts';
+import { broken, stateOf } from '../../sim/define.ts';
 import { detector } from './detector.ts';
 import { distributionOf, firstGuess, phi } from './formula.ts';
 import { type Heartbeat, isNewer, messageOf } from './messages.ts';

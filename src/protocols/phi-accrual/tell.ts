@@ -1,7 +1,5 @@
 /** The sentence of the moment: how long the silence is, how long it usually is, and what φ makes of it. */
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { detector, learntOf } from './detector.ts';
 import { stepOf } from './messages.ts';
 

@@ -1,9 +1,6 @@
 /** Truth and belief of a run as spans of time: what each process was, and what the others took it for. */
 
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../sim/define.ts';
 import { stepAt } from './messages.ts';
 
 export interface Span<State> {

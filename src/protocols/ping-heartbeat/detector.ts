@@ -2,12 +2,8 @@
  * A failure detector: silence for one timeout is taken for a crash, and taken back when the silence ends
  * (Chandra & Toueg 1996, §1 and figure 10). Heartbeats are pushed, pings pull an answer.
  */
-import type { Effect } from '../../sim/actor.ts';
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import { drawWithin } from '../../sim/randomness.ts';
-import type { Micros, ProcessId } from '../../sim/scenario.ts';
+import type { Effect, Micros, Outcome, ProcessId } from '../../sim/define.ts';
+import { cancelTimer, drawWithin, reducer, startTimer } from '../../sim/define.ts';
 import { type DetectorEvent, type Of, send, step } from './messages.ts';
 import type { DetectorInput } from './options.ts';
 

@@ -4,20 +4,8 @@ import { useMemo } from 'react';
 import { count, inMs } from '../../base/words.ts';
 import { toneClass } from '../../marks/tone.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  type FigureProps,
-  type Figures,
-  Label,
-  Name,
-  Note,
-  Panel,
-  pageAt,
-  TICKS,
-  TimeStrip,
-  type TimeToX,
-  timeToX,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures, TimeToX } from '../../views/figure/parts.ts';
+import { Label, Name, Note, Panel, pageAt, TICKS, TimeStrip, timeToX, useScan } from '../../views/figure/parts.ts';
 import { type Belief, type Span, type SubjectSpans, scanBeliefs, type Truth } from './belief-spans.ts';
 
 /** px */

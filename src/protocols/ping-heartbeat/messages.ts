@@ -1,7 +1,5 @@
 /** What detectors say to each other: a heartbeat is sent unasked, a ping asks for an answer. */
-import { type EventsOf, message } from '../../sim/define/messages.ts';
-import { vocabularyOf } from '../../sim/define/vocabulary.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
 
 /** `life`: how often the asker had started before. Rounds begin again with each life, so an answer names both. */
 export type Ping = { readonly life: number; readonly round: number };

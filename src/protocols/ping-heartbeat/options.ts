@@ -1,6 +1,5 @@
 /** The options of a detector. */
-import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { ProcessInput } from '../../sim/protocol.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
 
 export const options = defineOptions({
   style: {

@@ -4,8 +4,7 @@
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Address, Micros, ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { Address, EventId, Micros, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
 
 /** One way between two processes, as addresses name it: `S1-S2`. */
 type Link = string;

@@ -1,8 +1,6 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
 import { msText } from '../../base/words.ts';
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { detector } from './detector.ts';
 import { stepOf } from './messages.ts';
 

@@ -1,16 +1,8 @@
 /** The server as two halves, memory and disk: a crash empties one, a restart fills it from the other. Beside it what its client was told. */
 
-import type { Trace } from '../../sim/trace.ts';
-import type { World } from '../../sim/world.ts';
-import {
-  type Box,
-  type FigureProps,
-  type Figures,
-  Label,
-  MessageMark,
-  Panel,
-  Reading,
-} from '../../views/figure/parts.ts';
+import type { Trace, World } from '../../sim/define.ts';
+import type { Box, FigureProps, Figures } from '../../views/figure/parts.ts';
+import { Label, MessageMark, Panel, Reading } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { messageOf, stepAt } from './messages.ts';
 import type { Counter } from './process.ts';

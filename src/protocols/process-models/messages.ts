@@ -1,7 +1,5 @@
 /** S2 asks S1 to add one; S1 says when it is done and what the count is then. */
-import { type EventsOf, message } from '../../sim/define/messages.ts';
-import { vocabularyOf } from '../../sim/define/vocabulary.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
 
 type Addition = { readonly number: number };
 type Counted = Addition & { readonly count: number };

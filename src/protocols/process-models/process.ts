@@ -1,10 +1,6 @@
 /** A counter that one process keeps for another: what is acknowledged must be there after a crash. */
-import { startTimer } from '../../sim/define/effects.ts';
-import { wholeNumber } from '../../sim/define/initial.ts';
-import { kind, reducer } from '../../sim/define/kind.ts';
-import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../sim/define.ts';
 import { type CounterEvent, type Of, send, step } from './messages.ts';
 
 export const options = defineOptions({

@@ -1,8 +1,6 @@
 /** The sentence of the moment: what S1 has in memory and on disk, and what S2 was told. */
 import { count } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateOf, type TraceEvent, type World } from '../../sim/define.ts';
 import { stepOf } from './messages.ts';
 import { counterProcess } from './process.ts';
 

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { listOf } from '../../base/words.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { type Box, type FigureProps, type Figures, Label, Name, Panel, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';

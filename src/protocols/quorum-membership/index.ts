@@ -1,8 +1,5 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
-import { defineProtocol } from '../../sim/define/define-protocol.ts';
-import { readFields, wholeNumber } from '../../sim/define/initial.ts';
-import { kind } from '../../sim/define/kind.ts';
-import { readRuns } from '../../sim/define/runs.ts';
+import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../sim/define.ts';
 import { flaws, SOURCE } from './flaws.ts';
 import { member } from './machine.ts';
 import { type Member, messages, steps } from './messages.ts';

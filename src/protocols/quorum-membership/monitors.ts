@@ -4,11 +4,8 @@ import { own } from '../../base/own.ts';
 import { timeText } from '../../base/words.ts';
 import { lagsTooFar } from '../../check/clock-premise.ts';
 import { whileTimely } from '../../check/timely.ts';
-import { broken } from '../../sim/define/finding.ts';
-import { connectedBothWays } from '../../sim/define/reach.ts';
-import type { Claim, Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { Claim, EventId, Finding, LiveWorld, Monitor, ProcessId, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays } from '../../sim/define.ts';
 import { SOURCE } from './flaws.ts';
 import { detailOf } from './messages.ts';
 

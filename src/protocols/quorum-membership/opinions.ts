@@ -1,8 +1,5 @@
 /** What each process thinks of each other one, and what the majority makes of it. */
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { World } from '../../sim/world.ts';
+import { type ProcessId, stateOf, type Trace, type TrueTime, type World } from '../../sim/define.ts';
 import { member } from './machine.ts';
 import { includes } from './messages.ts';
 import type { MemberState } from './state.ts';

@@ -1,6 +1,5 @@
 /** Moments of a group worth a name. */
-import { situationAt } from '../../sim/define/situation-at.ts';
-import type { Situation } from '../../sim/protocol.ts';
+import { type Situation, situationAt } from '../../sim/define.ts';
 import { steps } from './messages.ts';
 
 export const declaredAlive = situationAt(

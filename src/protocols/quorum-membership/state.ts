@@ -1,10 +1,6 @@
 /** What one process knows of the group, and the rules: heartbeat, acknowledge, vote, count, obey. */
-
 import { own } from '../../base/own.ts';
-import { startTimer } from '../../sim/define/effects.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { Effect, Outcome } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type Effect, type Outcome, type ProcessId, startTimer, type WithReading } from '../../sim/define.ts';
 import { includes, type Member, type Of, send, step } from './messages.ts';
 import type { MemberInput } from './options.ts';
 

@@ -1,8 +1,6 @@
 /** The sentence of the moment: who is silent, who votes, and what the accused may still do. */
 import { count, inMs, listOf } from '../../base/words.ts';
-import { stateIn, stateOf } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, stateOf, type TraceEvent, type World } from '../../sim/define.ts';
 import { member } from './machine.ts';
 import { detailOf, includes } from './messages.ts';
 

@@ -1,9 +1,8 @@
 /** A client of the replicated state machine: it asks the leader, and reads may go to other servers (Raft §8). */
 
 import { type ClientState, nextServer, retryingClient } from '../../sim/define/retrying-client.ts';
+import type { OperationInput, ProcessId } from '../../sim/define.ts';
 import { drawWithin } from '../../sim/randomness.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { OperationInput } from '../../sim/trace-event.ts';
 import { type Command, type messages, send, step } from './messages.ts';
 
 interface Memory {

@@ -5,10 +5,8 @@
  * the page loads first.
  */
 import { type Effect, type ProcessEvent, start, transition } from '../../sim/actor.ts';
-import type { EventsOf, WithReading } from '../../sim/define/messages.ts';
 import { defaultsOf } from '../../sim/define/options.ts';
-import type { Outcome, ProcessInput, Snapshot } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { EventsOf, Outcome, ProcessId, ProcessInput, Snapshot, WithReading } from '../../sim/define.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
 import { raftProcess } from './machine.ts';
 import { type Command, messages, type Of, steps } from './messages.ts';

@@ -2,8 +2,7 @@
 
 import * as strings from '#strings/log-grid.ts';
 import { stateOf } from '../../sim/define/kind.ts';
-import type { Role } from '../../sim/protocol.ts';
-import type { ProcessState } from '../../sim/world.ts';
+import type { ProcessState, Role } from '../../sim/define.ts';
 import type { FigureProps, Figures } from '../../views/figure/parts.ts';
 import { LogGrid } from '../../views/log-grid/log-grid.tsx';
 import type { LogRow } from '../../views/log-grid/log-row.ts';

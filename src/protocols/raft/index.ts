@@ -4,7 +4,7 @@ import { fail, ok } from '../../base/result.ts';
 import { defineProtocol } from '../../sim/define/define-protocol.ts';
 import { kind } from '../../sim/define/kind.ts';
 import { readRuns } from '../../sim/define/runs.ts';
-import type { Flaw } from '../../sim/protocol.ts';
+import type { Flaw } from '../../sim/define.ts';
 import { raftClient } from './client.ts';
 import { parseInitial } from './initial.ts';
 import { lastIndex, termAt } from './log.ts';

@@ -1,6 +1,6 @@
 /** Stable storage given by a scenario: `term`, `votedFor`, `log` as the terms of its entries (figure 7). */
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { Json } from '../../sim/scenario.ts';
+import type { Json } from '../../sim/define.ts';
 import { EMPTY_LOG, type Log } from './log.ts';
 import type { Persistent } from './state.ts';
 

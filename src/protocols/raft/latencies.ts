@@ -1,6 +1,5 @@
 /** How long reads took and how many were answered, read off a run. */
-import type { Micros } from '../../sim/scenario.ts';
-import type { Operation } from '../../sim/trace-event.ts';
+import type { Micros, Operation } from '../../sim/define.ts';
 
 export interface Latencies {
   /** Of those answered, in growing order. */

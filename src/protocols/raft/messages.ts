@@ -1,8 +1,8 @@
 /** What Raft's processes say to each other (Raft, figure 2), and to clients (§8). */
 
 import { type EventsOf, message, senderOf, stepperOf } from '../../sim/define/messages.ts';
+import type { OperationKind, ProcessId } from '../../sim/define.ts';
 import { operationText } from '../../sim/operation-text.ts';
-import type { OperationKind, ProcessId } from '../../sim/scenario.ts';
 
 /** What a client asks of the state machine; a type, not an interface, so that it is JSON to the compiler. */
 export type Command = {

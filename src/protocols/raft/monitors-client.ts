@@ -2,8 +2,7 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { broken } from '../../sim/define/finding.ts';
-import type { LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, LiveWorld, Monitor } from '../../sim/define.ts';
 import { describeCommand } from './messages.ts';
 import { contextOf, electionIn } from './monitors-finding.ts';
 

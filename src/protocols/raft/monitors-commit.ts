@@ -1,12 +1,8 @@
 /** Claims about what is committed and applied (Raft §5.4, figure 3). */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { broken } from '../../sim/define/finding.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step } from '../../sim/define.ts';
 import { termAt } from './log.ts';
 import type { steps } from './messages.ts';
 import { contextOf, electionIn, leads, numberOf } from './monitors-finding.ts';

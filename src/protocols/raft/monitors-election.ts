@@ -1,11 +1,7 @@
 /** Claims about elections: one leader a term, one vote a term. */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { broken } from '../../sim/define/finding.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Monitor } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Monitor, ProcessId, Step } from '../../sim/define.ts';
 import type { steps } from './messages.ts';
 import { electionIn } from './monitors-finding.ts';
 

@@ -1,7 +1,5 @@
 /** What the monitors share: how a step and a process are read. */
-import type { LiveWorld } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
+import type { LiveWorld, ProcessId, TraceEvent } from '../../sim/define.ts';
 import type { RaftContext } from './state.ts';
 
 /** The integer field `name` of a step. */

@@ -1,9 +1,16 @@
 /** The claim that a leader comes at all. */
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { Micros, ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type {
+  EventId,
+  Finding,
+  LiveWorld,
+  Micros,
+  Monitor,
+  ProcessId,
+  TraceEvent,
+  TrueTime,
+} from '../../sim/define.ts';
 import { contextOf, leads } from './monitors-finding.ts';
 import { majorityOf } from './state.ts';
 

@@ -1,13 +1,9 @@
 /** Claims about logs alone (Raft §5.3, figure 3). */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { broken } from '../../sim/define/finding.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Monitor } from '../../sim/protocol.ts';
+import type { EventId, Monitor, ProcessId, Step } from '../../sim/define.ts';
 import { hash } from '../../sim/randomness.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
 import { entryAt, type Log, lastIndex } from './log.ts';
 import { describeCommand, type steps } from './messages.ts';
 import { contextOf } from './monitors-finding.ts';

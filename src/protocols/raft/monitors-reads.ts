@@ -7,10 +7,7 @@ import { whileTimely } from '../../check/timely.ts';
 import { broken } from '../../sim/define/finding.ts';
 import { rangeOf } from '../../sim/define/options.ts';
 import { allConnected } from '../../sim/define/reach.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Finding, LiveWorld, Monitor, Step } from '../../sim/define.ts';
 import { lastIndex, termAt } from './log.ts';
 import type { steps } from './messages.ts';
 import { contextOf, leads } from './monitors-finding.ts';
@@ -64,7 +61,7 @@ export const readsInOrder: Monitor<Seen, Step<typeof steps, 'seen'>> = {
   start: PersistentMap.empty(),
   observe(seen, world, step) {
     if (!['read-index', 'pinned-follower'].includes(String(world.option('reads')))) return [seen, undefined];
-    const client: ProcessId = step.process;
+    const client = step.process;
     const { index } = step.detail;
     const before = seen.get(client);
     if (before === undefined || index >= before.index) return [seen.set(client, { index, event: step.id }), undefined];

@@ -1,6 +1,6 @@
 /** Log replication (Raft §5.3), commitment (§5.4.2) and application to the state machine. */
 import { present } from '../../base/assert.ts';
-import type { Effect } from '../../sim/actor.ts';
+import type { Effect } from '../../sim/define.ts';
 import { answered, applyCommand } from './key-value.ts';
 import { entriesBetween, entryAt, type Log, lastIndex, type Merge, merge, termAt } from './log.ts';
 import {

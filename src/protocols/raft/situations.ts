@@ -1,9 +1,6 @@
 /** Moments of a Raft run worth naming; none of them breaks a claim. */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Situation } from '../../sim/protocol.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Situation, Step } from '../../sim/define.ts';
 import { termAt } from './log.ts';
 import type { steps } from './messages.ts';
 import { contextOf, electionIn, leads, numberOf } from './monitors-finding.ts';

@@ -1,8 +1,6 @@
 /** What one Raft process knows (Raft, figure 2), and how it says so to the world. */
 import type { Writable } from '../../base/writable.ts';
-import type { OptionsOf } from '../../sim/define/options.ts';
-import type { Outcome as Next, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { Outcome as Next, OptionsOf, ProcessId, ProcessInput } from '../../sim/define.ts';
 import { EMPTY, type KeyValue } from './key-value.ts';
 import { EMPTY_LOG, type Log } from './log.ts';
 import type { Command } from './messages.ts';

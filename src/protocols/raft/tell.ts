@@ -1,11 +1,7 @@
 /** The sentence of the moment: who does what now and why, with its numbers. */
-
 import { listOf } from '../../base/words.ts';
 import { stateIn, stateOf } from '../../sim/define/kind.ts';
-import type { Snapshot } from '../../sim/protocol.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import type { Snapshot, TraceEvent, TrueTime, World } from '../../sim/define.ts';
 import { raftProcess } from './machine.ts';
 import { majorityOf, type RaftContext } from './state.ts';
 

@@ -3,10 +3,9 @@
 import { area, line, scaleLinear, stack } from 'd3';
 import { resolveOptions } from '../../sim/resolve-options.ts';
 import marks from '../../views/figure/marks.module.css';
+import type { FigureProps, Figures } from '../../views/figure/parts.ts';
 import {
   Cross,
-  type FigureProps,
-  type Figures,
   Name,
   Note,
   Panel,

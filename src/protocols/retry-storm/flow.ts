@@ -1,9 +1,6 @@
 /** A run as flows: what came, was retried, dropped and answered, in equal slices of time. */
 
-import type { Scan } from '../../sim/scan.ts';
-import type { Micros, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Micros, Scan, Trace, TrueTime } from '../../sim/define.ts';
 
 export interface Slice {
   readonly from: TrueTime;

@@ -1,7 +1,5 @@
 /** The port's queue, and whether anybody still waits for what is in it. */
-import { stateIn, statesIn } from '../../sim/define/kind.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { World } from '../../sim/world.ts';
+import { type ProcessId, stateIn, statesIn, type World } from '../../sim/define.ts';
 import type { Request } from './messages.ts';
 import { port } from './port.ts';
 import { sender } from './sender.ts';

@@ -2,12 +2,8 @@
  * A sender: new requests at its own pace, whether or not the old ones are answered, and a retry for each that is not
  * answered in time. Without back-off the retries come just when they do most harm; with it they make room.
  */
-import type { Effect } from '../../sim/actor.ts';
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { ClockReading, Outcome } from '../../sim/protocol.ts';
-import { drawWithin } from '../../sim/randomness.ts';
-import type { Micros, ProcessId } from '../../sim/scenario.ts';
+import type { ClockReading, Effect, Micros, Outcome, ProcessId } from '../../sim/define.ts';
+import { cancelTimer, drawWithin, reducer, startTimer } from '../../sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import { isPort, type StormInput, type StormOptions } from './options.ts';
 

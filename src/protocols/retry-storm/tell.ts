@@ -1,7 +1,5 @@
 /** The sentence of the moment: whether the port works for requests that somebody still waits for. */
-import { stateOf } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateOf, type TraceEvent, type World } from '../../sim/define.ts';
 import { detailOf } from './messages.ts';
 import { port } from './port.ts';
 import { queueOf } from './queue-state.ts';

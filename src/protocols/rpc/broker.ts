@@ -5,11 +5,8 @@
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Effect } from '../../sim/actor.ts';
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { Micros, ProcessId } from '../../sim/scenario.ts';
+import type { Effect, Micros, Outcome, ProcessId } from '../../sim/define.ts';
+import { cancelTimer, reducer, startTimer } from '../../sim/define.ts';
 import { serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';

@@ -1,5 +1,5 @@
 /** Who takes part: a server alone, or a broker `B1` before it. */
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId } from '../../sim/define.ts';
 
 export function namedCast(count: number): readonly ProcessId[] {
   return count === 1 ? ['S1'] : ['B1', 'S1'];

@@ -2,14 +2,9 @@
  * The client sends each payment again until it has a reply. A retry carries the key of the first try: only that tells the
  * server that it is no new payment.
  */
-
 import { Queue } from '../../base/queue.ts';
-import type { Effect } from '../../sim/actor.ts';
-import { cancelTimer, invoke, startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { Micros, ProcessId } from '../../sim/scenario.ts';
-import type { OperationInput } from '../../sim/trace-event.ts';
+import type { Effect, Micros, OperationInput, Outcome, ProcessId } from '../../sim/define.ts';
+import { cancelTimer, invoke, reducer, startTimer } from '../../sim/define.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';

@@ -1,19 +1,9 @@
 /** What the client believes beside what was booked: a line from each try to its effect. */
 
-import { statesIn } from '../../sim/define/kind.ts';
+import { statesIn } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  type FigureProps,
-  type Figures,
-  type Ink,
-  Label,
-  Note,
-  Panel,
-  Phrase,
-  Reading,
-  type Size,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures, Ink, Size } from '../../views/figure/parts.ts';
+import { Label, Note, Panel, Phrase, Reading, useScan } from '../../views/figure/parts.ts';
 import { broker, heldBy } from './broker.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import styles from './figures.module.css';

@@ -1,5 +1,5 @@
 /** Rules of a call that can be left out. */
-import type { Flaw } from '../../sim/protocol.ts';
+import type { Flaw } from '../../sim/define.ts';
 
 const KEYS = 'Vitillo 2021, §5.7 (idempotency)';
 const MESSAGING = 'Vitillo 2021, ch. 5 (messaging)';

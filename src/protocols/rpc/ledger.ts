@@ -1,8 +1,5 @@
 /** Payments as the trace has them: how often asked for, when booked, when answered. */
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { messageAt, stepAt } from './messages.ts';
 
 export interface PaymentRecord {

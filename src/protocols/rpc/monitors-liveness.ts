@@ -2,12 +2,8 @@
 
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
-import { broken } from '../../sim/define/finding.ts';
-import { rangeOf } from '../../sim/define/options.ts';
-import { connectedBothWays } from '../../sim/define/reach.ts';
-import type { Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, rangeOf } from '../../sim/define.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { messageOf } from './messages.ts';
 import { paymentOf } from './monitors.ts';

@@ -1,12 +1,8 @@
 /** The server books payments. Entry and key are written in one go, so that a crash leaves both or neither. */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Effect } from '../../sim/actor.ts';
-import { startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import { drawWithin } from '../../sim/randomness.ts';
-import type { ProcessId, Range } from '../../sim/scenario.ts';
+import type { Effect, Outcome, ProcessId, Range } from '../../sim/define.ts';
+import { drawWithin, reducer, startTimer } from '../../sim/define.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';
 

@@ -1,6 +1,5 @@
 /** The sentence of the moment: what was booked, and what a second try did. */
-
-import type { TraceEvent } from '../../sim/trace-event.ts';
+import type { TraceEvent } from '../../sim/define.ts';
 import { stepOf } from './messages.ts';
 
 export function tell(event: TraceEvent): string | undefined {

@@ -1,10 +1,6 @@
 /** The protocol one copies: each process pings the next one in a ring and counts the rounds. */
 
-import { defineProtocol } from '../../sim/define/define-protocol.ts';
-import { defineFlaws } from '../../sim/define/flaws.ts';
-import { wholeNumber } from '../../sim/define/initial.ts';
-import { kind } from '../../sim/define/kind.ts';
-import { readRuns } from '../../sim/define/runs.ts';
+import { defineFlaws, defineProtocol, kind, readRuns, wholeNumber } from '../../sim/define.ts';
 import { pinger } from './machine.ts';
 import { messages, steps } from './messages.ts';
 import { roundsGrow, unanswered } from './monitors.ts';

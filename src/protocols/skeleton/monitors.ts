@@ -1,9 +1,6 @@
 /** What the algorithm promises, watched while the run grows, and moments worth a name that break no promise. */
 
-import { broken } from '../../sim/define/finding.ts';
-import type { Claim, Situation } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import { broken, type Claim, type EventId, type ProcessId, type Situation } from '../../sim/define.ts';
 
 /** By process: the last round it began, and the event that began it. */
 type LastRounds = Readonly<Record<ProcessId, { readonly round: number; readonly event: EventId }>>;

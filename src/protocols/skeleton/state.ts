@@ -1,7 +1,6 @@
 /** What one process knows, and its rules as plain functions: state in, state and effects out. */
-import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import { defineOptions, MS } from '../../sim/define.ts';
 import { type PingEvent, send } from './messages.ts';
 
 export const options = defineOptions({

@@ -2,24 +2,10 @@
 
 import { timeText } from '../../base/words.ts';
 import { epochClass } from '../../marks/epoch-colour.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { ProcessState, World } from '../../sim/world.ts';
+import { type ProcessId, type ProcessState, stateOf, type World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  type Box,
-  type FigureProps,
-  type Figures,
-  Label,
-  Name,
-  Note,
-  Panel,
-  Phrase,
-  Reading,
-  shareGone,
-  Tile,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { Box, FigureProps, Figures } from '../../views/figure/parts.ts';
+import { Label, Name, Note, Panel, Phrase, Reading, shareGone, Tile, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { commandText, type Entry, messageOf, nameOf } from './messages.ts';
 import { replica } from './replica.ts';

@@ -1,6 +1,5 @@
 /** The knobs of state machine replication, and whatever a replica is started with. */
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { ProcessInput } from '../../sim/protocol.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
 
 export const options = defineOptions({
   catchUp: {

@@ -1,9 +1,6 @@
 /** One replica: it keeps the log on disk and the state in memory, and applies entries in the order of the log. */
-
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import { chart } from '../../sim/define/chart.ts';
-import type { Effect, Outcome } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { chart, type Effect, type Outcome, type ProcessId } from '../../sim/define.ts';
 import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEvent, send, step } from './messages.ts';
 import type { ReplicaInput } from './options.ts';
 import { applyEntry, digestOf, EMPTY, extended, type State } from './state-machine.ts';

@@ -1,8 +1,5 @@
 /** What the figure shows: the state of each replica after each entry, and whether anybody had another after the same log. */
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace } from '../../sim/define.ts';
 import { stepAt } from './messages.ts';
 
 export interface StateCell {

@@ -1,8 +1,6 @@
 /** The sentence of the moment: which place a command gets, and what the replicas make of the log. */
 import { count, listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateOf, type TraceEvent, type World } from '../../sim/define.ts';
 import { stepOf } from './messages.ts';
 import { replica } from './replica.ts';
 import { digestOf, stateText } from './state-machine.ts';

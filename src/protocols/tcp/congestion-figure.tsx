@@ -3,8 +3,7 @@
 import { line, scaleLinear } from 'd3';
 import { useId, useMemo } from 'react';
 import { listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
+import { stateOf, type TrueTime } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { Cross, type FigureProps, Label, Note, Panel, type Size } from '../../views/figure/parts.ts';
 import styles from './congestion-figure.module.css';

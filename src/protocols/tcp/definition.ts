@@ -1,10 +1,7 @@
 /** What the four protocols on this connection have in common: the same ends, watched for different claims. */
 import { inMs } from '../../base/words.ts';
-import { defineProtocol, type ProtocolSpec } from '../../sim/define/define-protocol.ts';
-import { kind } from '../../sim/define/kind.ts';
-import type { HonestMessage, ProtocolDefinition } from '../../sim/protocol.ts';
-import { draw } from '../../sim/randomness.ts';
-import type { Json } from '../../sim/scenario.ts';
+import type { HonestMessage, Json, ProtocolDefinition, ProtocolSpec } from '../../sim/define.ts';
+import { defineProtocol, draw, kind } from '../../sim/define.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, messageOf, messages, steps } from './messages.ts';
 import { options } from './options.ts';

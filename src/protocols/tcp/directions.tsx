@@ -2,9 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { listOf } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { World } from '../../sim/world.ts';
+import { type ProcessId, stateOf, type World } from '../../sim/define.ts';
 import { type FigureProps, Panel, type Size } from '../../views/figure/parts.ts';
 import { tcpProcess } from './machine.ts';
 import type { TcpContext } from './state.ts';

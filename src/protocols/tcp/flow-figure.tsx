@@ -1,6 +1,6 @@
 /** Flow control as a tank: segments fill the receiver's buffer, its application empties it, and the room left is announced. */
 
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { type FigureProps, Label, MessageMark, Name, Note } from '../../views/figure/parts.ts';
 import { type Direction, Directions } from './directions.tsx';

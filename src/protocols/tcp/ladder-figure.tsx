@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { count, lengthText } from '../../base/words.ts';
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { type FigureProps, Label, Name, Panel, shareGone, Tile } from '../../views/figure/parts.ts';
 import { type Exchange, type Ladder, ladderOf, type StateChange } from './ladder.ts';

@@ -1,6 +1,5 @@
 /** Both ends of a connection as RFC 9293 draws them (figures 6 to 12): a row for each moment, segments between the ends. */
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
+import type { ProcessId, Trace, TrueTime } from '../../sim/define.ts';
 import { stepsNamed } from './messages.ts';
 
 export interface StateChange {

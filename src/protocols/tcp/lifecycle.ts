@@ -1,8 +1,6 @@
 /** What the application does to a connection, and how one ends. */
 
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
-import type { ClockReading } from '../../sim/protocol.ts';
+import { type ClockReading, cancelTimer, startTimer, type WithReading } from '../../sim/define.ts';
 import { collapse } from './congestion.ts';
 import { step } from './messages.ts';
 import { readRest } from './receiving.ts';

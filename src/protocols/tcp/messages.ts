@@ -1,13 +1,7 @@
 /** Segments, told apart by what they are for, and the steps that the ends record. */
-
 import { inMs } from '../../base/words.ts';
-import { type EventsOf, message, type WithReading } from '../../sim/define/messages.ts';
-import type { StepsOf } from '../../sim/define/reader.ts';
-import { vocabularyOf } from '../../sim/define/vocabulary.ts';
-import type { Tone } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
+import type { EventsOf, ProcessId, StepsOf, Tone, Trace, TraceEvent, WithReading } from '../../sim/define.ts';
+import { message, vocabularyOf } from '../../sim/define.ts';
 import type { Segment } from './segment.ts';
 
 /** All have the same header. */

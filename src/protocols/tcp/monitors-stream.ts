@@ -1,11 +1,7 @@
 /** What the stream promises: nothing wrong is delivered, nothing of an older connection, and in the end all of it. */
 
-import { broken } from '../../sim/define/finding.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import { connectedBothWays } from '../../sim/define/reach.ts';
-import type { Claim, Finding, LiveWorld } from '../../sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, stateOf } from '../../sim/define.ts';
 import { tcpProcess } from './machine.ts';
 import { stepOf } from './messages.ts';
 import { FOLLOWED, follow, NO_ORIGINS, type Origins, peerOf } from './segment-origins.ts';

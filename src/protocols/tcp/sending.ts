@@ -1,8 +1,5 @@
 /** What leaves an end: as much of the stream as both windows allow, sent again where it was lost, and probes of a closed window. */
-import type { Effect } from '../../sim/actor.ts';
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import type { ClockReading } from '../../sim/protocol.ts';
-import type { Micros } from '../../sim/scenario.ts';
+import { type ClockReading, cancelTimer, type Effect, type Micros, startTimer } from '../../sim/define.ts';
 import { send as sendSegment, step } from './messages.ts';
 import type { Settings } from './options.ts';
 import { checksumOf, kindOf, type Segment } from './segment.ts';

@@ -1,5 +1,5 @@
 /** Moments worth a name. */
-import type { Situation } from '../../sim/protocol.ts';
+import type { Situation } from '../../sim/define.ts';
 import { stepOf, type TcpStep } from './messages.ts';
 
 function whenStep(id: string, title: string, on: TcpStep['name'], holds: (step: TcpStep) => boolean): Situation<null> {

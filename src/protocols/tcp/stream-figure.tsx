@@ -1,18 +1,9 @@
 /** A stream as segments on a ruler: what the sender has sent, what travels, what the receiver has, and the hole that holds back the rest. */
 
-import type { Trace } from '../../sim/trace.ts';
-import type { Flight, World } from '../../sim/world.ts';
+import type { Flight, Trace, World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  boxAround,
-  Cross,
-  type FigureProps,
-  Name,
-  Phrase,
-  Reading,
-  shareGone,
-  Tile,
-} from '../../views/figure/parts.ts';
+import type { FigureProps } from '../../views/figure/parts.ts';
+import { boxAround, Cross, Name, Phrase, Reading, shareGone, Tile } from '../../views/figure/parts.ts';
 import { type Direction, Directions } from './directions.tsx';
 import { messageOf, stepsNamed } from './messages.ts';
 import { toOffset } from './sequence.ts';

@@ -1,7 +1,5 @@
 /** The sentences of the moment: what an end has just learnt, and what it does about it. */
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, stepOf, type TcpStep } from './messages.ts';
 

@@ -2,13 +2,9 @@
  * The client: one request at a time, and a timeout. When it runs out the request may have been lost, the server may have
  * crashed, be slow or have answered in vain: the client cannot tell which (Kleppmann 2017, ch. 8, figure 8-1).
  */
-
 import { Queue } from '../../base/queue.ts';
-import { chart } from '../../sim/define/chart.ts';
-import { cancelTimer, invoke, respond, startTimer } from '../../sim/define/effects.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { Micros, ProcessId } from '../../sim/scenario.ts';
-import type { OperationInput } from '../../sim/trace-event.ts';
+import type { Micros, OperationInput, Outcome, ProcessId } from '../../sim/define.ts';
+import { cancelTimer, chart, invoke, respond, startTimer } from '../../sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
 

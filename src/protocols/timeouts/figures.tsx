@@ -3,23 +3,12 @@
 import { useMemo, useState } from 'react';
 import { inMs } from '../../base/words.ts';
 import { scanRoundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
-import { MS } from '../../sim/define/options.ts';
+import { type Micros, MS } from '../../sim/define.ts';
 import { resolveOptions } from '../../sim/resolve-options.ts';
-import type { Micros } from '../../sim/scenario.ts';
 import { LineChart } from '../../views/chart/line-chart.tsx';
 import marks from '../../views/figure/marks.module.css';
-import {
-  Empty,
-  type FigureProps,
-  type Figures,
-  Label,
-  Name,
-  Note,
-  Panel,
-  Phrase,
-  Tile,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures } from '../../views/figure/parts.ts';
+import { Empty, Label, Name, Note, Panel, Phrase, Tile, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { type RequestOutcome, scanOutcomes } from './outcomes.ts';
 import { Truth } from './truth.tsx';

@@ -1,10 +1,6 @@
 /** What really became of each request, which its client cannot know: read from the trace up to a moment. */
 
-import type { StepsOf } from '../../sim/define/reader.ts';
-import type { Scan } from '../../sim/scan.ts';
-import type { Micros, ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Micros, ProcessId, Scan, StepsOf, Trace, TrueTime } from '../../sim/define.ts';
 import { messageAt, messages, stepAt, type steps } from './messages.ts';
 
 export interface RequestOutcome {

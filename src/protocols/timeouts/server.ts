@@ -1,10 +1,6 @@
 /** The server: values by key on its disk, and a time that each request takes it. */
-
 import { Queue } from '../../base/queue.ts';
-import { chart } from '../../sim/define/chart.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import { drawWithin } from '../../sim/randomness.ts';
-import type { Micros, Range } from '../../sim/scenario.ts';
+import { chart, drawWithin, type Micros, type Outcome, type Range } from '../../sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
 

@@ -1,8 +1,6 @@
 /** The sentence of the moment: what a client knows after its timeout, and what the server has done. */
 import { msText } from '../../base/words.ts';
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { client } from './client.ts';
 import { stepOf } from './messages.ts';
 

@@ -1,6 +1,6 @@
 /** What happened to one request: on its way to the server, at the server, and on the way back. */
 
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import { Cross, Tile } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';

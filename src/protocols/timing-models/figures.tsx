@@ -3,19 +3,10 @@
 import { scaleLinear } from 'd3';
 import { useMemo } from 'react';
 import { count, inMs } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { Scenario, TrueTime } from '../../sim/scenario.ts';
+import { type Scenario, stateOf, type TrueTime } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  Cross,
-  type FigureProps,
-  type Figures,
-  Label,
-  Name,
-  Panel,
-  spaced,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures } from '../../views/figure/parts.ts';
+import { Cross, Label, Name, Panel, spaced, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { timingProcess } from './process.ts';
 import { type Outage, outagesOf, type RoundTrip, scanRoundTrips } from './round-trips.ts';

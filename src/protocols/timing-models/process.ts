@@ -1,10 +1,7 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
 import { msText } from '../../base/words.ts';
-import { chart } from '../../sim/define/chart.ts';
-import { kind } from '../../sim/define/kind.ts';
-import { defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { Outcome, ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import { chart, defineOptions, kind, MS } from '../../sim/define.ts';
 import { send, step, type TimingEvent } from './messages.ts';
 
 export const options = defineOptions({

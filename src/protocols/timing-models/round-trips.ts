@@ -1,8 +1,5 @@
 /** Each request with what became of it: its round trip, and whether S1 suspected a process that was up. */
-import type { Scan } from '../../sim/scan.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { messageOf, stepAt } from './messages.ts';
 
 export interface RoundTrip {

@@ -1,9 +1,7 @@
 /** The sentence of the moment: how long S1 waits, whom it suspects, and whether it is right. */
 
 import { inMs } from '../../base/words.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateOf, type TraceEvent, type World } from '../../sim/define.ts';
 import { stepOf } from './messages.ts';
 import { timingProcess } from './process.ts';
 

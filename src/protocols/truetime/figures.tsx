@@ -4,18 +4,8 @@ import { scaleLinear } from 'd3';
 import { inMs } from '../../base/words.ts';
 import { amount } from '../../views/clocks/clock-track.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  Cross,
-  Empty,
-  type FigureProps,
-  type Figures,
-  Label,
-  Name,
-  Note,
-  Panel,
-  Reading,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { FigureProps, Figures } from '../../views/figure/parts.ts';
+import { Cross, Empty, Label, Name, Note, Panel, Reading, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { inversionOf, scanWrites, type Write } from './writes.ts';
 

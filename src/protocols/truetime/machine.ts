@@ -1,7 +1,5 @@
 /** A server is ready, or it waits for a timestamp to pass. */
-import { chart } from '../../sim/define/chart.ts';
-import { startTimer } from '../../sim/define/effects.ts';
-import type { WithReading } from '../../sim/define/messages.ts';
+import { chart, startTimer, type WithReading } from '../../sim/define.ts';
 import type { ServerEvent } from './messages.ts';
 import {
   commit,

@@ -1,10 +1,7 @@
 /** External consistency, and the condition on clocks that it rests on. */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Claim, LiveWorld, Situation } from '../../sim/protocol.ts';
-import type { EventId, TraceEvent } from '../../sim/trace-event.ts';
+import type { Claim, EventId, LiveWorld, Situation, Step, TraceEvent } from '../../sim/define.ts';
+import { broken } from '../../sim/define.ts';
 import { detailOf, type Interval, type Stamped, type steps } from './messages.ts';
 
 interface Commit {

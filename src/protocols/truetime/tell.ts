@@ -1,7 +1,5 @@
 /** The sentence of the moment: which timestamp a write gets, how long it waits, and when clients may see it. */
-import { stateIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { truetimeServer } from './machine.ts';
 import { detailOf } from './messages.ts';
 

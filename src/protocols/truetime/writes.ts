@@ -1,8 +1,5 @@
 /** The writes of a run with their timestamps, read off its trace. */
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { type Interval, stepAt } from './messages.ts';
 
 export interface Write extends Interval {

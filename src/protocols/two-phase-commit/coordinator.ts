@@ -2,10 +2,7 @@
  * The coordinator: it asks all participants to prepare, and commits only where all have voted yes.
  * Only a commit is written to stable storage. What it knows nothing of was aborted: presumed abort.
  */
-import { chart } from '../../sim/define/chart.ts';
-import { cancelTimer, startTimer } from '../../sim/define/effects.ts';
-import type { Outcome as Next } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { cancelTimer, chart, type Outcome as Next, type ProcessId, startTimer } from '../../sim/define.ts';
 import {
   type CommitEvent,
   type Of,

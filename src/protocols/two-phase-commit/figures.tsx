@@ -2,24 +2,10 @@
 
 import { inMs } from '../../base/words.ts';
 import { toneClass } from '../../marks/tone.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import type { Tone } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Flight, ProcessState, World } from '../../sim/world.ts';
+import { type Flight, type ProcessId, type ProcessState, stateOf, type Tone, type World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  type Box,
-  type FigureProps,
-  type Figures,
-  Label,
-  MessageMark,
-  Name,
-  Note,
-  Panel,
-  type Point,
-  Tile,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { Box, FigureProps, Figures, Point } from '../../views/figure/parts.ts';
+import { Label, MessageMark, Name, Note, Panel, Tile, useScan } from '../../views/figure/parts.ts';
 import { coordinator, coordinatorStorage } from './coordinator.ts';
 import { messageOf } from './messages.ts';
 import { isCoordinator } from './options.ts';

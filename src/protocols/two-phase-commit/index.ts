@@ -1,8 +1,5 @@
 /** Two-phase commit with presumed abort: several databases change together, or not at all. */
-import { defineProtocol } from '../../sim/define/define-protocol.ts';
-import { kind } from '../../sim/define/kind.ts';
-import { retryingClient } from '../../sim/define/retrying-client.ts';
-import { readRuns } from '../../sim/define/runs.ts';
+import { defineProtocol, kind, readRuns, retryingClient } from '../../sim/define.ts';
 import { coordinator, coordinatorStorage } from './coordinator.ts';
 import { messages, send, steps } from './messages.ts';
 import { atomicity, blocked, commitNeedsAll, nobodyLeftInDoubt } from './monitors.ts';

@@ -1,7 +1,5 @@
 /** What coordinator and participants say to each other (Gray 1978, §5.8.3; presumed abort: Mohan, Lindsay, Obermarck 1986, §3). */
-import { type EventsOf, message } from '../../sim/define/messages.ts';
-import { vocabularyOf } from '../../sim/define/vocabulary.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
 
 export type Outcome = 'commit' | 'abort';
 /** `txn` counts the coordinator's transactions. */

@@ -1,12 +1,8 @@
 /** What atomic commitment promises (Bernstein, Hadzilacos, Goodman 1987, §7.3: AC1 to AC5), and moments worth a name. */
 
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { broken } from '../../sim/define/finding.ts';
-import { stateOf } from '../../sim/define/kind.ts';
-import { allConnected } from '../../sim/define/reach.ts';
-import type { Step } from '../../sim/define/reader.ts';
-import type { Claim, Situation } from '../../sim/protocol.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { Claim, EventId, Situation, Step } from '../../sim/define.ts';
+import { allConnected, broken, stateOf } from '../../sim/define.ts';
 import type { Outcome, steps } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';

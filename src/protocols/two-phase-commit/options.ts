@@ -1,8 +1,6 @@
 /** What a scenario can choose: options, rules to leave out, and who coordinates. */
-import { defineFlaws } from '../../sim/define/flaws.ts';
-import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf } from '../../sim/define/options.ts';
-import type { ProcessInput } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { OptionsOf, ProcessId, ProcessInput } from '../../sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
 
 export const options = defineOptions({
   vote: {

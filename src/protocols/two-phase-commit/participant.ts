@@ -2,11 +2,8 @@
  * A participant: once it has voted yes it may neither commit nor abort by itself. It is in doubt, and its data stay
  * locked, until somebody who knows tells it how the transaction ended.
  */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { chart } from '../../sim/define/chart.ts';
-import type { Outcome as Next } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { chart, type Outcome as Next, type ProcessId } from '../../sim/define.ts';
 import { type CommitEvent, type Of, type Outcome, send, step, type Write } from './messages.ts';
 import { type CommitInput, isCoordinator, type Settings } from './options.ts';
 

@@ -1,8 +1,6 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
 import { listOf } from '../../base/words.ts';
-import { stateIn, stateOf } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { stateIn, stateOf, type TraceEvent, type World } from '../../sim/define.ts';
 import { coordinator } from './coordinator.ts';
 import { stepOf } from './messages.ts';
 import { isCoordinator } from './options.ts';

@@ -1,10 +1,7 @@
 /** Transaction by transaction who voted what and who decided what, read from the trace. */
 
 import type { Writable } from '../../base/writable.ts';
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { type Outcome, stepAt } from './messages.ts';
 
 export interface Vote {

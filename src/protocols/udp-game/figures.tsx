@@ -3,25 +3,10 @@
 import { scaleLinear } from 'd3';
 import { useId, useMemo } from 'react';
 import { inMs } from '../../base/words.ts';
-import { stateOf, statesIn } from '../../sim/define/kind.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import type { ProcessState } from '../../sim/world.ts';
+import { type ProcessState, stateOf, statesIn, type TrueTime } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import {
-  type Box,
-  Cross,
-  type FigureProps,
-  type Figures,
-  Label,
-  Name,
-  Note,
-  Panel,
-  TICKS,
-  TimeStrip,
-  type TimeToX,
-  timeToX,
-  useScan,
-} from '../../views/figure/parts.ts';
+import type { Box, FigureProps, Figures, TimeToX } from '../../views/figure/parts.ts';
+import { Cross, Label, Name, Note, Panel, TICKS, TimeStrip, timeToX, useScan } from '../../views/figure/parts.ts';
 import styles from './figures.module.css';
 import { ageLine, oldestAge, type Screen, scanScreens } from './freshness.ts';
 import type { Snapshot } from './messages.ts';

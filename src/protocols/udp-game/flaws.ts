@@ -1,5 +1,5 @@
 /** Rules that can be left out. */
-import { defineFlaws } from '../../sim/define/flaws.ts';
+import { defineFlaws } from '../../sim/define.ts';
 
 export const SOURCE = 'Vitillo 2021, §2.5 (custom protocols)';
 

@@ -1,9 +1,6 @@
 /** How old the picture on a screen is, from moment to moment: read from the trace. */
 
-import type { Scan } from '../../sim/scan.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { stepAt } from './messages.ts';
 
 export interface Screen {

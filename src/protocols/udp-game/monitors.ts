@@ -1,14 +1,9 @@
 /** What a screen may not do: go back. And what it should not do for ever: stand still. */
-
 import { own } from '../../base/own.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import { broken } from '../../sim/define/finding.ts';
-import { connectedBothWays } from '../../sim/define/reach.ts';
-import { situationAt } from '../../sim/define/situation-at.ts';
-import type { Claim, Finding, LiveWorld, Monitor } from '../../sim/protocol.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { EventId } from '../../sim/trace-event.ts';
+import type { Claim, EventId, Finding, LiveWorld, Monitor, ProcessId, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, situationAt } from '../../sim/define.ts';
 import { SOURCE } from './flaws.ts';
 import { detailOf, isPlayer, steps } from './messages.ts';
 

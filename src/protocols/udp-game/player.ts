@@ -1,10 +1,6 @@
 /** A player: it shows the newest snapshot it has, and tells the server where to go. A snapshot that comes late is of no use. */
 import { own } from '../../base/own.ts';
-import { startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import { draw } from '../../sim/randomness.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { draw, type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
 import { type GameEvent, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
 import { LENGTH } from './server.ts';

@@ -1,9 +1,6 @@
 /** The server: it alone moves the game, tick by tick, and sends every player the whole of it each time. */
 import { own } from '../../base/own.ts';
-import { startTimer } from '../../sim/define/effects.ts';
-import { reducer } from '../../sim/define/kind.ts';
-import type { Outcome } from '../../sim/protocol.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
 import { type GameEvent, type Input, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
 

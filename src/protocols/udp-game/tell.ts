@@ -1,9 +1,6 @@
 /** The sentence of the moment: which snapshot was lost or late, and how old the picture is for it. */
-
 import { count } from '../../base/words.ts';
-import { statesIn } from '../../sim/define/kind.ts';
-import type { TraceEvent } from '../../sim/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { statesIn, type TraceEvent, type World } from '../../sim/define.ts';
 import { detailOf } from './messages.ts';
 import { server } from './server.ts';
 

@@ -3,8 +3,7 @@
  * Each new event is held against two events of each process: along a process stamps only grow, so that the events
  * below a stamp are the first ones, those above it the last ones, and borders tell of all the others.
  */
-import { broken } from '../../sim/define/finding.ts';
-import type { Finding, LiveWorld, Monitor, Situation } from '../../sim/protocol.ts';
+import { broken, type Finding, type LiveWorld, type Monitor, type Situation } from '../../sim/define.ts';
 import { knownOf, noStamps, type Stamped, type Stamps, stampedIn, stampsOf, withStamp } from '../stamped-history.ts';
 import { isLess, type Vector } from './clock.ts';
 
