@@ -10,11 +10,12 @@ export { cancelTimer, invoke, respond, slewClock, startTimer, step, stepClock } 
 export { broken } from './define/finding.ts';
 export { defineFlaw, defineFlaws } from './define/flaws.ts';
 export { type InitialFields, oneOf, readFields, wholeNumber } from './define/initial.ts';
-export { type Cast, kind, reducer, stateIn, stateOf, statesIn } from './define/kind.ts';
+export { type Cast, kind, stateIn, stateOf, statesIn } from './define/kind.ts';
 export { type EventsOf, message, type WithReading } from './define/messages.ts';
 export { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, rangeOf } from './define/options.ts';
 export { allConnected, connectedBothWays } from './define/reach.ts';
 export type { FoundStep, Step, StepsOf } from './define/reader.ts';
+export { reducer } from './define/reducer.ts';
 export { type ClientState, nextServer, retryingClient } from './define/retrying-client.ts';
 export { readRuns } from './define/runs.ts';
 export { situationAt } from './define/situation-at.ts';

@@ -29,7 +29,7 @@ export interface PingState {
 
 export type PingInput = ProcessInput<OptionsOf<typeof options>>;
 
-/** At the start of a run, and again after every restart: then `stable` is what was on stable storage. */
+/** At the start of a run, and again after every restart: then the `durable` fields get their stored values back. */
 export function createState(input: PingInput): PingState {
   const { id, processes, flaws } = input;
   return {

@@ -20,7 +20,10 @@ type Taking<Named, Event> = string extends keyof Named
   ? string
   : { [Name in keyof Named]: Named[Name] extends (state: never, event: Event) => unknown ? Name : never }[keyof Named];
 
-/** What a rule may ask of a timer, or of whichever event led into a state: the clock, where the protocol reads it. */
+/**
+ * What a rule may ask of a timer, or of whichever event led into a state: the clock, where the protocol reads it.
+ * No event leads into the first state: `create` gets that reading.
+ */
 type AnyOf<Event> = [Event] extends [WithReading] ? WithReading : object;
 
 interface Transition<State, Event, Guards, Actions> {

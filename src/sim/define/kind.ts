@@ -1,12 +1,11 @@
 /** One kind of process: its chart or reducer, what of its state survives a crash, and how it is described. */
 
 import type { Result } from '../../base/result.ts';
-import type { Fact, Machine, Outcome, ProcessDescription, ProcessInput, Reducer, Snapshot } from '../protocol.ts';
+import type { Fact, Machine, ProcessDescription, Reducer, Snapshot } from '../protocol.ts';
 import type { Json, ProcessId } from '../scenario.ts';
 import type { World } from '../world.ts';
 import type { ChartOf } from './chart.ts';
 import type { InitialFields } from './initial.ts';
-import { type Create, restore } from './restore.ts';
 
 /** The state that a machine keeps. */
 export type StateOf<Of extends Machine> =
@@ -50,22 +49,6 @@ export type Kind = KindSpec<any, any>;
 
 export function kind<Of extends Machine>(spec: KindSpec<Of>): Kind {
   return spec;
-}
-
-interface ReducerSpec<State, Event extends { readonly type: string }> extends Omit<Reducer<State, Event>, 'start'> {
-  readonly create: Create<State>;
-  /** What it does first, with its stored fields restored; left out: nothing. */
-  start?(state: State, input: ProcessInput): Outcome<State>;
-}
-
-/** A process without phases, with the types of its events. */
-export function reducer<State extends object, Event extends { readonly type: string }>({
-  id,
-  create,
-  start = (state) => [state, []],
-  on,
-}: ReducerSpec<State, Event>): Reducer<State, Event> {
-  return { id, start: (input) => start(restore(create, input), input), on };
 }
 
 /** The state of a process if it is of this kind; undefined: it is of another. */
