@@ -8,7 +8,7 @@ import { contents } from './scripts/contents.ts';
 import { language } from './scripts/languages/plugin.ts';
 import { offline } from './scripts/offline.ts';
 import { contentSecurityPolicy } from './scripts/security.ts';
-import { ownActions, smaller } from './scripts/smaller.ts';
+import { smaller } from './scripts/smaller.ts';
 
 function isNoEntry(module: string): boolean {
   return !/src[\\/]app[\\/]main\.tsx|index\.html/.test(module);
@@ -45,7 +45,6 @@ export default defineConfig({
     react(),
     offline(LANGUAGE),
     contentSecurityPolicy(),
-    ownActions(),
     smaller('lab'),
   ],
   resolve: {

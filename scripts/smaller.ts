@@ -31,23 +31,3 @@ export function smaller(chunk: string): Plugin {
     },
   };
 }
-
-/** The actions that `setup` hands out, as XState writes them. The lab's charts name their own; no other file needs these. */
-const HANDED_OUT =
-  /\n +assign,\n +sendTo,\n +raise,\n +log,\n +cancel,\n +stopChild,\n +enqueueActions,\n +emit,\n +spawnChild,/;
-
-/** Leaves out what no chart of the lab uses of XState: the first load would carry it. */
-export function ownActions(): Plugin {
-  return {
-    name: 'lightcone-own-actions',
-    apply: 'build',
-    transform: {
-      filter: { id: /\/xstate\/dist\/xstate\.esm\.js$/ },
-      handler(source) {
-        if (!HANDED_OUT.test(source))
-          throw new Error('XState writes `setup` in another way now: look at scripts/smaller.ts');
-        return { code: source.replace(HANDED_OUT, ''), map: null };
-      },
-    },
-  };
-}

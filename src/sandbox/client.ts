@@ -1,6 +1,7 @@
 /** A client of an algorithm made of code: one operation at a time, asked again of the next process until it is answered. */
 
-import { action, type Effect, setup } from '../sim/actor.ts';
+import type { Effect } from '../sim/actor.ts';
+import { chart } from '../sim/define/chart.ts';
 import type { ProcessInput } from '../sim/protocol.ts';
 import type { Json, ProcessId } from '../sim/scenario.ts';
 import type { OperationInput } from '../sim/trace-event.ts';
@@ -29,7 +30,7 @@ interface ClientContext {
 }
 type Outcome = readonly [ClientContext, readonly Effect[]];
 
-function createContext({ id, processes, clients, options, stable }: ProcessInput): ClientContext {
+function createContext({ id, processes, clients, options }: ProcessInput): ClientContext {
   return {
     id,
     processes,
@@ -38,7 +39,7 @@ function createContext({ id, processes, clients, options, stable }: ProcessInput
     maxTries: options.maxTries as number,
     queue: [],
     current: null,
-    request: (stable as { readonly request: number } | undefined)?.request ?? 0,
+    request: 0,
     asked: processes[clients.indexOf(id) % processes.length] ?? '',
     tries: 0,
     redirects: 0,
@@ -102,31 +103,19 @@ function isForCurrent(context: ClientContext, event: ClientEvent): event is Extr
   return event.type === 'Reply' && context.current !== null && event.payload.id === requestId(context);
 }
 
-const chart = setup({
-  types: {} as { context: ClientContext; events: ClientEvent; input: ProcessInput },
-  delays: { requestTimeout: ({ context }) => context.requestTimeout },
+export const codeClient = chart<ClientContext, ClientEvent>(createContext)({
+  id: 'client',
+  delays: { requestTimeout: (context) => context.requestTimeout },
   guards: {
-    isAnswer: ({ context, event }) => isForCurrent(context, event) && event.payload.redirect === undefined,
-    isRedirection: ({ context, event }) =>
+    isAnswer: (context, event: ClientEvent) => isForCurrent(context, event) && event.payload.redirect === undefined,
+    isRedirection: (context, event: ClientEvent) =>
       isForCurrent(context, event) &&
       context.redirects < MOST_REDIRECTS &&
       context.processes.includes(String(event.payload.redirect)),
-    isIdle: ({ context }) => context.current === null,
-    lastTry: ({ context }) => context.tries >= context.maxTries,
+    isIdle: (context) => context.current === null,
+    lastTry: (context) => context.tries >= context.maxTries,
   },
-  actions: {
-    enqueue: action(enqueue),
-    begin: action(begin),
-    retry: action(retry),
-    giveUp: action(giveUp),
-    follow: action(follow),
-    finish: action(finish),
-  },
-});
-
-export const codeClient = chart.createMachine({
-  id: 'client',
-  context: ({ input }) => createContext(input),
+  actions: { enqueue, begin, retry, giveUp, follow, finish },
   initial: 'idle',
   states: {
     idle: { on: { ask: { target: 'waiting', actions: ['enqueue', 'begin'] } } },

@@ -8,8 +8,8 @@ import { createActor } from 'xstate';
 import type { CompiledChart } from './compiled-chart.ts';
 import type { Chart, Effect, Machine, Outcome, ProcessEvent, ProcessInput, Reducer, Snapshot } from './machine.ts';
 
-/** For `lifecycle.ts` and `define/chart.ts`: the constructors of XState, through this door. */
-export { assign, setup } from 'xstate';
+/** For `define/chart.ts`, through this door. */
+export { createMachine } from 'xstate';
 
 export type { Effect, ProcessEvent } from './machine.ts';
 

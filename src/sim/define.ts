@@ -11,7 +11,7 @@ export { broken } from './define/finding.ts';
 export { defineFlaw, defineFlaws } from './define/flaws.ts';
 export { type InitialFields, oneOf, readFields, wholeNumber } from './define/initial.ts';
 export { type Cast, kind, stateIn, stateOf, statesIn } from './define/kind.ts';
-export { type EventsOf, message, type WithReading } from './define/messages.ts';
+export { type EventsOf, message } from './define/messages.ts';
 export { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, rangeOf } from './define/options.ts';
 export { allConnected, connectedBothWays } from './define/reach.ts';
 export type { FoundStep, Step, StepsOf } from './define/reader.ts';
@@ -20,6 +20,7 @@ export { type ClientState, nextServer, retryingClient } from './define/retrying-
 export { readRuns } from './define/runs.ts';
 export { situationAt } from './define/situation-at.ts';
 export { vocabularyOf } from './define/vocabulary.ts';
+export type { WithReading } from './machine.ts';
 export { operationText } from './operation-text.ts';
 export type {
   Claim,

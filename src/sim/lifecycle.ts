@@ -1,6 +1,8 @@
 /** The life of a process and the state of a link as statecharts: what faults do to them, and what they ignore. */
-import { assign, setup, start, transition } from './actor.ts';
-import type { Machine, Snapshot } from './machine.ts';
+
+import { start, transition } from './actor.ts';
+import { chart } from './define/chart.ts';
+import type { Machine, Outcome, Snapshot } from './machine.ts';
 
 interface Held {
   /** Faults that hold it now, by index: of two overlapping pauses, crashes or cuts the later end counts. */
@@ -12,23 +14,24 @@ interface Holding {
   readonly by: number;
 }
 
-const holding = setup({
-  types: {} as { context: Held; events: Holding },
+const holding = chart<Held, Holding>(() => ({ holders: [] }));
+const heldBy = (holders: readonly number[]): Outcome<Held> => [{ holders }, []];
+
+const rules = {
   actions: {
-    holdAlone: assign({ holders: ({ event }) => [event.by] }),
-    hold: assign({ holders: ({ context, event }) => [...context.holders, event.by] }),
-    release: assign({ holders: ({ context, event }) => context.holders.filter((holder) => holder !== event.by) }),
-    forget: assign({ holders: [] }),
+    holdAlone: (_: Held, { by }: Holding) => heldBy([by]),
+    hold: ({ holders }: Held, { by }: Holding) => heldBy([...holders, by]),
+    release: ({ holders }: Held, { by }: Holding) => heldBy(holders.filter((holder) => holder !== by)),
+    forget: () => heldBy([]),
   },
   guards: {
-    lastHolder: ({ context, event }) =>
-      context.holders.length > 0 && context.holders.every((holder) => holder === event.by),
+    lastHolder: ({ holders }: Held, { by }: Holding) => holders.length > 0 && holders.every((holder) => holder === by),
   },
-});
+};
 
-export const lifeOfProcess: Machine = holding.createMachine({
+export const lifeOfProcess: Machine = holding({
   id: 'process',
-  context: { holders: [] },
+  ...rules,
   initial: 'up',
   states: {
     up: {
@@ -52,9 +55,9 @@ export const lifeOfProcess: Machine = holding.createMachine({
   },
 });
 
-export const stateOfLink: Machine = holding.createMachine({
+export const stateOfLink: Machine = holding({
   id: 'link',
-  context: { holders: [] },
+  ...rules,
   initial: 'open',
   states: {
     open: { on: { cut: { target: 'cut', actions: 'hold' } } },
@@ -67,8 +70,8 @@ export const stateOfLink: Machine = holding.createMachine({
   },
 });
 
-export const NEW_PROCESS: Snapshot = start(lifeOfProcess, undefined)[0];
-export const NEW_LINK: Snapshot = start(stateOfLink, undefined)[0];
+export const NEW_PROCESS: Snapshot = start(lifeOfProcess, {})[0];
+export const NEW_LINK: Snapshot = start(stateOfLink, {})[0];
 
 /** What becomes of a process or link when the fault with index `by` does `type` to it. */
 export function after(snapshot: Snapshot, type: Holding['type'], by: number): Snapshot {

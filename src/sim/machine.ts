@@ -63,3 +63,8 @@ export interface ClockReading {
   /** Never jumps; runs at the clock's rate. Timers run on it. */
   readonly monotonic: number;
 }
+
+/** What every event brings where the protocol `readsClock`: `EventsOf<typeof messages> & WithReading`. */
+export interface WithReading {
+  readonly reading: ClockReading;
+}

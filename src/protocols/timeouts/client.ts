@@ -72,10 +72,9 @@ function giveUp(state: Client): Next {
 
 type Asked = { readonly type: 'ask'; readonly operation: OperationInput };
 
+/** The timeout is no `after`: it runs on when a late reply changes the state. */
 export const client = chart<Client, Of<'Reply'> | Asked | { readonly type: 'timeout' }>(create)({
   id: 'client',
-  // The timeout is no `after`: it runs on when a late reply changes the state.
-  delays: {},
   guards: {
     givesUp: (state) => !state.flaws.includes('wait-for-ever'),
     hasNext: (state) => state.queue.length > 0,

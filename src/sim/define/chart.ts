@@ -2,10 +2,9 @@
  * A process with phases: an XState statechart whose delays, guards and actions are plain functions of a state and an
  * event. The compiler checks that a transition names only those that can take its event.
  */
-import { type Action, action, query, setup } from '../actor.ts';
-import type { Chart, Outcome } from '../machine.ts';
+import { type Action, action, createMachine, query } from '../actor.ts';
+import type { Chart, Outcome, WithReading } from '../machine.ts';
 import type { Micros } from '../scenario.ts';
-import type { WithReading } from './messages.ts';
 import { type Create, restore } from './restore.ts';
 
 /** `state` is there for the compiler alone. */
@@ -48,7 +47,7 @@ interface ChartSpec<State, Event extends Typed, Delay extends string, Guards, Ac
   extends StateNode<State, Event, NoInfer<Delay>, NoInfer<Guards>, NoInfer<Actions>> {
   readonly id: string;
   /** By the clock of the process. */
-  readonly delays: Readonly<Record<Delay, (state: State, event: AnyOf<Event>) => Micros>>;
+  readonly delays?: Readonly<Record<Delay, (state: State, event: AnyOf<Event>) => Micros>>;
   readonly guards: Guards;
   readonly actions: Actions;
 }
@@ -61,10 +60,10 @@ export function chart<State extends object, Event extends Typed>(create: Create<
     actions,
     ...root
   }: ChartSpec<State, Event, Delay, Guards, Actions>): ChartOf<State> => {
-    const named = { delays: each(delays, query), guards: each(guards, query), actions: each(actions, action) };
+    const named = { delays: each(delays ?? {}, query), guards: each(guards, query), actions: each(actions, action) };
     const context = ({ input }: { readonly input: never }) => restore(create, input);
     // Checked above, more closely than XState's own types can.
-    return setup(named as never).createMachine({ ...root, context } as never) as never;
+    return createMachine({ ...root, context } as never, named as never) as never;
   };
 }
 

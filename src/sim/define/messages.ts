@@ -39,11 +39,6 @@ export type EventsOf<Messages extends MessageSpecs> = {
   };
 }[keyof Messages & string];
 
-/** What every event brings where the protocol `readsClock`: `EventsOf<typeof messages> & WithReading`. */
-export interface WithReading {
-  readonly reading: ClockReading;
-}
-
 /** `send` that knows what each message carries. */
 export type Send<Messages extends MessageSpecs> = <Type extends keyof Messages & string>(
   to: ProcessId,
