@@ -104,15 +104,15 @@ export const client = chart<Client, Of<'Reply'> | Asked | { readonly type: 'time
       },
     },
     suspecting: {
-      initial: 'idle',
+      initial: 'timed out',
       states: {
-        idle: {
-          always: { guard: 'hasNext', target: 'waiting', actions: 'begin' },
+        'timed out': {
+          always: { guard: 'hasNext', target: 'probing', actions: 'begin' },
           on: { Reply: { target: '#client.trusting', actions: 'trust' } },
         },
-        waiting: {
+        probing: {
           on: {
-            timeout: { guard: 'givesUp', target: 'idle', actions: 'giveUp' },
+            timeout: { guard: 'givesUp', target: 'timed out', actions: 'giveUp' },
             Reply: [
               { guard: 'isAnswer', target: '#client.trusting', actions: ['finish', 'trust'] },
               { target: '#client.trusting.waiting', actions: 'trust' },
