@@ -23,7 +23,8 @@ export function clustersOf(operations: readonly CheckedOperation[]): Clusters | 
   const seen = new Set(observers.map(seenBy));
   const makers = new Map<State, Change>([[null, null]]);
   const links = new Links();
-  const open = [...seen].filter((value) => typeof value === 'string').sort();
+  const open = [...seen].filter((value) => typeof value === 'string');
+  if (origins.hasAppends) open.sort();
   // A register holds texts.
   if (open.length + Number(seen.has(null)) < seen.size) return { kind: 'contradiction' };
   const swaps = new Set(observers.filter(({ op }) => op === 'cas'));

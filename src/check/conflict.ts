@@ -2,7 +2,7 @@
 import { present } from '../base/assert.ts';
 import { type CheckedOperation, isKnown, precedes } from './history.ts';
 import { KeyCheck } from './key-check.ts';
-import { hadSaid, keyText, says, valueText } from './operation-clauses.ts';
+import { apartFrom, hadSaid, keyText, says, valueText } from './operation-clauses.ts';
 import { Origins } from './origins.ts';
 import { effectOn, explains, onlyObserves } from './register.ts';
 
@@ -33,10 +33,12 @@ export function conflictOf(operations: readonly CheckedOperation[], stuck: numbe
       operations: [culprit.index],
       message: `${says(culprit)}, which no order of the operations on ${keyText(culprit)} explains.`,
     };
-  const when = precedes(partner, culprit) ? `${hadSaid(partner)} before` : `at the same time ${says(partner)}`;
+  const one = { ...culprit, result: apartFrom(culprit.result, partner.result) };
+  const other = { ...partner, result: apartFrom(partner.result, culprit.result) };
+  const when = precedes(partner, culprit) ? `${hadSaid(other)} before` : `at the same time ${says(other)}`;
   return {
     operations: [partner.index, culprit.index],
-    message: `${says(culprit)} though ${when}${heldText(partner)}: no order of the operations on ${keyText(culprit)} explains both.`,
+    message: `${says(one)} though ${when}${heldText(partner)}: no order of the operations on ${keyText(culprit)} explains both.`,
   };
 }
 
@@ -57,11 +59,12 @@ function partnerOf(until: readonly CheckedOperation[], culprit: CheckedOperation
     .filter((operation) => !precedes(operation, culprit))
     .sort((a, b) => a.return - b.return || a.index - b.index);
   const asIfPending = until.length > MOST_CALLS ? [] : withLaterPending(until, culprit);
-  const tried = [...earlier, ...beside].filter(({ index }) =>
-    asIfPending.some((operation) => operation.index === index && isKnown(operation)),
-  );
+  const answered = new Set(asIfPending.filter(isKnown));
+  const tried = [...earlier, ...beside].filter((operation) => answered.has(operation)).slice(0, MOST_TRIED);
+  // What stays without all of their answers stays without any one.
+  const mayHelp = tried.length > 0 && holds(tried.reduce(without, asIfPending));
   return (
-    tried.slice(0, MOST_TRIED).find((operation) => holds(without(asIfPending, operation))) ??
+    tried.find((operation) => mayHelp && holds(without(asIfPending, operation))) ??
     earlier.find((operation) => contradicts(operation, culprit)) ??
     beside.find((operation) => contradicts(operation, culprit))
   );
@@ -72,7 +75,7 @@ function withLaterPending(until: readonly CheckedOperation[], culprit: CheckedOp
   const open = until
     .filter((operation) => operation.return > culprit.return && isKnown(operation))
     .reduce(without, until);
-  return violated(open) ? open : until;
+  return open === until || violated(open) ? open : until;
 }
 
 /** The same operations with one of them without its answer. */

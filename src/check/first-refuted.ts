@@ -1,6 +1,6 @@
 /** Of a key whose operations no order explains: the first answer that none explains, and the longest order before it. */
 import { present } from '../base/assert.ts';
-import { type CheckedOperation, isKnown } from './history.ts';
+import { type CheckedOperation, isKnown, precedes } from './history.ts';
 import { effectOn, explains, onlyObserves, type State } from './register.ts';
 import { orderByZones } from './zones.ts';
 
@@ -13,7 +13,7 @@ export interface Refuted {
 
 /** Asks the same question of ever closer beginnings of the history: a later answer never makes a refuted one good. */
 export function firstRefuted(operations: readonly CheckedOperation[]): Refuted {
-  const answers = operations.filter(isKnown).sort((a, b) => a.return - b.return || a.index - b.index);
+  const answers = operations.filter(isKnown).sort(byAnswer);
   let low = 0;
   let high = answers.length - 1;
   while (low < high) {
@@ -33,32 +33,31 @@ function until(
   answers: readonly CheckedOperation[],
   last: number,
 ): readonly CheckedOperation[] {
-  const given = new Set(answers.slice(0, last + 1));
-  const now = answers[last]?.return ?? Number.NEGATIVE_INFINITY;
-  return operations.flatMap((operation): readonly CheckedOperation[] => {
-    if (given.has(operation)) return [operation];
-    if (operation.invoke > now || onlyObserves(operation, operation.result)) return [];
-    return [{ ...operation, return: Number.POSITIVE_INFINITY, result: null }];
-  });
+  const latest = answers[last];
+  if (latest === undefined) return [];
+  const isGiven = (operation: CheckedOperation) => byAnswer(operation, latest) <= 0;
+  return operations
+    .filter((one) => isGiven(one) || (one.invoke <= latest.return && !onlyObserves(one, one.result)))
+    .map((one) => (isGiven(one) ? one : { ...one, return: Number.POSITIVE_INFINITY, result: null }));
+}
+
+function byAnswer(a: CheckedOperation, b: CheckedOperation): number {
+  return a.return - b.return || a.index - b.index;
 }
 
 /** Operations under way when the culprit was answered follow as long as the register explains them. */
-function prolonged(
+export function prolonged(
   order: readonly CheckedOperation[],
   operations: readonly CheckedOperation[],
   culprit: CheckedOperation,
 ): readonly CheckedOperation[] {
   const placed = new Set(order.map(({ index }) => index));
   let state = order.reduce<State>(effectOn, null);
+  const now = order.reduce((latest, { invoke }) => Math.max(latest, invoke), Number.NEGATIVE_INFINITY);
   const more = operations.filter((operation) => {
-    if (
-      placed.has(operation.index) ||
-      operation === culprit ||
-      !isKnown(operation) ||
-      operation.invoke > culprit.return
-    )
+    if (placed.has(operation.index) || operation === culprit || !isKnown(operation) || precedes(culprit, operation))
       return false;
-    if (!explains(state, operation, operation.result)) return false;
+    if (operation.return < now || !explains(state, operation, operation.result)) return false;
     state = effectOn(state, operation);
     return true;
   });

@@ -21,18 +21,24 @@ export function isKnown(operation: CheckedOperation): boolean {
 
 /** In order of invocation. `fail` did not happen; a read without an answer tells nothing and changes nothing. */
 export function operationsToCheck(operations: readonly Operation[]): CheckedOperation[] {
-  return operations
-    .flatMap((operation, index): CheckedOperation[] => {
-      const { client, op, key, value, expected, invoke, result, status } = operation;
-      if (status === 'fail') return [];
-      const known = status === 'ok' && operation.return !== null;
-      if (!known && op === 'read') return [];
-      const end = known ? (operation.return ?? 0) : Number.POSITIVE_INFINITY;
-      const bare = { op, key, index, client, invoke, return: end, result: known ? result : null };
-      const valued = value === undefined ? bare : { ...bare, value };
-      return [expected === undefined ? valued : { ...valued, expected }];
-    })
-    .sort((a, b) => a.invoke - b.invoke || a.index - b.index);
+  const checked: CheckedOperation[] = [];
+  operations.forEach(({ client, op, key, value = '', expected = null, invoke, return: end, result, status }, index) => {
+    const known = status === 'ok' && end !== null;
+    // All of one shape: that makes every checker several times as fast.
+    if (status !== 'fail' && (known || op !== 'read'))
+      checked.push({
+        client,
+        op,
+        key,
+        value,
+        expected,
+        invoke,
+        index,
+        return: known ? end : Number.POSITIVE_INFINITY,
+        result: known ? result : null,
+      });
+  });
+  return checked.sort((a, b) => a.invoke - b.invoke);
 }
 
 /** By key, keys in order of their first invocation; each part keeps the order of `operations`. */

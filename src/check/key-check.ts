@@ -1,12 +1,12 @@
 /** Linearizability of one key: by what values tell where they tell enough, by a search where not. */
 import { present } from '../base/assert.ts';
-import { firstRefuted, type Refuted } from './first-refuted.ts';
+import { firstRefuted, prolonged, type Refuted } from './first-refuted.ts';
 import type { CheckedOperation } from './history.ts';
 import { Linearization, type Outcome } from './linearize.ts';
 import { orderByZones } from './zones.ts';
 
-/** Steps of the search that shows how far an order gets, once it is clear that there is none. */
-const STEPS_TO_SHOW = 20_000;
+/** Up to so many operations, and within so many steps, every order is tried for the picture of a violation. */
+const [FEW, STEPS_TO_SHOW] = [100, 5_000];
 
 export class KeyCheck {
   readonly operations: readonly CheckedOperation[];
@@ -46,16 +46,17 @@ export class KeyCheck {
 
   /** Only where it is violated: the answer that nothing explains, and the longest order without it. */
   refuted(): Refuted {
-    if (this.search === undefined) return firstRefuted(this.operations);
-    const shown = new Linearization(this.operations);
-    shown.advance(STEPS_TO_SHOW);
-    const { stuck, longest } = shown.stuck < 0 ? this.search : shown;
-    return { stuck, longest: longest.map((place) => this.operation(place)) };
+    const shown = this.operations.length > FEW ? undefined : new Linearization(this.operations, { looksAhead: false });
+    const search = shown?.advance(STEPS_TO_SHOW) === 'violated' ? shown : this.search;
+    if (search === undefined) return firstRefuted(this.operations);
+    const { stuck, longest } = search;
+    const order = longest.map((place) => this.operation(place));
+    return { stuck, longest: prolonged(order, this.operations, this.operation(stuck)) };
   }
 
   private askZones(): void {
     const verdict = orderByZones(this.operations);
-    if (verdict.kind === 'unclear') this.search = new Linearization(this.operations, { looksAhead: true });
+    if (verdict.kind === 'unclear') this.search = new Linearization(this.operations);
     else this.outcome = verdict.kind;
     if (verdict.kind === 'holds') this.order = verdict.order;
   }

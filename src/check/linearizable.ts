@@ -98,9 +98,7 @@ function pointsOf(order: readonly CheckedOperation[]): Point[] {
 
 /** One order of all keys by the moments at which operations take effect. */
 function merged(parts: readonly (readonly Point[])[]): Point[] {
-  return parts
-    .flat()
-    .map((point, place) => ({ point, place }))
-    .sort((a, b) => a.point.at - b.point.at || a.place - b.place)
-    .map(({ point }) => point);
+  const points: Point[] = [];
+  for (const part of parts) for (const point of part) points.push(point);
+  return points.sort((a, b) => a.at - b.at);
 }

@@ -4,8 +4,9 @@
  * can stop it, show how far it is, or set a limit in steps.
  */
 import { present } from '../base/assert.ts';
+import { Configurations } from './configurations.ts';
 import { type CheckedOperation, isKnown } from './history.ts';
-import { effectOn, explains, type State } from './register.ts';
+import { effectOn, explains, onlyObserves, type State } from './register.ts';
 import { Roster } from './roster.ts';
 import { Sights } from './sights.ts';
 
@@ -16,6 +17,7 @@ interface Placed {
   /** The place among the candidates from which the search goes on when this one is taken back; −1: there is no other way. */
   readonly resume: number;
   readonly afterUnknown: boolean;
+  readonly earlier: Placed | undefined;
 }
 
 export type Outcome = 'holds' | 'violated';
@@ -25,18 +27,17 @@ export class Linearization {
   outcome: Outcome | undefined;
   /** Candidates tried so far. */
   steps = 0;
-  /** The longest order found of operations that no candidate could prolong: indices into `operations`. */
-  longest: readonly number[] = [];
-  /** Where no order gets past an operation's return: that operation, as an index into `operations`; −1: none yet. */
+  /** The answer that no order has got past so far, as an index into `operations`; −1: none yet. */
   stuck = -1;
   private readonly roster: Roster;
   private readonly sights: Sights;
   private readonly looksAhead: boolean;
-  /** By read: the writes that can have begun what it returned. */
-  private readonly beginnings = new Map<number, readonly number[]>();
-  private readonly order: Placed[] = [];
-  private readonly seen = new Set<string>();
-  private readonly states = new Map<State, number>();
+  private readonly seen: Configurations;
+  /** The end of the order that is being tried, and of one that got as far as `stuck`. */
+  private last: Placed | undefined;
+  private furthest: Placed | undefined;
+  /** Known operations that `furthest` leaves without a place. */
+  private leftThen = 0;
   private state: State = null;
   private afterUnknown = false;
   private covered = -1;
@@ -44,10 +45,11 @@ export class Linearization {
   private resume = 0;
   private entering = true;
 
-  /** `looksAhead`: leaves ways early that the next read refutes, which is fast, but `longest` and `stuck` tell less. */
-  constructor(operations: readonly CheckedOperation[], { looksAhead = false } = {}) {
-    this.operations = operations;
+  /** `looksAhead`: leaves ways early that the next answer refutes; `longest` may then lack operations beside `stuck`. */
+  constructor(operations: readonly CheckedOperation[], { looksAhead = true } = {}) {
     this.looksAhead = looksAhead;
+    this.operations = operations;
+    this.seen = new Configurations(operations);
     this.roster = new Roster(operations);
     this.sights = new Sights(operations);
     if (this.roster.left === 0) this.outcome = 'holds';
@@ -60,7 +62,12 @@ export class Linearization {
 
   /** Indices into `operations`, in the order found; only where it holds. */
   get witness(): readonly number[] {
-    return this.order.map(({ place }) => place);
+    return placesUpTo(this.last);
+  }
+
+  /** Indices into `operations`: an order that explains every read and cas answered before `stuck`. */
+  get longest(): readonly number[] {
+    return placesUpTo(this.furthest);
   }
 
   /** Tries at most `steps` candidates more; undefined: not decided yet. */
@@ -72,19 +79,37 @@ export class Linearization {
 
   private move(): void {
     this.steps += 1;
-    const { places, blocking } = this.roster.candidates();
+    const places = this.roster.candidates(false);
     if (this.entering) {
       this.entering = false;
       const forced = places.find((place) => this.changesNothing(place));
       if (forced !== undefined) return this.place(forced, -1);
-      this.covered = this.firstCovered(places);
-      if (this.wasHere()) return this.takeBack(blocking);
-    } else this.covered = this.firstCovered(places);
+      if (this.wasHere()) return this.takeBack();
+    }
+    this.covered = this.afterUnknown ? -1 : this.firstCovered(places);
     for (let at = this.resume; at < places.length; at += 1) {
       const place = present(places[at], 'candidate');
       if (this.fits(place)) return this.place(place, at + 1);
     }
-    this.takeBack(blocking);
+    const all = this.roster.candidates(true);
+    const isNeeded = all.length > places.length ? this.needsOf(all) : undefined;
+    for (let at = Math.max(this.resume, places.length); at < all.length; at += 1) {
+      const place = present(all[at], 'candidate');
+      if (isNeeded?.(effectOn(this.state, this.operation(place))) && this.fits(place)) return this.place(place, at + 1);
+    }
+    this.note();
+    this.takeBack();
+  }
+
+  /** States that one of these candidates has a use for: an operation of unknown outcome can always wait until then. */
+  private needsOf(places: readonly number[]): (state: State) => boolean {
+    const wanted = new Set<unknown>();
+    for (const place of places) {
+      const { op, expected = null, result } = this.operation(place);
+      if (op === 'append' || (op === 'cas' && result === false)) return () => true;
+      if (op !== 'write') wanted.add(op === 'cas' ? expected : result);
+    }
+    return (state) => wanted.has(state);
   }
 
   /**
@@ -124,40 +149,24 @@ export class Linearization {
     if (operation.op === 'append' && this.looksAhead && this.leadsAstray(operation)) return false;
     if (isKnown(operation)) return explains(this.state, operation, operation.result);
     const state = effectOn(this.state, operation);
-    return (
-      state !== this.state &&
-      !this.sights.isDead(state) &&
-      this.sights.mayLeadTo(state) &&
-      !this.roster.hasFreeTwin(place)
-    );
+    return state !== this.state && !this.sights.isDead(state) && !this.roster.hasFreeTwin(place);
   }
 
-  /** Whether the next read can no longer be explained after `append`: no write is left that could begin its value anew. */
+  /** Whether the next answer can no longer be explained after `append`: no write is left that could begin its value anew. */
   private leadsAstray(append: CheckedOperation): boolean {
-    const next = this.roster.nextRead();
-    if (next < 0) return false;
-    const { result } = this.operation(next);
-    if (typeof result !== 'string') return true;
-    if (result.startsWith(effectOn(this.state, append) ?? '')) return false;
-    return !this.beginningsOf(next, result).some((place) => !this.roster.isTaken(place));
-  }
-
-  private beginningsOf(read: number, result: string): readonly number[] {
-    const known = this.beginnings.get(read);
-    if (known !== undefined) return known;
-    const until = this.operation(read).return;
-    const found = this.operations.flatMap(({ op, value = '', invoke }, place) =>
-      (op === 'write' || op === 'cas') && invoke <= until && result.startsWith(value) ? [place] : [],
-    );
-    this.beginnings.set(read, found);
-    return found;
+    const next = this.operations[this.roster.nextObserver()];
+    if (next === undefined || (next.op === 'cas' && onlyObserves(next, next.result))) return false;
+    const seen = next.op === 'cas' ? next.expected : next.result;
+    if (typeof seen !== 'string') return true;
+    return !seen.startsWith(effectOn(this.state, append) ?? '') && !this.roster.mayBegin(seen, next.return);
   }
 
   private place(place: number, resume: number): void {
     const operation = this.operation(place);
-    this.order.push({ place, before: this.state, resume, afterUnknown: this.afterUnknown });
+    this.last = { place, before: this.state, resume, afterUnknown: this.afterUnknown, earlier: this.last };
+    this.seen.toggle(place);
     this.roster.take(place);
-    this.sights.take(operation);
+    this.sights.take(place);
     this.state = effectOn(this.state, operation);
     this.afterUnknown = !isKnown(operation);
     this.resume = 0;
@@ -166,16 +175,17 @@ export class Linearization {
   }
 
   /** Back to the last configuration where something else can be tried. */
-  private takeBack(blocking: number): void {
-    this.note(blocking);
+  private takeBack(): void {
     for (;;) {
-      const last = this.order.pop();
+      const { last } = this;
       if (last === undefined) {
         this.outcome = 'violated';
         return;
       }
       this.roster.putBack(last.place);
-      this.sights.putBack(this.operation(last.place));
+      this.sights.putBack(last.place);
+      this.seen.toggle(last.place);
+      this.last = last.earlier;
       this.state = last.before;
       this.afterUnknown = last.afterUnknown;
       if (last.resume < 0) continue;
@@ -184,26 +194,29 @@ export class Linearization {
     }
   }
 
-  private note(blocking: number): void {
-    if (this.order.length > this.longest.length) this.longest = this.witness;
-    if (this.stuck < 0 || this.operation(blocking).return > this.operation(this.stuck).return) this.stuck = blocking;
+  /** Writes and appends fit anywhere: an order gets as far as the first read or cas that it leaves out. */
+  private note(): void {
+    const next = this.roster.nextObserver();
+    if (next < 0) return;
+    const ahead = this.stuck < 0 ? 1 : this.operation(next).return - this.operation(this.stuck).return;
+    if ((ahead || next - this.stuck || this.leftThen - this.left) <= 0) return;
+    this.stuck = next;
+    this.furthest = this.last;
+    this.leftThen = this.left;
   }
 
   /** Whether the search has been in this configuration before; it is remembered from now on. */
   private wasHere(): boolean {
-    const key = `${this.roster.key()}|${this.sights.isDead(this.state) ? '' : this.numberOf(this.state)}${this.afterUnknown ? '?' : ''}`;
-    if (this.seen.has(key)) return true;
-    this.seen.add(key);
-    return false;
-  }
-
-  private numberOf(state: State): number {
-    const number = this.states.get(state) ?? this.states.size;
-    this.states.set(state, number);
-    return number;
+    return this.seen.revisits(2 * this.sights.numberOf(this.state) + Number(this.afterUnknown));
   }
 
   private operation(place: number): CheckedOperation {
     return present(this.operations[place], 'operation');
   }
+}
+
+function placesUpTo(last: Placed | undefined): readonly number[] {
+  const places: number[] = [];
+  for (let placed = last; placed !== undefined; placed = placed.earlier) places.push(placed.place);
+  return places.reverse();
 }

@@ -65,6 +65,17 @@ export function valueText(value: Json): string {
     : `${text.slice(0, LONGEST_VALUE / 2)}…${text.slice(-LONGEST_VALUE / 2 + 1)}`;
 }
 
+/** Characters kept of what two long values have in common, before they differ. */
+const CONTEXT = 4;
+
+/** A long result from where it differs from `other`: shortened in the usual way, both might look the same. */
+export function apartFrom(result: Json, other: Json): Json {
+  if (typeof result !== 'string' || typeof other !== 'string' || result.length <= LONGEST_VALUE) return result;
+  let same = 0;
+  while (same < result.length && result[same] === other[same]) same += 1;
+  return same < LONGEST_VALUE / 2 ? result : `…${result.slice(same - CONTEXT)}`;
+}
+
 function stateText(state: State): string {
   return state === null ? 'nothing' : valueText(state);
 }

@@ -41,10 +41,19 @@ export class Origins {
     this.appendedLengths = [...new Set([...this.appended.keys()].map(({ length }) => length))];
   }
 
+  get hasAppends(): boolean {
+    return this.appended.size > 0;
+  }
+
   of(value: string): Origin {
     // An empty text leaves no trace in what it is appended to.
     if (this.written.has('') || this.appended.has('') || this.appendedLengths.length > MOST_LENGTHS) return 'unclear';
     if (value === '') return 'none';
+    if (!this.hasAppends) {
+      const maker = this.written.get(value);
+      if (maker === undefined) return 'none';
+      return maker === null ? 'unclear' : { maker, start: maker, appended: [] };
+    }
     this.read(value);
     const ways = this.ways[value.length];
     return ways === 0 ? 'none' : ways === 1 ? this.trace(value.length) : 'unclear';
@@ -70,7 +79,7 @@ export class Origins {
     };
     if (this.writtenLengths.has(end)) take(this.written.get(this.value.slice(0, end)), 1);
     for (const length of this.appendedLengths) {
-      const before = this.ways[end - length] ?? 0;
+      const before = length > end ? 0 : (this.ways[end - length] ?? 0);
       if (before > 0) take(this.appended.get(this.value.slice(end - length, end)), before);
     }
     this.ways.push(Math.min(ways, 2));

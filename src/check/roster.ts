@@ -1,13 +1,6 @@
 /** Which operations of a search have their place already, and which may come next: linked lists that undo in reverse order. */
 import { type CheckedOperation, isKnown, precedes } from './history.ts';
 
-export interface Candidates {
-  /** Known operations first, each kind in order of invocation. */
-  readonly places: readonly number[];
-  /** The operation without a place that returned first: nothing invoked later may come before it. */
-  readonly blocking: number;
-}
-
 export class Roster {
   /** Known operations without a place. */
   left: number;
@@ -38,43 +31,48 @@ export class Roster {
     this.twin = earlierTwins(operations);
   }
 
-  candidates(): Candidates {
+  /** Those that may come next: known operations, then if asked for the others, each kind in order of invocation. */
+  candidates(withUnknown: boolean): readonly number[] {
     const { operations, known, unknown } = this;
     const places: number[] = [];
-    let blocking = -1;
     let first = Number.POSITIVE_INFINITY;
     for (let place = known.first; place >= 0; place = known.after(place)) {
       const operation = operations[place] as CheckedOperation; // chains hold places of operations
       if (operation.invoke > first) break;
-      if (operation.return < first) {
-        first = operation.return;
-        blocking = place;
-      }
+      first = Math.min(first, operation.return);
       if (this.mayFollow(place)) places.push(place);
     }
+    if (!withUnknown) return places;
     for (let place = unknown.first; place >= 0; place = unknown.after(place)) {
       if ((operations[place] as CheckedOperation).invoke > first) break;
       if (this.mayFollow(place)) places.push(place);
     }
-    return { places, blocking };
+    return places;
   }
 
-  /** The read without a place that returned first; −1: none. */
-  nextRead(): number {
+  /** The read or cas without a place that returned first; −1: none. */
+  nextObserver(): number {
     let next = -1;
     let first = Number.POSITIVE_INFINITY;
     for (let place = this.known.first; place >= 0; place = this.known.after(place)) {
       const operation = this.operations[place] as CheckedOperation; // chains hold places of operations
       if (operation.invoke > first) break;
-      if (operation.op !== 'read' || operation.return >= first) continue;
+      if (operation.op === 'write' || operation.op === 'append' || operation.return >= first) continue;
       first = operation.return;
       next = place;
     }
     return next;
   }
 
-  isTaken(place: number): boolean {
-    return this.taken[place] === 1;
+  /** Whether a write or cas without a place, invoked by `until`, puts in the beginning of `text`. */
+  mayBegin(text: string, until: number): boolean {
+    for (const chain of [this.known, this.unknown])
+      for (let place = chain.first; place >= 0; place = chain.after(place)) {
+        const { op, value = '', invoke, result } = this.operations[place] as CheckedOperation; // chains hold places of operations
+        if (invoke > until) break;
+        if ((op === 'write' || (op === 'cas' && result !== false)) && text.startsWith(value)) return true;
+      }
+    return false;
   }
 
   take(place: number): void {
@@ -100,11 +98,6 @@ export class Roster {
     return twin >= 0 && this.taken[twin] === 0;
   }
 
-  /** The same for the same set of operations with a place, and for no other. */
-  key(): string {
-    return `${this.known.key(this.taken)}|${this.unknown.key(this.taken)}`;
-  }
-
   private mayFollow(place: number): boolean {
     const before = this.before[place] as number;
     return before < 0 || this.taken[before] === 1;
@@ -116,11 +109,7 @@ class Chain {
   readonly members: readonly number[];
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
-  /** Members removed now. */
-  private removed = 0;
   private readonly head: number;
-  /** For each member its position in `members`. */
-  private readonly position: Int32Array;
 
   /** `size` is above every member. */
   constructor(members: readonly number[], size: number) {
@@ -128,14 +117,12 @@ class Chain {
     this.head = size;
     this.next = new Int32Array(size + 1).fill(-1);
     this.previous = new Int32Array(size + 1).fill(-1);
-    this.position = new Int32Array(size);
     let last = size;
-    members.forEach((member, position) => {
-      this.position[member] = position;
+    for (const member of members) {
       this.next[last] = member;
       this.previous[member] = last;
       last = member;
-    });
+    }
   }
 
   /** −1: empty. */
@@ -152,36 +139,12 @@ class Chain {
     const next = this.next[member] as number;
     this.next[previous] = next;
     if (next >= 0) this.previous[next] = previous;
-    this.removed += 1;
   }
 
   restore(member: number): void {
     this.next[this.previous[member] as number] = member;
     const next = this.next[member] as number;
     if (next >= 0) this.previous[next] = member;
-    this.removed -= 1;
-  }
-
-  /** How many members are gone without a gap, then the gaps: short, because operations that overlap lie close together. */
-  key(taken: Uint8Array): string {
-    const start = this.first < 0 ? this.members.length : (this.position[this.first] as number);
-    let open = this.removed - start;
-    let key = String(start);
-    let bits = 0;
-    let width = 0;
-    for (let position = start; open > 0; position += 1) {
-      if (taken[this.members[position] as number] === 1) {
-        bits |= 1 << width;
-        open -= 1;
-      }
-      width += 1;
-      if (width === 15 || open === 0) {
-        key += `.${bits}`;
-        bits = 0;
-        width = 0;
-      }
-    }
-    return key;
   }
 }
 

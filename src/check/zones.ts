@@ -40,7 +40,9 @@ function isRefused(operation: CheckedOperation): boolean {
 function arranged({ clusters }: Extract<Clusters, { kind: 'clusters' }>): readonly CheckedOperation[] {
   const [empty = [], ...others] = clusters;
   const zones = others.map(zoneOf).sort((a, b) => a.from - b.from || Number(a.isForward) - Number(b.isForward));
-  return [empty, ...zones.map(({ cluster }) => cluster)].flat();
+  const order = [...empty];
+  for (const { cluster } of zones) for (const operation of cluster) order.push(operation);
+  return order;
 }
 
 function zoneOf(cluster: readonly CheckedOperation[]): Zone {
@@ -80,18 +82,23 @@ function withRefused(
 ): readonly CheckedOperation[] {
   const from = momentsOf(order);
   const states = statesOf(order);
-  const placed: CheckedOperation[][] = from.map(() => []);
+  const placed = from.map((): CheckedOperation[] | undefined => undefined);
   const isInTime = (operation: CheckedOperation, place: number) =>
     (from[place] ?? Number.POSITIVE_INFINITY) <= operation.return;
   for (const operation of refused) {
     let place = lastBefore(from, operation.invoke);
     while (isInTime(operation, place) && !explains(states[place] ?? null, operation, operation.result)) place += 1;
-    if (isInTime(operation, place)) placed[place]?.push(operation);
+    if (!isInTime(operation, place)) continue;
+    placed[place] ??= [];
+    placed[place]?.push(operation);
   }
-  return placed.flatMap((operations, place) => {
-    const change = order[place - 1];
-    return change === undefined ? operations : [change, ...operations];
+  const whole: CheckedOperation[] = [];
+  placed.forEach((operations, place) => {
+    if (operations !== undefined) for (const operation of operations) whole.push(operation);
+    const next = order[place];
+    if (next !== undefined) whole.push(next);
   });
+  return whole;
 }
 
 /** From when on the register may hold what it holds after so many operations. */

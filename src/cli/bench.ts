@@ -10,7 +10,14 @@ import { lightCone } from '../sim/causality.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { advance, amend, runToEnd, type Simulation, worldAt } from '../sim/simulation.ts';
 import type { Operation } from '../sim/trace-event.ts';
-import { busyHistory, crowdedHistory, withLostAppend, withReadFromNowhere, withStaleRead } from './busy-history.ts';
+import {
+  busyHistory,
+  crowdedHistory,
+  registerHistory,
+  withLostAppend,
+  withReadFromNowhere,
+  withStaleRead,
+} from './busy-history.ts';
 import type { Loaded } from './load.ts';
 import { measure, median, quantile, round, timed } from './measure.ts';
 
@@ -59,6 +66,9 @@ const crowd = crowdedHistory(2_000, 50, 10);
 say('linearizable, 2000 gets and appends of 50 clients, 10 keys, ms', checkTime(crowd), '≤ 900');
 say('the same where one get misses an append, ms', checkTime(withLostAppend(crowd)), '≤ 130');
 say('the same where one get returns what nobody wrote, ms', checkTime(withReadFromNowhere(crowd)), '≤ 130');
+const register = registerHistory(2_000, 10, 5);
+say('linearizable, 2000 operations on a register with 5 values, ms', checkTime(register), '≤ 100');
+say('the same where one read returns what nobody wrote, ms', checkTime(withReadFromNowhere(register)), '≤ 1000');
 for (const [count, aim] of [
   [20_000, '≤ 500'],
   [100_000, '≤ 2500'],

@@ -18,6 +18,23 @@ export function busyHistory(count: number, clients: number, keys: number, lostPe
   return answered(plans.flat(), count);
 }
 
+/** One register and five values that come again and again, as in Jepsen's test of etcd: values tell nothing of the order. */
+export function registerHistory(count: number, clients: number, lostPermille: number): readonly Operation[] {
+  const plans = Array.from({ length: clients }, (_, client) =>
+    plansOf(client, Math.ceil(count / clients), 1, lostPermille),
+  );
+  const few = (text: string) => String(Math.floor(draw(1, `register/${text}`) * 5));
+  const withFew = ({ value, expected, ...operation }: Operation): Operation => ({
+    ...operation,
+    ...(value === undefined ? {} : { value: few(value) }),
+    ...(typeof expected === 'string' ? { expected: few(expected) } : {}),
+  });
+  return answered(
+    plans.flat().map((plan) => ({ ...plan, operation: withFew(plan.operation) })),
+    count,
+  );
+}
+
 /**
  * Many clients that read, append and now and then write, as in the tests of Porcupine: three operations in ten take up
  * to 100 times as long as the others, so that dozens overlap.

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { LinearizableCheck } from '../../src/check/linearizable.ts';
 import { effectOn, explains, type State } from '../../src/check/register.ts';
 import type { HistoryVerdict } from '../../src/check/verdict.ts';
-import { crowdedHistory } from '../../src/cli/busy-history.ts';
+import { crowdedHistory, registerHistory, withLostAppend, withReadFromNowhere } from '../../src/cli/busy-history.ts';
 import type { Operation } from '../../src/sim/trace-event.ts';
 import { realTime, someOrderExplains } from '../support/brute-force.ts';
 import { historyArbitrary } from '../support/history-arbitrary.ts';
@@ -59,6 +59,24 @@ describe('the search', () => {
     expect(new LinearizableCheck(spoilt).advance(100_000)?.verdict).toBe('violated');
   });
 
+  it('names the read that does not fit and orders all before it, however long the search', () => {
+    const history = withReadFromNowhere(registerHistory(2_000, 10, 0));
+    const culprit = history.findIndex(({ result }) => result === 'x - - y');
+    const verdict = check(history);
+    expect(verdict).toMatchObject({ conflict: [culprit] });
+    expect(verdict?.verdict === 'violated' && verdict.longest[0]?.length).toBeGreaterThan(culprit - 10);
+  });
+
+  it('does not try every subset of the operations without an answer', () => {
+    expect(check(withReadFromNowhere(registerHistory(400, 5, 200)))?.verdict).toBe('violated');
+  });
+
+  it('shows two long values where they differ', () => {
+    const { message = '' } = check(withLostAppend(crowdedHistory(2_000, 50, 10))) ?? {};
+    const [, later, earlier] = /=(.*) though .*=(.*) before/.exec(message) ?? [];
+    expect(later).not.toBe(earlier);
+  });
+
   it('is the same in slices', () => {
     fc.assert(
       fc.property(historyArbitrary({ most: 12 }), fc.integer({ min: 1, max: 5 }), (operations, slice) => {
@@ -76,6 +94,8 @@ describe('the search', () => {
       fc.property(historyArbitrary({ most: 12 }), (operations) => {
         const verdict = check(operations);
         if (verdict?.verdict !== 'violated') return;
+        for (const { operation, at } of verdict.longest.flat())
+          expect(at).toBeLessThanOrEqual(operations[operation]?.return ?? at);
         expect(verdict.conflict.length).toBeGreaterThan(0);
         expect(new Set(verdict.conflict).size).toBe(verdict.conflict.length);
         for (const index of verdict.conflict) expect(operations[index]?.status).toBe('ok');
