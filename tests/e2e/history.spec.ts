@@ -59,3 +59,17 @@ test('the palette leads there, and a run shows its own history', async ({ page }
   await page.getByRole('button', { name: 'Back to the workbench' }).click();
   await known(page);
 });
+
+test('the violation of a long run is shown, whichever page the playhead is on', async ({ page }) => {
+  const stale = ['raft clients=2 seed=42 duration=30s', 'set reads=read-index', 'break leader-reads-locally'];
+  const work = ['@1s..6s every=200ms C1 write x', '@1.1s..30s every=25ms C2 read x'];
+  await page.goto(linkOf([...stale, ...work, '@3s..5.5s partition S4,S5,C2/S1,S2,S3,C1'], 29_000));
+  await known(page);
+  await page.getByRole('tab', { name: 'History' }).click();
+  const conflict = page.locator('g[data-conflict="true"]');
+  await expect(conflict).toHaveCount(2);
+  await page.getByRole('button', { name: 'Show other operations' }).click();
+  await expect(conflict).toHaveCount(0);
+  await page.getByRole('button', { name: 'Show the conflict' }).click();
+  await expect(conflict.last()).toBeInViewport();
+});

@@ -32,6 +32,6 @@ it('counts the operations of a page from its first, and their places from the st
   const order = [10, 2000, 4000].map((operation) => ({ operation, at: 0 }));
   expect(
     checkedPage({ verdict: 'violated', message: '', conflict: [2001], longest: [order] }, pageAround(2001, 5000)),
-  ).toMatchObject({ first: 1750, placed: 1, verdict: { conflict: [251], longest: [[{ operation: 250 }]] } });
+  ).toMatchObject({ first: 1750, places: [2], verdict: { conflict: [251], longest: [[{ operation: 250 }]] } });
   expect(pageAround(900, 1000)).toBe(0);
 });

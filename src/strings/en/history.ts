@@ -4,6 +4,10 @@ export const zoomOut = 'Zoom out';
 export const zoomIn = 'Zoom in';
 export const wholeHistory = 'Whole history';
 export const showTheConflict = 'Show the conflict';
+export const fitToWidth = 'Fit to width';
+export const showOtherOperations = 'Show other operations';
+export const excerptShown = (shown: number, operations: number) =>
+  `${shown} of ${operations} operations: the conflict and the end of the longest valid order. Time is not to scale.`;
 export const historyScrolls = 'History of the clients; arrow keys scroll';
 export const operationsAsTable = 'All operations as a table';
 export const operations = 'Operations';

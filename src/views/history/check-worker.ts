@@ -2,7 +2,8 @@
 import { checkHistory } from '../../check/check-history.ts';
 import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { Operation } from '../../sim/trace-event.ts';
-import { checkedPage, pageAround } from './checked-page.ts';
+import { checkedPage } from './checked-page.ts';
+import { excerptOf } from './history-part.ts';
 
 const operations: Operation[] = [];
 let verdict: HistoryVerdict | undefined;
@@ -11,7 +12,5 @@ addEventListener('message', ({ data }: MessageEvent<readonly Operation[] | numbe
   if (typeof data !== 'number') return void operations.push(...data);
   if (verdict !== undefined) return postMessage(checkedPage(verdict, data));
   verdict = checkHistory(operations, { model: 'linearizable' });
-  // A violation is shown first; from then on the playhead turns the pages.
-  const conflict = verdict.verdict === 'violated' ? verdict.conflict.at(-1) : undefined;
-  postMessage(checkedPage(verdict, conflict === undefined ? data : pageAround(conflict, operations.length)));
+  postMessage({ ...checkedPage(verdict, data), excerpt: excerptOf(operations, verdict) });
 });

@@ -8,25 +8,29 @@ import type { Operation } from '../../sim/trace-event.ts';
 import controls from '../ui/controls.module.css';
 import { useBatches } from '../ui/use-batches.ts';
 import styles from './history-lanes.module.css';
+import { orderOf, type PartVerdict } from './history-part.ts';
 import { type Box, boxesIn, type HistoryLayout, layoutOf, type Tick, ticksOf } from './layout.ts';
-import { type OperationWords, wordsFor } from './operation-words.ts';
+import { type OperationWords, shortened, wordsFor } from './operation-words.ts';
 
 const ROW = 44;
 const BOX = 24;
 const TOP = 26;
 /** Width of a glyph of the value font at 11 px. */
-const GLYPH = 6.7;
+const GLYPH = 7;
 /** Boxes drawn at once; a view never holds more that could be told apart. */
-const MOST_BOXES = 1500;
+const MOST_BOXES = 2500;
 /** Room for each operation at first, px: at most so much is drawn smaller. */
 const ROOM = 84;
+/** Room for each label of the axis, px. */
+const LABEL = 140;
 const WIDEST = 2_000_000;
 
-export interface HistoryLanesProps {
+export interface HistoryLanesProps extends PartVerdict {
   readonly operations: readonly Operation[];
-  readonly verdict: HistoryVerdict | undefined;
-  /** Places in the order that earlier operations take, where these are a part of a history. */
-  readonly placed?: number;
+  /** How much of the history these are. */
+  readonly extent: 'whole' | 'page' | 'excerpt';
+  /** Goes to the excerpt that shows the conflict, or back; undefined: there is none. */
+  readonly onSwitch: (() => void) | undefined;
   /** Where the playhead stands; undefined: there is none. */
   readonly cursor?: number;
   /** A moment in words. */
@@ -35,31 +39,26 @@ export interface HistoryLanesProps {
   readonly onSelect?: (index: number) => void;
 }
 
-export function HistoryLanes({ operations, verdict, placed = 0, cursor, timeText, onSelect }: HistoryLanesProps) {
-  const layout = useMemo(() => layoutOf(operations), [operations]);
+export function HistoryLanes(props: HistoryLanesProps) {
+  const { operations, verdict, places, extent, cursor, timeText, onSelect, onSwitch } = props;
+  const layout = useMemo(() => layoutOf(operations, extent === 'excerpt'), [operations, extent]);
   const conflict = verdict?.verdict === 'violated' ? verdict.conflict : [];
-  const ticks = useMemo(
-    () => ticksByIndex(verdict, operations, layout.end, placed),
-    [verdict, operations, layout, placed],
-  );
-  const conflictAt = operations[conflict[0] ?? -1]?.invoke;
-  const { scroller, view, width, x, zoom, setZoom, setView, show } = useView(
-    operations,
-    layout,
-    verdict,
-    conflictAt,
-    cursor,
-  );
+  const ticks = useMemo(() => ticksByIndex(verdict, operations, layout, places), [verdict, operations, layout, places]);
+  const conflictAt = operations[conflict.at(extent === 'excerpt' ? -1 : 0) ?? -1]?.invoke;
+  // Pages follow the playhead.
+  const focus = extent === 'page' ? undefined : conflictAt;
+  const { scroller, view, width, x, zoom, setZoom, setView, show } = useView(props, layout, focus);
+  const showConflict = conflictAt === undefined ? undefined : () => show(conflictAt);
   const from = x.invert(view.left - 40);
   const to = x.invert(view.left + view.width + 40);
   const tops = topsOf(layout);
   const height = (tops.at(-1) ?? TOP) + 8;
   const words = useMemo(() => wordsFor(operations), [operations]);
   const draw = { layout, ticks, conflict: new Set(conflict), x, tops, words, view };
-  const shown = useBatches(boxesIn(layout, from, to, MOST_BOXES), ({ index }) => index);
+  const shown = useBatches(boxesIn(layout, from, to, MOST_BOXES, draw.conflict), ({ index }) => index);
   return (
     <div className={styles.place}>
-      <Tools zoom={zoom} onZoom={setZoom} onConflict={conflictAt === undefined ? undefined : () => show(conflictAt)} />
+      <Tools zoom={zoom} onZoom={setZoom} extent={extent} onConflict={onSwitch ?? showConflict} />
       <div className={styles.body} style={{ height }}>
         <Names clients={layout.clients} tops={tops} />
         <section
@@ -76,7 +75,7 @@ export function HistoryLanes({ operations, verdict, placed = 0, cursor, timeText
               from={Math.max(from, layout.start)}
               to={Math.min(to, layout.end)}
               timeText={timeText}
-              count={Math.max(2, Math.floor(view.width / 140))}
+              count={Math.max(2, Math.floor(view.width / LABEL))}
               height={height}
             />
             {layout.clients.map((client, lane) => (
@@ -118,29 +117,23 @@ function Names({ clients, tops }: { readonly clients: readonly string[]; readonl
 function ticksByIndex(
   verdict: HistoryVerdict | undefined,
   operations: readonly Operation[],
-  end: number,
-  placed: number,
+  { end }: HistoryLayout,
+  places: PartVerdict['places'],
 ) {
-  const order = orderOf(verdict) ?? [];
+  const order = orderOf(verdict);
   // An order without moments (sequential consistency) has no place on an axis of time.
   const isInTime = order.every(({ operation, at }) => at >= (operations[operation]?.invoke ?? 0));
   const ticks = isInTime ? ticksOf(order, operations, end) : [];
-  return new Map(ticks.map((tick) => [tick.index, { ...tick, place: placed + tick.place }]));
+  return new Map(ticks.map((tick) => [tick.index, { ...tick, place: places?.[tick.place - 1] ?? tick.place }]));
 }
 
-/** The order that explains the history, or the longest that explains a part of it. */
-function orderOf(verdict: HistoryVerdict | undefined) {
-  if (verdict?.verdict === 'holds') return verdict.order;
-  return verdict?.verdict === 'violated' ? verdict.longest[0] : [];
-}
-
-interface ToolsProps {
+interface ToolsProps extends Pick<HistoryLanesProps, 'extent'> {
   readonly zoom: number;
   readonly onZoom: (zoom: number) => void;
   readonly onConflict: (() => void) | undefined;
 }
 
-function Tools({ zoom, onZoom, onConflict }: ToolsProps) {
+function Tools({ zoom, extent, onZoom, onConflict }: ToolsProps) {
   return (
     <div className={`${controls.row} ${styles.tools}`}>
       <button
@@ -155,11 +148,11 @@ function Tools({ zoom, onZoom, onConflict }: ToolsProps) {
         +
       </button>
       <button type="button" className={controls.button} onClick={() => onZoom(1)}>
-        {strings.wholeHistory}
+        {extent === 'whole' ? strings.wholeHistory : strings.fitToWidth}
       </button>
       {onConflict !== undefined && (
         <button type="button" className={controls.button} onClick={onConflict}>
-          {strings.showTheConflict}
+          {extent === 'excerpt' ? strings.showOtherOperations : strings.showTheConflict}
         </button>
       )}
     </div>
@@ -168,11 +161,9 @@ function Tools({ zoom, onZoom, onConflict }: ToolsProps) {
 
 /** What of the history is seen: all of a short one at first, then the conflict, then where the playhead leads. */
 function useView(
-  operations: readonly Operation[],
-  { start, end }: HistoryLayout,
-  verdict: HistoryVerdict | undefined,
+  { operations, verdict, cursor }: HistoryLanesProps,
+  { moments }: HistoryLayout,
   conflictAt: number | undefined,
-  cursor: number | undefined,
 ) {
   const scroller = useRef<HTMLElement>(null);
   const [view, setView] = useState({ left: 0, width: 800 });
@@ -180,7 +171,10 @@ function useView(
   const atFirst = Math.max(1, (operations.length * ROOM) / fitted);
   const [zoom, setZoom] = useState(atFirst);
   const width = Math.min(WIDEST, fitted * zoom);
-  const x = scaleLinear([start, end], [8, width - 8]);
+  const x = scaleLinear(
+    moments,
+    moments.map((_, place) => 8 + ((width - 16) * place) / (moments.length - 1)),
+  );
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null) return;
@@ -307,7 +301,7 @@ function Words({ box, text, left, width, y, room }: WordsProps) {
       y={y}
       textAnchor={isOpen ? 'start' : 'middle'}
     >
-      {text.length <= fits ? text : `${text.slice(0, fits - 1)}…`}
+      {text.length <= fits ? text : shortened(text, fits)}
     </text>
   );
 }
@@ -355,17 +349,21 @@ interface AxisProps {
 }
 
 function Axis({ x, from, to, count, height, timeText }: AxisProps) {
-  const [, width = 0] = x.range();
-  return scaleLinear([from, to], [0, 1])
-    .ticks(count)
-    .map((at) => (
-      <g key={at} className={styles.axis} transform={`translate(${x(at)},0)`}>
-        <line y1={18} y2={height} />
-        <text y={13} textAnchor={x(at) < 24 ? 'start' : x(at) > width - 30 ? 'end' : 'middle'}>
-          {timeText(at)}
-        </text>
-      </g>
-    ));
+  const width = x.range().at(-1) ?? 0;
+  const moments = x.domain().slice(0, -1);
+  const every = Math.ceil((moments.length * LABEL) / width);
+  const ticks =
+    moments.length > 1
+      ? moments.filter((_, place) => place % every === 0)
+      : scaleLinear([from, to], [0, 1]).ticks(count);
+  return ticks.map((at) => (
+    <g key={at} className={styles.axis} transform={`translate(${x(at)},0)`}>
+      <line y1={18} y2={height} />
+      <text y={13} textAnchor={x(at) < 24 ? 'start' : x(at) > width - 30 ? 'end' : 'middle'}>
+        {timeText(at)}
+      </text>
+    </g>
+  ));
 }
 
 function labelOf(operations: readonly Operation[], verdict: HistoryVerdict | undefined): string {

@@ -31,16 +31,20 @@ export interface HistoryLayout {
   readonly boxes: readonly Box[];
   readonly start: number;
   readonly end: number;
+  /** From `start` to `end`: moments that are drawn at equal distances. */
+  readonly moments: readonly number[];
 }
 
 /** Rows drawn in one lane; more share the last one. */
 const MOST_ROWS = 4;
 
-export function layoutOf(operations: readonly Operation[]): HistoryLayout {
-  const clients = [...new Set(operations.map(({ client }) => client))].sort(byName);
+/** An excerpt has its lanes as its operations come, and the same room from each call or answer to the next, however long it took. */
+export function layoutOf(operations: readonly Operation[], isExcerpt = false): HistoryLayout {
+  const clients = [...new Set(operations.map(({ client }) => client))];
+  if (!isExcerpt) clients.sort(byName);
   const start = operations.reduce((least, { invoke }) => Math.min(least, invoke), Number.POSITIVE_INFINITY);
   const last = operations.reduce((most, one) => Math.max(most, one.return ?? one.invoke), Number.NEGATIVE_INFINITY);
-  if (operations.length === 0) return { clients, rows: [], boxes: [], start: 0, end: 1 };
+  if (operations.length === 0) return { clients, rows: [], boxes: [], start: 0, end: 1, moments: [0, 1] };
   // Room after the last answer: what has none is drawn up to there.
   const end = last + Math.max(1, (last - start) * 0.04);
   const laneOf = new Map(clients.map((client, lane) => [client, lane]));
@@ -60,7 +64,9 @@ export function layoutOf(operations: readonly Operation[]): HistoryLayout {
       rows[lane] = Math.max(rows[lane] ?? 1, row + 1);
       return { index, operation, lane, row, from: operation.invoke, to };
     });
-  return { clients, rows, boxes: withNext(boxes), start, end };
+  const between = isExcerpt ? boxes.flatMap(({ from, to }) => [from, to]) : [];
+  const moments = [...new Set([start, ...between, end])].sort((a, b) => a - b);
+  return { clients, rows, boxes: withNext(boxes), start, end, moments };
 }
 
 function withNext(boxes: readonly Omit<Box, 'next'>[]): readonly Box[] {
@@ -91,9 +97,17 @@ export function ticksOf(order: readonly Point[], operations: readonly Operation[
   }));
 }
 
-/** The boxes that touch [from, to], and at most `most` of them. */
-export function boxesIn(layout: HistoryLayout, from: number, to: number, most: number): readonly Box[] {
-  return layout.boxes.filter((box) => box.to >= from && box.from <= to).slice(0, most);
+/** The boxes that touch [from, to]; of more than `most`, an even share and those in `kept`. */
+export function boxesIn(
+  layout: HistoryLayout,
+  from: number,
+  to: number,
+  most: number,
+  kept: ReadonlySet<number>,
+): readonly Box[] {
+  const boxes = layout.boxes.filter((box) => box.to >= from && box.from <= to);
+  const every = Math.ceil(boxes.length / most);
+  return boxes.filter(({ index }) => index % every === 0 || kept.has(index));
 }
 
 /** `C2` before `C10`. Without a collator: making the first one holds the page for 20 ms. */

@@ -2,20 +2,17 @@
 
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/history.ts';
-import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { Operation } from '../../sim/trace-event.ts';
 import { Table } from '../ui/table.tsx';
+import { orderOf, type PartVerdict } from './history-part.ts';
 import styles from './operation-table.module.css';
 import { wordsFor } from './operation-words.ts';
 
 /** Rows drawn; a longer table is read nowhere. */
 const MOST_ROWS = 500;
 
-export interface OperationTableProps {
+export interface OperationTableProps extends PartVerdict {
   readonly operations: readonly Operation[];
-  readonly verdict: HistoryVerdict | undefined;
-  /** Places in the order that earlier operations take, where these are a part of a history. */
-  readonly placed?: number;
   /** Index of the operation that was chosen in the picture. */
   readonly chosen: number | undefined;
   readonly timeText: (at: number) => string;
@@ -24,12 +21,12 @@ export interface OperationTableProps {
 export const OperationTable = memo(function OperationTable({
   operations,
   verdict,
-  placed = 0,
+  places,
   chosen,
   timeText,
 }: OperationTableProps) {
   const words = useMemo(() => wordsFor(operations), [operations]);
-  const places = useMemo(() => placesOf(verdict, placed), [verdict, placed]);
+  const placeOf = useMemo(() => placesOf({ verdict, places }), [verdict, places]);
   const conflict = new Set(verdict?.verdict === 'violated' ? verdict.conflict : []);
   const row = useRef<HTMLTableRowElement>(null);
   const [isOpen, setOpen] = useState(false);
@@ -39,7 +36,10 @@ export const OperationTable = memo(function OperationTable({
   useEffect(() => {
     if (isOpen && chosen !== undefined) row.current?.scrollIntoView({ block: 'nearest' });
   }, [chosen, isOpen]);
-  const start = Math.max(0, Math.min((chosen ?? 0) - MOST_ROWS / 2, operations.length - MOST_ROWS));
+  const start = Math.max(
+    0,
+    Math.min((chosen ?? [...conflict].at(-1) ?? 0) - MOST_ROWS / 2, operations.length - MOST_ROWS),
+  );
   return (
     <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)} className={styles.box}>
       <summary>{strings.operationsAsTable}</summary>
@@ -60,7 +60,7 @@ export const OperationTable = memo(function OperationTable({
                   <td>{words(operation)}</td>
                   <td>{timeText(operation.invoke)}</td>
                   <td>{operation.return === null ? strings.none : timeText(operation.return)}</td>
-                  <td>{conflict.has(index) ? strings.cannotBeOrdered : (places.get(index) ?? '')}</td>
+                  <td>{conflict.has(index) ? strings.cannotBeOrdered : (placeOf.get(index) ?? '')}</td>
                 </tr>
               );
             })}
@@ -73,8 +73,6 @@ export const OperationTable = memo(function OperationTable({
   );
 });
 
-function placesOf(verdict: HistoryVerdict | undefined, placed: number): ReadonlyMap<number, number> {
-  const order =
-    verdict?.verdict === 'holds' ? verdict.order : verdict?.verdict === 'violated' ? (verdict.longest[0] ?? []) : [];
-  return new Map(order.map(({ operation }, place) => [operation, placed + place + 1]));
+function placesOf({ verdict, places }: PartVerdict): ReadonlyMap<number, number> {
+  return new Map(orderOf(verdict).map(({ operation }, place) => [operation, places?.[place] ?? place + 1]));
 }

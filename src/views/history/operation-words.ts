@@ -12,6 +12,15 @@ export function wordsFor(operations: readonly Operation[]): OperationWords {
   return (operation) => (oneKey ? wordsOf(operation) : `${operation.key}: ${wordsOf(operation)}`);
 }
 
+/** Characters that name the key and the kind of an operation. */
+const HEAD = 9;
+
+/** Without its middle: values that were appended to differ at their ends. */
+export function shortened(words: string, length: number): string {
+  const head = Math.min(HEAD, length - 1);
+  return `${words.slice(0, head)}…${words.slice(words.length - (length - 1 - head))}`;
+}
+
 function wordsOf({ op, value = '', expected = null, result, status }: Operation): string {
   const known = status === 'ok';
   switch (op) {

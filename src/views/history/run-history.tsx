@@ -7,7 +7,7 @@ import type { Trace } from '../../sim/trace.ts';
 import type { World } from '../../sim/world.ts';
 import controls from '../ui/controls.module.css';
 import { LONG, PAGE } from './checked-page.ts';
-import { HistoryLanes } from './history-lanes.tsx';
+import { HistoryPicture } from './history-picture.tsx';
 import { OperationTable } from './operation-table.tsx';
 import styles from './run-history.module.css';
 import { useCheckedPage } from './use-checked-page.ts';
@@ -20,27 +20,27 @@ export interface RunHistoryProps {
 
 export function RunHistory({ world, trace, onSeek }: RunHistoryProps) {
   const all = trace.operations;
-  const { first, verdict, placed = 0 } = useCheckedPage(all, world.at);
+  const { first, verdict, places, excerpt } = useCheckedPage(all, world.at);
   const operations = useMemo(() => (all.length > LONG ? all.slice(first, first + PAGE) : all), [all, first]);
   if (operations.length === 0) return <p className={controls.hint}>{strings.noOperations}</p>;
-  const seek = (index: number) => onSeek(operations[index]?.invoke ?? 0);
+  const seek = (index: number) => onSeek(all[index]?.invoke ?? 0);
   return (
     <div className={styles.panel}>
       <p className={styles.says} data-verdict={verdict?.verdict}>
         {verdict?.message ?? '…'}
       </p>
-      {all.length > LONG && (
-        <p className={controls.hint}>{strings.operationsShown(first + 1, first + PAGE, all.length)}</p>
-      )}
-      <HistoryLanes
-        placed={placed}
+      <HistoryPicture
+        excerpt={excerpt}
+        first={first}
+        count={all.length}
+        places={places}
         operations={operations}
         verdict={verdict}
         cursor={world.at}
         timeText={seconds}
         onSelect={seek}
       />
-      <OperationTable placed={placed} operations={operations} verdict={verdict} chosen={undefined} timeText={seconds} />
+      <OperationTable places={places} operations={operations} verdict={verdict} chosen={undefined} timeText={seconds} />
     </div>
   );
 }

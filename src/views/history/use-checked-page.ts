@@ -26,8 +26,14 @@ export function useCheckedPage(operations: readonly Operation[], at: TrueTime): 
   useEffect(() => {
     if (!isLong) return;
     let worker: Worker | undefined;
+    // The excerpt comes with the first page only.
+    let page: Partial<CheckedPage> = {};
+    const hear = (news: Partial<CheckedPage>) => {
+      page = { ...page, ...news };
+      setAnswer({ of: operations, page });
+    };
     const send = (from: number) => {
-      worker ??= startChecker((page) => setAnswer({ of: operations, page }));
+      worker ??= startChecker(hear);
       worker.postMessage(operations.slice(from, from + PAGE));
       if (from + PAGE < operations.length) timer = setTimeout(send, 0, from + PAGE);
       else setChecker(worker);

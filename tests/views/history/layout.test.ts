@@ -47,7 +47,7 @@ describe('the lanes of a history', () => {
       ...{ client: 'C1', op: 'read', key: 'x', invoke, return: invoke + 5, result: null, status: 'ok' },
     });
     const layout = layoutOf([at(0), at(10), at(20), at(30)]);
-    expect(boxesIn(layout, 12, 22, 10).map(({ index }) => index)).toEqual([1, 2]);
+    expect(boxesIn(layout, 12, 22, 10, new Set()).map(({ index }) => index)).toEqual([1, 2]);
     expect(layoutOf([]).boxes).toEqual([]);
   });
 });

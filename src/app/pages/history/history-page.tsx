@@ -1,11 +1,12 @@
 /** Check a history: from a file, pasted or dropped; against every model, with what explains or contradicts it drawn. */
 
-import { type DragEvent, useState } from 'react';
+import { type DragEvent, useMemo, useState } from 'react';
 import { LOCALE } from '#language';
 import * as strings from '#strings/history.ts';
 import { HISTORY_MODELS, type HistoryModel } from '../../../check/check-history.ts';
 import type { HistoryVerdict } from '../../../check/verdict.ts';
-import { HistoryLanes } from '../../../views/history/history-lanes.tsx';
+import { excerptOf } from '../../../views/history/history-part.ts';
+import { HistoryPicture } from '../../../views/history/history-picture.tsx';
 import { OperationTable } from '../../../views/history/operation-table.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { type Choice, Tabs } from '../../../views/ui/tabs.tsx';
@@ -20,6 +21,8 @@ const NAMES: Readonly<Record<HistoryModel, string>> = {
   sequential: strings.sequentiallyConsistent,
   eventual: strings.eventuallyConsistent,
 };
+/** Among more operations than these a conflict is hard to see. */
+const FEW = 30;
 const SIGNS = { holds: '✓', violated: '✗', undecided: '?' } as const;
 const FORMATS = {
   json: strings.lightconesJson,
@@ -117,6 +120,12 @@ function Outcome() {
   const { phase, name, history, verdicts, message } = useHistory();
   const [model, setModel] = useState<HistoryModel>('linearizable');
   const [chosen, setChosen] = useState<number>();
+  const verdict = verdicts[model];
+  const excerpt = useMemo(
+    () =>
+      history !== undefined && history.operations.length > FEW ? excerptOf(history.operations, verdict) : undefined,
+    [history, verdict],
+  );
   if (phase === 'empty') return null;
   if (phase === 'unreadable')
     return (
@@ -125,7 +134,6 @@ function Outcome() {
       </p>
     );
   if (history === undefined) return <p role="status">{strings.reading(name)}</p>;
-  const verdict = verdicts[model];
   const { operations, format } = history;
   return (
     <section className={`${controls.card} ${styles.card}`} aria-label={strings.theVerdict}>
@@ -144,7 +152,8 @@ function Outcome() {
         {verdict?.message ?? (phase === 'cancelled' ? strings.stopped : strings.searching)}
       </p>
       {phase === 'checking' && <Checking />}
-      <HistoryLanes
+      <HistoryPicture
+        excerpt={excerpt}
         operations={operations}
         verdict={verdict}
         timeText={format === 'json' ? milliseconds : position}

@@ -1,0 +1,36 @@
+/** The lanes of a history. Where it is too large to see its violation in, the operations that show it come first. */
+import { useState } from 'react';
+import * as strings from '#strings/history.ts';
+import controls from '../ui/controls.module.css';
+import { HistoryLanes, type HistoryLanesProps } from './history-lanes.tsx';
+import type { Excerpt } from './history-part.ts';
+
+interface HistoryPictureProps extends Omit<HistoryLanesProps, 'extent' | 'onSwitch'> {
+  readonly excerpt: Excerpt | undefined;
+  /** Where `operations` are a page: the index of its first, and how many the history has. `onSelect` counts in the history. */
+  readonly first?: number;
+  readonly count?: number;
+}
+
+export function HistoryPicture({ excerpt, first = 0, count, onSelect, ...lanes }: HistoryPictureProps) {
+  const [closed, setClosed] = useState<Excerpt>();
+  const shown = closed === excerpt ? undefined : excerpt;
+  const { length } = lanes.operations;
+  const total = count ?? length;
+  const extent = shown !== undefined ? 'excerpt' : total > length ? 'page' : 'whole';
+  return (
+    <>
+      <HistoryLanes
+        {...lanes}
+        {...shown}
+        extent={extent}
+        onSwitch={excerpt && (() => setClosed(shown))}
+        onSelect={(index) => onSelect?.(shown?.indices[index] ?? first + index)}
+      />
+      {shown !== undefined && <p className={controls.hint}>{strings.excerptShown(shown.indices.length, total)}</p>}
+      {extent === 'page' && (
+        <p className={controls.hint}>{strings.operationsShown(first + 1, first + length, total)}</p>
+      )}
+    </>
+  );
+}
