@@ -31,6 +31,6 @@ export function checkVerifiable(
 function withoutTime(scenario: Scenario, protocol: ProtocolDefinition): Result<string, string> {
   if (protocol.withoutTime !== undefined) return protocol.withoutTime(scenario);
   return protocol.readsClock === true
-    ? fail(`${protocol.title} depends on clocks, and here time is left aside`)
+    ? fail(`“${protocol.title}” depends on clocks, and here time is left aside`)
     : ok('');
 }

@@ -53,4 +53,21 @@ test('every order is tried, and the states stand on a map: each of them can be o
   await expect(dialog).toHaveCount(0);
   // The run stands where the state is: four steps, 10 ms apart.
   await expect(page.getByTestId('time')).toHaveText('0.040 s');
+  const reopen = async () => {
+    await page.keyboard.press('Control+Shift+F');
+    await dialog.getByRole('radio', { name: 'Every order' }).click();
+  };
+  // The map is still there, under the budget that it was made with.
+  await reopen();
+  await expect(dialog.getByLabel('Timeouts')).toHaveValue('1');
+  await states
+    .getByRole('option', { name: /^Step 2: / })
+    .first()
+    .click();
+  await expect(page.getByTestId('time')).toHaveText('0.020 s');
+  // It says nothing about another run, whose few operations are all tried.
+  await open(page, ['raft processes=2 clients=1', '@0s C1 write x=a', '@0s C1 read x'], 0);
+  await reopen();
+  await expect(dialog.getByLabel('Operations')).toHaveValue('2');
+  await expect(dialog.getByRole('status')).toHaveCount(0);
 });

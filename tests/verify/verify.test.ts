@@ -120,7 +120,7 @@ describe('verify', () => {
     const lease = await open('lease');
     expect(checkVerifiable(lease.scenario, lease.protocol, undefined)).toEqual({
       ok: false,
-      error: 'Leases depends on clocks, and here time is left aside',
+      error: '“Leases” depends on clocks, and here time is left aside',
     });
     const raft = await open('raft\nset reads=lease');
     expect(checkVerifiable(raft.scenario, raft.protocol, undefined).ok).toBe(false);

@@ -8,6 +8,7 @@ import { namesOf } from '../../scenario/cast.ts';
 import { printText } from '../../scenario/print.ts';
 import { parseText } from '../../scenario/text.ts';
 import type { Flaw, ProtocolDefinition } from '../../sim/protocol.ts';
+import { Requests } from '../../sim/requests.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { runToEnd } from '../../sim/simulation.ts';
 import controls from '../../views/ui/controls.module.css';
@@ -28,14 +29,32 @@ const MOST_STEPS = 1_000;
 /** Three processes show what five do, with a thousandth of the states. */
 const FEW = 3;
 
+/** A workload of more operations is cut down to its first: each one multiplies the states. */
+const FEW_OPERATIONS = 3;
+
+type Counted = 'processes' | 'operations' | 'timeouts' | 'crashes' | 'duplicates' | 'losses' | 'seconds';
+
+interface Settings extends Readonly<Record<Counted, number>> {
+  readonly claim: string;
+  readonly flaw: Flaw | undefined;
+}
+
+/** What the last search was asked, by the runs that its answer is about: the one searched, and states opened from it. */
+let asked = new WeakMap<Scenario, Settings>();
+
 export function EveryOrder({ onOpen }: { readonly onOpen: () => void }) {
-  const result = useVerify((state) => state.result);
+  const { scenario } = useSession((state) => state.simulation);
+  const { result } = useVerify();
   return (
     <>
       <Form />
-      <Progress />
-      <States onOpen={onOpen} />
-      {result !== undefined && <ExploreResultView key={result.text} result={result} onOpen={onOpen} />}
+      {asked.has(scenario) && (
+        <>
+          <Progress />
+          <States onOpen={onOpen} />
+          {result !== undefined && <ExploreResultView key={result.text} result={result} onOpen={onOpen} />}
+        </>
+      )}
     </>
   );
 }
@@ -43,14 +62,16 @@ export function EveryOrder({ onOpen }: { readonly onOpen: () => void }) {
 /** All states where they are few, otherwise how many there are at each distance from the start. */
 function States({ onOpen }: { readonly onOpen: () => void }) {
   const { graph, levels } = useVerify();
-  const { protocol } = useSession((state) => state.simulation);
+  const { scenario, protocol } = useSession((state) => state.simulation);
   const open = (state: number) =>
     openState(state, (text, at) => {
       const parsed = parseText(text, loaded);
       const of = parsed.ok ? protocolOf(parsed.value) : undefined;
       if (!parsed.ok || of === undefined) return;
       onOpen();
-      session.show(runToEnd(parsed.value, of), at);
+      const [run, settings] = [runToEnd(parsed.value, of), asked.get(scenario)];
+      if (settings !== undefined) asked.set(run.scenario, settings);
+      session.show(run, at);
       addressOpened();
     });
   if (graph !== undefined) return <StateMap graph={graph} protocol={protocol} onOpen={open} />;
@@ -61,16 +82,14 @@ function Form() {
   const { scenario, protocol } = useSession((state) => state.simulation);
   const busy = useVerify((state) => state.phase === 'running');
   const claims = useMemo(() => protocol.monitors.filter(({ type }) => type === 'safety'), [protocol]);
-  const [claim, setClaim] = useState('');
-  const [flaw, setFlaw] = useState<Flaw>();
-  const [processes, setProcesses] = useState(() => usualCount(scenario, protocol));
-  const [operations, setOperations] = useState(1);
-  const [timeouts, setTimeouts] = useState(2);
-  const [crashes, setCrashes] = useState(0);
-  const [duplicates, setDuplicates] = useState(0);
-  const [losses, setLosses] = useState(0);
-  const [seconds, setSeconds] = useState(60);
+  const [settings, setSettings] = useState(() => asked.get(scenario) ?? usualSettings(scenario, protocol));
+  const { claim, flaw, processes, operations, timeouts, crashes, duplicates, losses, seconds } = settings;
+  const set =
+    <Name extends keyof Settings>(name: Name) =>
+    (value: Settings[Name]) =>
+      setSettings((before) => ({ ...before, [name]: value }));
   const start = () => {
+    asked = new WeakMap([[scenario, settings]]);
     const flaws = flaw === undefined ? scenario.flaws : [...new Set([...scenario.flaws, flaw.id])];
     const text = textOf({ ...scenario, flaws }, protocol, processes);
     const limits = { timeouts, crashes, duplicates, losses, operations, depth: MOST_STEPS, states: MOST_STATES };
@@ -79,10 +98,10 @@ function Form() {
   return (
     <fieldset className={styles.form} disabled={busy}>
       <legend className={controls.unseen}>{strings.whatToTry}</legend>
-      <RuleField flaw={flaw} onChange={setFlaw} />
+      <RuleField flaw={flaw} onChange={set('flaw')} />
       <label className={styles.wide}>
         {strings.claim}
-        <select className={controls.field} value={claim} onChange={(event) => setClaim(event.target.value)}>
+        <select className={controls.field} value={claim} onChange={(event) => set('claim')(event.target.value)}>
           <option value="">{strings.allSafetyClaims}</option>
           {claims.map((one) => (
             <option key={one.id} value={one.id}>
@@ -92,15 +111,20 @@ function Form() {
         </select>
       </label>
       <div className={controls.row}>
-        <Count label={strings.processes} value={processes} range={protocol.limits.processes} onSettle={setProcesses} />
-        <Count label={strings.operations} value={operations} range={[0, 100]} onSettle={setOperations} />
-        <Count label={strings.timeouts} value={timeouts} range={[0, 20]} onSettle={setTimeouts} />
-        <Count label={strings.crashes} value={crashes} range={[0, 20]} onSettle={setCrashes} />
-        <Count label={strings.duplicates} value={duplicates} range={[0, 20]} onSettle={setDuplicates} />
+        <Count
+          label={strings.processes}
+          value={processes}
+          range={protocol.limits.processes}
+          onSettle={set('processes')}
+        />
+        <Count label={strings.operations} value={operations} range={[0, 100]} onSettle={set('operations')} />
+        <Count label={strings.timeouts} value={timeouts} range={[0, 20]} onSettle={set('timeouts')} />
+        <Count label={strings.crashes} value={crashes} range={[0, 20]} onSettle={set('crashes')} />
+        <Count label={strings.duplicates} value={duplicates} range={[0, 20]} onSettle={set('duplicates')} />
         {scenario.code !== undefined && (
-          <Count label={strings.losses} value={losses} range={[0, 20]} onSettle={setLosses} />
+          <Count label={strings.losses} value={losses} range={[0, 20]} onSettle={set('losses')} />
         )}
-        <SecondsField value={seconds} onSettle={setSeconds} />
+        <SecondsField value={seconds} onSettle={set('seconds')} />
         {!busy && (
           <button type="button" className={`${controls.button} ${controls.primary}`} onClick={start}>
             {strings.verify}
@@ -120,6 +144,15 @@ interface CountProps {
 
 function Count({ label, value, range: [min, max], onSettle }: CountProps) {
   return <NumberField label={label} value={value} min={min} max={max} width={48} decimals={0} onSettle={onSettle} />;
+}
+
+function usualSettings(scenario: Scenario, protocol: ProtocolDefinition): Settings {
+  const requests = new Requests(scenario);
+  let count = 0;
+  while (count <= FEW_OPERATIONS && requests.get(count) !== undefined) count += 1;
+  const operations = count > FEW_OPERATIONS ? 1 : count;
+  const budget = { timeouts: 2, crashes: 0, duplicates: 0, losses: 0, seconds: 60 };
+  return { claim: '', flaw: undefined, processes: usualCount(scenario, protocol), operations, ...budget };
 }
 
 /** Where processes have parts of their own, a smaller cast may lack one. */

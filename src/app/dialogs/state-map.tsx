@@ -88,7 +88,9 @@ function Drawing({ graph, layout, protocol, chosen, onChoose, onOpen }: DrawingP
             data-broken={state === broken}
             transform={`translate(${x} ${y})`}
             onPointerEnter={({ pointerType }) => pointerType === 'mouse' && onChoose(state)}
-            onClick={() => (state === chosen ? onOpen(state) : onChoose(state))}
+            onClick={({ nativeEvent }) =>
+              state === chosen || isOfMouse(nativeEvent) ? onOpen(state) : onChoose(state)
+            }
           >
             <circle r={Math.max(radius * 2, 6)} className={styles.area} />
             <circle r={state === chosen ? radius + 2 : radius} />
@@ -98,6 +100,11 @@ function Drawing({ graph, layout, protocol, chosen, onChoose, onOpen }: DrawingP
       </g>
     </svg>
   );
+}
+
+/** A finger chooses first and opens then; a quick mouse may click before its choice is drawn. */
+function isOfMouse(event: Event): boolean {
+  return event instanceof PointerEvent && event.pointerType === 'mouse';
 }
 
 /** Room for the numbers of the levels, px. */

@@ -143,6 +143,9 @@ function explain(shown: Scenario, protocol: ProtocolDefinition, claim: string): 
     smallest = attempt.smallest;
     if (attempt.attempts >= MOST_ATTEMPTS) break;
   }
-  const { at, message, events, simulation } = smallest.hit;
+  const { at, events, simulation } = smallest.hit;
+  // A claim of code may say no more than that it does not hold.
+  const own = protocol.monitors.find(({ id, untimed }) => id === claim && untimed !== undefined);
+  const message = own === undefined ? smallest.hit.message : `${own.claim}: ${smallest.hit.message}`;
   return { text: printText(smallest.scenario, protocol), at, message, events, span: storyOf(simulation.trace, events) };
 }
