@@ -16,6 +16,7 @@ const FOOT = 30;
 const NAMES = 48;
 /** Room for the verdicts beside the answers, px. */
 const VERDICTS = { wide: 122, narrow: 100 };
+const FAR_WORDS = 130;
 const WIDE = 520;
 /** What is further from true time stands at the edge, and an accepted time that far away is wrong, µs. */
 const FAR = 5_000_000;
@@ -69,6 +70,15 @@ export function Answers({ world, trace, scenario, onSelect }: FigureProps) {
               true time
             </Note>
             <Accepted round={decided} asker={asker} x={x} bottom={bottom} />
+            {servers.map((server, place) => (
+              <FarAway
+                key={server}
+                answer={round?.answers.get(server)}
+                before={decided?.answers.get(server)}
+                x={right - 16}
+                y={HEAD + (place + 0.5) * row}
+              />
+            ))}
           </>
         );
       }}
@@ -133,12 +143,7 @@ function Interval({
   box,
 }: Pick<RowProps, 'x' | 'box'> & { readonly answer: Answer }) {
   const middle = box.y + box.height / 2;
-  if (Math.abs(low) > FAR)
-    return (
-      <Label x={(x.range()[1] ?? 0) - 8} y={middle + 5} size={14} ink="fault" anchor="end">
-        {distance(low)} away →
-      </Label>
-    );
+  if (Math.abs(low) > FAR) return null;
   const width = Math.max(6, x(high) - x(low));
   const isRejected = verdict === 'checksum' || verdict === 'outvoted';
   const look = isRejected ? marks.crashed : verdict === 'agrees' ? marks.good : marks.beliefSoft;
@@ -157,6 +162,27 @@ function Interval({
         />
       )}
     </>
+  );
+}
+
+/** An answer beyond the edge, on a ground of its own: the lines of time pass behind it. */
+function FarAway({
+  answer,
+  before,
+  x,
+  y,
+}: Pick<RowProps, 'answer' | 'before'> & { readonly x: number; readonly y: number }) {
+  const low = (answer ?? before)?.low ?? 0;
+  if (Math.abs(low) <= FAR) return null;
+  return (
+    <g pointerEvents="none">
+      <rect className={marks.track} x={x - FAR_WORDS} y={y - 9} width={FAR_WORDS} height={18} />
+      <g className={answer === undefined ? styles.before : undefined}>
+        <Label x={x} y={y + 5} size={14} ink="fault" anchor="end">
+          {distance(low)} away →
+        </Label>
+      </g>
+    </g>
   );
 }
 

@@ -21,6 +21,7 @@ const WIDE = 520;
 const TEXT = { wide: 16, narrow: 8 };
 /** What stands around each text: `x=…` and a space. */
 const AROUND = 4;
+const LINE = 16;
 
 export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
   const states = useScan(trace, world.events, scanStates);
@@ -220,15 +221,24 @@ function State({ one, look, box, wide, timed }: StateProps) {
         {wide ? 'state lost' : 'lost'}
       </Label>
     );
-  const room = wide ? TEXT.wide : TEXT.narrow;
-  const shown = items.slice(0, Math.floor(room / (AROUND + 1)));
-  const most = Math.floor(room / Math.max(1, shown.length)) - AROUND;
+  // Keys stand side by side where the figure is wide, and one below the other where not.
+  const shown = items.slice(
+    0,
+    wide ? Math.floor(TEXT.wide / (AROUND + 1)) : Math.max(1, Math.floor(box.height / LINE) - Number(timed)),
+  );
+  const most = (wide ? Math.floor(TEXT.wide / Math.max(1, shown.length)) : TEXT.narrow) - AROUND;
+  const texts = shown.map(([key, { text }]) => `${key}=${text.length > most ? `…${text.slice(-most)}` : text}`);
+  const [line, ...below] = wide ? [texts.join(' ')] : texts;
   return (
     <>
       <rect {...box} rx={8} className={LOOKS[look]} />
-      <Reading x={x} y={y + (timed ? -1 : 6)} size={wide ? 19 : 15}>
-        {shown.map(([key, { text }]) => `${key}=${text.length > most ? `…${text.slice(-most)}` : text}`).join(' ') ||
-          '–'}
+      <Reading x={x} y={y + (timed ? -1 : 6) - (below.length * LINE) / 2} size={wide ? 19 : 15}>
+        {line || '–'}
+        {below.map((text) => (
+          <tspan key={text} x={x} dy={LINE}>
+            {text}
+          </tspan>
+        ))}
         {timed && items[0] !== undefined && (
           <Phrase x={x} dy={16} size={13} ink="muted" mono>
             at {timeText(items[0][1].changed)}

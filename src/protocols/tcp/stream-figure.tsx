@@ -2,8 +2,10 @@
 
 import type { Flight, Trace, World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
+
 import type { FigureProps } from '../../views/figure/parts.ts';
 import { boxAround, Cross, Name, Phrase, Reading, shareGone, Tile } from '../../views/figure/parts.ts';
+import { PILL, pillsOf } from './ack-pills.ts';
 import { type Direction, Directions } from './directions.tsx';
 import { messageOf, stepsNamed } from './messages.ts';
 import { toOffset } from './sequence.ts';
@@ -55,6 +57,13 @@ function Stream({ sender, receiver, world, trace, width, height }: StreamProps) 
   const covered = new Set(travels.map((flight) => offsetIn(flight, sender)));
   const font = { mono: true, size: step > 40 ? 15 : 12 };
   const visible = (offset: number) => offset >= first && offset < (cells.at(-1)?.to ?? 0);
+  const acks = answers.flatMap((flight) => {
+    const answer = messageOf(flight);
+    const next = toOffset(answer?.payload.ack ?? 0, sender.send.iss, sender.send.una, sender.space);
+    if (answer?.type !== 'ACK' || next < first || next > (cells.at(-1)?.to ?? 0)) return [];
+    const y = bottom - 12 - shareGone(flight, world.at) * (bottom - top - row - 20);
+    return { x: Math.min(width - 42, x(next)), y, next };
+  });
   return (
     <g>
       <Name x={8} y={top + row / 2 + 5.5}>
@@ -86,18 +95,17 @@ function Stream({ sender, receiver, world, trace, width, height }: StreamProps) 
           </g>
         );
       })}
-      {answers.map((flight) => {
-        const answer = messageOf(flight);
-        const next = toOffset(answer?.payload.ack ?? 0, sender.send.iss, sender.send.una, sender.space);
-        if (answer?.type !== 'ACK' || next < first || next > (cells.at(-1)?.to ?? 0)) return null;
-        const y = bottom - 12 - shareGone(flight, world.at) * (bottom - top - row - 20);
-        const at = Math.min(width - 42, x(next));
-        return (
-          <g key={`${flight.message}/${flight.copy}`}>
-            <Tile {...boxAround({ x: at, y }, 76, 24)} look={marks.plain} words={`ack ${next}`} {...font} isRound />
-          </g>
-        );
-      })}
+      {pillsOf(acks).map(({ next, copies, ...at }) => (
+        <Tile
+          key={`${next}/${at.y}`}
+          {...boxAround(at, PILL.width, PILL.height)}
+          look={marks.plain}
+          words={`ack ${next}${copies > 1 ? ` ×${copies}` : ''}`}
+          size={copies > 1 ? 12 : font.size}
+          mono
+          isRound
+        />
+      ))}
       <Letters sender={sender} receiver={receiver} trace={trace} events={world.events} width={width} y={height - 10} />
     </g>
   );
