@@ -30,12 +30,14 @@ export function ExploreResultView({ result, onOpen }: { readonly result: Explore
     addressOpened();
     if (event !== undefined) goToEvent(event);
   };
+  // With code it is pages long, and stands last.
+  const text = <pre className={styles.text}>{result.text}</pre>;
   return (
     <section className={styles.result} aria-label={strings.whatWasFound}>
       <p>
         <strong>{(result.at / 1_000_000).toFixed(3)} s:</strong> {result.message}
       </p>
-      <pre className={styles.text}>{result.text}</pre>
+      {scenario.code === undefined && text}
       <div className={controls.row}>
         <button
           type="button"
@@ -57,6 +59,7 @@ export function ExploreResultView({ result, onOpen }: { readonly result: Explore
           </li>
         ))}
       </ol>
+      {scenario.code !== undefined && text}
     </section>
   );
 }
