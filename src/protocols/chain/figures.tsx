@@ -225,7 +225,7 @@ function short(text: string): string {
 type MessagesProps = Pick<FigureProps, 'world' | 'protocol' | 'onSelect'> & { readonly layout: Layout };
 
 function Messages({ world, protocol, layout, onSelect }: MessagesProps) {
-  return world.flights.map((flight) => {
+  return world.drawnFlights.map((flight) => {
     const said = wordOf(flight, protocol.caption);
     if (said === undefined) return null;
     const { message, copy, from, to, type } = flight;

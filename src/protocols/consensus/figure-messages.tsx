@@ -36,7 +36,7 @@ const WORDS: Readonly<Record<string, string>> = { Prepare: 'prepare', Promise: '
 const WORDY = 180;
 
 export function Messages({ world, shown, rows, places, column: wide, colours }: MessagesProps) {
-  return world.flights.map((flight) => {
+  return world.drawnFlights.map((flight) => {
     const { message, copy, from, to, type } = flight;
     const payload = messageOf(flight)?.payload;
     if (payload === undefined || !('ballot' in payload)) return null;

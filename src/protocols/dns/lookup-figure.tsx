@@ -38,7 +38,7 @@ export function Lookup({ world, trace, scenario }: FigureProps) {
             ))}
             {width >= WIDE &&
               clients.map(({ id }) => <Client key={id} id={id} box={places.get(id)} history={history} />)}
-            {world.flights.map((flight) => (
+            {world.drawnFlights.map((flight) => (
               <Message key={`${flight.message}/${flight.copy}`} flight={flight} places={places} now={world.at} />
             ))}
           </>

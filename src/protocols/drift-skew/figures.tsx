@@ -2,7 +2,7 @@
 
 import { type ProcessId, type ProcessState, stateOf } from '../../sim/define.ts';
 import { amount, type ClockMark, type ClockTrack } from '../../views/clocks/clock-track.ts';
-import { type ClockDescription, Clocks } from '../../views/clocks/clocks.tsx';
+import { type ClockDescription, Clocks, type ClockView } from '../../views/clocks/clocks.tsx';
 import type { FigureProps, Figures } from '../../views/figure/parts.ts';
 import { stepsIn } from './messages.ts';
 import type { DriftOptions } from './options.ts';
@@ -12,7 +12,7 @@ export function DriftClocks(props: FigureProps) {
   return <Clocks {...props} describe={ofClock} />;
 }
 
-function ofClock({ id, snapshot }: ProcessState, props: FigureProps, course: ClockTrack['course']): ClockDescription {
+function ofClock({ id, snapshot }: ProcessState, props: ClockView, course: ClockTrack['course']): ClockDescription {
   const state = stateOf(driftProcess, snapshot);
   if (state === undefined) return {};
   // Between two bends of the clock the band widens evenly.
@@ -24,14 +24,14 @@ function ofClock({ id, snapshot }: ProcessState, props: FigureProps, course: Clo
 }
 
 /** Each reading against when it should have come after the one before. */
-function marksOf({ trace, world }: FigureProps, process: ProcessId, options: DriftOptions): readonly ClockMark[] {
+function marksOf({ trace, world, since }: ClockView, process: ProcessId, options: DriftOptions): readonly ClockMark[] {
   const { interval } = options;
   const lane = trace.lanes.indexOf(process);
-  const restarts = trace
-    .landmarks(0, world.events)
-    .filter((id) => trace.lane(id) === lane && trace.kind(id) === 'restart');
+  const restarts: number[] = [];
+  for (let id = trace.next('restart', 0); id < world.events; id = trace.next('restart', id + 1))
+    if (trace.lane(id) === lane) restarts.push(id);
   let last = 0;
-  return stepsIn('read', trace, { events: world.events, process }).map(({ id: event, at }) => {
+  return stepsIn('read', trace, { events: world.events, process, since }).map(({ id: event, at }) => {
     const restart = restarts.findLast((id) => id < event);
     const gained = at - Math.max(last, restart === undefined ? 0 : trace.at(restart)) - interval;
     last = at;

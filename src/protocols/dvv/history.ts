@@ -84,27 +84,33 @@ type Found = Pick<Mistake, 'kind' | 'id' | 'by'>;
 
 /** What was there or came, is not there, and is known to nothing that is. */
 function lostOf(history: History, scheme: SchemeId, had: readonly string[], has: readonly string[]): readonly Found[] {
-  return [...new Set(had)]
-    .filter((id) => !has.includes(id) && !has.some((other) => knows(history, scheme, other, id)))
-    .map((id) => ({ kind: 'lost', id, by: undefined }));
+  const there = new Set(has);
+  const gone = [...new Set(had)].filter((id) => !there.has(id));
+  if (gone.length === 0) return [];
+  const known = knownTo(history, scheme, has, gone);
+  return gone.filter((id) => !known.has(id)).map((id) => ({ kind: 'lost', id, by: undefined }));
 }
 
 /** What is there beside a write whose writer had read it. */
 function falseOf(history: History, scheme: SchemeId, has: readonly string[]): readonly Found[] {
-  const oldest = Math.min(...has.map((id) => history.writes.get(id)?.place ?? -1));
-  const knownTo = new Map<string, string>();
-  for (const id of has) walkBack(history, scheme, id, oldest, knownTo);
+  const known = knownTo(history, scheme, has, has);
   return has.flatMap((id) => {
-    const by = knownTo.get(id);
+    const by = known.get(id);
     return by === undefined ? [] : [{ kind: 'false-sibling' as const, id, by }];
   });
 }
 
 /** Whether `earlier` lies in the causal history of `later`. */
 export function knows(history: History, scheme: SchemeId, later: string, earlier: string): boolean {
-  const knownTo = new Map<string, string>();
-  walkBack(history, scheme, later, history.writes.get(earlier)?.place ?? -1, knownTo);
-  return knownTo.has(earlier);
+  return knownTo(history, scheme, [later], [earlier]).has(earlier);
+}
+
+/** By write, back to the oldest of `earlier`: the first of `later` that knows it. */
+function knownTo(history: History, scheme: SchemeId, later: readonly string[], earlier: readonly string[]) {
+  const oldest = Math.min(...earlier.map((id) => history.writes.get(id)?.place ?? -1));
+  const known = new Map<string, string>();
+  for (const id of later) walkBack(history, scheme, id, oldest, known);
+  return known;
 }
 
 /** Adds to `knownTo` what `later` is the first to know: a walk back over what writers had read, not past the place `oldest`. */

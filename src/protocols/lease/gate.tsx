@@ -66,7 +66,7 @@ export function Gate({ world, ownership, scale, y, from, onSelect }: GateProps) 
       ) : (
         <Rule now={now} room={scale.width - now} words={resource?.takesAll ? 'no check' : 'checks the version'} />
       )}
-      {world.flights.map((flight) => {
+      {world.drawnFlights.map((flight) => {
         const { message, copy, from: process, sentAt } = flight;
         const sent = messageOf(flight);
         if (sent?.type !== 'Write') return null;

@@ -2,7 +2,7 @@
 
 import type { ProcessState } from '../../sim/define.ts';
 import { signed } from '../../views/clocks/clock-track.ts';
-import { type ClockDescription, Clocks } from '../../views/clocks/clocks.tsx';
+import { type ClockDescription, Clocks, type ClockView } from '../../views/clocks/clocks.tsx';
 import type { FigureProps, Figures } from '../../views/figure/parts.ts';
 import { stepsIn } from './messages.ts';
 import { Rulers } from './rulers.tsx';
@@ -11,8 +11,8 @@ export function MeasureClocks(props: FigureProps) {
   return <Clocks {...props} describe={ofClock} />;
 }
 
-function ofClock({ id: process }: ProcessState, { trace, world: { events } }: FigureProps): ClockDescription {
-  const adjustments = stepsIn('adjust', trace, { events, process });
+function ofClock({ id: process }: ProcessState, { trace, world: { events }, since }: ClockView): ClockDescription {
+  const adjustments = stepsIn('adjust', trace, { events, process, since });
   return {
     marks: adjustments.map(({ at, detail: { by } }) => {
       return { at, kind: 'corrected', title: `${process} steps its clock by ${signed(by)}.` };

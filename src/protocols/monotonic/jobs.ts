@@ -29,8 +29,8 @@ export function workersOf({ processes }: World, selected: ProcessId | undefined)
 }
 
 export function jobsOf(trace: Trace, process: ProcessId, events: number): readonly Job[] {
-  const jobs = stepsIn('measured', trace, { events, process });
-  return jobs.slice(-MOST).map(({ id, at, detail }) => ({ ...detail, to: at, reading: trace.clock(id) }));
+  const jobs = stepsIn('measured', trace, { events, process, latest: MOST });
+  return jobs.map(({ id, at, detail }) => ({ ...detail, to: at, reading: trace.clock(id) }));
 }
 
 /** A program that goes by the time of day is wrong about this job. */

@@ -20,7 +20,7 @@ export function Rulers({ world, trace, selection }: FigureProps) {
   const job = jobs.at(-1);
   if (worker === undefined || job === undefined) return <Empty>No job is done yet.</Empty>;
   const { limit } = worker.state.options;
-  const uptime = pointAt(courseOf(trace, worker.id, job.to), job.to).monotonic;
+  const uptime = pointAt(courseOf(trace, worker.id, job.to, job.to), job.to).monotonic;
   const label = `${worker.id}: the last job took ${signed(job.monotonic)} on the monotonic clock, ${signed(job.wall)} by the time of day`;
   return (
     <Panel label={label} least={200} usual={{ width: 620, height: 290 }}>

@@ -4,7 +4,7 @@ import { inMs } from '../../base/words.ts';
 import type { FoundStep, ProcessId, ProcessState, Trace, World } from '../../sim/define.ts';
 import { stateOf } from '../../sim/define.ts';
 import { amount, type Certainty, type ClockMark } from '../../views/clocks/clock-track.ts';
-import { type ClockDescription, Clocks } from '../../views/clocks/clocks.tsx';
+import { type ClockDescription, Clocks, type ClockView } from '../../views/clocks/clocks.tsx';
 import { courseOf, pointAt } from '../../views/clocks/course.ts';
 import { Empty, type FigureProps, type Figures, Panel } from '../../views/figure/parts.ts';
 import { agreementOf } from './agreement.ts';
@@ -66,7 +66,7 @@ function clientOf({ processes }: World, id: ProcessId | undefined) {
 
 /** By how much the server truly was ahead at T4, before the correction that may follow at once. */
 function aheadAt(trace: Trace, server: ProcessId, { at, reading }: Timestamp): number {
-  return pointAt(courseOf(trace, server, at), at).error - (reading - at);
+  return pointAt(courseOf(trace, server, at, at), at).error - (reading - at);
 }
 
 function inWords({ client, server, timestamps }: ExchangeReading): string {
@@ -80,10 +80,10 @@ export function NtpClocks(props: FigureProps) {
 
 type Adjustment = FoundStep<Correction>;
 
-function ofClock({ id, snapshot }: ProcessState, { trace, world }: FigureProps): ClockDescription {
+function ofClock({ id, snapshot }: ProcessState, { trace, world, since }: ClockView): ClockDescription {
   const state = stateOf(ntpProcess, snapshot);
   if (state === undefined || isServer(state)) return {};
-  const adjustments = stepsIn('adjust', trace, { events: world.events, process: id });
+  const adjustments = stepsIn('adjust', trace, { events: world.events, process: id, since });
   const marks = adjustments.map(({ at, detail: { by, mode } }): ClockMark => {
     const title =
       by === 0

@@ -32,7 +32,7 @@ export function MemoryAndDisk({ world, trace }: FigureProps) {
               flow={isUp ? flowOf(trace, world) : undefined}
             />
             <Told id={second?.id ?? ''} server={server} client={client} isUp={isUp} box={told} />
-            {world.flights.map((flight) => {
+            {world.drawnFlights.map((flight) => {
               const message = messageOf(flight);
               const isAnswer = message?.type === 'Added';
               return (

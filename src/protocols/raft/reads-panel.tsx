@@ -7,7 +7,7 @@ import { inMs } from '../../base/words.ts';
 import type { ProtocolDefinition, Scenario } from '../../sim/define.ts';
 import { advance, begin, type Simulation } from '../../sim/simulation.ts';
 import marks from '../../views/figure/marks.module.css';
-import { Empty, type FigureProps, Table } from '../../views/figure/parts.ts';
+import { Empty, type FigureProps, spaced, Table } from '../../views/figure/parts.ts';
 import { useSize } from '../../views/ui/use-size.ts';
 import { type Latencies, quantile, readLatencies } from './latencies.ts';
 import { READ_POLICIES, type ReadPolicy } from './options.ts';
@@ -84,6 +84,8 @@ function Strip({ outcome, slowest }: { readonly outcome: Outcome; readonly slowe
   const width = useSize(place)?.width ?? 0;
   const x = scaleLinear([0, slowest], [EDGE, Math.max(EDGE, width - EDGE)]);
   const median = quantile(outcome.spent, 0.5);
+  // Equal times lie side by side: the height goes through three rows.
+  const dots = outcome.spent.map((spent, index) => ({ x: x(spent), y: HEIGHT / 2 - 7 + (index % 3) * 7 }));
   const late = quantile(outcome.spent, 0.99);
   return (
     <div ref={place} className={styles.strip}>
@@ -95,10 +97,13 @@ function Strip({ outcome, slowest }: { readonly outcome: Outcome; readonly slowe
           aria-label={strings.timesOf(TITLES[outcome.policy], milliseconds(median), milliseconds(late))}
         >
           <line x1={EDGE} x2={width - EDGE} y1={HEIGHT / 2} y2={HEIGHT / 2} className={marks.rule} />
-          {outcome.spent.map((spent, index) => (
-            // Equal times lie side by side: the height goes through three rows.
-            // biome-ignore lint/suspicious/noArrayIndexKey: a dot has no other name, and never moves
-            <circle key={index} cx={x(spent)} cy={HEIGHT / 2 - 7 + (index % 3) * 7} r={2.5} className={styles.dot} />
+          {spaced(
+            dots,
+            ({ x }) => x,
+            2,
+            ({ y }) => y,
+          ).map(({ x, y }) => (
+            <circle key={`${x} ${y}`} cx={x} cy={y} r={2.5} className={styles.dot} />
           ))}
           {median !== undefined && (
             <line x1={x(median)} x2={x(median)} y1={2} y2={HEIGHT - 2} className={styles.median} />

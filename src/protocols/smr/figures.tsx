@@ -260,7 +260,7 @@ interface TravellingProps {
 
 /** Entries on their way from the log to a replica. */
 function Travelling({ world, replicas, x, y, first, colour }: TravellingProps) {
-  return world.flights.map((flight) => {
+  return world.drawnFlights.map((flight) => {
     const { message, copy, to } = flight;
     const sent = messageOf(flight);
     if (sent?.type !== 'Entries') return null;

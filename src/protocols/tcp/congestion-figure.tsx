@@ -5,7 +5,7 @@ import { useId, useMemo } from 'react';
 import { listOf } from '../../base/words.ts';
 import { stateOf, type TrueTime } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
-import { Cross, type FigureProps, Label, Note, Panel, type Size } from '../../views/figure/parts.ts';
+import { Cross, type FigureProps, Label, Note, outline, Panel, type Size, spaced } from '../../views/figure/parts.ts';
 import styles from './congestion-figure.module.css';
 import { tcpProcess } from './machine.ts';
 import type { TcpContext } from './state.ts';
@@ -75,23 +75,32 @@ function Chart({ course, size: { width, height }, now, end, named }: ChartProps)
   const beside = capacity !== undefined && width >= WIDE ? BESIDE : 0;
   const [left, right] = [MARGIN.left, width - MARGIN.right - beside];
   const [top, bottom] = [MARGIN.top, height - MARGIN.bottom];
-  const most = Math.max(40, capacity ?? 0, ...points.map(({ bytes }) => bytes));
+  const most = points.reduce((most, { bytes }) => Math.max(most, bytes), Math.max(40, capacity ?? 0));
   const x = scaleLinear([0, end], [left, right]);
   const y = scaleLinear([0, most * 1.06], [bottom, top]);
   const path = line<WindowAt>(
     ({ at }) => x(at),
     ({ bytes }) => y(bytes),
-  )([...points, ...points.slice(-1).map(({ bytes }) => ({ at: end, bytes }))]);
-  const past = cuts.filter(({ at }) => at <= now);
+  )([
+    ...outline(
+      points,
+      ({ at }) => x(at),
+      ({ bytes }) => bytes,
+    ),
+    ...points.slice(-1).map(({ bytes }) => ({ at: end, bytes })),
+  ]);
+  const past = spaced(cuts.filter(({ at }) => at <= now).reverse(), ({ at }) => -x(at), 10);
   const head = points.findLast(({ at }) => at <= now);
   return (
     <g>
       <clipPath id={clip}>
         <rect x={left} y={0} width={Math.max(0, x(now) - left)} height={height} />
       </clipPath>
-      {slowStarts.map(({ from, to }) => (
-        <rect key={from} x={x(from)} y={top} width={x(to) - x(from)} height={bottom - top} className={marks.track} />
-      ))}
+      {slowStarts
+        .filter(({ from, to }) => x(to) - x(from) >= 1)
+        .map(({ from, to }) => (
+          <rect key={from} x={x(from)} y={top} width={x(to) - x(from)} height={bottom - top} className={marks.track} />
+        ))}
       {y.ticks(height > 200 ? 4 : 2).map((tick) => (
         <Note key={tick} x={left - 8} y={y(tick) + 4} size={12} anchor="end" mono>
           {tick}
@@ -113,14 +122,7 @@ function Chart({ course, size: { width, height }, now, end, named }: ChartProps)
       <path d={path ?? ''} className={styles.window} clipPath={`url(#${clip})`} />
       <Phases course={course} x={x} bottom={bottom} now={now} />
       {past.map((cut, place) => (
-        <CutMark
-          key={cut.at}
-          cut={cut}
-          x={x(cut.at)}
-          y={y(cut.bytes)}
-          latest={place === past.length - 1}
-          right={right}
-        />
+        <CutMark key={cut.at} cut={cut} x={x(cut.at)} y={y(cut.bytes)} latest={place === 0} right={right} />
       ))}
       {head !== undefined && now <= end && (
         <circle cx={x(now)} cy={y(valueAt(points, now))} r={6} className={styles.head} />

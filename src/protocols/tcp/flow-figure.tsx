@@ -77,7 +77,7 @@ function Tank({ sender, receiver, world, width, height }: TankProps) {
             : `${readBytes} / ${readEvery / 1000} ms`}
       </Note>
       <Ways from={12 + box} to={left} bottom={bottom} isShut={room === 0} wide={wide} />
-      {world.flights.map((flight) => {
+      {world.drawnFlights.map((flight) => {
         const segment = messageOf(flight)?.payload;
         const [goes, comes] = [flight.from === sender.id, flight.from === receiver.id];
         if (segment === undefined || !(comes || (goes && segment.data !== ''))) return null;

@@ -49,15 +49,23 @@ function changesOf(trace: Trace, events: number, process: ProcessId): readonly S
   return changes;
 }
 
+/** Events of each end that are looked at, the latest: many more than a ladder has rows. */
+const RECENT = 1000;
+
 function exchangesOf(trace: Trace, events: number, ends: readonly ProcessId[]): readonly Exchange[] {
   const single = new Map<string, Exchange>();
-  for (let event = 0; event < events; event += 1) {
+  const lanes = ends.map((end) => trace.lanes.indexOf(end));
+  const firsts = lanes.map((lane) => {
+    const older = trace.prefix(events).tickCount(lane) - RECENT;
+    return older > 0 ? trace.tick(lane, older) : 0;
+  });
+  for (let event = Math.max(...firsts); event < events; event += 1) {
     const kind = trace.kind(event);
-    if (kind !== 'send' && kind !== 'receive' && kind !== 'lost') continue;
+    if ((kind !== 'send' && kind !== 'receive' && kind !== 'lost') || !lanes.includes(trace.from(event))) continue;
     const message = trace.address(event);
     const from = trace.lanes[trace.from(event)] ?? '';
     const known = single.get(message);
-    if (kind === 'send' && ends.includes(from))
+    if (kind === 'send')
       single.set(message, {
         from,
         message,

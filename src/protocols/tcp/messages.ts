@@ -95,9 +95,10 @@ export function stepsNamed<Name extends TcpStep['name']>(
 ): readonly Named<Name>[] {
   const found: Named<Name>[] = [];
   const isNamed = (step: TcpStep | undefined): step is Named<Name> => step?.name === name;
-  for (let id = 0; id < events; id += 1) {
+  for (const id of trace.steps(name, 0, events)) {
+    if (process !== undefined && process !== trace.lanes[trace.lane(id)]) continue;
     const step = own(vocabulary.stepAt(trace, id));
-    if (isNamed(step) && (process === undefined || process === step.process)) found.push(step);
+    if (isNamed(step)) found.push(step);
   }
   return found;
 }

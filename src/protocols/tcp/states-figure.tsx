@@ -77,7 +77,7 @@ export function TcpStates({ world, trace, selection }: FigureProps) {
               <Chart key={end.id} end={end} path={paths[index] ?? []} {...place(index)} {...size} />
             ))}
             {!stacked &&
-              together(world.flights).map(([flight, ...others]) => {
+              together(world.drawnFlights).map(([flight, ...others]) => {
                 const goes = flight.from === left.id;
                 if (!goes && flight.from !== right.id) return null;
                 const y = height * (goes ? 0.38 : 0.56);

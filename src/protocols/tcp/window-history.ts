@@ -53,17 +53,19 @@ export function windowHistory(trace: Trace, sender: ProcessId, first: number): W
     else if (reason === 'slow-start' && phase !== undefined) phase.to = at;
   }
   const trips = stepsNamed(trace, 'rtt', sender).map(({ detail }) => detail.sample);
-  return { points, cuts, slowStarts, roundTrip: trips.length === 0 ? undefined : Math.min(...trips) };
+  return {
+    points,
+    cuts,
+    slowStarts,
+    roundTrip: trips.length === 0 ? undefined : trips.reduce((a, b) => Math.min(a, b)),
+  };
 }
 
 /** When a segment of this sender was lost on the way, or dropped by a full queue. */
 function lossesOf(trace: Trace, sender: ProcessId): readonly TrueTime[] {
   const dropped = stepsNamed(trace, 'discard').filter(({ detail }) => detail.reason === 'queue full');
   const found = dropped.map(({ at }) => at);
-  for (let id = 0; id < trace.length; id += 1) {
-    if (trace.kind(id) !== 'lost') continue;
-    const event = trace.event(id);
-    if (event.kind === 'lost' && event.message.startsWith(`${sender}-`)) found.push(event.at);
-  }
+  for (let id = trace.next('lost', 0); id < trace.length; id = trace.next('lost', id + 1))
+    if (trace.lanes[trace.from(id)] === sender) found.push(trace.at(id));
   return found;
 }

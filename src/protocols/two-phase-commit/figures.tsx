@@ -233,7 +233,7 @@ interface MessagesProps extends Pick<RowProps, 'now' | 'world' | 'lane'>, Pick<P
 
 /** What travels between a participant and the coordinator, along the participant's lane. */
 function Messages({ world, now, lane, of, middle }: MessagesProps) {
-  return world.flights.map((flight) => {
+  return world.drawnFlights.map((flight) => {
     const { message, copy, from, to } = flight;
     const place = of.findIndex(({ id }) => id === from || id === to);
     const said = wordsOf(flight, now?.txn);

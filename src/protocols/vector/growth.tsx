@@ -21,7 +21,7 @@ export function Growth({ count, sent }: GrowthProps) {
   const most = Math.max(MOST, count);
   const counts = Array.from({ length: most - 1 }, (_, index) => index + 2);
   const bytes = count * COUNTER_BYTES;
-  const total = (each: number) => (sent * each).toLocaleString('en');
+  const total = (each: number) => String(sent * each).replace(/\B(?=(\d{3})+$)/g, ',');
   return (
     <Panel
       label={`With ${count} processes a message carries ${bytes} bytes of vector; Lamport’s clock needs ${COUNTER_BYTES}, whatever the number.`}

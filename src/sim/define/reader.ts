@@ -37,6 +37,28 @@ export interface FoundStep<Detail> {
 interface Part {
   readonly events?: number;
   readonly process?: ProcessId;
+  /** From the last one before this moment on. */
+  readonly since?: TrueTime;
+  /** No more than so many, the latest. */
+  readonly latest?: number;
+}
+
+/** Events that are searched at a time, from the end backwards. */
+const BLOCK = 4096;
+
+function idsIn(
+  name: string,
+  trace: Trace,
+  { events = trace.length, process, since = 0, latest = Infinity }: Part,
+): EventId[] {
+  const found: EventId[] = [];
+  for (let end = Math.min(events, trace.length); end > 0; end -= BLOCK) {
+    for (const id of trace.steps(name, Math.max(0, end - BLOCK), end).reverse()) {
+      if (process !== undefined && trace.lanes[trace.lane(id)] !== process) continue;
+      if (found.push(id) === latest || trace.at(id) < since) return found.reverse();
+    }
+  }
+  return found.reverse();
 }
 
 /**
@@ -64,20 +86,17 @@ export function readerOf<Messages extends MessageSpecs, Steps extends StepSpecs>
     detailOf: <Name extends keyof Steps & string>(name: Name, event: TraceEvent): DetailOf<Steps[Name]> | undefined =>
       event.kind === 'step' && event.name === name ? (event.detail as DetailOf<Steps[Name]>) : undefined,
     /** All steps of this name among the first `events`, those of `process` alone where it is given. */
-    stepsIn: <Name extends keyof Steps & string>(name: Name, trace: Trace, { events, process }: Part = {}) => {
-      const lane = process === undefined ? undefined : trace.lanes.indexOf(process);
-      const found: FoundStep<DetailOf<Steps[Name]>>[] = [];
-      // The events of one lane are listed, its steps among them.
-      const count = lane === undefined ? trace.length : lane < 0 ? 0 : trace.tickCount(lane);
-      for (let place = 0; place < count; place += 1) {
-        const id = lane === undefined ? place : trace.tick(lane, place + 1);
-        if (id >= (events ?? trace.length)) break;
-        if (trace.kind(id) !== 'step' || trace.word(id) !== name) continue;
-        const detail = trace.extra(id) as DetailOf<Steps[Name]>;
-        found.push({ id, at: trace.at(id), process: trace.lanes[trace.lane(id)] ?? '', detail });
-      }
-      return found;
-    },
+    stepsIn: <Name extends keyof Steps & string>(
+      name: Name,
+      trace: Trace,
+      part: Part = {},
+    ): FoundStep<DetailOf<Steps[Name]>>[] =>
+      idsIn(name, trace, part).map((id) => ({
+        id,
+        at: trace.at(id),
+        process: trace.lanes[trace.lane(id)] ?? '',
+        detail: trace.extra(id) as DetailOf<Steps[Name]>,
+      })),
     /** What the message carries that this event sends or receives; undefined: it does neither with one of this type. */
     payloadAt: <Type extends keyof Messages & string>(
       type: Type,

@@ -26,8 +26,11 @@ import { courseOf, pointAt } from './course.ts';
 /** What a process believes of its clock, and what happened on it; left out: nothing. */
 export type ClockDescription = Partial<Pick<ClockTrack, 'certainty' | 'marks'>>;
 
+/** The run up to the end of what is in view, and where that begins. */
+export type ClockView = FigureProps & { readonly since: TrueTime };
+
 export interface ClocksProps extends FigureProps {
-  readonly describe: (process: ProcessState, props: FigureProps, course: ClockTrack['course']) => ClockDescription;
+  readonly describe: (process: ProcessState, props: ClockView, course: ClockTrack['course']) => ClockDescription;
 }
 
 /** Room for the scale on the left, the clocks' names on the right, the times below, px. */
@@ -36,6 +39,8 @@ const NAMES = 150;
 const AXIS = 26;
 /** So much of a long run is in view, µs. */
 const SPAN = 60_000_000;
+/** Of more clocks less time and fewer signs are shown. */
+const FEW = 5;
 /** Lines of text closer than this touch, px. */
 const APART = 19;
 /** Hues that are easy to tell apart, by process. */
@@ -44,13 +49,14 @@ const HUES = [5, 4, 3, 2, 7, 6, 1];
 export function Clocks({ describe, ...props }: ClocksProps) {
   const { world, trace, scenario } = props;
   const { duration } = scenario;
-  const { from, to } = pageAt(world.at, duration, SPAN);
+  const crowding = Math.ceil(scenario.processes.length / FEW);
+  const { from, to } = pageAt(world.at, duration, SPAN / crowding);
   // What comes later counts too, beliefs with it: the scale stays while the run plays.
   // biome-ignore lint/correctness/useExhaustiveDependencies: what is in view is the same at each of its moments
   const whole = useMemo(
     () =>
-      tracksOf({ ...props, world: { ...world, at: to, events: trace.countAt(to) } }, describe).map((track) =>
-        partOf(track, from, to),
+      tracksOf({ ...props, since: from, world: { ...world, at: to, events: trace.countAt(to) } }, describe).map(
+        (track) => partOf(track, from, to),
       ),
     [trace, from, to, describe],
   );
@@ -89,7 +95,7 @@ export function Clocks({ describe, ...props }: ClocksProps) {
             {tracks.map((track, place) => (
               <Clock
                 key={track.process}
-                {...{ track, x, y }}
+                {...{ track, x, y, crowding }}
                 hue={hueOf(place)}
                 label={places[place] ?? 0}
                 now={world.at}
@@ -124,11 +130,11 @@ function hueOf(place: number): number {
 }
 
 /** Every clock up to the moment of the world. */
-function tracksOf(props: FigureProps, describe: ClocksProps['describe']): readonly ClockTrack[] {
+function tracksOf(props: ClockView, describe: ClocksProps['describe']): readonly ClockTrack[] {
   const { world, trace } = props;
   return world.processes.flatMap((process): readonly ClockTrack[] => {
     if (process.client) return [];
-    const course = courseOf(trace, process.id, world.at);
+    const course = courseOf(trace, process.id, world.at, props.since);
     return [{ process: process.id, course, certainty: [], marks: [], ...describe(process, props, course) }];
   });
 }
@@ -138,6 +144,7 @@ type Scale = (value: number) => number;
 interface ClockProps {
   readonly track: ClockTrack;
   readonly hue: number;
+  readonly crowding: number;
   /** Height of its name, px. */
   readonly label: number;
   readonly now: TrueTime;
@@ -145,7 +152,7 @@ interface ClockProps {
   readonly y: Scale;
 }
 
-function Clock({ track, hue, label, now, x, y }: ClockProps) {
+function Clock({ track, hue, crowding, label, now, x, y }: ClockProps) {
   const { error, half } = lastOf(track);
   const wrong = half !== undefined && Math.abs(error) > half;
   const path = line<{ at: number; error: number }>(
@@ -159,7 +166,7 @@ function Clock({ track, hue, label, now, x, y }: ClockProps) {
       {spaced(
         track.marks,
         ({ at }) => x(at),
-        12,
+        12 * crowding,
         ({ kind }) => kind,
       ).map((mark) => (
         <g

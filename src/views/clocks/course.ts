@@ -1,6 +1,8 @@
 /** What a process's clock does in a run, read off its `clock` events: how far it is ahead of true time, and how its rate changes. */
+
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import type { EventId } from '../../sim/trace-event.ts';
 
 const MILLION = 1_000_000;
 
@@ -12,22 +14,35 @@ export interface CoursePoint {
   readonly monotonic: number;
 }
 
-/** Straight lines between these points are the clock up to `until`; at a jump two points have one time. */
-export function courseOf(trace: Trace, process: ProcessId, until: TrueTime): readonly CoursePoint[] {
+const changes = new WeakMap<Trace, readonly (readonly EventId[])[]>();
+
+/** The `clock` events by lane, found once for all clocks. */
+function changesOf(trace: Trace): readonly (readonly EventId[])[] {
+  const known = changes.get(trace);
+  if (known !== undefined) return known;
+  const byLane = trace.lanes.map((): EventId[] => []);
+  for (let id = trace.next('clock', 0); id < trace.length; id = trace.next('clock', id + 1))
+    byLane[trace.lane(id)]?.push(id);
+  changes.set(trace, byLane);
+  return byLane;
+}
+
+/** Straight lines between these points are the clock from `since` up to `until`; at a jump two points have one time. */
+export function courseOf(trace: Trace, process: ProcessId, until: TrueTime, since = 0): readonly CoursePoint[] {
   const lane = trace.lanes.indexOf(process);
-  const points: CoursePoint[] = [{ at: 0, error: 0, monotonic: 0 }];
-  let [offset, drift] = [0, 0];
-  let last = { at: 0, error: 0, monotonic: 0 };
+  const points: CoursePoint[] = [];
+  let [offset, drift, last, monotonic] = [0, 0, 0, 0];
+  const note = () => points.push({ at: last, error: errorOf(offset, drift, last), monotonic });
   const goOnTo = (at: TrueTime) => {
-    last = { at, error: errorOf(offset, drift, at), monotonic: last.monotonic + rated(at - last.at, drift) };
-    points.push(last);
+    if (at >= since) note();
+    monotonic += rated(at - last, drift);
+    last = at;
+    if (at >= since) note();
   };
-  for (const id of trace.landmarks(0, trace.countAt(until))) {
-    if (trace.lane(id) !== lane || trace.kind(id) !== 'clock') continue;
+  for (const id of changesOf(trace)[lane] ?? []) {
+    if (trace.at(id) > until) break;
     goOnTo(trace.at(id));
     ({ offset, drift } = trace.extra(id) as { readonly offset: number; readonly drift: number });
-    last = { ...last, error: errorOf(offset, drift, last.at) };
-    points.push(last);
   }
   goOnTo(until);
   return points;
