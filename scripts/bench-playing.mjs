@@ -36,7 +36,7 @@ export async function whilePlaying(browser, home, say) {
   say('the same, slowest', keys.at(-1), '');
   const { frames, commits } = await watched(page);
   say(`frames a second while playing at 1/${SLOWDOWN} of the speed`, frames, '≥ 30');
-  say('commits of React a second meanwhile', commits, '≤ 15');
+  say('commits of React a second meanwhile', commits, '≤ 50: twelve steps, each card in its turn');
   await page.close();
 }
 

@@ -1,7 +1,7 @@
 /** Longest time for which the page's thread is held: over every run of the gallery, and over runs made to be hard. */
 import type { Result } from '../src/base/result.ts';
 import { protocols } from '../src/protocols/catalog.ts';
-import { readingScenario } from '../src/scenario/text.ts';
+import { readingScenario } from '../src/scenario/text-or-json.ts';
 import type { Scenario } from '../src/sim/scenario.ts';
 import { worldAt } from '../src/sim/simulation.ts';
 import { createSession, isHeading, type SessionStore } from '../src/store/session.ts';

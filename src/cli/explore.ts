@@ -12,7 +12,7 @@ import { hitIn, type Target, targetsOf } from '../explore/target.ts';
 import { loaded, loadFor, protocolOf } from '../protocols/loading.ts';
 import { encodeLink } from '../scenario/link.ts';
 import { printText } from '../scenario/print.ts';
-import { parseScenario } from '../scenario/text.ts';
+import { parseScenario } from '../scenario/text-or-json.ts';
 import type { FaultKind } from '../sim/scenario.ts';
 import { readArguments, readNumber } from './arguments.ts';
 import { finish } from './finish.ts';

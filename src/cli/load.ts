@@ -5,7 +5,7 @@ import { loaded, loadFor, protocolOf } from '../protocols/loading.ts';
 import { MAX_JSON_BYTES } from '../scenario/limits.ts';
 import { decodeLink, kindOfLink } from '../scenario/link.ts';
 import { formatProblem } from '../scenario/problems.ts';
-import { parseScenario } from '../scenario/text.ts';
+import { parseScenario } from '../scenario/text-or-json.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 

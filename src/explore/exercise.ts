@@ -8,7 +8,7 @@ import { CUSTOM } from '../scenario/code.ts';
 import { decodeLink } from '../scenario/link.ts';
 import { printText } from '../scenario/print.ts';
 import { formatProblem } from '../scenario/problems.ts';
-import { parseScenario } from '../scenario/text.ts';
+import { parseScenario } from '../scenario/text-or-json.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 

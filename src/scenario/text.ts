@@ -1,6 +1,5 @@
 /** From text to a scenario: lines become the JSON form, which is checked as any other. */
 import { atOnce } from '../base/at-once.ts';
-import { readJson } from '../base/read-json.ts';
 import { fail, ok, type Problem, type Result } from '../base/result.ts';
 import type { Catalog, ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
@@ -17,18 +16,13 @@ export function parseText(text: string, catalog: Catalog): Result<Scenario> {
   return atOnce(readingText(text, catalog));
 }
 
-/** Text or, where it begins with `{`, JSON. */
-export function parseScenario(input: string, catalog: Catalog): Result<Scenario> {
-  return atOnce(readingScenario(input, catalog));
-}
-
 /** Lines read between two steps: few enough for one frame on a slow machine. */
 const LINES_A_STEP = 100;
 
 /** Reading in steps, for who must not be held up by 2,000 lines: `next` until it is done. */
 export type Reading = Generator<undefined, Result<Scenario>>;
 
-function* readingText(text: string, catalog: Catalog): Reading {
+export function* readingText(text: string, catalog: Catalog): Reading {
   if (isLongerThan(text, MAX_JSON_BYTES)) return fail([tooLong()]);
   const { settings, code, line: codeLine } = splitCode(text);
   const lines = significantLines(settings);
@@ -47,15 +41,6 @@ function* readingText(text: string, catalog: Catalog): Reading {
   return fail(all.slice(0, MAX_PROBLEMS));
 }
 
-/** `parseScenario` in steps. */
-export function* readingScenario(input: string, catalog: Catalog): Reading {
-  if (!input.trimStart().startsWith('{')) return yield* readingText(input, catalog);
-  if (isLongerThan(input, MAX_JSON_BYTES)) return fail([tooLong()]);
-  // What editors put around JSON is none; its lines count all the same.
-  const json = readJson(input.trimEnd().replace(/^\s+/, (space) => space.replace(/[^\n]/g, ' ')));
-  return json.ok ? parseJson(json.value, catalog) : fail([json.error]);
-}
-
 /** In this text, which may have comments and blank lines that the scenario's own text has not. */
 function codeBegins(scenario: Scenario, line: number): Scenario {
   return scenario.code === undefined ? scenario : { ...scenario, code: { ...scenario.code, line } };
@@ -66,7 +51,7 @@ interface Line {
   readonly text: string;
 }
 
-function tooLong(): Problem {
+export function tooLong(): Problem {
   return { path: '', message: `the scenario is longer than ${MAX_JSON_BYTES / 1024} KiB` };
 }
 

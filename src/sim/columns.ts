@@ -82,3 +82,29 @@ class Words {
     return this.all[number] as string; // every number was given by `numberOf`
   }
 }
+
+/** For a few numbers it is quicker than the arrays' own `set`. */
+export function copyInto(column: Int32Array, start: number, vector: Int32Array): void {
+  for (let lane = 0; lane < vector.length; lane += 1) column[start + lane] = vector[lane] as number;
+}
+
+/** The first event of this kind in [first, end), else `end`. */
+export function nextOfKind(chunks: readonly Chunk[], kind: number, first: number, end: number): number {
+  for (let id = first; id < end; id = (id | MASK) + 1) {
+    const slot = (chunks[id >> CHUNK_BITS] as Chunk).kind.indexOf(kind, id & MASK);
+    if (slot >= 0) return Math.min((id & ~MASK) + slot, end);
+  }
+  return end;
+}
+
+/** The events in [first, end) that have this word. */
+export function withWord(chunks: readonly Chunk[], wanted: string, first: number, end: number): number[] {
+  const found: number[] = [];
+  for (let start = first & ~MASK; start < end; start += CHUNK) {
+    const { word, words } = chunks[start >> CHUNK_BITS] as Chunk;
+    const number = words.find(wanted);
+    for (let slot = word.indexOf(number); slot >= 0 && start + slot < end; slot = word.indexOf(number, slot + 1))
+      if (start + slot >= first) found.push(start + slot);
+  }
+  return found;
+}

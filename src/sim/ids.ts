@@ -23,6 +23,13 @@ export class IdTable {
     copy.ids = this.ids.slice(0, Math.max(16, copy.length));
     return copy;
   }
+  /** Those in [first, end). */
+  between(first: EventId, end: EventId): EventId[] {
+    const found: EventId[] = [];
+    for (let index = this.countBelow(first), last = this.countBelow(end); index < last; index += 1)
+      found.push(this.get(index));
+    return found;
+  }
   /** How many ids are below `end`. */
   countBelow(end: EventId): number {
     let low = 0;

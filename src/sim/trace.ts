@@ -3,7 +3,17 @@
  * A `Trace` is an immutable handle on an append-only store; handles of edited runs share the chunks of their common past.
  */
 import { assert } from '../base/assert.ts';
-import { CHUNK_BITS, type Chunk, copyChunk, MASK, newChunk, wordIn } from './columns.ts';
+import {
+  CHUNK_BITS,
+  type Chunk,
+  copyChunk,
+  copyInto,
+  MASK,
+  newChunk,
+  nextOfKind,
+  withWord,
+  wordIn,
+} from './columns.ts';
 import { bodyOf } from './event-body.ts';
 import { IdTable } from './ids.ts';
 import { KIND_NUMBER, KINDS } from './kinds.ts';
@@ -292,23 +302,12 @@ export class Trace {
 
   /** The first event of this kind in [first, end); `end`: there is none. Far quicker than asking each event. */
   next(kind: EventKind, first: EventId, end: EventId = this.length): EventId {
-    for (let id = first; id < end; id = (id | MASK) + 1) {
-      const slot = this.chunk(id).kind.indexOf(KIND_NUMBER[kind], id & MASK);
-      if (slot >= 0) return Math.min((id & ~MASK) + slot, end);
-    }
-    return end;
+    return nextOfKind(this.store.chunks, KIND_NUMBER[kind], first, end);
   }
 
   /** The steps of this name in [first, end), found in the same way. */
   steps(name: string, first: EventId = 0, end: EventId = this.length): EventId[] {
-    const found: EventId[] = [];
-    for (let start = first & ~MASK; start < end; start += MASK + 1) {
-      const { word, words } = this.chunk(start);
-      const number = words.find(name);
-      for (let slot = word.indexOf(number); slot >= 0 && start + slot < end; slot = word.indexOf(number, slot + 1))
-        if (start + slot >= first && this.kind(start + slot) === 'step') found.push(start + slot);
-    }
-    return found;
+    return withWord(this.store.chunks, name, first, end).filter((id) => this.kind(id) === 'step');
   }
 
   /** Number of events on `lane` that ticked its logical clock. */
@@ -322,7 +321,7 @@ export class Trace {
 
   /** Ids of crashes, restarts, pauses, resumes, clock changes, faults, losses, calls and `step role`, in [first, end). */
   landmarks(first: EventId = 0, end: EventId = this.length): EventId[] {
-    return slice(this.store.landmarks, first, Math.min(end, this.length));
+    return this.store.landmarks.between(first, Math.min(end, this.length));
   }
 
   /** Longest time a message took, µs: how far outside a window an arrow through it may start. */
@@ -355,7 +354,7 @@ export class Trace {
 
   /** Events of `invoke` and `respond`, in [first, end). */
   calls(first: EventId = 0, end: EventId = this.length): EventId[] {
-    return slice(this.store.calls, first, Math.min(end, this.length));
+    return this.store.calls.between(first, Math.min(end, this.length));
   }
 
   /** What processes' code wrote on its console, in order. */
@@ -398,16 +397,4 @@ export class Trace {
   private chunk(id: EventId): Chunk {
     return this.store.chunks[id >> CHUNK_BITS] as Chunk;
   }
-}
-
-/** For a few numbers it is quicker than the arrays' own `set`. */
-function copyInto(column: Int32Array, start: number, vector: Int32Array): void {
-  for (let lane = 0; lane < vector.length; lane += 1) column[start + lane] = vector[lane] as number;
-}
-
-function slice(ids: IdTable, first: EventId, end: EventId): EventId[] {
-  const result: EventId[] = [];
-  for (let index = ids.countBelow(first), last = ids.countBelow(end); index < last; index += 1)
-    result.push(ids.get(index));
-  return result;
 }

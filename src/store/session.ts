@@ -125,8 +125,11 @@ export function createSessionLater(
 ): SessionStore {
   const eagerly = (simulation: Simulation, until: TrueTime, ms = EAGER_MS) =>
     advanceFor(simulation, Math.min(until, simulation.scenario.duration), ms, stopwatch);
-  const opened = (next: Scenario, definition: ProtocolDefinition, at: TrueTime, shows?: Micros) =>
-    openedAt(eagerly(begin(next, definition), at + FIRST_VIEW), at, shows);
+  const opened = (next: Scenario, definition: ProtocolDefinition, at: TrueTime, shows?: Micros) => {
+    const end = stopwatch() + EAGER_MS;
+    const begun = begin(next, definition);
+    return openedAt(eagerly(begun, at + FIRST_VIEW, end - stopwatch()), at, shows);
+  };
   const store = createLazyStore<Session>(() => {
     const { scenario, protocol } = first();
     return { ...openedAt(begin(scenario, protocol), 0, undefined), opening: 0 };

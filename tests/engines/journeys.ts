@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { raft } from '../../src/protocols/raft/index.ts';
 import { encodeLink } from '../../src/scenario/link.ts';
-import { parseScenario } from '../../src/scenario/text.ts';
+import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import { runToEnd } from '../../src/sim/simulation.ts';
 import { traceHash } from '../../src/sim/trace-json.ts';
 import { CLUSTER, linkOf } from '../e2e/links.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
 import { stateOf } from '../../src/sandbox/index.ts';
 import { formatProblem } from '../../src/scenario/problems.ts';
-import { parseScenario } from '../../src/scenario/text.ts';
+import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import { toJson } from '../../src/scenario/to-json.ts';
 import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';

@@ -3,7 +3,7 @@ import { parseJson } from '../../src/scenario/from-json.ts';
 import { decodeLink, encodeLink, fitsInLink, textOfLink } from '../../src/scenario/link.ts';
 import { printText } from '../../src/scenario/print.ts';
 import { formatProblem } from '../../src/scenario/problems.ts';
-import { parseScenario } from '../../src/scenario/text.ts';
+import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import { toJson } from '../../src/scenario/to-json.ts';
 import { isLongerThan } from '../../src/scenario/utf8.ts';
 import { fakeCatalog, fakeProtocol } from '../support/fake-protocol.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseJson } from '../../src/scenario/from-json.ts';
 import { formatProblem } from '../../src/scenario/problems.ts';
-import { parseScenario } from '../../src/scenario/text.ts';
+import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import { fakeCatalog } from '../support/fake-protocol.ts';
 
 const raft = { version: 1, protocol: 'raft' };

@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { printText } from '../../src/scenario/print.ts';
 import { parseText } from '../../src/scenario/text.ts';
-import { type Edit, setDuration, setNetwork } from '../../src/store/edits.ts';
+import type { Edit } from '../../src/store/edits.ts';
 import { setProcessOption } from '../../src/store/option-edits.ts';
+import { setDuration, setNetwork } from '../../src/store/setting-edits.ts';
 import { scenarioOf } from '../laws/run.ts';
 
 /** The text of a small Raft after the edits, which must parse again. */

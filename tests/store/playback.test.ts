@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { raft } from '../../src/protocols/raft/index.ts';
-import { parseScenario } from '../../src/scenario/text.ts';
+import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import { runPlayback } from '../../src/store/playback.ts';
 import { createSession } from '../../src/store/session.ts';
 

@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { printText } from '../../src/scenario/print.ts';
 import { parseText } from '../../src/scenario/text.ts';
-import { addFault, type Edit, setDuration, setNetwork, setProcesses, setTitle } from '../../src/store/edits.ts';
+import { addFault, type Edit, setTitle } from '../../src/store/edits.ts';
 import { createSession } from '../../src/store/session.ts';
+import { setDuration, setNetwork, setProcesses } from '../../src/store/setting-edits.ts';
 import { scenarioOf } from '../laws/run.ts';
 
 function edited(...edits: readonly Edit[]) {

@@ -5,6 +5,7 @@ import type { OptionDefinition, ProtocolDefinition } from '../../src/sim/protoco
 import type { Fault, OptionValue, Request, Scenario } from '../../src/sim/scenario.ts';
 import * as edits from '../../src/store/edits.ts';
 import { setOption, setProcessOption, toggleFlaw } from '../../src/store/option-edits.ts';
+import * as settings from '../../src/store/setting-edits.ts';
 import { oddNumber, oddText } from './odd-values.ts';
 
 const MS = 1_000;
@@ -25,19 +26,19 @@ export function controlArbitrary(protocol: ProtocolDefinition, first: Scenario):
     // A clip is dragged: fractions of a µs.
     time.chain((by) => oneFault((index, faults) => edits.changeFault(index, moved(faults[index] as Fault, by)))),
     oneFault(edits.removeFault),
-    requestArbitrary(first, time).map(edits.addRequest),
+    requestArbitrary(first, time).map(settings.addRequest),
     oddNumber(1_000).map(edits.setSeed),
     oddText.map(edits.setTitle),
     oddText.map((notes) => (scenario) => ({ ...scenario, notes })),
-    fc.constantFrom('datagram' as const, 'reliable' as const, 'authenticated' as const).map(edits.setTransport),
+    fc.constantFrom('datagram' as const, 'reliable' as const, 'authenticated' as const).map(settings.setTransport),
     fc.constantFrom('synchronous' as const, 'asynchronous' as const).map((timing) => edits.setModel({ timing })),
     time.map((gst) => edits.setModel({ gst })),
-    fc.constant(edits.withoutGst()),
+    fc.constant(settings.withoutGst()),
     fc
       .tuple(oddNumber(5 * MS), oddNumber(20 * MS), oddNumber(0.2))
-      .map(([low, high, loss]) => edits.setNetwork({ delay: [low, high], loss, duplicate: loss / 3 })),
-    time.map(edits.setDuration),
-    fc.integer({ min: 0, max: 18 }).map((count) => edits.setProcesses(first.processes.slice(0, count))),
+      .map(([low, high, loss]) => settings.setNetwork({ delay: [low, high], loss, duplicate: loss / 3 })),
+    time.map(settings.setDuration),
+    fc.integer({ min: 0, max: 18 }).map((count) => settings.setProcesses(first.processes.slice(0, count))),
   ];
   if (protocol.flaws.length > 0) others.push(fc.constantFrom(...protocol.flaws).map(({ id }) => toggleFlaw(id)));
   if (protocol.options.length > 0) {

@@ -12,7 +12,7 @@ import { protocols } from '../../src/protocols/catalog.ts';
 import { protocolOf as definitionOf, loaded, loadFor } from '../../src/protocols/loading.ts';
 import { decodeLink, encodeLink, fitsInLink } from '../../src/scenario/link.ts';
 import { printText } from '../../src/scenario/print.ts';
-import { parseScenario } from '../../src/scenario/text.ts';
+import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import { toJson } from '../../src/scenario/to-json.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { advance, begin, worldAt } from '../../src/sim/simulation.ts';

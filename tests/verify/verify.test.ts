@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
 import { printText } from '../../src/scenario/print.ts';
-import { parseScenario } from '../../src/scenario/text.ts';
+import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { advance, begin } from '../../src/sim/simulation.ts';

@@ -1,12 +1,19 @@
 /** What figures make of a run that is too long to be read or drawn in one go. */
-import { expect, it } from 'vitest';
+
+import { describe, expect, it } from 'vitest';
 import { scanCaches } from '../../src/protocols/dns/cache-history.ts';
 import { scanTally } from '../../src/protocols/dvv/tally.ts';
 import { scanOwnership } from '../../src/protocols/lease/ownership.ts';
+import { stepsIn } from '../../src/protocols/ntp/messages.ts';
 import { followScan, type Scan, scanned } from '../../src/sim/scan.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
+import { begin, worldAt } from '../../src/sim/simulation.ts';
+import { advanceFor } from '../../src/store/slices.ts';
+import { partOf } from '../../src/views/clocks/clock-track.ts';
+import { courseOf } from '../../src/views/clocks/course.ts';
 import { outline, pageAt, spaced } from '../../src/views/figure/thinned.ts';
 import { checkedPage, pageAround } from '../../src/views/history/checked-page.ts';
+import { walkFlights } from '../../src/views/timeline/flights.ts';
 import { runText } from '../support/gallery-run.ts';
 
 it.each<[string, (scenario: Scenario) => Scan<unknown>]>([
@@ -34,4 +41,57 @@ it('counts the operations of a page from its first, and their places from the st
     checkedPage({ verdict: 'violated', message: '', conflict: [2001], longest: [order] }, pageAround(2001, 5000)),
   ).toMatchObject({ first: 1750, places: [2], verdict: { conflict: [251], longest: [[{ operation: 250 }]] } });
   expect(pageAround(900, 1000)).toBe(0);
+});
+
+describe('in a run of many chunks', () => {
+  const run = runText('ntp processes=9 duration=200s\nnetwork loss=5%\n@1s drift S3 ppm=400');
+  const { trace, reached } = run;
+  const ids = Array.from({ length: trace.length }, (_, id) => id);
+  const adjustments = ids.filter((id) => trace.kind(id) === 'step' && trace.word(id) === 'adjust');
+
+  it('the quick searches find what asking each event finds, and nothing beyond a prefix', () => {
+    expect(trace.length).toBeGreaterThan(9000);
+    expect(trace.prefix(5000).steps('adjust', 1023)).toEqual(adjustments.filter((id) => id >= 1023 && id < 5000));
+    for (const first of [0, 1023, 1024, 4990])
+      for (const kind of ['lost', 'fault', 'crash'] as const)
+        expect(trace.prefix(5000).next(kind, first)).toBe(
+          ids.slice(first, 5000).find((id) => trace.kind(id) === kind) ?? 5000,
+        );
+  });
+
+  it('steps are read from the one before a moment on, or the latest alone', () => {
+    const own = adjustments.filter((id) => trace.lane(id) === 2);
+    const found = (part: object) => stepsIn('adjust', trace, { process: 'S3', ...part }).map(({ id }) => id);
+    expect(found({})).toEqual(own);
+    expect(found({ latest: 3 })).toEqual(own.slice(-3));
+    expect(found({ since: trace.at(own[10] ?? 0) })).toEqual(own.slice(9));
+  });
+
+  it('a stretch of a clock is the same whether or not its past was listed', () => {
+    const [from, to] = [60e6, 120e6];
+    const [whole = [], late = []] = [0, from].map((since) => courseOf(trace, 'S3', to, since));
+    const shown = (course: typeof whole) =>
+      partOf({ process: 'S3', course, certainty: [], marks: [] }, from, to).course;
+    expect(late.length).toBeLessThan(whole.length);
+    expect(shown(late)).toEqual(shown(whole));
+  });
+
+  it('every message is visited, in several pieces', () => {
+    const ends: number[] = [];
+    const pieces = [...walkFlights(trace, { from: 0, to: reached }, reached, (_, end) => ends.push(end))];
+    expect(pieces.length).toBeGreaterThan(3);
+    expect(ends.filter((end) => end >= 0)).toEqual(ids.filter((id) => ['receive', 'lost'].includes(trace.kind(id))));
+  });
+
+  it('a slow machine, which takes more keyframes, sees the same worlds', () => {
+    let clock = 0;
+    let slow = begin(run.scenario, run.protocol);
+    while (slow.status === 'running') slow = advanceFor(slow, reached, 5, () => (clock += 20));
+    const seen = (one: typeof run) =>
+      [150e6, 7e6, 99e6].map((at) =>
+        worldAt(one, at).processes.map(({ snapshot, clock, timers }) => [snapshot.context, clock, timers]),
+      );
+    expect(slow.trace.length).toBe(trace.length);
+    expect(seen(slow)).toEqual(seen(run));
+  });
 });

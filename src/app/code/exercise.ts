@@ -7,7 +7,7 @@ import { answerOf, type Exercise, exerciseOf } from '../../explore/exercise.ts';
 import { type Failure, type Mark, type Marking, markAnswer } from '../../explore/mark-answer.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { printText } from '../../scenario/print.ts';
-import { parseScenario } from '../../scenario/text.ts';
+import { parseScenario } from '../../scenario/text-or-json.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { workOf } from '../shell/edited.ts';
 import { session } from '../shell/session.ts';

@@ -3,7 +3,7 @@ import * as strings from '#strings/code.ts';
 import type { Problem } from '../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
 import { formatProblem } from '../../scenario/problems.ts';
-import { readingScenario } from '../../scenario/text.ts';
+import { readingScenario } from '../../scenario/text-or-json.ts';
 import { addressOpened } from '../shell/address.ts';
 import { gently } from '../shell/gently.ts';
 import { session } from '../shell/session.ts';

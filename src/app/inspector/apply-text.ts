@@ -5,7 +5,7 @@ import type { Problem } from '../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
 import { normalScenario } from '../../scenario/normal.ts';
 import { printText } from '../../scenario/print.ts';
-import { readingScenario } from '../../scenario/text.ts';
+import { readingScenario } from '../../scenario/text-or-json.ts';
 import { gently } from '../shell/gently.ts';
 import { session } from '../shell/session.ts';
 

@@ -1,6 +1,6 @@
 /** The figures of every link that no fault has changed. */
 import * as strings from '#strings/scenario.ts';
-import { setNetwork } from '../../store/edits.ts';
+import { setNetwork } from '../../store/setting-edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { session, useSession } from '../shell/session.ts';

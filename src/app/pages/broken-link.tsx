@@ -5,7 +5,7 @@ import type { Problem } from '../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
 import type { LinkFailure } from '../../scenario/link.ts';
 import { formatProblem } from '../../scenario/problems.ts';
-import { parseScenario } from '../../scenario/text.ts';
+import { parseScenario } from '../../scenario/text-or-json.ts';
 import controls from '../../views/ui/controls.module.css';
 import { addressOpened, backToWork } from '../shell/address.ts';
 import { Brand } from '../shell/header.tsx';

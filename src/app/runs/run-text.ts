@@ -4,7 +4,7 @@ import { fail, type Result } from '../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
 import { decodeLink, type LinkFailure, textOfLink } from '../../scenario/link.ts';
 import { printText } from '../../scenario/print.ts';
-import { readingScenario } from '../../scenario/text.ts';
+import { readingScenario } from '../../scenario/text-or-json.ts';
 import { upgradeText } from '../../scenario/upgrades.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { gently } from '../shell/gently.ts';

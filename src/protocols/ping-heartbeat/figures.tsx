@@ -18,6 +18,8 @@ const LETTER = 7.5;
 const TRUTH = 1.4;
 const QUIET = 1;
 const LEAST = 9;
+/** Observers of one process whose beliefs are still drawn bar by bar. */
+const FEW = 4;
 
 export function TruthAndBelief({ world, trace, scenario, onSeek }: FigureProps) {
   const subjects = useScan(trace, trace.length, scanBeliefs, scenario);
@@ -62,6 +64,7 @@ function Subject({ one, unit, x }: { readonly one: SubjectSpans; readonly unit: 
   const quiet = isQuiet(one);
   const [from = 0, to = 0] = x.domain();
   const isInView = (span: Span<unknown>) => span.until > from && span.from < to;
+  const isCrowded = unit < 12 && one.beliefs.length > FEW;
   const height = (quiet ? QUIET : TRUTH) * unit;
   return (
     <>
@@ -71,7 +74,9 @@ function Subject({ one, unit, x }: { readonly one: SubjectSpans; readonly unit: 
       {one.truth.filter(isInView).map((span) => (
         <Bar key={span.from} span={span} x={x} y={0} height={height} text={quiet ? 'up, and trusted' : span.state} />
       ))}
+      {!quiet && isCrowded && <Stripes {...{ one, unit, x, isInView }} top={height} />}
       {!quiet &&
+        !isCrowded &&
         one.beliefs.map(({ observer, spans }, row) => (
           <g key={observer} transform={`translate(0 ${height + row * unit})`}>
             {unit >= 12 && (
@@ -96,6 +101,28 @@ function Subject({ one, unit, x }: { readonly one: SubjectSpans; readonly unit: 
         ))}
     </>
   );
+}
+
+interface StripesProps {
+  readonly one: SubjectSpans;
+  readonly unit: number;
+  readonly top: number;
+  readonly x: TimeToX;
+  readonly isInView: (span: Span<unknown>) => boolean;
+}
+
+/** Rows too low for words: all beliefs of one look are one shape. */
+function Stripes({ one, unit, top, x, isInView }: StripesProps) {
+  const shapes = new Map<keyof typeof LOOKS, string>();
+  one.beliefs.forEach(({ spans }, row) => {
+    for (const { from, until, state } of spans.filter(isInView)) {
+      if (state === 'none') continue;
+      const [left, y] = [Math.round(x(from)), Math.round(top + row * unit) + 2];
+      const right = Math.max(left + 1, Math.round(x(until)) - 1);
+      shapes.set(state, `${shapes.get(state) ?? ''}M${left} ${y}H${right}v${Math.round(unit) - 3}H${left}z`);
+    }
+  });
+  return [...shapes].map(([state, shape]) => <path key={state} className={LOOKS[state][0]} d={shape} />);
 }
 
 interface BarProps {

@@ -73,9 +73,7 @@ export function Ring(props: RingProps) {
     share: inSteps(shareGone(view.flight, at), reducedMotion),
   });
   const flights = flightsOf(props, layout).map((view) => place(view, world.at));
-  const acknowledgements = segments
-    ? world.acknowledgements.filter(({ segment }) => isDrawn(segment, world.drawnOneIn)).map(acknowledgementView)
-    : [];
+  const acknowledgements = segments ? acknowledgementsOf(world) : [];
   const stage = useOnStage({ layout, links, flights, playhead, place });
 
   const { stroke, hover, handlers } = useStagePointer(svg, stage, props);
@@ -176,6 +174,10 @@ function Hatch({ id }: { readonly id: string }) {
       </pattern>
     </defs>
   );
+}
+
+function acknowledgementsOf({ acknowledgements, drawnOneIn }: World) {
+  return acknowledgements.filter(({ segment }) => isDrawn(segment, drawnOneIn)).map(acknowledgementView);
 }
 
 function flightsOf({ world, protocol, upcoming = [], segments }: RingProps, layout: RingLayout) {

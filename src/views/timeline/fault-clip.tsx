@@ -10,9 +10,10 @@ import { anchorOf } from '../ui/on-screen.ts';
 import type { TimeScale } from '../ui/scale.ts';
 import toneStyles from '../ui/tones.module.css';
 import { ClipWords } from './clip-words.tsx';
-import { type Clip, moveFault, stretchFault } from './fault-clips.ts';
+import type { Clip } from './fault-clips.ts';
 import { groupOf, isLasting } from './fault-kinds.ts';
 import { announceFault, type PromptTitle } from './fault-label.ts';
+import { moveFault, stretchFault } from './fault-moves.ts';
 import styles from './fault-track.module.css';
 import { useClipDrag } from './use-clip-drag.ts';
 

@@ -1,5 +1,7 @@
 /** Paints a picture on a canvas; what it looks like is the same as in SVG. */
+
 import type { Tone } from '../../sim/protocol.ts';
+import type { Pieces } from './endings.ts';
 import type { PathBatch, Picture } from './picture.ts';
 
 export interface Palette {
@@ -47,22 +49,31 @@ export function paletteOf(element: HTMLElement): Palette {
 
 type Pen = CanvasRenderingContext2D;
 
-export function paint(pen: Pen, picture: Picture, palette: Palette, ratio: number): void {
+/** Marks of one piece. */
+const PIECE = 500;
+
+export function* paint(pen: Pen, picture: Picture, palette: Palette, ratio: number): Pieces {
   pen.setTransform(ratio, 0, 0, ratio, 0, 0);
-  pen.clearRect(0, 0, picture.width, picture.height);
   pen.lineJoin = 'round';
-  paintBands(pen, picture, palette);
-  paintColumns(pen, picture, palette);
-  for (const batch of picture.batches) paintBatch(pen, batch, palette);
+  yield* inParts(picture.bands, PIECE, (bands) => paintBands(pen, bands, palette));
+  yield* inParts(picture.columns, PIECE, (columns) => paintColumns(pen, columns, palette));
+  for (const batch of picture.batches) yield* paintBatch(pen, batch, palette);
   paintOutages(pen, picture, palette);
   paintSmall(pen, picture, palette);
-  paintCrosses(pen, picture.losses, 3.5, palette.lost);
+  yield* inParts(picture.losses, BATCH, (losses) => paintCrosses(pen, losses, 3.5, palette.lost));
 }
 
-function paintBands(pen: Pen, picture: Picture, palette: Palette): void {
+function* inParts<Mark>(marks: readonly Mark[], size: number, paintSome: (some: readonly Mark[]) => void): Pieces {
+  for (let from = 0; from < marks.length; from += size) {
+    paintSome(marks.slice(from, from + size));
+    yield;
+  }
+}
+
+function paintBands(pen: Pen, bands: Picture['bands'], palette: Palette): void {
   pen.lineWidth = 1;
-  for (const band of picture.bands) {
-    pen.fillStyle = palette.soft[band.tone];
+  for (const band of bands) {
+    pen.fillStyle = (band.solid ? palette.tone : palette.soft)[band.tone];
     pen.strokeStyle = palette.tone[band.tone];
     pen.beginPath();
     pen.roundRect(band.x + 0.5, band.y, Math.max(band.width - 1, 1), band.height, Math.min(4, band.width / 2));
@@ -71,9 +82,9 @@ function paintBands(pen: Pen, picture: Picture, palette: Palette): void {
   }
 }
 
-function paintColumns(pen: Pen, picture: Picture, palette: Palette): void {
+function paintColumns(pen: Pen, columns: Picture['columns'], palette: Palette): void {
   let last: Picture['columns'][number] | undefined;
-  for (const column of picture.columns) {
+  for (const column of columns) {
     // A colour is parsed each time that it is set.
     if (column.tone !== last?.tone) pen.fillStyle = palette.tone[column.tone];
     if (column.weight !== last?.weight) pen.globalAlpha = column.weight;
@@ -88,7 +99,7 @@ const MANY = 400;
 /** Lines that make one path: in software long paths cost far more than many short ones. */
 const BATCH = 200;
 
-function paintBatch(pen: Pen, batch: PathBatch, palette: Palette): void {
+function* paintBatch(pen: Pen, batch: PathBatch, palette: Palette): Pieces {
   const reply = batch.form === 'reply';
   const many = batch.crowded === true || batch.lines.length >= 4 * MANY;
   pen.strokeStyle = palette.tone[batch.tone];
@@ -103,6 +114,7 @@ function paintBatch(pen: Pen, batch: PathBatch, palette: Palette): void {
       pen.lineTo(batch.lines[at + 2] ?? 0, batch.lines[at + 3] ?? 0);
     }
     pen.stroke();
+    yield;
   }
   pen.setLineDash([]);
   for (let from = 0; from < batch.heads.length; from += 6 * BATCH) {
@@ -201,9 +213,6 @@ function paintCrosses(pen: Pen, points: readonly number[], arm: number, colour: 
     pen.lineTo(x + arm, y + arm);
     pen.moveTo(x - arm, y + arm);
     pen.lineTo(x + arm, y - arm);
-    if (at % BATCH > 0) continue;
-    pen.stroke();
-    pen.beginPath();
   }
   pen.stroke();
 }

@@ -18,12 +18,14 @@ import { usePicture } from './use-picture.ts';
 
 const PictureCanvas = lazy(async () => (await import('./picture-canvas.tsx')).PictureCanvas, Sketch);
 
-/** Arrows, as a sketch. */
-const MANY = 1000;
+/** Too much for SVG, in which each band is an element. */
+function isMany({ arrows, bands }: Picture): boolean {
+  return arrows + 3 * bands.length > 1000;
+}
 
 /** While the painter comes. A picture of thousands takes longer to draw this way than the painter to come. */
 function Sketch({ picture }: { readonly picture: Picture }) {
-  return picture.arrows > MANY ? null : <PictureSvg picture={picture} />;
+  return isMany(picture) ? null : <PictureSvg picture={picture} />;
 }
 
 /** How much wider than the view a picture is on each side. */
@@ -72,17 +74,18 @@ export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps)
   const made = usePicture(wanted);
   if (made === undefined) return null;
   const { picture, input } = made;
+  const isPainted = input.dense || isMany(picture);
   const stretch = scale.rate / input.rate;
   const transform = `translateX(${xOf(scale, input.window.from)}px)${stretch === 1 ? '' : ` scaleX(${stretch})`}`;
   return (
     <div
       className={classes(styles.pictureLayer, faded && styles.faded)}
       style={{ transform, width: picture.width, height: rows.height }}
-      data-picture={input.dense ? 'canvas' : 'svg'}
+      data-picture={isPainted ? 'canvas' : 'svg'}
       data-arrows={picture.arrows}
       aria-hidden="true"
     >
-      {input.dense ? <PictureCanvas picture={picture} theme={theme} /> : <PictureSvg picture={picture} />}
+      {isPainted ? <PictureCanvas picture={picture} frame={input} theme={theme} /> : <PictureSvg picture={picture} />}
     </div>
   );
 });

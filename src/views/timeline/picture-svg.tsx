@@ -19,6 +19,7 @@ export const PictureSvg = memo(function PictureSvg({ picture }: { readonly pictu
           y={band.y}
           width={Math.max(band.width - 1, 1)}
           height={band.height}
+          style={band.solid ? { fill: 'var(--tone)' } : undefined}
           rx={Math.min(4, band.height / 2, band.width / 2)}
         />
       ))}

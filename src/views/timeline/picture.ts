@@ -27,6 +27,8 @@ export interface Band {
   readonly width: number;
   readonly height: number;
   readonly tone: Tone;
+  /** It stands for several short ones, of which only the edges would be seen. */
+  readonly solid?: boolean;
 }
 
 export interface OutageMark {
@@ -115,7 +117,7 @@ function bandsOf(input: PictureInput): readonly Band[] {
   const bands: Band[] = [];
   for (const row of rows.rows) {
     if (row.client) continue;
-    const slivers = new Map<Tone, { x: number; width: number }>();
+    const slivers = new Map<Tone, { x: number; width: number; solid?: boolean }>();
     for (const span of spansIn(spans.lanes[row.lane]?.roles ?? [], window.from, Math.min(window.to, input.reached))) {
       const tone = tones.role(span.role);
       const x = place(input, Math.max(span.from, window.from)) - (span.from < window.from ? 8 : 0);
@@ -126,6 +128,7 @@ function bandsOf(input: PictureInput): readonly Band[] {
       const before = slivers.get(tone);
       if (before !== undefined && width < SLIVER && x <= before.x + before.width) {
         before.width = x + width - before.x;
+        before.solid = true;
         continue;
       }
       const height = rows.thickness[tone];

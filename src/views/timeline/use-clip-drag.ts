@@ -5,8 +5,9 @@ import type { Intents } from '../intents.ts';
 import { pointIn } from '../ui/on-screen.ts';
 import { type TimeScale, timeAt, xOf } from '../ui/scale.ts';
 import { useDrag } from '../ui/use-drag.ts';
-import { type Clip, moveFault, SNAP, stretchFault } from './fault-clips.ts';
+import type { Clip } from './fault-clips.ts';
 import { isLasting } from './fault-kinds.ts';
+import { moveFault, SNAP, stretchFault } from './fault-moves.ts';
 
 interface ClipDragOptions {
   readonly clip: Clip;

@@ -1,5 +1,7 @@
 /** The picture of a view: made at once where that is quick, else in pieces while the one before stands for it. */
-import { useEffect, useState } from 'react';
+
+import { useCallback, useSyncExternalStore } from 'react';
+
 import { useGrown } from '../ui/use-grown.ts';
 import { drawPicture, type Picture, type PictureInput } from './picture.ts';
 
@@ -13,7 +15,6 @@ interface Made {
 
 /** undefined: the first is not finished. */
 export function usePicture(wanted: PictureInput): Made | undefined {
-  const [, setLate] = useState<Made>();
   const work = useGrown((before: Work | undefined) =>
     // A run may grow faster than it is drawn: what is begun is finished first.
     before !== undefined &&
@@ -21,15 +22,19 @@ export function usePicture(wanted: PictureInput): Made | undefined {
       ? before
       : goOn({ input: wanted, pieces: drawPicture(wanted), made: undefined, earlier: before?.made ?? before?.earlier }),
   );
-  useEffect(() => {
-    if (work.made !== undefined) return;
-    let timer = setTimeout(function piece() {
-      if (goOn(work).made === undefined) timer = setTimeout(piece);
-      else setLate(work.made);
-    });
-    return () => clearTimeout(timer);
-  }, [work]);
-  return work.made ?? work.earlier;
+  const finish = useCallback(
+    (onMade: () => void) => {
+      let timer = setTimeout(function piece() {
+        if (goOn(work).made === undefined) timer = setTimeout(piece);
+        else onMade();
+      });
+      return () => clearTimeout(timer);
+    },
+    [work],
+  );
+  const made = () => work.made;
+  // Not a state: React would put that off, and draw it in the task of the run's next slice.
+  return useSyncExternalStore(finish, made, made) ?? work.earlier;
 }
 
 interface Work {

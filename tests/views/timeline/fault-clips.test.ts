@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../src/sim/scenario.ts';
-import { clipsOf, moveFault, rowCount, SNAP, stretchFault } from '../../../src/views/timeline/fault-clips.ts';
+import { clipsOf, rowCount } from '../../../src/views/timeline/fault-clips.ts';
 import { announceFault, describeFault } from '../../../src/views/timeline/fault-label.ts';
+import { moveFault, SNAP, stretchFault } from '../../../src/views/timeline/fault-moves.ts';
 
 const RUN = 10_000_000;
 const pause: Fault = { kind: 'pause', process: 'S1', at: 1_000_000, until: 2_000_000 };

@@ -8,7 +8,7 @@ import { timeText } from '../../../base/words.ts';
 import { loaded, loadFor, protocolOf } from '../../../protocols/loading.ts';
 import { printText } from '../../../scenario/print.ts';
 import { formatProblem } from '../../../scenario/problems.ts';
-import { parseScenario } from '../../../scenario/text.ts';
+import { parseScenario } from '../../../scenario/text-or-json.ts';
 import { divergenceOf } from '../../../sim/divergence.ts';
 import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
