@@ -7,6 +7,8 @@ import { type Message, readSentence } from './english.ts';
 
 /** Properties and constants whose texts the page shows. */
 const SAID = new Set(['title', 'claim', 'hint', 'rule', 'summary', 'caption', 'facts', 'steps']);
+/** Functions that make a finding of a text. */
+const FINDINGS = new Set(['broken', 'upheld', 'undecided']);
 /** Texts in these decide something, or belong to other code. */
 const UNSAID = /^(?:TS(?!As)|Import|BinaryExpression|MemberExpression)/;
 
@@ -42,9 +44,9 @@ function isSaid(node: ESTree.Node, said: boolean): boolean {
   return node.type !== 'CallExpression' && (said || SAID.has(nameOf(node)));
 }
 
-/** `message: '…'`, `const message = '…'` and `broken(events, '…')`. */
+/** `message: '…'`, `const message = '…'` and calls such as `broken(events, '…')`. */
 function isReported(node: ESTree.Node, said: boolean): boolean {
-  if (node.type === 'CallExpression') return node.callee.type === 'Identifier' && node.callee.name === 'broken';
+  if (node.type === 'CallExpression') return node.callee.type === 'Identifier' && FINDINGS.has(node.callee.name);
   return said || nameOf(node) === 'message';
 }
 

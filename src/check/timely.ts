@@ -3,7 +3,7 @@
  * Chance can lose any number of messages in a row, so without it such a claim would call a right algorithm wrong.
  */
 import { inMs } from '../base/words.ts';
-import type { Finding, LiveWorld, Monitor } from '../sim/protocol.ts';
+import type { Claim, Finding, LiveWorld, Monitor } from '../sim/protocol.ts';
 import type { Micros, TrueTime } from '../sim/scenario.ts';
 import type { EventId } from '../sim/trace-event.ts';
 
@@ -29,7 +29,7 @@ interface Memory<Inner> {
 
 /** `roundTrip`: how long a message and its answer may take together, µs, for the algorithm to get on. */
 export function whileTimely<Inner>(
-  monitor: Monitor<Inner>,
+  monitor: Claim<Inner>,
   roundTrip: (world: LiveWorld) => Micros,
 ): Monitor<Memory<Inner>> {
   const { conclude } = monitor;
@@ -40,6 +40,7 @@ export function whileTimely<Inner>(
   };
   return {
     ...monitor,
+    type: 'liveness',
     claim: `${monitor.claim.slice(0, -1)}, provided that ${TIMELY}.`,
     on: [...new Set([...monitor.on, 'fault', 'clock'])],
     start: { inner: monitor.start, broken: -1, faultAt: Number.NEGATIVE_INFINITY, why: '' },

@@ -7,7 +7,7 @@ export { type Action, action } from './actor.ts';
 export { chart } from './define/chart.ts';
 export { defineProtocol, type ProtocolSpec } from './define/define-protocol.ts';
 export { cancelTimer, invoke, respond, slewClock, startTimer, step, stepClock } from './define/effects.ts';
-export { broken } from './define/finding.ts';
+export { broken, undecided, upheld } from './define/finding.ts';
 export { defineFlaw, defineFlaws } from './define/flaws.ts';
 export { type InitialFields, oneOf, readFields, wholeNumber } from './define/initial.ts';
 export { type Cast, kind, stateIn, stateOf, statesIn } from './define/kind.ts';

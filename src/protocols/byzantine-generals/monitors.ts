@@ -6,8 +6,6 @@ import { type Decision, FOLLOWED, follow, type Loyalty, loyalDecisions, NOTHING_
 import { general } from './machine.ts';
 import { keyOf, messageOf, steps } from './messages.ts';
 
-type Violation = { readonly events: readonly EventId[]; readonly message: string } | undefined;
-
 const SOURCE = 'Lamport, Shostak, Pease 1982, §1';
 const PREMISE = 'With at most m traitors among 3m + 1 or more generals (any number if orders are signed),';
 
@@ -18,10 +16,8 @@ export const agreement: Claim<Loyalty> = watching(
     const [first] = decisions;
     const other = decisions.find(({ value }) => value !== first?.value);
     if (first === undefined || other === undefined) return undefined;
-    return {
-      events: [first.event, other.event],
-      message: `${first.process} decides to ${first.value} and ${other.process} to ${other.value}, and both are loyal`,
-    };
+    const message = `${first.process} decides to ${first.value} and ${other.process} to ${other.value}, and both are loyal`;
+    return broken([first.event, other.event], message);
   },
 );
 
@@ -33,17 +29,15 @@ export const validity: Claim<Loyalty> = watching(
     const given = decisions.find(({ process }) => process === commander);
     const other = decisions.find(({ value }) => value !== given?.value);
     if (given === undefined || other === undefined) return undefined;
-    return {
-      events: [given.event, other.event],
-      message: `${commander} is loyal and orders to ${given.value}; ${other.process} is loyal and decides to ${other.value}`,
-    };
+    const message = `${commander} is loyal and orders to ${given.value}; ${other.process} is loyal and decides to ${other.value}`;
+    return broken([given.event, other.event], message);
   },
 );
 
 function watching(
   id: string,
   claim: string,
-  violation: (decisions: readonly Decision[], world: LiveWorld) => Violation,
+  violation: (decisions: readonly Decision[], world: LiveWorld) => Finding | undefined,
 ): Claim<Loyalty> {
   return {
     id,
@@ -62,7 +56,7 @@ function watching(
 }
 
 /** With too few generals the conditions can fail though nobody made a mistake: Theorem 1. */
-function judged({ events, message }: NonNullable<Violation>, world: LiveWorld): Finding {
+function judged({ events, message }: Finding, world: LiveWorld): Finding {
   const { processes } = world;
   const state = stateOf(general, world.snapshotOf(processes[0] ?? ''));
   if (state === undefined || state.enough || state.promisesAnyway) return broken(events, message);

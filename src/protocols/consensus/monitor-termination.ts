@@ -1,8 +1,10 @@
 /** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
+
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, stateOf } from '../../sim/define.ts';
+import { boundedFrom } from '../../scenario/check-model.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../sim/define.ts';
 import { majorityOf, partOf, those } from './cast.ts';
 import { learner } from './learner.ts';
 import { proposer } from './proposer.ts';
@@ -16,10 +18,9 @@ interface Waiting {
   readonly said: string;
 }
 
-const terminationInTime: Monitor<Waiting> = {
+const terminationInTime: Claim<Waiting> = {
   id: 'termination',
   claim: 'Once delays are bounded, every proposer and learner that reaches a majority of acceptors decides.',
-  type: 'liveness',
   source: 'Dwork, Lynch, Stockmeyer 1988; Fischer, Lynch, Paterson 1985; Lamport 2001, §2.4',
   on: ['role', 'decide', 'crash', 'restart', 'pause', 'resume', 'fault', 'refuse'],
   start: { since: null, said: '' },
@@ -27,7 +28,7 @@ const terminationInTime: Monitor<Waiting> = {
   conclude: (waiting, world) => look(waiting, world, undefined)[1],
 };
 
-export const termination: Monitor = whileTimely(terminationInTime, () => Number.POSITIVE_INFINITY);
+export const termination = whileTimely(terminationInTime, () => Number.POSITIVE_INFINITY);
 
 function look(
   { since, said }: Waiting,
@@ -35,7 +36,7 @@ function look(
   event: TraceEvent | undefined,
 ): readonly [Waiting, Finding | undefined] {
   const waiting = awaitedIn(world);
-  const bounded = world.now >= boundedFrom(world);
+  const bounded = world.now >= boundedFrom(world.model);
   const from = waiting.length > 0 && bounded ? (since ?? { at: world.now, event: event?.id ?? 0 }) : null;
   const finding = judge(world, waiting, from);
   const now = { since: from, said: `${finding.holds} ${finding.message}` };
@@ -43,23 +44,22 @@ function look(
 }
 
 function judge(world: LiveWorld, waiting: readonly ProcessId[], since: Waiting['since']): Finding {
-  const open = (message: string): Finding => ({ holds: null, events: [], message });
   const names = waiting.join(', ');
   if (waiting.length === 0) {
     const stuck = world.processes.filter((process) => world.statusOf(process) === 'up' && waits(world, process));
     if (stuck.some((process) => partOf(process) === 'proposer'))
-      return open(`Awaited: that ${stuck.join(', ')} can reach a majority of acceptors that is up.`);
+      return undecided(`Awaited: that ${stuck.join(', ')} can reach a majority of acceptors that is up.`);
     return world.processes.some((process) => hasDecided(world, process))
-      ? { holds: true, events: [], message: 'Everybody who waits and reaches a majority knows the value.' }
-      : open('Awaited: that a proposer is up and has been asked for something.');
+      ? upheld('Everybody who waits and reaches a majority knows the value.')
+      : undecided('Awaited: that a proposer is up and has been asked for something.');
   }
   if (since === null) {
-    const when = boundedFrom(world);
+    const when = boundedFrom(world.model);
     return when === Number.POSITIVE_INFINITY
-      ? open(`Awaited: ${names}. Nobody says when delays are bounded, and until they are nothing is promised.`)
-      : open(`Awaited: ${names}. Nothing is promised before ${timeText(when)}, when delays are bounded.`);
+      ? undecided(`Awaited: ${names}. Nobody says when delays are bounded, and until they are nothing is promised.`)
+      : undecided(`Awaited: ${names}. Nothing is promised before ${timeText(when)}, when delays are bounded.`);
   }
-  if (!isOverdue(world, since.at)) return open(`Awaited since ${timeText(since.at)}: ${names}.`);
+  if (!isOverdue(world, since.at)) return undecided(`Awaited since ${timeText(since.at)}: ${names}.`);
   return broken(
     [since.event],
     `${names} could decide since ${timeText(since.at)}, delays are bounded, and ${ATTEMPTS} attempts were not enough.`,
@@ -110,10 +110,4 @@ function hasRequest(world: LiveWorld, process: ProcessId): boolean {
 function hasDecided(world: LiveWorld, process: ProcessId): boolean {
   const snapshot = world.snapshotOf(process);
   return ((stateOf(proposer, snapshot) ?? stateOf(learner, snapshot))?.decided ?? null) !== null;
-}
-
-/** From when on the model bounds delays; without `gst` nobody says when. */
-function boundedFrom({ model: { timing, gst } }: LiveWorld): number {
-  if (timing === 'synchronous') return 0;
-  return timing === 'partially-synchronous' && gst !== undefined ? gst : Number.POSITIVE_INFINITY;
 }

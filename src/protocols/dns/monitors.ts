@@ -4,7 +4,7 @@ import { PersistentMap } from '../../base/persistent-map.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
 import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TrueTime } from '../../sim/define.ts';
-import { broken } from '../../sim/define.ts';
+import { broken, upheld } from '../../sim/define.ts';
 import { isResolver } from './cast.ts';
 import { stepOf, type steps } from './messages.ts';
 
@@ -50,7 +50,6 @@ export const lookupsEnd = whileTimely<Waiting>(
   {
     id: 'lookups-end',
     claim: 'Every lookup ends: with an answer, or because a name server does not answer.',
-    type: 'liveness',
     source: 'RFC 1034 §5.3.3; RFC 1035 §7.2',
     on: ['invoke', 'respond', 'give-up', 'crash', 'restart', 'pause', 'resume', 'fault'],
     start: { open: {}, disturbedAt: 0 },
@@ -62,7 +61,7 @@ export const lookupsEnd = whileTimely<Waiting>(
     },
     conclude({ open, disturbedAt }, world) {
       const all = Object.entries(open);
-      if (all.length === 0) return { holds: true, events: [], message: 'Every lookup has ended.' };
+      if (all.length === 0) return upheld('Every lookup has ended.');
       const late = all.find(([client, { at }]) => isLate(world, client, Math.max(at, disturbedAt)));
       if (late === undefined) return undefined;
       const [client, { event }] = late;

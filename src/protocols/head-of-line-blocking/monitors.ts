@@ -1,4 +1,5 @@
 /** What a page may rely on, whatever carries it: the bytes of a resource in order, each once, and all of them in the end. */
+
 import { own } from '../../base/own.ts';
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
@@ -8,13 +9,12 @@ import type {
   Finding,
   FoundStep,
   LiveWorld,
-  Monitor,
   ProcessId,
   Situation,
   Step,
   TrueTime,
 } from '../../sim/define.ts';
-import { broken } from '../../sim/define.ts';
+import { broken, undecided, upheld } from '../../sim/define.ts';
 import { PAGE_TIMEOUT } from './browser.ts';
 import { type Data, messageOf, stepOf, type steps } from './messages.ts';
 
@@ -82,10 +82,9 @@ const TIMEOUTS = 12;
 const RESOURCES = 25;
 const PACKETS = RESOURCES * 24;
 
-const pageLoadsInTime: Monitor<Loads> = {
+const pageLoadsInTime: Claim<Loads> = {
   id: 'page-loads',
   claim: 'While browser and server are up and connected, every page is eventually loaded.',
-  type: 'liveness',
   source: 'RFC 9293 §3.8.1; RFC 9002 §6',
   on: ['invoke', 'respond', 'give-up', 'crash', 'restart', 'pause', 'resume', 'lost'],
   start: { open: {}, disturbed: -1, abandoned: null },
@@ -122,12 +121,12 @@ function judgeLoads({ open, disturbed, abandoned }: Loads, world: LiveWorld): Fi
     // The resources of all other browsers may have their turn first, and a round trip takes up to one timeout.
     const turn = Number(world.option('pace')) * (1 + RESOURCES * (world.clients.length - 1));
     if (turn >= (PAGE_TIMEOUT - 1) * Number(world.option('timeout')))
-      return { holds: null, events: [], message: 'Nothing is promised: the server sends too slowly for the timeout.' };
+      return undecided('Nothing is promised: the server sends too slowly for the timeout.');
     const message = `${abandoned.client} gives up its page although everything is up and connected.`;
-    return { holds: false, events: abandoned.events, message };
+    return broken(abandoned.events, message);
   }
   const all = Object.entries(open);
-  if (all.length === 0) return { holds: true, events: [], message: 'Every page has loaded.' };
+  if (all.length === 0) return upheld('Every page has loaded.');
   const longest =
     TIMEOUTS * Number(world.option('timeout')) + Number(world.option('pace')) * PACKETS * world.clients.length;
   const late = all.find(([, page]) => world.now - Math.max(page.at, disturbed) > longest);

@@ -1,8 +1,9 @@
 /** The claim that somebody gets the lease at all: what a time to live is for. */
+
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
-import { connectedBothWays, rangeOf } from '../../sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, rangeOf, undecided, upheld } from '../../sim/define.ts';
 import { partOf } from './cast.ts';
 import { detailOf } from './messages.ts';
 
@@ -15,10 +16,9 @@ interface Waiting {
   readonly progress: 'held' | 'awaited' | 'impossible' | 'overdue' | null;
 }
 
-const grantedInTime: Monitor<Waiting> = {
+const grantedInTime: Claim<Waiting> = {
   id: 'granted',
   claim: 'While a process can reach the store, some running process has the lease or gets it.',
-  type: 'liveness',
   source: 'Kleppmann, “Fencing tokens”: availability',
   on: ['grant', 'expire', 'release', 'crash', 'restart', 'pause', 'resume', 'fault'],
   start: { holder: null, since: null, progress: null },
@@ -26,7 +26,7 @@ const grantedInTime: Monitor<Waiting> = {
   conclude: (waiting, world) => look(waiting, world, undefined)[1],
 };
 
-export const granted: Monitor = whileTimely(grantedInTime, (world) => Number(world.option('requestTimeout')));
+export const granted = whileTimely(grantedInTime, (world) => Number(world.option('requestTimeout')));
 
 function look(
   before: Waiting,
@@ -68,20 +68,15 @@ function say({ since, progress }: Waiting, world: LiveWorld): Finding {
   const from = timeText(since?.at ?? 0);
   switch (progress) {
     case 'held':
-      return { holds: true, events: [], message: 'A running process has the lease.' };
+      return upheld('A running process has the lease.');
     case 'awaited':
-      return {
-        holds: null,
-        events: [],
-        message: `Since ${from} no running process has the lease, though the store can be reached.`,
-      };
+      return undecided(`Since ${from} no running process has the lease, though the store can be reached.`);
     case 'overdue':
-      return {
-        holds: false,
-        events: since === null ? [] : [since.event],
-        message: `No running process had the lease from ${from} to ${timeText(world.now)}, though the store could be reached.`,
-      };
+      return broken(
+        since === null ? [] : [since.event],
+        `No running process had the lease from ${from} to ${timeText(world.now)}, though the store could be reached.`,
+      );
     default:
-      return { holds: null, events: [], message: 'No running process can reach the store.' };
+      return undecided('No running process can reach the store.');
   }
 }

@@ -20,12 +20,11 @@ const twoBelieve: Situation<Believers> = {
   },
 };
 
-const refused = situationAt(
-  steps,
-  'write',
-  { id: 'write-refused', title: 'The resource refuses a write' },
-  ({ accepted }) => !accepted,
-);
+const refused = situationAt(steps, 'write', {
+  id: 'write-refused',
+  title: 'The resource refuses a write',
+  when: ({ accepted }) => !accepted,
+});
 
 /** Memory: who was granted the lease last. */
 const takeover: Situation<{ readonly client: string; readonly event: EventId } | null, Step<typeof steps, 'grant'>> = {

@@ -1,7 +1,8 @@
 /** What links promise, read off the messages themselves and not off what the processes believe. */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
 import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent } from '../../sim/define.ts';
-import { broken } from '../../sim/define.ts';
+import { broken, undecided, upheld } from '../../sim/define.ts';
 import { stepOf } from './messages.ts';
 
 const SOURCE = 'Cachin, Guerraoui, Rodrigues: Reliable and Secure Distributed Programming, §2.4';
@@ -110,13 +111,13 @@ export const delivered: Claim<Open> = {
       .entries()
       .flatMap(([message, sent]) => (sent === undefined ? [] : [{ message, ...sent }]))
       .sort((a, b) => a.event - b.event);
-    if (oldest === undefined || oldest.at >= world.now - LONGEST) return { holds: true, events: [], message: '' };
+    if (oldest === undefined || oldest.at >= world.now - LONGEST) return upheld();
     const { message, event } = oldest;
     const number = numberOf(message);
     const reachable = [sender, receiver].every((process) => world.statusOf(process) === 'up');
     // Whatever was sent later is received after it.
     return world.keeps(message) || !reachable || !world.connected(sender, receiver)
-      ? { holds: null, events: [], message: `${sender} still repeats item ${number}.` }
+      ? undecided(`${sender} still repeats item ${number}.`)
       : broken([event], `Item ${number} is never received.`);
   },
 };

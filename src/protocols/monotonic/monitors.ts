@@ -25,19 +25,17 @@ export const neverNegative: Claim<Jumps> = {
 };
 
 /** The clock that nobody sets says that the job was in time, the time of day that it was not: whoever uses that gives up. */
-export const falseTimeout = situationAt(
-  steps,
-  'measured',
-  { id: 'false-timeout', title: 'The time of day shows a timeout that did not happen' },
-  ({ wall, monotonic }, { process = '' }, world) => {
+export const falseTimeout = situationAt(steps, 'measured', {
+  id: 'false-timeout',
+  title: 'The time of day shows a timeout that did not happen',
+  when: ({ wall, monotonic }, { process }, world) => {
     const limit = stateOf(measureProcess, world.snapshotOf(process))?.options.limit ?? 0;
     return wall > limit && monotonic <= limit;
   },
-);
+});
 
-export const backwards = situationAt(
-  steps,
-  'measured',
-  { id: 'backwards', title: 'The time of day shows a negative duration' },
-  ({ wall }) => wall < 0,
-);
+export const backwards = situationAt(steps, 'measured', {
+  id: 'backwards',
+  title: 'The time of day shows a negative duration',
+  when: ({ wall }) => wall < 0,
+});

@@ -1,9 +1,10 @@
 /** What an accrual detector promises: its level is the published formula, and silence without end crosses any threshold. */
+
 import { present } from '../../base/assert.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { completeness } from '../../check/detection/completeness.ts';
 import { trustedAgain } from '../../check/detection/trusted-again.ts';
-import type { Finding, LiveWorld, Micros, Monitor, ProcessId, TraceEvent } from '../../sim/define.ts';
+import type { Claim, Finding, LiveWorld, Micros, ProcessId, TraceEvent } from '../../sim/define.ts';
 import { broken, stateOf } from '../../sim/define.ts';
 import { detector } from './detector.ts';
 import { distributionOf, firstGuess, phi } from './formula.ts';
@@ -50,10 +51,9 @@ interface Memory {
   readonly jumped: Readonly<Record<ProcessId, Micros>>;
 }
 
-export const phiFormula: Monitor<Memory> = {
+export const phiFormula: Claim<Memory> = {
   id: 'phi-formula',
   claim: 'φ is always the value of the published formula for the heartbeats that arrived.',
-  type: 'safety',
   source: 'Hayashibara et al. 2004, §4.2; Akka, PhiAccrualFailureDetector; Cassandra, FailureDetector',
   on: ['role', 'receive', 'phi', 'crash', 'clock'],
   start: { learnt: {}, offset: {}, jumped: {} },

@@ -1,11 +1,11 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
+
 import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../sim/define.ts';
 import { flaws, SOURCE } from './flaws.ts';
 import { member } from './machine.ts';
 import { type Member, messages, steps } from './messages.ts';
-import { actsWithConsent, declaredByMajority, heardActs } from './monitors.ts';
+import { actsWithConsent, declaredAlive, declaredByMajority, heardActs, obeys } from './monitors.ts';
 import { options } from './options.ts';
-import { declaredAlive, obeys } from './situations.ts';
 import { supporters } from './state.ts';
 import { tell } from './tell.ts';
 

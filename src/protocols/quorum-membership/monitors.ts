@@ -4,10 +4,10 @@ import { own } from '../../base/own.ts';
 import { timeText } from '../../base/words.ts';
 import { lagsTooFar } from '../../check/clock-premise.ts';
 import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, Monitor, ProcessId, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays } from '../../sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, situationAt, undecided, upheld } from '../../sim/define.ts';
 import { SOURCE } from './flaws.ts';
-import { detailOf } from './messages.ts';
+import { detailOf, steps } from './messages.ts';
 
 interface Obedience {
   /** By process: the latest of its epochs that was declared dead. */
@@ -48,11 +48,7 @@ export const actsWithConsent: Claim<Obedience> = {
   },
 };
 
-const NOTHING_PROMISED: Finding = {
-  holds: null,
-  events: [],
-  message: 'Two clocks run further apart than assumed: from here on nothing is promised.',
-};
+const NOTHING_PROMISED = undecided('Two clocks run further apart than assumed: from here on nothing is promised.');
 
 function tooFarApart(drifts: Readonly<Record<ProcessId, number>>, world: LiveWorld): boolean {
   const rates = world.processes.map((process) => 1_000_000 + (own(drifts, process) ?? 0));
@@ -86,10 +82,9 @@ interface Waiting {
 /** So many timeouts count as “never”. */
 const TIMEOUTS = 20;
 
-const heardActsInTime: Monitor<Waiting> = {
+const heardActsInTime: Claim<Waiting> = {
   id: 'heard-acts',
   claim: 'A process that hears a majority and is heard by it eventually acts again.',
-  type: 'liveness',
   source: SOURCE,
   on: ['act', 'role', 'crash', 'restart', 'pause', 'resume', 'fault'],
   start: { since: {}, overdue: false },
@@ -115,7 +110,7 @@ export const heardActs = whileTimely(
 function judge({ since }: Waiting, world: LiveWorld): Finding {
   const longest = TIMEOUTS * Number(world.option('timeout'));
   const late = Object.entries(since).find(([, { at }]) => world.now - at > longest);
-  if (late === undefined) return { holds: true, events: [], message: 'Every process that a majority hears acts.' };
+  if (late === undefined) return upheld('Every process that a majority hears acts.');
   const [process, { at, event }] = late;
   return broken([event], `${process} has not acted since ${timeText(at)}, though a majority hears it.`);
 }
@@ -125,3 +120,20 @@ function isWellConnected(world: LiveWorld, process: ProcessId): boolean {
   const reaches = (other: ProcessId) => other === process || (isUp(other) && connectedBothWays(world, process, other));
   return isUp(process) && world.processes.filter(reaches).length * 2 > world.processes.length;
 }
+
+export const declaredAlive = situationAt(steps, 'declare', {
+  id: 'declared-alive',
+  title: 'A process that is up is declared dead',
+  when: ({ dead, epoch }, _, world) => epoch > 0 && world.statusOf(dead) !== 'crashed',
+});
+
+export const obeys: Situation<null> = {
+  id: 'obeys',
+  title: 'A process learns that it was declared dead, and obeys',
+  on: ['role'],
+  start: null,
+  observe: (memory, _, event) => [
+    memory,
+    event.kind === 'step' && event.detail.role === 'rejoining' ? [event.id] : undefined,
+  ],
+};

@@ -1,7 +1,10 @@
 /** The claim that a leader comes at all. */
+
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
+import { broken, undecided, upheld } from '../../sim/define/finding.ts';
 import type {
+  Claim,
   EventId,
   Finding,
   LiveWorld,
@@ -33,10 +36,9 @@ interface Waiting {
  * followers quiet, so that without the check of Ongaro's dissertation, §6.2, nobody else stands.
  * A leader can be elected where some process is connected both ways with a majority, itself included.
  */
-const leaderElectedInTime: Monitor<Waiting> = {
+const leaderElectedInTime: Claim<Waiting> = {
   id: 'leader-elected',
   claim: 'While a majority is up and connected, a leader is eventually elected.',
-  type: 'liveness',
   source: 'Raft §5.2, §5.6',
   on: ['role', 'crash', 'restart', 'pause', 'resume', 'fault'],
   start: { since: null, progress: null },
@@ -96,20 +98,15 @@ function say({ since, progress }: Waiting, world: LiveWorld): Finding {
   const from = timeText(since?.at ?? 0);
   switch (progress) {
     case 'leads':
-      return { holds: true, events: [], message: 'A leader is heard by a majority.' };
+      return upheld('A leader is heard by a majority.');
     case 'awaited':
-      return {
-        holds: null,
-        events: [],
-        message: `Awaited since ${from}: a majority is up and connected, and nobody leads it.`,
-      };
+      return undecided(`Awaited since ${from}: a majority is up and connected, and nobody leads it.`);
     case 'overdue':
-      return {
-        holds: false,
-        events: since === null ? [] : [since.event],
-        message: `Nobody has led since ${from}, though a majority was up and connected: at ${timeText(world.now)} that is more than ${MAX_TIMEOUTS} election timeouts.`,
-      };
+      return broken(
+        since === null ? [] : [since.event],
+        `Nobody has led since ${from}, though a majority was up and connected: at ${timeText(world.now)} that is more than ${MAX_TIMEOUTS} election timeouts.`,
+      );
     default:
-      return { holds: null, events: [], message: 'No majority is up and connected, so nobody can be elected.' };
+      return undecided('No majority is up and connected, so nobody can be elected.');
   }
 }

@@ -4,10 +4,10 @@ import { PersistentMap } from '../../base/persistent-map.ts';
 import { lagsTooFar, rateOf, whileClocksAgree } from '../../check/clock-premise.ts';
 import { linearizabilityMonitor } from '../../check/monitor.ts';
 import { whileTimely } from '../../check/timely.ts';
-import { broken } from '../../sim/define/finding.ts';
+import { broken, undecided, upheld } from '../../sim/define/finding.ts';
 import { rangeOf } from '../../sim/define/options.ts';
 import { allConnected } from '../../sim/define/reach.ts';
-import type { EventId, Finding, LiveWorld, Monitor, Step } from '../../sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, Monitor, Step } from '../../sim/define.ts';
 import { lastIndex, termAt } from './log.ts';
 import type { steps } from './messages.ts';
 import { contextOf, leads } from './monitors-finding.ts';
@@ -36,7 +36,7 @@ function isPromised(world: LiveWorld): boolean {
 }
 
 function notPromised(world: LiveWorld): Finding {
-  return { holds: null, events: [], message: `Not promised with reads=${world.option('reads')}.` };
+  return undecided(`Not promised with reads=${world.option('reads')}.`);
 }
 
 function tooFarApart(world: LiveWorld): boolean {
@@ -80,10 +80,9 @@ interface Quiet {
   readonly since: number;
 }
 
-const convergesInTime: Monitor<Quiet> = {
+const convergesInTime: Claim<Quiet> = {
   id: 'converges',
   claim: 'When writes stop and faults are over, all replicas come to the same state.',
-  type: 'liveness',
   source: 'Vogels 2009: eventual consistency',
   on: ['append', 'role', 'fault', 'crash', 'restart', 'pause', 'resume'],
   start: { since: 0 },
@@ -101,8 +100,7 @@ const convergesInTime: Monitor<Quiet> = {
     const applied = processes.map((process) => contextOf(world, process).lastApplied);
     const most = Math.max(...applied);
     const behind = processes.find((_, place) => applied[place] !== most);
-    if (behind === undefined)
-      return { holds: true, events: [], message: `All have applied the log up to index ${most}.` };
+    if (behind === undefined) return upheld(`All have applied the log up to index ${most}.`);
     return broken([], `${behind} has not applied what others have, though all is quiet.`);
   },
 };

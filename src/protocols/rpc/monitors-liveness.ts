@@ -2,8 +2,8 @@
 
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, rangeOf } from '../../sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, rangeOf, upheld } from '../../sim/define.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { messageOf } from './messages.ts';
 import { paymentOf } from './monitors.ts';
@@ -49,7 +49,7 @@ function forgive(debts: Debts, client: ProcessId): Debts {
 
 function judge(debts: Debts, world: LiveWorld, paid: string, late: string): Finding | undefined {
   const open = debts.owed.entries().flatMap(([payment, owed]) => (owed === null ? [] : [{ payment, ...owed }]));
-  if (open.length === 0) return { holds: true, events: [], message: paid };
+  if (open.length === 0) return upheld(paid);
   if (!isWhole(world)) return undefined;
   const overdue = open.find(({ at }) => world.now - Math.max(at, debts.stirred) > longestDebt(world));
   if (overdue === undefined) return undefined;
@@ -74,10 +74,9 @@ function longestDebt(world: LiveWorld): number {
 
 const SOURCE = 'Vitillo 2021, ch. 5';
 
-const answeredInTime: Monitor<Debts> = {
+const answeredInTime: Claim<Debts> = {
   id: 'answered',
   claim: 'Every payment that a client sends is eventually answered.',
-  type: 'liveness',
   source: SOURCE,
   on: [...TROUBLE, 'send', 'answered'],
   start: START,
@@ -89,19 +88,17 @@ const answeredInTime: Monitor<Debts> = {
   conclude: (debts, world) => judge(debts, world, 'Every payment was answered.', 'still has no reply.'),
 };
 
-export const answered: Monitor = whileTimely(answeredInTime, (world) => longestDebt(world) / ROUNDS);
+export const answered = whileTimely(answeredInTime, (world) => longestDebt(world) / ROUNDS);
 
-const consumedInTime: Monitor<Debts> = {
+const consumedInTime: Claim<Debts> = {
   id: 'consumed',
   claim: 'Every message that the broker has confirmed is eventually consumed.',
-  type: 'liveness',
   source: SOURCE,
   on: ['restart', 'pause', 'resume', 'fault', 'keep', 'book', 'repeat'],
   start: START,
   observe: (debts, _world, event) => [after(debts, event, 'keep', ['book', 'repeat']), undefined],
   conclude(debts, world) {
-    if (brokerOf(world.processes) === undefined)
-      return { holds: true, events: [], message: 'There is no broker in this run.' };
+    if (brokerOf(world.processes) === undefined) return upheld('There is no broker in this run.');
     return judge(
       debts,
       world,
@@ -111,4 +108,4 @@ const consumedInTime: Monitor<Debts> = {
   },
 };
 
-export const consumed: Monitor = whileTimely(consumedInTime, (world) => longestDebt(world) / ROUNDS);
+export const consumed = whileTimely(consumedInTime, (world) => longestDebt(world) / ROUNDS);

@@ -1,7 +1,7 @@
 /** What the stream promises: nothing wrong is delivered, nothing of an older connection, and in the end all of it. */
 
 import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, stateOf } from '../../sim/define.ts';
+import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../sim/define.ts';
 import { tcpProcess } from './machine.ts';
 import { stepOf } from './messages.ts';
 import { FOLLOWED, follow, NO_ORIGINS, type Origins, peerOf } from './segment-origins.ts';
@@ -101,12 +101,11 @@ export const arrivesWhole: Claim<Progress> = {
 };
 
 function judge(memory: Progress, world: LiveWorld): Finding {
-  const undecided = (message: string): Finding => ({ holds: null, events: [], message });
   const violated = (message: string): Finding => broken([memory.last], message);
   if (memory.cutShort) return undecided('A connection was aborted.');
   const openers = world.processes.flatMap((id) => endOf(world, id) ?? []).filter(({ opens }) => opens);
   const opener = openers.find((one) => !isWhole(memory, one, world));
-  if (opener === undefined) return { holds: true, events: [], message: '' };
+  if (opener === undefined) return upheld();
   const { id, peer = '' } = opener;
   const reachable = connectedBothWays(world, id, peer);
   if (!reachable || world.statusOf(id) !== 'up' || world.statusOf(peer) !== 'up')

@@ -2,7 +2,7 @@
 
 import { PersistentMap } from '../../base/persistent-map.ts';
 import type { Claim, EventId, Situation, Step } from '../../sim/define.ts';
-import { allConnected, broken, stateOf } from '../../sim/define.ts';
+import { allConnected, broken, stateOf, upheld } from '../../sim/define.ts';
 import type { Outcome, steps } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';
@@ -60,9 +60,7 @@ export const nobodyLeftInDoubt: Claim<number> = {
       const state = stateOf(participant, world.snapshotOf(process));
       return state !== undefined && state.prepared !== null && world.duration - disturbed > 8 * state.options.inquiry;
     });
-    return late === undefined
-      ? { holds: true, events: [], message: '' }
-      : broken([], `${late} is still in doubt at the end of the run.`);
+    return late === undefined ? upheld() : broken([], `${late} is still in doubt at the end of the run.`);
   },
 };
 

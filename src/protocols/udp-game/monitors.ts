@@ -1,9 +1,10 @@
 /** What a screen may not do: go back. And what it should not do for ever: stand still. */
+
 import { own } from '../../base/own.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, Monitor, ProcessId, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, situationAt } from '../../sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../sim/define.ts';
+import { broken, connectedBothWays, situationAt, upheld } from '../../sim/define.ts';
 import { SOURCE } from './flaws.ts';
 import { detailOf, isPlayer, steps } from './messages.ts';
 
@@ -36,10 +37,9 @@ interface Screens {
 /** In ticks: so long may a screen stand still. A stream that has lost much waits longer and longer between its tries. */
 const TICKS = 40;
 
-const goesOnInTime: Monitor<Screens> = {
+const goesOnInTime: Claim<Screens> = {
   id: 'goes-on',
   claim: 'While server and player are up and connected, the player eventually sees something newer.',
-  type: 'liveness',
   source: SOURCE,
   on: ['show', 'crash', 'restart', 'pause', 'resume', 'fault'],
   start: { last: {}, disturbed: 0 },
@@ -59,11 +59,9 @@ function judge({ last, disturbed }: Screens, world: LiveWorld): Finding | undefi
   if (still !== undefined) {
     const { at, event } = own(last, still) ?? { at: 0, event: undefined };
     const message = `${still} has seen nothing new for ${inMs(world.now - at, 0)}.`;
-    return { holds: false, events: event === undefined ? [] : [event], message };
+    return broken(event === undefined ? [] : [event], message);
   }
-  return world.now - disturbed > longest
-    ? { holds: true, events: [], message: 'Every player has seen something new lately.' }
-    : undefined;
+  return world.now - disturbed > longest ? upheld('Every player has seen something new lately.') : undefined;
 }
 
 export const goesOn = whileTimely(goesOnInTime, (world) => (TICKS * Number(world.option('tick'))) / 4);

@@ -3,7 +3,7 @@
  * Each new event is held against two events of each process: along a process stamps only grow, so that the events
  * below a stamp are the first ones, those above it the last ones, and borders tell of all the others.
  */
-import { broken, type Finding, type LiveWorld, type Monitor, type Situation } from '../../sim/define.ts';
+import { broken, type Claim, type Finding, type LiveWorld, type Situation } from '../../sim/define.ts';
 import { knownOf, noStamps, type Stamped, type Stamps, stampedIn, stampsOf, withStamp } from '../stamped-history.ts';
 import { isLess, type Vector } from './clock.ts';
 
@@ -46,11 +46,10 @@ function held(
   id: string,
   claim: string,
   judge: (stamps: History, world: LiveWorld, now: Stamped<Vector>) => Finding | undefined,
-): Monitor<History> {
+): Claim<History> {
   return {
     id,
     claim,
-    type: 'safety',
     source: 'Mattern 1989, vector time; Fidge 1988',
     on: ['stamp'],
     start: noStamps(),

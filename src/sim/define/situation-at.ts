@@ -1,23 +1,27 @@
 /** A situation that a single step shows. */
 import type { LiveWorld, Situation } from '../protocol.ts';
-import type { TraceEvent } from '../trace-event.ts';
 import type { DetailOf, StepSpecs } from './messages.ts';
-import { readerOf } from './reader.ts';
+import type { FoundStep } from './reader.ts';
 
+interface SituationSpec<Detail> extends Pick<Situation, 'id' | 'title'> {
+  /** Left out: at every step of this name. */
+  readonly when?: (detail: Detail, step: FoundStep<Detail>, world: LiveWorld) => boolean;
+}
+
+/** The table of steps gives `when` its types. */
 export function situationAt<Steps extends StepSpecs, Name extends keyof Steps & string>(
-  steps: Steps,
+  _: Steps,
   name: Name,
-  named: Pick<Situation, 'id' | 'title'>,
-  isOne: (detail: DetailOf<Steps[Name]>, event: TraceEvent, world: LiveWorld) => boolean = () => true,
+  { when = () => true, ...named }: SituationSpec<DetailOf<Steps[Name]>>,
 ): Situation<null> {
-  const { detailOf } = readerOf({}, steps);
   return {
     ...named,
     on: [name],
     start: null,
     observe(_, world, event) {
-      const detail = detailOf(name, event);
-      return [null, detail !== undefined && isOne(detail, event, world) ? [event.id] : undefined];
+      if (event.kind !== 'step') return [null, undefined];
+      const step = event as unknown as FoundStep<DetailOf<Steps[Name]>>; // `on` lets no other step through
+      return [null, when(step.detail, step, world) ? [event.id] : undefined];
     },
   };
 }
