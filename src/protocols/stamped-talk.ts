@@ -62,14 +62,12 @@ export interface Talker<Value extends ClockValue> {
 
 const options = defineOptions({
   chatter: {
-    kind: 'boolean',
     title: 'Random events',
     hint: 'Processes do local steps and send messages at random. Without it they do only what you press.',
     fallback: true,
     perProcess: true,
   },
   pace: {
-    kind: 'durations',
     title: 'Interval',
     hint: 'How long a process waits between two random events.',
     fallback: [60 * MS, 240 * MS],

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { start, transition } from '../../src/sim/actor.ts';
+import { optionDefinitions } from '../../src/sim/define/options.ts';
 import { chart, type Outcome, reducer, step } from '../../src/sim/define.ts';
 
 type Counter = { readonly count: number; readonly limit: number };
@@ -48,5 +49,19 @@ describe('a transition', () => {
     counter({ ...rules, on: { Write: { actions: 'load' } } });
     // @ts-expect-error: nor such a delay
     counter({ ...rules, after: { sleep: { actions: 'load' } } });
+  });
+});
+
+describe('an option', () => {
+  const words = { title: '', hint: '' };
+
+  it.each([
+    ['duration', { fallback: 5000 }],
+    ['durations', { fallback: [1000, 2000] }],
+    ['boolean', { fallback: false }],
+    ['choice', { fallback: 'yes', choices: ['yes', 'no'] }],
+    ['integer', { kind: 'integer', fallback: 3, min: 1, max: 9 }],
+  ] as const)('is of the kind %s by %j', (kind, spec) => {
+    expect(optionDefinitions({ one: { ...words, ...spec } })).toMatchObject([{ kind }]);
   });
 });

@@ -2,20 +2,17 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   interval: {
-    kind: 'duration',
     title: 'Interval',
     hint: 'How long S1 rests between two rounds.',
     fallback: 100 * MS,
   },
   timeout: {
-    kind: 'duration',
     title: 'Timeout',
     hint: 'How long S1 waits for answers in each round.',
     fallback: 60 * MS,
     formerly: 'patience',
   },
   plausible: {
-    kind: 'duration',
     title: 'Plausible range',
     hint: 'S1 rejects a time that is further than this from its own clock.',
     fallback: 10_000 * MS,

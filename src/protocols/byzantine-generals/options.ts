@@ -3,7 +3,6 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   order: {
-    kind: 'choice',
     title: 'Order',
     hint: 'What the commander, the first of the generals, orders.',
     fallback: 'attack',
@@ -18,13 +17,11 @@ export const options = defineOptions({
     max: 2,
   },
   round: {
-    kind: 'duration',
     title: 'Round length',
     hint: 'A message that arrives after its round counts as not sent. Rounds must be longer than the longest delay.',
     fallback: 50 * MS,
   },
   signed: {
-    kind: 'boolean',
     title: 'Signed orders',
     hint: 'SM(m): each general signs what it relays, so nobody can change an order unnoticed.',
     fallback: false,

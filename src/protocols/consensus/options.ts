@@ -4,7 +4,6 @@ import { majorityOf } from './cast.ts';
 
 export const options = defineOptions({
   timeout: {
-    kind: 'duration',
     title: 'Ballot timeout',
     hint: 'How long a proposer waits for a majority of promises, or of acceptances, before it starts a higher ballot.',
     perProcess: true,
@@ -12,14 +11,12 @@ export const options = defineOptions({
     formerly: 'patience',
   },
   backoff: {
-    kind: 'durations',
     title: 'Back-off',
     hint: 'How long a proposer that was refused waits before its next ballot. Drawn at random each time.',
     perProcess: true,
     fallback: [20 * MS, 200 * MS],
   },
   thinking: {
-    kind: 'duration',
     title: 'Delay before Accept',
     hint: 'How long a proposer takes from a majority of promises to its Accept. Meanwhile another ballot can overtake it.',
     perProcess: true,
@@ -27,7 +24,6 @@ export const options = defineOptions({
     min: 0,
   },
   poll: {
-    kind: 'duration',
     title: 'Learner’s poll interval',
     hint: 'How often a learner that knows no decision asks the acceptors what they have accepted.',
     perProcess: true,

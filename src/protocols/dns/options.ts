@@ -5,7 +5,6 @@ const HOUR = 3_600_000 * MS;
 
 export const options = defineOptions({
   ttl: {
-    kind: 'duration',
     title: 'Time to live',
     hint: 'How long a resolver may answer from its cache, by its own clock.',
     fallback: 2_000 * MS,
@@ -13,7 +12,6 @@ export const options = defineOptions({
     max: HOUR,
   },
   negativeTtl: {
-    kind: 'duration',
     title: 'Time to live of “no such name”',
     hint: 'How long a resolver caches that a name does not exist.',
     fallback: 1_000 * MS,
@@ -21,7 +19,6 @@ export const options = defineOptions({
     max: HOUR,
   },
   referralTtl: {
-    kind: 'duration',
     title: 'Time to live of referrals',
     hint: 'How long a resolver caches which name server is responsible for a zone.',
     fallback: 60_000 * MS,
@@ -29,7 +26,6 @@ export const options = defineOptions({
     max: HOUR,
   },
   timeout: {
-    kind: 'duration',
     title: 'Query timeout',
     hint: 'How long a resolver waits for a name server before it repeats the query. It sends 3 queries at most.',
     fallback: 100 * MS,

@@ -3,7 +3,6 @@ import { defineOptions, MS, type OptionsOf } from '../../sim/define.ts';
 
 export const options = defineOptions({
   interval: {
-    kind: 'duration',
     title: 'Reading interval',
     hint: 'How often a process reads its clock, measured by that clock.',
     fallback: 500 * MS,
@@ -19,7 +18,6 @@ export const options = defineOptions({
     dial: { from: 0, to: 10_000, step: 100 },
   },
   accuracy: {
-    kind: 'duration',
     title: 'Accuracy when set',
     hint: 'The largest error of a clock at the start, when it was set.',
     fallback: MS,

@@ -7,14 +7,12 @@ import { nothing, type Scheme, schemesFor } from './schemes.ts';
 
 export const options = defineOptions({
   stamps: {
-    kind: 'choice',
     title: 'Encodings',
     hint: 'all: dotted version vectors and two kinds of plain version vectors side by side. answering: only the one that answers clients.',
     fallback: 'all',
     choices: ['all', 'answering'],
   },
   gossip: {
-    kind: 'durations',
     title: 'Gossip interval',
     hint: 'How long a replica waits before it sends its data to another replica.',
     fallback: [100 * MS, 200 * MS],
@@ -22,7 +20,6 @@ export const options = defineOptions({
     perProcess: true,
   },
   requestTimeout: {
-    kind: 'duration',
     title: 'Request timeout',
     hint: 'How long a client waits for an answer before it gives up.',
     fallback: 500 * MS,

@@ -3,7 +3,6 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   version: {
-    kind: 'choice',
     title: 'HTTP version',
     hint: 'http1: one request at a time on each connection. http2: all on one ordered connection. http3: each resource is a stream of its own.',
     fallback: 'http2',
@@ -35,7 +34,6 @@ export const options = defineOptions({
     max: 24,
   },
   pace: {
-    kind: 'duration',
     title: 'Packet interval',
     hint: 'Time between two packets of a server. All connections share its bandwidth.',
     fallback: 4 * MS,
@@ -43,7 +41,6 @@ export const options = defineOptions({
     max: 1_000 * MS,
   },
   timeout: {
-    kind: 'duration',
     title: 'Retransmission timeout',
     hint: 'A packet that is not acknowledged for this long is sent again.',
     fallback: 200 * MS,

@@ -5,7 +5,6 @@ import { FORGED_FROM, type ItemEvent, send, step } from './messages.ts';
 
 export const options = defineOptions({
   interval: {
-    kind: 'duration',
     title: 'Interval',
     hint: 'The time between two items of a sender.',
     fallback: 30 * MS,

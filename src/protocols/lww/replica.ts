@@ -6,14 +6,12 @@ import { isLater, type Of, type ReplicaEvent, type Stamp, send, step, type Versi
 
 export const options = defineOptions({
   stamps: {
-    kind: 'choice',
     title: 'Timestamps',
     hint: 'lamport: one more than the highest seen. hybrid: the time of day, if that is higher.',
     fallback: 'lamport',
     choices: ['lamport', 'hybrid'],
   },
   gossip: {
-    kind: 'duration',
     title: 'Gossip interval',
     hint: 'How often a replica sends all its data to another replica.',
     fallback: 100 * MS,
@@ -21,7 +19,6 @@ export const options = defineOptions({
     perProcess: true,
   },
   requestTimeout: {
-    kind: 'duration',
     title: 'Request timeout',
     hint: 'How long a client waits for an answer before it gives up.',
     fallback: 500 * MS,

@@ -3,21 +3,18 @@ import { defineOptions, MS, type OptionsOf } from '../../sim/define.ts';
 
 export const options = defineOptions({
   job: {
-    kind: 'duration',
     title: 'Job duration',
     hint: 'How long one job takes. Setting the time of day does not change it.',
     fallback: 200 * MS,
     perProcess: true,
   },
   limit: {
-    kind: 'duration',
     title: 'Job timeout',
     hint: 'A job with a longer measured duration counts as timed out.',
     fallback: 300 * MS,
     perProcess: true,
   },
   poll: {
-    kind: 'duration',
     title: 'Poll interval',
     hint: 'How often a process asks S1 for the time and steps its clock.',
     fallback: 1000 * MS,

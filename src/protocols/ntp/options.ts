@@ -11,21 +11,18 @@ export const options = defineOptions({
     max: 8,
   },
   poll: {
-    kind: 'duration',
     title: 'Poll interval',
     hint: 'Time between two rounds of a client. In practice 64 s to 17 min.',
     fallback: 1000 * MS,
     perProcess: true,
   },
   requestTimeout: {
-    kind: 'duration',
     title: 'Request timeout',
     hint: 'How long a client waits for replies. Then it decides with those it has.',
     fallback: 500 * MS,
     formerly: 'patience',
   },
   processing: {
-    kind: 'duration',
     title: 'Processing time',
     hint: 'How long a server works on one request: T3 − T2 if no other request waits.',
     fallback: MS,
@@ -34,14 +31,12 @@ export const options = defineOptions({
     perProcess: true,
   },
   mode: {
-    kind: 'choice',
     title: 'Correction',
     hint: 'Slew: the clock runs slightly faster or slower until it is right. Step: it jumps.',
     fallback: 'slew',
     choices: ['slew', 'step'],
   },
   threshold: {
-    kind: 'duration',
     title: 'Step threshold',
     hint: 'Errors from this size on are stepped, smaller ones are slewed.',
     fallback: 128 * MS,

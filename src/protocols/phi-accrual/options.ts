@@ -3,7 +3,6 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   model: {
-    kind: 'choice',
     title: 'Model',
     hint: 'The distribution assumed for the intervals: normal (the paper), its logistic approximation (Akka), exponential (Cassandra).',
     fallback: 'normal',
@@ -20,7 +19,6 @@ export const options = defineOptions({
     dial: { from: 1, to: 20, step: 1 },
   },
   period: {
-    kind: 'duration',
     title: 'Period',
     hint: 'Time between two heartbeats.',
     perProcess: true,
@@ -28,7 +26,6 @@ export const options = defineOptions({
     min: 5 * MS,
   },
   check: {
-    kind: 'duration',
     title: 'Check',
     hint: 'How often φ is computed.',
     perProcess: true,
@@ -45,7 +42,6 @@ export const options = defineOptions({
     max: 1000,
   },
   minDeviation: {
-    kind: 'duration',
     title: 'Minimum deviation',
     hint: 'The standard deviation is never taken below this. Otherwise very regular heartbeats would make the smallest delay look like a crash.',
     perProcess: true,
@@ -53,7 +49,6 @@ export const options = defineOptions({
     min: 1,
   },
   acceptablePause: {
-    kind: 'duration',
     title: 'Acceptable pause',
     hint: 'Added to the mean interval, so that pauses of this length cause no suspicion.',
     perProcess: true,
@@ -61,7 +56,6 @@ export const options = defineOptions({
     min: 0,
   },
   firstEstimate: {
-    kind: 'duration',
     title: 'First estimate',
     hint: 'The interval assumed before any heartbeat has arrived, plus or minus a quarter.',
     perProcess: true,

@@ -3,14 +3,12 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   style: {
-    kind: 'choice',
     title: 'Style',
     hint: 'Heartbeats are sent unasked. Pings ask for an answer and need twice the messages.',
     fallback: 'heartbeat',
     choices: ['heartbeat', 'ping'],
   },
   period: {
-    kind: 'duration',
     title: 'Period',
     hint: 'Time between two heartbeats, or two pings.',
     perProcess: true,
@@ -19,7 +17,6 @@ export const options = defineOptions({
     dial: { from: 20 * MS, to: 500 * MS, step: 10 * MS },
   },
   timeout: {
-    kind: 'duration',
     title: 'Timeout',
     hint: 'A process is suspected this long after its last heartbeat, or after a ping without an answer.',
     perProcess: true,

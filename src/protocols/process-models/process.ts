@@ -5,7 +5,6 @@ import { type CounterEvent, type Of, send, step } from './messages.ts';
 
 export const options = defineOptions({
   interval: {
-    kind: 'duration',
     title: 'Interval',
     hint: 'The time between two requests to add one.',
     fallback: 50 * MS,

@@ -3,7 +3,6 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   heartbeat: {
-    kind: 'duration',
     title: 'Heartbeat interval',
     hint: 'How often a process sends a heartbeat to all others.',
     fallback: 150 * MS,
@@ -11,7 +10,6 @@ export const options = defineOptions({
     perProcess: true,
   },
   timeout: {
-    kind: 'duration',
     title: 'Timeout',
     hint: 'A process that is not heard for this long is voted dead. A member may act for this long after a heartbeat that a majority acknowledged.',
     fallback: 500 * MS,
@@ -19,7 +17,6 @@ export const options = defineOptions({
     dial: { from: 200 * MS, to: 1_500 * MS, step: 50 * MS },
   },
   interval: {
-    kind: 'duration',
     title: 'Work interval',
     hint: 'How often a member does what only members may do.',
     fallback: 200 * MS,

@@ -1,16 +1,8 @@
 /** The knobs of Raft; durations in µs. */
 import { CLIENT_OPTIONS, defineOptions, MS } from '../../sim/define/options.ts';
 
-export type ReadPolicy = 'log' | 'read-index' | 'lease' | 'leader-local' | 'pinned-follower' | 'any-follower';
-
-export const READ_POLICIES: readonly ReadPolicy[] = [
-  'log',
-  'read-index',
-  'lease',
-  'leader-local',
-  'pinned-follower',
-  'any-follower',
-];
+export const READ_POLICIES = ['log', 'read-index', 'lease', 'leader-local', 'pinned-follower', 'any-follower'] as const;
+export type ReadPolicy = (typeof READ_POLICIES)[number];
 
 /** What a server needs: another protocol that is built on Raft gives these. */
 export const serverOptions = defineOptions({
@@ -18,14 +10,12 @@ export const serverOptions = defineOptions({
     title: 'Election timeout',
     hint: 'How long a follower waits for a leader before it stands for election; drawn anew from this range each term.',
     perProcess: true,
-    kind: 'durations',
     fallback: [150 * MS, 300 * MS],
   },
   heartbeat: {
     title: 'Heartbeat',
     hint: 'How often a leader sends AppendEntries to every follower, with or without entries.',
     perProcess: true,
-    kind: 'duration',
     fallback: 50 * MS,
   },
   batch: {
@@ -39,20 +29,17 @@ export const serverOptions = defineOptions({
   noop: {
     title: 'No-op on election',
     hint: 'A new leader appends an empty entry, so that entries of earlier terms can be committed at once.',
-    kind: 'boolean',
     fallback: false,
   },
   reads: {
     title: 'Reads',
     hint: 'How reads are served: through the log like writes, by the leader after asking a majority or under a lease, by the leader alone, by one server for each client, by any server.',
-    kind: 'choice',
     fallback: 'log',
     choices: READ_POLICIES,
   },
   leaderLease: {
     title: 'Leader lease',
     hint: 'With reads=lease: how long after hearing from a leader a server neither stands nor votes, and the leader may read alone.',
-    kind: 'duration',
     fallback: 120 * MS,
   },
   assumedDrift: {

@@ -3,7 +3,6 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   retry: {
-    kind: 'choice',
     title: 'Retry',
     hint: 'What a sender does after a timeout: retry at once, or wait longer before each retry.',
     perProcess: true,
@@ -11,14 +10,12 @@ export const options = defineOptions({
     choices: ['exponential', 'at-once'],
   },
   backOff: {
-    kind: 'durations',
     title: 'Back-off',
     hint: 'The wait before the first retry. It doubles with each retry, up to the larger value.',
     perProcess: true,
     fallback: [300 * MS, 5000 * MS],
   },
   jitter: {
-    kind: 'boolean',
     title: 'Jitter',
     hint: 'Each wait is random, from 0 to its full length, so that senders do not retry at the same moment.',
     perProcess: true,
@@ -43,21 +40,18 @@ export const options = defineOptions({
     max: 1000,
   },
   timeout: {
-    kind: 'duration',
     title: 'Timeout',
     hint: 'How long a sender waits for the reply to one try.',
     perProcess: true,
     fallback: 150 * MS,
   },
   interval: {
-    kind: 'duration',
     title: 'Interval',
     hint: 'Average time between two new requests of a sender.',
     perProcess: true,
     fallback: 80 * MS,
   },
   surge: {
-    kind: 'durations',
     title: 'Surge',
     hint: 'From when to when new requests come at the surge interval.',
     perProcess: true,
@@ -66,13 +60,12 @@ export const options = defineOptions({
     max: 600_000 * MS,
   },
   surgeInterval: {
-    kind: 'duration',
     title: 'Surge interval',
     hint: 'Average time between two new requests of a sender during the surge.',
     perProcess: true,
     fallback: 20 * MS,
   },
-  service: { kind: 'duration', title: 'Service', hint: 'How long the port needs for one request.', fallback: 10 * MS },
+  service: { title: 'Service', hint: 'How long the port needs for one request.', fallback: 10 * MS },
   capacity: {
     kind: 'integer',
     title: 'Queue capacity',

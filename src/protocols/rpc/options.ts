@@ -3,21 +3,18 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   style: {
-    kind: 'choice',
     title: 'Style',
     hint: 'Synchronous: a client waits for each reply before it sends the next request. Asynchronous: it does not wait.',
     fallback: 'synchronous',
     choices: ['synchronous', 'asynchronous'],
   },
   timeout: {
-    kind: 'duration',
     title: 'Timeout',
     hint: 'A request, or a delivery of the broker, is sent again after this time without a reply.',
     perProcess: true,
     fallback: 150 * MS,
   },
   work: {
-    kind: 'durations',
     title: 'Work',
     hint: 'How long the server needs for a payment: a random time from this range.',
     perProcess: true,

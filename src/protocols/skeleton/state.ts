@@ -5,7 +5,6 @@ import { type PingEvent, send } from './messages.ts';
 
 export const options = defineOptions({
   interval: {
-    kind: 'duration',
     title: 'Interval',
     hint: 'How long a process rests after an answer, and how long it waits for one.',
     fallback: 100 * MS,

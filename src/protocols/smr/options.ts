@@ -3,7 +3,6 @@ import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } 
 
 export const options = defineOptions({
   catchUp: {
-    kind: 'duration',
     title: 'Catch-up interval',
     hint: 'How often a replica asks the sequencer for log entries that it has missed.',
     perProcess: true,

@@ -5,7 +5,7 @@ const MINUTE = 60_000 * MS;
 
 /** From 0 to ten minutes, where nothing else is said; given in ms. */
 function duration(title: string, hint: string, fallback: number, min = 0) {
-  return { kind: 'duration', title, hint, fallback: fallback * MS, min: min * MS, max: 10 * MINUTE } as const;
+  return { title, hint, fallback: fallback * MS, min: min * MS, max: 10 * MINUTE } as const;
 }
 
 function integer(title: string, hint: string, fallback: number, min: number, max: number) {
@@ -23,14 +23,12 @@ export const options = defineOptions({
   },
   idle: duration('Idle time', 'How long the opener waits before each connection.', 10),
   opening: {
-    kind: 'choice',
     title: 'Opening',
     hint: 'Who opens the connection: the first end of a pair while the other listens, or both at the same time.',
     fallback: 'first',
     choices: ['first', 'both'],
   },
   closing: {
-    kind: 'choice',
     title: 'Closing',
     hint: 'Who closes first: the opener (in-turn), or each end as soon as it has sent everything.',
     fallback: 'in-turn',

@@ -3,14 +3,12 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   timeout: {
-    kind: 'duration',
     title: 'Timeout',
     hint: 'How long a client waits for a reply before it gives up and suspects the server.',
     fallback: 300 * MS,
     dial: { from: 10 * MS, to: 1000 * MS, step: 10 * MS },
   },
   work: {
-    kind: 'durations',
     title: 'Work',
     hint: 'How long the server needs for a request: a random time from this range.',
     perProcess: true,

@@ -6,7 +6,6 @@ import { send, step, type TimingEvent } from './messages.ts';
 
 export const options = defineOptions({
   interval: {
-    kind: 'duration',
     title: 'Interval',
     hint: 'How long S1 waits after a reply before it sends the next request.',
     fallback: 50 * MS,

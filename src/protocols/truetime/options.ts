@@ -3,7 +3,6 @@ import { defineOptions, MS, type OptionsOf } from '../../sim/define.ts';
 
 export const options = defineOptions({
   epsilon: {
-    kind: 'duration',
     title: 'Clock error ε',
     hint: 'The maximum clock error that servers assume: 1 to 7 ms in Spanner. Each write waits about twice as long.',
     fallback: 7 * MS,
@@ -12,7 +11,6 @@ export const options = defineOptions({
     dial: { from: 0, to: 60 * MS, step: MS },
   },
   safeInterval: {
-    kind: 'duration',
     title: 'Safe-time interval',
     hint: 'How often a server tells the others up to which timestamp its writes are complete.',
     fallback: 100 * MS,
@@ -21,7 +19,6 @@ export const options = defineOptions({
     formerly: 'beat',
   },
   requestTimeout: {
-    kind: 'duration',
     title: 'Request timeout',
     hint: 'How long a client waits for a reply before it gives up.',
     fallback: 1000 * MS,

@@ -4,7 +4,6 @@ import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define
 
 export const options = defineOptions({
   vote: {
-    kind: 'choice',
     title: 'Vote',
     hint: 'What a participant answers when it is asked to prepare: set it for one process, e.g. "set S3 vote=no".',
     fallback: 'yes',
@@ -12,20 +11,17 @@ export const options = defineOptions({
     perProcess: true,
   },
   voteTimeout: {
-    kind: 'duration',
     title: 'Vote timeout',
     hint: 'How long the coordinator waits for all votes before it aborts.',
     fallback: 200 * MS,
   },
   inquiry: {
-    kind: 'duration',
     title: 'Inquiry',
     hint: 'How long a participant in doubt waits before it asks how the transaction ended.',
     fallback: 150 * MS,
     perProcess: true,
   },
   termination: {
-    kind: 'choice',
     title: 'Termination protocol',
     hint: 'Whom a participant in doubt asks: the coordinator alone, or the other participants too.',
     fallback: 'cooperative',

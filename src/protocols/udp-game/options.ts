@@ -2,7 +2,6 @@ import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/
 
 export const options = defineOptions({
   tick: {
-    kind: 'duration',
     title: 'Tick',
     hint: 'Time between two snapshots of the server.',
     fallback: 50 * MS,
@@ -10,7 +9,6 @@ export const options = defineOptions({
     dial: { from: 10 * MS, to: 250 * MS, step: 10 * MS },
   },
   inputs: {
-    kind: 'duration',
     title: 'Input interval',
     hint: 'How often a player tells the server where it wants to go.',
     fallback: 100 * MS,

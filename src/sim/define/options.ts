@@ -1,4 +1,5 @@
 /** Options of a protocol, written once: their definitions give the types of their values. */
+import { own } from '../../base/own.ts';
 import type { OptionDefinition } from '../protocol.ts';
 import type { OptionValue, Range } from '../scenario.ts';
 
@@ -8,22 +9,23 @@ export const MS = 1000;
 type Common = Pick<OptionDefinition, 'title' | 'hint' | 'dial' | 'formerly'> & { readonly perProcess?: boolean };
 type Bounds = { readonly min?: number; readonly max?: number };
 
+/** The fallback tells the kind. A number is a duration unless it is said to be an `integer`. */
 export type OptionSpec = Common &
   (
-    | ({ readonly kind: 'duration'; readonly fallback: number } & Bounds)
-    | ({ readonly kind: 'durations'; readonly fallback: Range } & Bounds)
+    | ({ readonly kind?: 'duration'; readonly fallback: number } & Bounds)
+    | ({ readonly kind?: 'durations'; readonly fallback: Range } & Bounds)
     | { readonly kind: 'integer'; readonly fallback: number; readonly min: number; readonly max: number }
-    | { readonly kind: 'boolean'; readonly fallback: boolean }
-    | { readonly kind: 'choice'; readonly fallback: string; readonly choices: readonly string[] }
+    | { readonly kind?: 'boolean'; readonly fallback: boolean }
+    | { readonly kind?: 'choice'; readonly fallback: string; readonly choices: readonly string[] }
   );
 
 export type OptionSpecs = Readonly<Record<string, OptionSpec>>;
 
-type ValueOf<Spec extends OptionSpec> = Spec extends { readonly kind: 'duration' | 'integer' }
+type ValueOf<Spec extends OptionSpec> = Spec['fallback'] extends number
   ? number
-  : Spec extends { readonly kind: 'durations' }
+  : Spec['fallback'] extends Range
     ? Range
-    : Spec extends { readonly kind: 'boolean' }
+    : Spec['fallback'] extends boolean
       ? boolean
       : Spec extends { readonly choices: readonly (infer Choice)[] }
         ? Choice
@@ -40,7 +42,6 @@ export function defineOptions<const Specs extends OptionSpecs>(specs: Specs): Sp
 /** What every client that asks again needs: they are the same everywhere. */
 export const CLIENT_OPTIONS = defineOptions({
   requestTimeout: {
-    kind: 'duration',
     title: 'Request timeout',
     hint: 'How long a client waits for an answer before it asks again.',
     fallback: 250 * MS,
@@ -55,12 +56,19 @@ export const CLIENT_OPTIONS = defineOptions({
   },
 });
 
+const KINDS: Readonly<Record<string, OptionDefinition['kind']>> = {
+  number: 'duration',
+  object: 'durations',
+  boolean: 'boolean',
+  string: 'choice',
+};
+const USUAL_BOUNDS: Bounds = { min: MS, max: 60_000 * MS };
+
 export function optionDefinitions(specs: OptionSpecs): readonly OptionDefinition[] {
   return Object.entries(specs).map(([id, spec]) => {
-    const common = { id, perProcess: false, ...spec };
-    return common.kind === 'duration' || common.kind === 'durations'
-      ? { min: MS, max: 60_000 * MS, ...common }
-      : common;
+    // `OptionSpec` pairs kinds and fallbacks as `KINDS` does.
+    const common = { id, perProcess: false, kind: own(KINDS, typeof spec.fallback), ...spec } as OptionDefinition;
+    return common.kind === 'duration' || common.kind === 'durations' ? { ...USUAL_BOUNDS, ...common } : common;
   });
 }
 
