@@ -46,14 +46,10 @@ export interface ClockRules<Value extends ClockValue> {
   readonly initial?: InitialFields;
 }
 
-export interface Talker<Value extends ClockValue> {
-  readonly id: ProcessId;
-  readonly processes: readonly ProcessId[];
-  readonly seed: number;
-  readonly incarnation: number;
+export interface Talker<Value extends ClockValue>
+  extends Pick<TalkerInput, 'id' | 'processes' | 'seed' | 'incarnation' | 'flaws'> {
   /** Local µs from one random event to the next. */
   readonly interval: Range;
-  readonly flaws: readonly string[];
   /** What it has counted to: the stamp of its last event. */
   readonly counter: Value;
   /** Random events since the last start: part of addresses of chance. */

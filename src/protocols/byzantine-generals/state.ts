@@ -1,15 +1,12 @@
 /** What one general knows, and the rules of OM(m) and SM(m) as plain functions. Lamport, Shostak, Pease 1982. */
 import { own } from '../../base/own.ts';
-import type { Effect, Outcome as Next, ProcessId } from '../../sim/define.ts';
+import type { Effect, Outcome as Next } from '../../sim/define.ts';
 import { DEFAULT_VALUE, type GeneralEvent, keyOf, type Report, send, step, type Value } from './messages.ts';
 import type { GeneralInput } from './options.ts';
 import { sign, verifies } from './signatures.ts';
 import { pathsTo, treeOf } from './tree.ts';
 
-export interface General {
-  readonly id: ProcessId;
-  readonly processes: readonly ProcessId[];
-  readonly seed: number;
+export interface General extends Pick<GeneralInput, 'id' | 'processes' | 'seed'> {
   readonly order: Value;
   readonly signed: boolean;
   /** Rounds of relaying after the commander's own. */

@@ -97,7 +97,7 @@ function reachesMajority(world: LiveWorld, process: ProcessId): boolean {
 function isOverdue(world: LiveWorld, since: TrueTime): boolean {
   const snapshots = world.processes.map((process) => world.snapshotOf(process));
   const proposers = snapshots.flatMap((snapshot) => stateOf(proposer, snapshot) ?? []);
-  const longest = proposers.map(({ timeout, thinking, backoff }) => 2 * timeout + thinking + backoff[1]);
+  const longest = proposers.map(({ options }) => 2 * options.timeout + options.thinking + options.backoff[1]);
   const polls = snapshots.map((snapshot) => stateOf(learner, snapshot)?.poll ?? 0);
   const attempt = Math.max(0, ...longest) + Math.max(0, ...polls);
   return proposers.every(({ coversRoundTrip }) => coversRoundTrip) && world.now - since > ATTEMPTS * attempt;

@@ -1,5 +1,5 @@
 /** A proposer: it takes a client's value, asks for promises, and proposes the value that the promises leave it. */
-import { chart, drawWithin, type Outcome, type ProcessId, type Range } from '../../sim/define.ts';
+import { chart, drawWithin, type Outcome, type ProcessId } from '../../sim/define.ts';
 import { those } from './cast.ts';
 import {
   type Ballot,
@@ -22,18 +22,13 @@ interface Stable {
   readonly decided: Proposal | null;
 }
 
-export interface Proposer extends Stable {
-  readonly id: ProcessId;
-  readonly seed: number;
+export interface Proposer extends Stable, Pick<ConsensusInput, 'id' | 'seed' | 'options' | 'flaws'> {
   readonly acceptors: readonly ProcessId[];
   /** Proposers and learners: they are told of a decision. */
   readonly others: readonly ProcessId[];
   readonly quorum: number;
-  readonly timeout: number;
-  /** Whether that is long enough for an answer where time is bounded. */
+  /** Whether its timeout is long enough for an answer where time is bounded. */
   readonly coversRoundTrip: boolean;
-  readonly backoff: Range;
-  readonly thinking: number;
   /** The highest round that a refusal has named. */
   readonly highestRound: number;
   /** Who has promised in this ballot, by name, and the proposal of the highest ballot that came with a promise. */
@@ -44,9 +39,6 @@ export interface Proposer extends Stable {
   readonly acceptances: readonly ProcessId[];
   /** Requests to be answered once it is known what was decided. */
   readonly waiting: readonly { readonly client: ProcessId; readonly request: number }[];
-  readonly ignoresAccepted: boolean;
-  readonly inventsValue: boolean;
-  readonly neverBacksOff: boolean;
 }
 
 type Next = Outcome<Proposer>;
@@ -59,10 +51,8 @@ function create({ id, processes, seed, options, flaws, delayBound }: ConsensusIn
     acceptors,
     others: processes.filter((other) => other !== id && !acceptors.includes(other)),
     quorum: quorumOf(acceptors.length, flaws),
-    timeout: options.timeout,
+    options,
     coversRoundTrip: options.timeout >= 2 * delayBound,
-    backoff: options.backoff,
-    thinking: options.thinking,
     ballot: null,
     requested: null,
     decided: null,
@@ -72,9 +62,7 @@ function create({ id, processes, seed, options, flaws, delayBound }: ConsensusIn
     proposal: null,
     acceptances: [],
     waiting: [],
-    ignoresAccepted: flaws.includes('ignore-accepted'),
-    inventsValue: flaws.includes('invent-value'),
-    neverBacksOff: flaws.includes('no-back-off'),
+    flaws,
   };
 }
 
@@ -109,8 +97,8 @@ function handlePromise(state: Proposer, { from, payload: { accepted } }: Of<'Pro
 function propose(state: Proposer): Next {
   const { ballot, highestAccepted, requested, id } = state;
   if (ballot === null) return [state, []];
-  const own = state.inventsValue ? `${id}’s guess` : (requested ?? '');
-  const proposal = { ballot, value: state.ignoresAccepted ? own : (highestAccepted?.value ?? own) };
+  const own = state.flaws.includes('invent-value') ? `${id}’s guess` : (requested ?? '');
+  const proposal = { ballot, value: state.flaws.includes('ignore-accepted') ? own : (highestAccepted?.value ?? own) };
   return [
     { ...state, proposal },
     [
@@ -145,15 +133,16 @@ const refused = { guard: 'isCurrent', target: 'refused', actions: 'handleRefuse'
 export const proposer = chart<Proposer, ConsensusEvent>(create)({
   id: 'proposer',
   delays: {
-    timeout: (state) => state.timeout,
-    backoff: ({ id, seed, ballot, backoff }) => drawWithin(seed, `${id}/backoff/${ballot?.round ?? 0}`, backoff),
-    thinking: (state) => state.thinking,
+    timeout: (state) => state.options.timeout,
+    backoff: ({ id, seed, ballot, options }) =>
+      drawWithin(seed, `${id}/backoff/${ballot?.round ?? 0}`, options.backoff),
+    thinking: (state) => state.options.thinking,
   },
   guards: {
     hasRequest: (state) => state.requested !== null,
     hasPromises: (state) => state.promises.length >= state.quorum,
-    needsNoThought: (state) => state.thinking === 0,
-    neverBacksOff: (state) => state.neverBacksOff,
+    needsNoThought: (state) => state.options.thinking === 0,
+    neverBacksOff: (state) => state.flaws.includes('no-back-off'),
     isChosen: (state) => state.acceptances.length >= state.quorum,
     isDecided: (state) => state.decided !== null,
     isCurrent: (state, event: Of<'Promise' | 'Refuse' | 'Accepted'>) => isSame(event.payload.ballot, state.ballot),

@@ -1,24 +1,20 @@
 /** What resolvers held and when, against what the authority said: read from the trace, for drawing and for counting. */
+
 import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../sim/define.ts';
+import { isKeptForEver } from './cache.ts';
 import { AUTHORITY } from './cast.ts';
-import { stepAt } from './messages.ts';
+import { type RecordDetail, stepAt } from './messages.ts';
 
 /** One value of a record at the authority, until it was changed. */
-export interface Edition {
-  readonly name: string;
-  readonly version: number;
-  readonly value: string | null;
+export interface Edition extends RecordDetail {
   readonly from: TrueTime;
   /** null: still so. */
   readonly until: TrueTime | null;
 }
 
 /** One answer in one cache. */
-export interface Holding {
+export interface Holding extends RecordDetail {
   readonly resolver: ProcessId;
-  readonly name: string;
-  readonly version: number;
-  readonly value: string | null;
   readonly event: EventId;
   readonly from: TrueTime;
   /** When its time is over by the resolver's clock, was replaced, or was lost in a crash; Infinity: never. */
@@ -26,12 +22,9 @@ export interface Holding {
 }
 
 /** A resolver's answer to a client. */
-export interface Given {
+export interface Given extends RecordDetail {
   readonly resolver: ProcessId;
   readonly client: ProcessId;
-  readonly name: string;
-  readonly version: number;
-  readonly value: string | null;
   readonly cached: boolean;
   readonly event: EventId;
   readonly at: TrueTime;
@@ -53,9 +46,6 @@ const MILLION = 1_000_000;
 
 /** With the first records of the run, and the rules that it leaves out. */
 export function scanCaches({ initial: { [AUTHORITY]: initial = {} }, flaws }: Scenario): Scan<CacheHistory> {
-  /** Whether an answer is kept for ever. */
-  const keeps = (value: string | null) =>
-    flaws.includes('ignore-ttl') || (value === null && flaws.includes('keep-absence'));
   const editions = new Map<string, Edition[]>();
   for (const [name, value] of Object.entries(initial))
     editions.set(name, [{ name, version: 1, value: String(value), from: 0, until: null }]);
@@ -86,7 +76,7 @@ export function scanCaches({ initial: { [AUTHORITY]: initial = {} }, flaws }: Sc
       const { ttl, ...record } = step.detail;
       const key = `${process} ${record.name}`;
       end(key, at);
-      const left = keeps(record.value) ? Number.POSITIVE_INFINITY : ttl;
+      const left = isKeptForEver(record.value, flaws) ? Number.POSITIVE_INFINITY : ttl;
       running.set(key, { ...record, resolver: process, event: id, from: at, until: 0, left, since: at });
     }
   };

@@ -47,3 +47,8 @@ export function withAnswer(cache: Cache, { name, value, version }: Answer, until
 export function withReferral(cache: Cache, { zone, server }: Referral, until: number): Cache {
   return { ...cache, referrals: cache.referrals.set(zone, { server, until }) };
 }
+
+/** Two flaws let an answer outlive its time to live; `value` null: no such name. */
+export function isKeptForEver(value: string | null, flaws: readonly string[]): boolean {
+  return flaws.includes('ignore-ttl') || (value === null && flaws.includes('keep-absence'));
+}

@@ -5,9 +5,7 @@ import { type ClockReading, type EventsOf, message, type ProcessId, vocabularyOf
 /** A client's question; `request` counts those of one client from 1. */
 export type Lookup = { readonly request: number; readonly name: string };
 /** `none`: there is no such name; `failed`: no name server could be reached. `ttl`: what is left of it, µs. */
-export type Result = {
-  readonly request: number;
-  readonly name: string;
+export type Result = Lookup & {
   readonly value: string | null;
   readonly status: 'found' | 'none' | 'failed';
   readonly ttl: number;
@@ -15,21 +13,9 @@ export type Result = {
 /** `id` tells late replies from the one that is awaited (RFC 1035 §4.1.1). */
 export type Query = { readonly id: number; readonly name: string };
 /** Ask `server`: it knows more of `zone` (RFC 1034 §4.2.1). */
-export type Referral = {
-  readonly id: number;
-  readonly name: string;
-  readonly zone: string;
-  readonly server: ProcessId;
-  readonly ttl: number;
-};
+export type Referral = Query & { readonly zone: string; readonly server: ProcessId; readonly ttl: number };
 /** From the authority; `value` null: no such name (RFC 2308). `version` counts the changes of the record. */
-export type Answer = {
-  readonly id: number;
-  readonly name: string;
-  readonly value: string | null;
-  readonly version: number;
-  readonly ttl: number;
-};
+export type Answer = Query & { readonly value: string | null; readonly version: number; readonly ttl: number };
 /** An operator changes the zone; an empty value deletes the name. */
 export type Update = { readonly request: number; readonly name: string; readonly value: string };
 
@@ -47,7 +33,7 @@ export const messages = {
   Updated: message<{ readonly request: number }>({ reply: true, caption: () => 'done' }),
 };
 
-type RecordDetail = { readonly name: string; readonly value: string | null; readonly version: number };
+export type RecordDetail = { readonly name: string; readonly value: string | null; readonly version: number };
 
 export const steps = {
   answer: (

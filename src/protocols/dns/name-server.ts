@@ -1,7 +1,7 @@
 /** A name server: the root and `com` refer to who knows more; the authority answers, and is where records change. */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { type Json, kind, type Outcome, type ProcessId, reducer } from '../../sim/define.ts';
+import { type Json, kind, type Outcome, reducer } from '../../sim/define.ts';
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import { type Of, send, step } from './messages.ts';
 import type { DnsInput } from './options.ts';
@@ -20,10 +20,7 @@ interface ZoneFile {
   readonly updates: PersistentMap<number>;
 }
 
-interface NameServer extends ZoneFile {
-  readonly id: ProcessId;
-  readonly options: DnsInput['options'];
-}
+interface NameServer extends ZoneFile, Pick<DnsInput, 'id' | 'options'> {}
 
 const EMPTY: ZoneFile = { records: PersistentMap.empty(), updates: PersistentMap.empty() };
 

@@ -2,9 +2,11 @@
  * A recursive resolver: it asks from the root down to the authority on behalf of its clients, and caches what it learns
  * (RFC 1034 §5.3.3). Its cache is in memory: after a crash it asks again.
  */
+
 import { own } from '../../base/own.ts';
 import { cancelTimer, kind, type Outcome as Next, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
-import { type Cache, cachedAnswer, EMPTY_CACHE, nearestServer, withAnswer, withReferral } from './cache.ts';
+import type { Cache } from './cache.ts';
+import { cachedAnswer, EMPTY_CACHE, isKeptForEver, nearestServer, withAnswer, withReferral } from './cache.ts';
 import { type Answer, type Of, send, step } from './messages.ts';
 import type { DnsInput } from './options.ts';
 
@@ -19,17 +21,12 @@ interface Search {
   readonly waiting: readonly { readonly client: ProcessId; readonly request: number }[];
 }
 
-interface Resolver {
+interface Resolver extends Pick<DnsInput, 'options' | 'flaws'> {
   readonly cache: Cache;
   /** Lookups under way, by name: however many ask, there is one search. */
   readonly searches: Readonly<Record<string, Search>>;
   /** Number of the last query; those of different lives differ, so that no old answer passes for a new one. */
   readonly queries: number;
-  /** Local µs. */
-  readonly timeout: number;
-  readonly ignoresTtl: boolean;
-  readonly keepsAbsence: boolean;
-  readonly asksOnce: boolean;
 }
 
 type Outcome = Next<Resolver>;
@@ -38,15 +35,7 @@ type Outcome = Next<Resolver>;
 const A_LIFE = 1_000_000;
 
 function create({ options, flaws, incarnation }: DnsInput): Resolver {
-  return {
-    cache: EMPTY_CACHE,
-    searches: {},
-    queries: incarnation * A_LIFE,
-    timeout: options.timeout,
-    ignoresTtl: flaws.includes('ignore-ttl'),
-    keepsAbsence: flaws.includes('keep-absence'),
-    asksOnce: flaws.includes('ask-once'),
-  };
+  return { cache: EMPTY_CACHE, searches: {}, queries: incarnation * A_LIFE, options, flaws };
 }
 
 function handleLookup(state: Resolver, { from, payload, reading }: Of<'Lookup'>): Outcome {
@@ -69,7 +58,7 @@ function query(state: Resolver, name: string, server: ProcessId, tries: number, 
     withSearch({ ...state, queries: id }, name, { server, id, tries, waiting }),
     [
       send(server, 'Query', { id, name }),
-      ...(state.asksOnce ? [] : [startTimer('retry', state.timeout, { name }, name)]),
+      ...(state.flaws.includes('ask-once') ? [] : [startTimer('retry', state.options.timeout, { name }, name)]),
     ],
   ];
 }
@@ -98,8 +87,8 @@ function handleAnswer(state: Resolver, { payload, reading }: Of<'Answer'>): Outc
   ];
 }
 
-function expiry({ ignoresTtl, keepsAbsence }: Resolver, { value, ttl }: Answer, now: number): number {
-  return ignoresTtl || (keepsAbsence && value === null) ? Number.POSITIVE_INFINITY : now + ttl;
+function expiry({ flaws }: Resolver, { value, ttl }: Answer, now: number): number {
+  return isKeptForEver(value, flaws) ? Number.POSITIVE_INFINITY : now + ttl;
 }
 
 function retry(state: Resolver, { name }: { readonly name: string }): Outcome {

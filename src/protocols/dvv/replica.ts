@@ -1,8 +1,8 @@
 /** A replica: answers reads, carries out writes, and gossips all it holds to one other replica at a time. */
 
-import type { Effect, OptionsOf, Outcome, ProcessId, ProcessInput, Range } from '../../sim/define.ts';
+import type { Effect, OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
 import { defineOptions, drawWithin, MS, reducer, startTimer } from '../../sim/define.ts';
-import { type Each, type KeyState, type Of, type ReplicaEvent, type Seen, send, step } from './messages.ts';
+import { type Each, type Get, type KeyState, type Of, type ReplicaEvent, type Seen, send, step } from './messages.ts';
 import { nothing, type Scheme, schemesFor } from './schemes.ts';
 
 export const options = defineOptions({
@@ -27,18 +27,12 @@ export const options = defineOptions({
   },
 });
 
-export interface Replica {
-  readonly id: ProcessId;
+export interface Replica extends Pick<Input, 'id' | 'seed' | 'incarnation' | 'options' | 'flaws'> {
   readonly peers: readonly ProcessId[];
-  readonly seed: number;
-  readonly incarnation: number;
-  /** Local µs between rounds of gossip. */
-  readonly gossip: Range;
   /** Rounds begun since the last start: part of addresses of chance. */
   readonly rounds: number;
   /** The first answers clients. */
   readonly schemes: readonly Scheme[];
-  readonly ignoresContext: boolean;
   /** On disk before any answer leaves, both. */
   readonly keys: Readonly<Record<string, Each<KeyState>>>;
   /** By client: its last request that was carried out, so that a message that comes twice writes once. */
@@ -55,10 +49,10 @@ export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip'
     peers: processes.filter((peer) => peer !== id),
     seed,
     incarnation,
-    gossip: options.gossip,
+    options,
     rounds: 0,
     schemes: schemesFor(options.stamps, flaws),
-    ignoresContext: flaws.includes('ignore-context'),
+    flaws,
     keys: {},
     done: {},
   }),
@@ -66,8 +60,8 @@ export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip'
   on: { Get: serveGet, Put: servePut, Sync: merge, gossip },
 });
 
-function startGossip({ seed, id, incarnation, rounds, gossip }: Replica): Effect {
-  return startTimer('gossip', drawWithin(seed, `${id}/${incarnation}/gossip/${rounds}`, gossip));
+function startGossip({ seed, id, incarnation, rounds, options }: Replica): Effect {
+  return startTimer('gossip', drawWithin(seed, `${id}/${incarnation}/gossip/${rounds}`, options.gossip));
 }
 
 function serveGet(context: Replica, { from, payload }: Of<'Get'>): Next {
@@ -80,7 +74,7 @@ function servePut(context: Replica, { from, payload }: Of<'Put'>): Next {
   const held = context.keys[key] ?? {};
   const each: Each<KeyState> = Object.fromEntries(
     context.schemes.map((scheme) => {
-      const known = context.ignoresContext ? {} : (contexts[scheme.id] ?? {});
+      const known = context.flaws.includes('ignore-context') ? {} : (contexts[scheme.id] ?? {});
       const write = { id, value, count: request, context: known, client: from, replica: context.id };
       return [scheme.id, scheme.put(held[scheme.id] ?? nothing, write)];
     }),
@@ -94,11 +88,7 @@ function servePut(context: Replica, { from, payload }: Of<'Put'>): Next {
   return [next, [stateStep(next, key, 'put', arrived), answer(next, from, payload)]];
 }
 
-function answer(
-  context: Replica,
-  to: ProcessId,
-  { key, request }: { readonly key: string; readonly request: number },
-): Effect {
+function answer(context: Replica, to: ProcessId, { key, request }: Get): Effect {
   const seen: Each<Seen> = Object.fromEntries(
     context.schemes.map((scheme) => {
       const state = context.keys[key]?.[scheme.id] ?? nothing;

@@ -30,12 +30,7 @@ interface Packet {
   readonly lost: boolean;
 }
 
-export interface Server {
-  readonly incarnation: number;
-  readonly packetsEach: number;
-  readonly pace: number;
-  readonly timeout: number;
-  readonly retransmits: boolean;
+export interface Server extends Pick<HttpInput, 'incarnation' | 'options' | 'flaws'> {
   /** In turn: the first sends next and goes to the end. */
   readonly responses: readonly Response[];
   /** By browser: the page that it loads now, and which of its resources it has asked for. */
@@ -51,18 +46,7 @@ type Retransmit = { readonly type: 'retransmit'; readonly packet: string };
 
 /** A server remembers no connection over a crash: browsers notice the silence and load the page again. */
 function create({ options, flaws, incarnation }: HttpInput): Server {
-  return {
-    incarnation,
-    packetsEach: options.packets,
-    pace: options.pace,
-    timeout: options.timeout,
-    retransmits: !flaws.includes('no-retransmission'),
-    responses: [],
-    pages: {},
-    nextSeq: {},
-    inFlight: [],
-    transmissions: 0,
-  };
+  return { incarnation, options, flaws, responses: [], pages: {}, nextSeq: {}, inFlight: [], transmissions: 0 };
 }
 
 function handleGet(state: Server, { from, payload }: Of<'Get'>): Next<Server> {
@@ -103,8 +87,8 @@ function transmit(state: Server): Next<Server> {
   const { client, connection, load, stream, resource, index } = response;
   const name = `${client}/${stream}`;
   const seq = state.nextSeq[name] ?? 0;
-  const responses = index + 1 < state.packetsEach ? [...others, { ...response, index: index + 1 }] : others;
-  const data = { load, incarnation: state.incarnation, stream, seq, resource, index, of: state.packetsEach };
+  const responses = index + 1 < state.options.packets ? [...others, { ...response, index: index + 1 }] : others;
+  const data = { load, incarnation: state.incarnation, stream, seq, resource, index, of: state.options.packets };
   const next = { ...state, responses, nextSeq: { ...state.nextSeq, [name]: seq + 1 } };
   return sendPacket(next, { client, connection, data, tries: 1 });
 }
@@ -119,7 +103,9 @@ function sendPacket(state: Server, packet: Omit<Packet, 'order' | 'lost'>): Next
   const name = nameOf(packet);
   const order = state.transmissions + 1;
   const inFlight = [...state.inFlight.filter((one) => nameOf(one) !== name), { ...packet, order, lost: false }];
-  const timer = state.retransmits ? [startTimer('retransmit', state.timeout, { packet: name }, name)] : [];
+  const timer = state.flaws.includes('no-retransmission')
+    ? []
+    : [startTimer('retransmit', state.options.timeout, { packet: name }, name)];
   return [{ ...state, transmissions: order, inFlight }, [send(client, 'Data', data), ...timer]];
 }
 
@@ -136,7 +122,9 @@ function handleAck(state: Server, { from, payload }: Of<'Ack'>): Next<Server> {
 }
 
 function declareLost(state: Server, isLost: (packet: Packet) => boolean): Next<Server> {
-  const found = state.retransmits ? state.inFlight.filter((one) => !one.lost && isLost(one)) : [];
+  const found = state.flaws.includes('no-retransmission')
+    ? []
+    : state.inFlight.filter((one) => !one.lost && isLost(one));
   if (found.length === 0) return [state, []];
   const inFlight = state.inFlight.map((one) => (found.includes(one) ? { ...one, lost: true } : one));
   const told = found.map(({ data: { resource, index } }) => step('declare-lost', { resource, index }));
@@ -153,7 +141,7 @@ function hasToSend({ responses, inFlight }: Server): boolean {
 
 export const server = chart<Server, HttpEvent | Retransmit>(create)({
   id: 'server',
-  delays: { pace: (state) => state.pace },
+  delays: { pace: (state) => state.options.pace },
   guards: { hasToSend, hasNothing: (state) => !hasToSend(state) },
   actions: {
     handleGet,

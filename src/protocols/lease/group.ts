@@ -18,7 +18,7 @@ import {
 } from '../raft/embedded.ts';
 import { storesOf } from './cast.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
-import type { LeaseInput, LeaseOptions } from './options.ts';
+import type { LeaseInput } from './options.ts';
 
 const KEY = 'lease';
 
@@ -37,10 +37,8 @@ interface Proposed {
   readonly request: number;
 }
 
-export interface GroupContext {
+export interface GroupContext extends Pick<LeaseInput, 'id' | 'options'> {
   readonly part: 'group';
-  readonly id: ProcessId;
-  readonly options: LeaseOptions;
   readonly member: Member;
   /** What the start of the Raft inside has brought about, until `openGroup` hands it on. */
   readonly opening: readonly Effect[];

@@ -2,7 +2,7 @@
 import { type ClockReading, drawWithin, type Effect, type ProcessId, type WithReading } from '../../sim/define.ts';
 import { resourceOf, storesOf } from './cast.ts';
 import { type Acquire, type Grant, type Of, type Release, type Renew, send } from './messages.ts';
-import type { LeaseInput, LeaseOptions } from './options.ts';
+import type { LeaseInput } from './options.ts';
 
 /** A request to the store that is under way. */
 interface Asked {
@@ -11,11 +11,8 @@ interface Asked {
   readonly at: number;
 }
 
-export interface HolderContext {
+export interface HolderContext extends Pick<LeaseInput, 'id' | 'seed' | 'options'> {
   readonly part: 'holder';
-  readonly id: ProcessId;
-  readonly seed: number;
-  readonly options: LeaseOptions;
   readonly stores: readonly ProcessId[];
   readonly resource: ProcessId;
   readonly trustsWallClock: boolean;

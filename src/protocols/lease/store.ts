@@ -1,7 +1,7 @@
 /** The store that grants the lease: one key with compare-and-swap and a time to live, on its own clock. */
 import type { Effect, ProcessId, WithReading } from '../../sim/define.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
-import type { LeaseInput, LeaseOptions } from './options.ts';
+import type { LeaseInput } from './options.ts';
 
 /** On stable storage before anybody hears of a grant. */
 export interface StoreStable {
@@ -12,10 +12,8 @@ export interface StoreStable {
   readonly request: number;
 }
 
-export interface StoreContext extends StoreStable {
+export interface StoreContext extends StoreStable, Pick<LeaseInput, 'id' | 'options'> {
   readonly part: 'store';
-  readonly id: ProcessId;
-  readonly options: LeaseOptions;
   /** Reading of the own monotonic clock at which the lease ends. */
   readonly deadline: number;
   /** What is left of it as of the last grant or renewal, for the timer. */

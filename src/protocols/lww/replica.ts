@@ -26,12 +26,8 @@ export const options = defineOptions({
   },
 });
 
-export interface Replica {
-  readonly id: ProcessId;
+export interface Replica extends Pick<Input, 'id' | 'options' | 'flaws'> {
   readonly peers: readonly ProcessId[];
-  readonly stamps: string;
-  readonly gossip: number;
-  readonly trustsWallClock: boolean;
   /** On disk before anything is answered, these three. */
   readonly store: PersistentMap<Version>;
   /** The highest time in anything that this replica made or was sent. */
@@ -52,16 +48,15 @@ export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip'
   create: ({ id, processes, options, flaws }: Input) => ({
     id,
     peers: processes.filter((other) => other !== id),
-    stamps: options.stamps,
-    gossip: options.gossip,
-    trustsWallClock: flaws.includes('wall-clock-stamps'),
+    options,
+    flaws,
     store: PersistentMap.empty(),
     seen: 0,
     answered: PersistentMap.empty(),
     turn: 0,
     discarded: PersistentMap.empty(),
   }),
-  start: (state) => [state, [startTimer('gossip', state.gossip)]],
+  start: (state) => [state, [startTimer('gossip', state.options.gossip)]],
   on: { Request: serve, Spread: merge, gossip },
 });
 
@@ -91,9 +86,9 @@ function serve(state: Replica, { from, payload, reading }: Of<'Request'>): Next 
  * By Lamport's rule a new write is above everything seen; a hybrid clock is the same with the time of day where that is
  * ahead (Kulkarni et al. 2014). The flaw takes the time of day alone.
  */
-function nextStamp({ id, seen, stamps, trustsWallClock }: Replica, wall: number): Stamp {
-  if (trustsWallClock) return { time: wall, process: id };
-  return { time: stamps === 'hybrid' ? Math.max(wall, seen + 1) : seen + 1, process: id };
+function nextStamp({ id, seen, options, flaws }: Replica, wall: number): Stamp {
+  if (flaws.includes('wall-clock-stamps')) return { time: wall, process: id };
+  return { time: options.stamps === 'hybrid' ? Math.max(wall, seen + 1) : seen + 1, process: id };
 }
 
 function merge(state: Replica, { payload }: Of<'Spread'>): Next {
@@ -125,7 +120,7 @@ function gossip(state: Replica): Next {
   const peer = peers[turn % Math.max(1, peers.length)];
   const versions = store.entries().map(([, version]) => version);
   const sent = peer === undefined ? [] : [send(peer, 'Spread', { seen, versions })];
-  return [{ ...state, turn: turn + 1 }, [...sent, startTimer('gossip', state.gossip)]];
+  return [{ ...state, turn: turn + 1 }, [...sent, startTimer('gossip', state.options.gossip)]];
 }
 
 /** Lamport's rule on receiving: never behind anything one has heard of. */

@@ -8,11 +8,8 @@ import type { NtpOptions } from './options.ts';
 
 const MILLION = 1_000_000;
 
-export interface NtpState {
-  readonly id: ProcessId;
+export interface NtpState extends Pick<NtpInput, 'id' | 'options' | 'flaws'> {
   readonly servers: readonly ProcessId[];
-  readonly options: NtpOptions;
-  readonly flaws: readonly string[];
   /** As server: requests that wait, with T2. */
   readonly queue: Queue<{ readonly from: ProcessId; readonly round: number; readonly t2: number }>;
   /** As client: the round under way, when it asked (T1), and what came back so far. */

@@ -6,7 +6,7 @@ import { PersistentVector } from '../../base/persistent-vector.ts';
 import { drawWithin, type Micros, type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
 import { type Distribution, distributionOf, firstGuess, phi } from './formula.ts';
 import { type AccrualEvent, type Heartbeat, isNewer, send, step } from './messages.ts';
-import type { AccrualInput, AccrualOptions } from './options.ts';
+import type { AccrualInput } from './options.ts';
 
 interface Peer {
   readonly suspected: boolean;
@@ -18,12 +18,10 @@ interface Peer {
   readonly intervals: PersistentVector<Micros>;
 }
 
-export interface Accrual {
+export interface Accrual extends Pick<AccrualInput, 'options' | 'flaws'> {
   readonly peers: Readonly<Record<ProcessId, Peer>>;
-  readonly options: AccrualOptions;
   readonly life: number;
   readonly sent: number;
-  readonly flaws: readonly string[];
 }
 
 type Next = Outcome<Accrual>;

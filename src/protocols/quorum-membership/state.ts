@@ -17,12 +17,10 @@ export interface Stable {
   readonly dead: readonly Member[];
 }
 
-export interface MemberState extends Stable {
-  readonly id: ProcessId;
+export interface MemberState extends Stable, Pick<MemberInput, 'id' | 'options'> {
   readonly peers: readonly ProcessId[];
   /** How many are a majority. */
   readonly needed: number;
-  readonly options: MemberInput['options'];
   readonly trustsItself: boolean;
   readonly declaresAlone: boolean;
   readonly hasRestarted: boolean;

@@ -5,7 +5,7 @@
 import type { ClockReading, Effect, Micros, Outcome, ProcessId } from '../../sim/define.ts';
 import { cancelTimer, drawWithin, reducer, startTimer } from '../../sim/define.ts';
 import { type Of, send, step } from './messages.ts';
-import { isPort, type StormInput, type StormOptions } from './options.ts';
+import { isPort, type StormInput } from './options.ts';
 
 interface Open {
   readonly attempt: number;
@@ -13,13 +13,10 @@ interface Open {
   readonly resting: boolean;
 }
 
-export interface Sender {
-  readonly id: ProcessId;
+export interface Sender extends Pick<StormInput, 'id' | 'seed' | 'options'> {
   /** undefined: this run has no port. */
   readonly port: ProcessId | undefined;
-  readonly seed: number;
   readonly life: number;
-  readonly options: StormOptions;
   /** Requests that came to this sender: part of addresses of chance. */
   readonly arrivals: number;
   /** Of these, those that wait here until fewer are open. */

@@ -9,8 +9,7 @@ import { brokerOf, serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';
 
-export interface Client {
-  readonly id: ProcessId;
+export interface Client extends Pick<RpcInput, 'id' | 'flaws'> {
   readonly to: ProcessId;
   /** Straight to a server, or published to a broker. */
   readonly verb: 'Request' | 'Publish';
@@ -23,7 +22,6 @@ export interface Client {
   /** Number of the last payment. On stable storage, for keys are made of it. */
   readonly request: number;
   readonly answered: number;
-  readonly flaws: readonly string[];
 }
 
 type Next = Outcome<Client>;

@@ -27,8 +27,7 @@ interface Job {
   readonly delivery: { readonly from: ProcessId; readonly number: number } | null;
 }
 
-export interface Server extends Stable {
-  readonly seed: number;
+export interface Server extends Stable, Pick<RpcInput, 'seed' | 'flaws'> {
   readonly work: Range;
   /** Under way, by number; all at once, as threads would. */
   readonly jobs: Readonly<Record<string, Job>>;
@@ -36,7 +35,6 @@ export interface Server extends Stable {
   readonly begun: number;
   /** Where its chance is drawn from: anew after each restart. */
   readonly address: string;
-  readonly flaws: readonly string[];
 }
 
 type Next = Outcome<Server>;

@@ -5,17 +5,12 @@ import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEve
 import type { ReplicaInput } from './options.ts';
 import { applyEntry, digestOf, EMPTY, extended, type State } from './state-machine.ts';
 
-/** On disk. The state is not: after a crash it is made again from the log. */
-interface Stable {
+export interface Replica extends Pick<ReplicaInput, 'id' | 'options' | 'flaws'> {
+  /** On disk. The state is not: after a crash it is made again from the log. */
   readonly log: PersistentVector<Entry>;
-}
-
-export interface Replica extends Stable {
-  readonly id: ProcessId;
   /** Puts all commands in one order, with a log of its own on its disk; it is a replica like the others besides. */
   readonly sequencer: ProcessId;
   readonly others: readonly ProcessId[];
-  readonly catchUp: number;
   /** Entries applied so far, and the digest of these. */
   readonly applied: number;
   readonly logDigest: string;
@@ -24,9 +19,6 @@ export interface Replica extends Stable {
   readonly waiting: readonly Command[];
   /** What its clock read when it started: the flaw replays by it. */
   readonly startedAt: number;
-  readonly readsOwnClock: boolean;
-  readonly appliesDuplicates: boolean;
-  readonly ignoresGaps: boolean;
 }
 
 type Next = Outcome<Replica>;
@@ -39,16 +31,14 @@ function create({ id, processes, options, flaws, reading }: ReplicaInput): Repli
     id,
     sequencer: processes[0] ?? id,
     others: processes.filter((other) => other !== id),
-    catchUp: options.catchUp,
+    options,
     log: PersistentVector.empty(),
     applied: 0,
     logDigest: '',
     state: EMPTY,
     waiting: [],
     startedAt: reading.wall,
-    readsOwnClock: flaws.includes('operation-reads-local-clock'),
-    appliesDuplicates: flaws.includes('skip-duplicate-check'),
-    ignoresGaps: flaws.includes('apply-as-they-come'),
+    flaws,
   };
 }
 
@@ -60,7 +50,7 @@ function isSequencer({ id, sequencer }: Replica): boolean {
 function handleRequest(state: Replica, event: Of<'Request'>): Next {
   const { from, payload } = event;
   const before = state.state.sessions.get(from);
-  if (!state.appliesDuplicates && before?.request === payload.request)
+  if (!state.flaws.includes('skip-duplicate-check') && before?.request === payload.request)
     return [state, [send(from, 'Reply', { request: payload.request, result: before.result })]];
   const waiting = [...state.waiting.filter((one) => nameOf(one) !== nameOf(payload)), payload];
   const next = { ...state, waiting };
@@ -81,8 +71,9 @@ function order(state: Replica, { payload, reading }: Of<'Order' | 'Request'>): N
 function handleEntries(state: Replica, { payload: { after, entries }, reading }: Of<'Entries'>): Next {
   const { length } = state.log;
   const gap = after > length;
-  const fresh = gap && state.ignoresGaps ? entries : entries.slice(length - after);
-  if ((gap && !state.ignoresGaps) || fresh.length === 0) return [state, []];
+  if (gap && !state.flaws.includes('apply-as-they-come')) return [state, []];
+  const fresh = gap ? entries : entries.slice(length - after);
+  if (fresh.length === 0) return [state, []];
   const log = fresh.reduce((all, entry) => all.push(entry), state.log);
   return applyAll({ ...state, log }, reading?.wall ?? 0, false);
 }
@@ -107,8 +98,9 @@ function applyAll(state: Replica, wall: number, replayed: boolean): Next {
 function applyNext(replica: Replica, wall: number, replayed: boolean): Next {
   const entry = replica.log.get(replica.applied);
   if (entry === undefined) return [replica, []];
-  const time = replica.readsOwnClock ? wall : entry.time;
-  const { state, result, effective } = applyEntry(replica.state, entry, time, !replica.appliesDuplicates);
+  const time = replica.flaws.includes('operation-reads-local-clock') ? wall : entry.time;
+  const checksDuplicates = !replica.flaws.includes('skip-duplicate-check');
+  const { state, result, effective } = applyEntry(replica.state, entry, time, checksDuplicates);
   const [index, command] = [replica.applied + 1, nameOf(entry)];
   const logDigest = extended(replica.logDigest, entry);
   const isThis = (one: Command) => nameOf(one) === command;
@@ -123,7 +115,7 @@ function applyNext(replica: Replica, wall: number, replayed: boolean): Next {
 
 export const replica = chart<Replica, ReplicaEvent>(create)({
   id: 'replica',
-  delays: { catchUp: (state) => state.catchUp },
+  delays: { catchUp: (state) => state.options.catchUp },
   guards: { isSequencer },
   actions: {
     replay: (state) => applyAll(state, state.startedAt, true),

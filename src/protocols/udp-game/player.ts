@@ -9,13 +9,8 @@ import { LENGTH } from './server.ts';
 const EDGE = 20;
 const TURNS = 1 / 12;
 
-export interface Player {
-  readonly id: ProcessId;
+export interface Player extends Pick<GameInput, 'id' | 'seed' | 'incarnation' | 'options' | 'flaws'> {
   readonly server: ProcessId;
-  readonly seed: number;
-  /** Time between two inputs, local µs. */
-  readonly interval: number;
-  readonly incarnation: number;
   /** Inputs sent; survives a crash, since the server keeps the newest. */
   readonly inputs: number;
   readonly heading: number;
@@ -24,8 +19,6 @@ export interface Player {
   readonly places: Snapshot['places'];
   readonly arrived: number;
   readonly late: number;
-  readonly showsAll: boolean;
-  readonly waitsForEach: boolean;
 }
 
 export const player = reducer<Player, GameEvent>({
@@ -34,7 +27,7 @@ export const player = reducer<Player, GameEvent>({
     id,
     server: processes.find((process) => !isPlayer(process)) ?? '',
     seed,
-    interval: options.inputs,
+    options,
     incarnation,
     inputs: 0,
     heading: draw(seed, `${id}/heading/${incarnation}`) < 0.5 ? -1 : 1,
@@ -42,31 +35,31 @@ export const player = reducer<Player, GameEvent>({
     places: {},
     arrived: 0,
     late: 0,
-    showsAll: flaws.includes('show-what-arrives'),
-    waitsForEach: flaws.includes('wait-for-each'),
+    flaws,
   }),
-  start: (state) => [state, [startTimer('inputs', state.interval)]],
+  start: (state) => [state, [startTimer('inputs', state.options.inputs)]],
   on: { inputs: steer, Snapshot: show },
 });
 
 function steer(state: Player): Outcome<Player> {
-  const { id, seed, incarnation, server, interval } = state;
+  const { id, seed, incarnation, server, options } = state;
   const number = state.inputs + 1;
   const place = own(state.places, id) ?? LENGTH / 2;
   const turns = draw(seed, `${id}/turn/${incarnation}/${number}`) < TURNS;
   const heading = place < EDGE ? 1 : place > LENGTH - EDGE ? -1 : turns ? -state.heading : state.heading;
   return [
     { ...state, inputs: number, heading },
-    [send(server, 'Input', { number, heading }), startTimer('inputs', interval)],
+    [send(server, 'Input', { number, heading }), startTimer('inputs', options.inputs)],
   ];
 }
 
 /** Only what is newer than the picture on the screen may replace it. */
 function show(before: Player, { payload: { number, places } }: Of<'Snapshot'>): Outcome<Player> {
-  const { shown, showsAll, waitsForEach } = before;
+  const { shown, flaws } = before;
   const state = { ...before, arrived: before.arrived + 1 };
-  const isNews = waitsForEach && shown > 0 ? number === shown + 1 : number > shown;
-  if (!isNews && !showsAll) return [{ ...state, late: state.late + 1 }, [step('late', { number, shown })]];
+  const isNews = flaws.includes('wait-for-each') && shown > 0 ? number === shown + 1 : number > shown;
+  if (!isNews && !flaws.includes('show-what-arrives'))
+    return [{ ...state, late: state.late + 1 }, [step('late', { number, shown })]];
   const missed = shown === 0 ? 0 : Math.max(0, number - shown - 1);
   return [{ ...state, shown: number, places }, [step('show', { number, missed })]];
 }
