@@ -1,11 +1,8 @@
 /** What most servers agree on: the stretch of time that more than half of the answers allow (Marzullo 1984). */
+import { type Interval, mostShared } from '../marzullo.ts';
 
 /** What one answer allows: how far the server's time of day is ahead of the asker's monotonic clock, µs. */
-export interface Offer {
-  readonly server: string;
-  readonly low: number;
-  readonly high: number;
-}
+export type Offer = Interval;
 
 export interface Agreement {
   readonly offset: number;
@@ -16,18 +13,8 @@ export interface Agreement {
 
 /** undefined: no point lies in the answers of more than half of `asked` servers. */
 export function agree(offers: readonly Offer[], asked: number): Agreement | undefined {
-  let best: readonly Offer[] = [];
-  // A stretch that most allow begins where one of them begins.
-  for (const { low } of offers) {
-    const allowing = offers.filter((offer) => offer.low <= low && low <= offer.high);
-    if (allowing.length > best.length) best = allowing;
-  }
-  if (best.length * 2 <= asked) return undefined;
-  const low = Math.max(...best.map((offer) => offer.low));
-  const high = Math.min(...best.map((offer) => offer.high));
-  return {
-    offset: Math.floor((low + high) / 2),
-    bound: Math.max(...best.map((offer) => offer.high - offer.low)),
-    agreeing: best.map(({ server }) => server),
-  };
+  const shared = mostShared(offers, asked);
+  if (shared === undefined) return undefined;
+  const bound = Math.max(...shared.sharing.map(({ low, high }) => high - low));
+  return { offset: shared.middle, bound, agreeing: shared.sharing.map(({ server }) => server) };
 }

@@ -22,9 +22,8 @@ export interface Round {
   readonly accepted: { readonly event: EventId; readonly error: number } | null | undefined;
 }
 
-interface Draft {
+interface Draft extends Round {
   readonly round: number;
-  readonly at: TrueTime;
   readonly answers: Map<ProcessId, Answer>;
   accepted: Round['accepted'];
 }

@@ -4,8 +4,7 @@ import { PersistentMap } from '../../base/persistent-map.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
 import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TrueTime } from '../../sim/define.ts';
-import { broken, upheld } from '../../sim/define.ts';
-import { isResolver } from './cast.ts';
+import { allConnected, broken, upheld } from '../../sim/define.ts';
 import { stepOf, type steps } from './messages.ts';
 
 interface Memory {
@@ -77,12 +76,8 @@ function longestLookup(world: LiveWorld): number {
 }
 
 function isLate(world: LiveWorld, client: ProcessId, since: TrueTime): boolean {
-  const needed = [...world.processes.filter((process) => !isResolver(process)), ...world.processes.filter(isResolver)];
-  const whole = [...needed, client].every((process) => world.statusOf(process) === 'up');
-  const joined = needed.every(
-    (a) => world.connected(client, a) && needed.every((b) => a === b || world.connected(a, b)),
-  );
-  return whole && joined && world.now - since > longestLookup(world);
+  const reaches = world.statusOf(client) === 'up' && world.processes.every((one) => world.connected(client, one));
+  return reaches && allConnected(world) && world.now - since > longestLookup(world);
 }
 
 /** The answer was right when it was stored, and is not any more. */

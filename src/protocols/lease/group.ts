@@ -2,6 +2,7 @@
  * The store as a Raft group (`raft/embedded.ts`). The lease is a value that the group agrees on, changed by compare-and-swap
  * through the log; only the leader answers, and only it counts the time to live.
  */
+
 import type { Effect, Outcome, ProcessId, WithReading } from '../../sim/define.ts';
 import {
   decidedValue,
@@ -19,14 +20,12 @@ import {
 import { storesOf } from './cast.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
 import type { LeaseInput } from './options.ts';
+import { deny, isHeldUnder, mayGrant, type StoreStable } from './store.ts';
 
 const KEY = 'lease';
 
 /** The lease as the log has it; `holder` null: free. */
-export interface Held {
-  readonly holder: ProcessId | null;
-  readonly token: number;
-  readonly request: number;
+export interface Held extends StoreStable {
   readonly renewals: number;
 }
 
@@ -145,7 +144,7 @@ function serveAcquire(context: GroupContext, event: Of<'Acquire'>): GroupOutcome
   const { request } = payload;
   const held = heldIn(context);
   const { ttl } = context.options;
-  if (held.holder === null || (held.holder === from && request > held.request)) {
+  if (mayGrant(held, event)) {
     const next = { holder: from, token: held.token + 1, request, renewals: 0 };
     return change(context, next, { how: 'grant', to: from, request }, event);
   }
@@ -159,23 +158,15 @@ function serveAcquire(context: GroupContext, event: Of<'Acquire'>): GroupOutcome
 function serveRenew(context: GroupContext, event: Of<'Renew'>): GroupOutcome {
   const { from, payload } = event;
   const held = heldIn(context);
-  if (held.holder !== from || held.token !== payload.token)
-    return [context, deny(context, from, payload.request, payload.token)];
+  if (!isHeldUnder(held, event)) return [context, deny(context, from, payload.request, payload.token)];
   const next = { ...held, renewals: held.renewals + 1 };
   return change(context, next, { how: 'renew', to: from, request: payload.request }, event);
 }
 
 function serveRelease(context: GroupContext, event: Of<'Release'>): GroupOutcome {
   const held = heldIn(context);
-  if (held.holder !== event.from || held.token !== event.payload.token) return [context, []];
+  if (!isHeldUnder(held, event)) return [context, []];
   return change(context, { ...held, holder: null }, { how: 'release', to: null, request: 0 }, event);
-}
-
-function deny(context: GroupContext, to: ProcessId, request: number, token: number): readonly Effect[] {
-  return [
-    step('deny', { client: to, token, ttl: context.options.ttl }),
-    send(to, 'Deny', { request, store: context.id }),
-  ];
 }
 
 /** As leader: a lease whose time is over by the own clock is taken back, through the log like everything else. */

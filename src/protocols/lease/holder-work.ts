@@ -1,13 +1,15 @@
 /** What a holder does with its lease: read the value, work on it, write it back. */
 import type { WithReading } from '../../sim/define.ts';
 import type { HolderContext, HolderOutcome } from './holder.ts';
-import { type Fetch, type Of, send, step, type Write } from './messages.ts';
+import { type Of, send, step, type Write } from './messages.ts';
 
 /** The lease was looked at and found valid: from here on the clock goes on and nobody looks. */
 export function begin(context: HolderContext, _: WithReading): HolderOutcome {
   const number = context.number + 1;
-  const reads: Fetch = { token: context.token, number };
-  return [{ ...context, number }, [looked(context, true), send(context.resource, 'Fetch', reads)]];
+  return [
+    { ...context, number },
+    [looked(context, true), send(context.resource, 'Fetch', { token: context.token, number })],
+  ];
 }
 
 export function isForThis({ token, number }: HolderContext, { payload }: Of<'Value' | 'Written'>): boolean {

@@ -1,7 +1,8 @@
 /** One that wants the lease: asks for it, believes in it by its own clock, renews it, loses it. */
-import { type ClockReading, drawWithin, type Effect, type ProcessId, type WithReading } from '../../sim/define.ts';
+import type { ClockReading, Effect, ProcessId, WithReading } from '../../sim/define.ts';
+import { drawWithin, nextServer } from '../../sim/define.ts';
 import { resourceOf, storesOf } from './cast.ts';
-import { type Acquire, type Grant, type Of, type Release, type Renew, send } from './messages.ts';
+import { type Grant, type Of, send } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 
 /** A request to the store that is under way. */
@@ -69,17 +70,13 @@ export function ask(context: HolderContext, { reading }: WithReading): HolderOut
   const { asked, options } = context;
   const repeated = asked !== null && reading.monotonic - asked.at < options.ttl / 2;
   const request = repeated ? asked.request : context.request + 1;
-  const acquire: Acquire = { request };
   const next = repeated ? nextStore(context) : { ...context, request, asked: { request, at: reading.monotonic } };
-  return [next, [send(next.store, 'Acquire', acquire)]];
+  return [next, [send(next.store, 'Acquire', { request })]];
 }
 
 /** With several stores, whoever did not answer may be down, or may not be the one that grants. */
 function nextStore(context: HolderContext): HolderContext {
-  const { stores, store } = context;
-  return stores.length < 2
-    ? context
-    : { ...context, store: stores[(stores.indexOf(store) + 1) % stores.length] ?? store };
+  return { ...context, store: nextServer(context.stores, context.store) };
 }
 
 export function isAnswer({ asked }: HolderContext, { payload }: Of<'Grant' | 'Renewed' | 'Deny'>): boolean {
@@ -126,9 +123,8 @@ export function takeHold(context: HolderContext, event: Of<'Grant'>): HolderOutc
 export function askForMore(context: HolderContext, { reading }: WithReading): HolderOutcome {
   const { asked, token } = context;
   const request = asked?.request ?? context.request + 1;
-  const renew: Renew = { request, token };
   const next = asked === null ? { ...context, request, asked: { request, at: reading.monotonic } } : nextStore(context);
-  return [next, [send(next.store, 'Renew', renew)]];
+  return [next, [send(next.store, 'Renew', { request, token })]];
 }
 
 export function extend(context: HolderContext, event: Of<'Renewed'>): HolderOutcome {
@@ -158,9 +154,8 @@ export function turn(context: HolderContext, { payload }: Of<'Redirect'>): Holde
 }
 
 export function giveBack(context: HolderContext): HolderOutcome {
-  const release: Release = { token: context.token };
   const [waiting, effects] = lose(context);
-  return [waiting, [send(context.store, 'Release', release), ...effects]];
+  return [waiting, [send(context.store, 'Release', { token: context.token }), ...effects]];
 }
 
 /** It has no lease any more, or none that it trusts. */

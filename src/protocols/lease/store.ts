@@ -48,7 +48,7 @@ export function stableStore({ token, holder, request, forgetsGrants }: StoreCont
 }
 
 /** Nobody has it, or its holder asks anew because it has lost what it knew. */
-export function mayGrant({ holder, request }: StoreContext, { from, payload }: Of<'Acquire'>): boolean {
+export function mayGrant({ holder, request }: StoreStable, { from, payload }: Of<'Acquire'>): boolean {
   return holder === null || (holder === from && payload.request > request);
 }
 
@@ -69,16 +69,10 @@ export function repeatOrDeny(context: StoreContext, { from, payload, reading }: 
     const left = context.deadline - reading.monotonic;
     return [context, [send(from, 'Grant', { ...answer(context, request, reading.wall), until: reading.wall + left })]];
   }
-  return [
-    context,
-    [
-      step('deny', { client: from, token, ttl: context.options.ttl }),
-      send(from, 'Deny', { request: payload.request, store: context.id }),
-    ],
-  ];
+  return [context, deny(context, from, payload.request, token)];
 }
 
-export function isHeldUnder({ holder, token }: StoreContext, { from, payload }: Of<'Renew' | 'Release'>): boolean {
+export function isHeldUnder({ holder, token }: StoreStable, { from, payload }: Of<'Renew' | 'Release'>): boolean {
   return holder === from && token === payload.token;
 }
 
@@ -94,13 +88,17 @@ export function renew(context: StoreContext, { from, payload, reading }: Of<'Ren
 }
 
 export function denyRenewal(context: StoreContext, { from, payload }: Of<'Renew'>): StoreOutcome {
-  return [
-    context,
-    [
-      step('deny', { client: from, token: payload.token, ttl: context.options.ttl }),
-      send(from, 'Deny', { request: payload.request, store: context.id }),
-    ],
-  ];
+  return [context, deny(context, from, payload.request, payload.token)];
+}
+
+/** Also of a member of a group. */
+export function deny(
+  { id, options }: Pick<LeaseInput, 'id' | 'options'>,
+  to: ProcessId,
+  request: number,
+  token: number,
+) {
+  return [step('deny', { client: to, token, ttl: options.ttl }), send(to, 'Deny', { request, store: id })];
 }
 
 export function release(context: StoreContext): StoreOutcome {

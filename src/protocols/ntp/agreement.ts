@@ -1,5 +1,7 @@
-/** Marzullo's algorithm (Marzullo 1984; RFC 5905 §11.2.1): the smallest interval that most sources agree on. */
+/** The correction that most servers agree on (RFC 5905 §11.2.1). */
+
 import type { ProcessId } from '../../sim/define.ts';
+import { type Interval, mostShared } from '../marzullo.ts';
 import type { Exchange } from './messages.ts';
 
 export interface Agreement {
@@ -16,47 +18,16 @@ export interface Agreement {
 export function agreementOf(exchanges: readonly Exchange[], asked: number): Agreement | undefined {
   // A server whose clock was moved between T2 and T3 can make the delay negative: that says nothing.
   const sources = exchanges.filter(({ delay }) => delay >= 0).map(intervalOf);
-  const shared = mostShared(sources);
-  if (shared === undefined || shared.count * 2 <= asked) return undefined;
-  const { low, high } = shared;
-  const agrees = (source: Interval) => source.low <= low && source.high >= high;
-  return {
-    by: Math.floor((low + high) / 2),
-    half: Math.ceil((high - low) / 2),
-    agreeing: sources.filter(agrees).map(({ server }) => server),
-    left: exchanges
-      .map(({ server }) => server)
-      .filter((id) => !sources.some((one) => one.server === id && agrees(one))),
-  };
-}
-
-interface Interval {
-  readonly server: ProcessId;
-  readonly low: number;
-  readonly high: number;
+  const lowestFirst = sources.toSorted((a, b) => a.low - b.low);
+  const shared = mostShared(lowestFirst, asked);
+  if (shared === undefined) return undefined;
+  const agreeing = sources.filter((one) => shared.sharing.includes(one)).map(({ server }) => server);
+  const left = exchanges.map(({ server }) => server).filter((server) => !agreeing.includes(server));
+  return { by: shared.middle, half: Math.ceil(shared.width / 2), agreeing, left };
 }
 
 /** The true offset is in it, whatever part of the delay either way took. */
 export function intervalOf({ server, offset, delay }: Exchange): Interval {
   const half = Math.ceil(delay / 2);
   return { server, low: offset - half, high: offset + half };
-}
-
-/** A walk over all ends in order: where most intervals are open, the first time. */
-function mostShared(intervals: readonly Interval[]): { low: number; high: number; count: number } | undefined {
-  const ends = intervals
-    .flatMap(({ low, high }) => [
-      { at: low, change: 1 },
-      { at: high, change: -1 },
-    ])
-    // Intervals that only touch still share a point: beginnings come first.
-    .sort((a, b) => a.at - b.at || b.change - a.change);
-  let best: { low: number; high: number; count: number } | undefined;
-  let count = 0;
-  ends.forEach(({ at, change }, index) => {
-    count += change;
-    const next = ends[index + 1];
-    if (change === 1 && next !== undefined && count > (best?.count ?? 0)) best = { low: at, high: next.at, count };
-  });
-  return best;
 }

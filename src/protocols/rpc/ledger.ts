@@ -1,17 +1,12 @@
 /** Payments as the trace has them: how often asked for, when booked, when answered. */
-import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
-import { messageAt, stepAt } from './messages.ts';
 
-export interface PaymentRecord {
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
+import { messageAt, type Payment, stepAt } from './messages.ts';
+
+export interface PaymentRecord extends Payment {
   readonly client: ProcessId;
-  readonly request: number;
-  readonly account: string;
-  readonly amount: string;
-  readonly key: string | null;
   /** Sends of the request or of its publication. */
   readonly sends: readonly EventId[];
-  /** When a broker wrote it down; undefined: not, or there is none. */
-  readonly keptAt?: TrueTime;
   /** Bookings: more than one is one too many. */
   readonly effects: readonly { readonly event: EventId; readonly at: TrueTime; readonly receipt: number }[];
   /** Tries that were recognised as copies. */
@@ -36,21 +31,9 @@ export function scanPayments(): Scan<readonly PaymentRecord[]> {
     const [message, step] = [messageAt(trace, id), stepAt(trace, id)];
     if (message?.type === 'Request' || message?.type === 'Publish') {
       const client = trace.lanes[trace.lane(id)] ?? '';
-      const { request, account, amount, key } = message.payload;
-      const name = `${client}/${request}`;
+      const name = `${client}/${message.payload.request}`;
       if (!payments.has(name))
-        payments.set(name, {
-          client,
-          request,
-          account,
-          amount,
-          key,
-          sends: [],
-          effects: [],
-          repeats: 0,
-          links: [],
-          lost: [],
-        });
+        payments.set(name, { ...message.payload, client, sends: [], effects: [], repeats: 0, links: [], lost: [] });
       amend(name, (payment) => ({ sends: [...payment.sends, id] }));
       sends.set(trace.address(id), { name, send: id });
     } else if (kind === 'lost') {
@@ -70,7 +53,6 @@ export function scanPayments(): Scan<readonly PaymentRecord[]> {
       if (word === 'book')
         amend(name, ({ effects }) => ({ effects: [...effects, { event: id, at, receipt: detail.receipt }] }));
       else if (word === 'repeat') amend(name, ({ repeats }) => ({ repeats: repeats + 1 }));
-      else if (word === 'keep') amend(name, ({ keptAt = at }) => ({ keptAt }));
       else if (word === 'answered') amend(name, () => ({ answeredAt: at }));
     }
   };

@@ -1,6 +1,7 @@
 /** Each request with what became of it: its round trip, and whether S1 suspected a process that was up. */
+
 import type { EventId, Scan, Trace, TrueTime } from '../../sim/define.ts';
-import { messageOf, stepAt } from './messages.ts';
+import { payloadAt, stepAt } from './messages.ts';
 
 export interface RoundTrip {
   readonly event: EventId;
@@ -26,13 +27,10 @@ export function scanRoundTrips(): Scan<readonly RoundTrip[]> {
     const kind = trace.kind(id);
     if (kind === 'crash') down.add(trace.lane(id));
     if (kind === 'restart') down.delete(trace.lane(id));
-    if (kind === 'receive') {
-      const event = trace.seen(id);
-      const reply = event.kind === 'receive' ? messageOf(event) : undefined;
-      const trip = reply?.type === 'Reply' ? trips.get(reply.payload.request) : undefined;
-      if (reply !== undefined && trip !== undefined && trip.took === undefined)
-        trips.set(reply.payload.request, { ...trip, took: event.at - trip.at });
-    }
+    const reply = kind === 'receive' ? payloadAt('Reply', trace, id) : undefined;
+    const trip = reply && trips.get(reply.request);
+    if (reply !== undefined && trip !== undefined && trip.took === undefined)
+      trips.set(reply.request, { ...trip, took: trace.at(id) - trip.at });
     const step = stepAt(trace, id);
     if (step === undefined) return;
     const { request, process } = step.detail;

@@ -3,16 +3,8 @@
  * Only a commit is written to stable storage. What it knows nothing of was aborted: presumed abort.
  */
 import { cancelTimer, chart, type Outcome as Next, type ProcessId, startTimer } from '../../sim/define.ts';
-import {
-  type CommitEvent,
-  type Of,
-  type Outcome,
-  type Reply,
-  type Request,
-  send,
-  step,
-  type Write,
-} from './messages.ts';
+import type { CommitEvent, Of, Outcome, Reply, Request, Write } from './messages.ts';
+import { send, step } from './messages.ts';
 import type { CommitInput, Settings } from './options.ts';
 
 type Requested = Request & { readonly client: ProcessId };

@@ -4,16 +4,11 @@ import type { Writable } from '../../base/writable.ts';
 import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { type Outcome, stepAt } from './messages.ts';
 
-export interface Vote {
-  readonly yes: boolean;
-  readonly at: TrueTime;
-}
-
 export interface Transaction {
   readonly txn: number;
   /** `x=1` */
   readonly write: string;
-  readonly votes: ReadonlyMap<ProcessId, Vote>;
+  readonly votes: ReadonlyMap<ProcessId, { readonly yes: boolean; readonly at: TrueTime }>;
   readonly decisions: ReadonlyMap<ProcessId, Outcome>;
   /** Whose vote or decision came last. */
   readonly latest: ProcessId | undefined;

@@ -1,7 +1,7 @@
 /** How old the picture on a screen is, from moment to moment: read from the trace. */
 
 import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
-import { stepAt } from './messages.ts';
+import { messageAt, stepAt } from './messages.ts';
 
 export interface Screen {
   readonly player: ProcessId;
@@ -47,9 +47,8 @@ interface Draft extends Omit<Screen, 'player'> {
 /** The player who misses the snapshot that is lost in this event. */
 function loserOf(trace: Trace, id: number): ProcessId | undefined {
   if (trace.kind(id) !== 'lost') return undefined;
-  const { cause } = trace.event(id);
-  const sent = cause === undefined ? undefined : trace.event(cause);
-  return sent?.kind === 'send' && sent.type === 'Snapshot' ? sent.to : undefined;
+  const sent = trace.cause(id);
+  return messageAt(trace, sent)?.type === 'Snapshot' ? trace.lanes[trace.to(sent)] : undefined;
 }
 
 /** Age of the picture as points (µs, µs): it grows with time, and falls with each newer snapshot. */

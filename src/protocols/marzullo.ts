@@ -1,0 +1,23 @@
+/** Marzullo's algorithm (Marzullo 1984; RFC 5905 §11.2.1): the smallest interval that most sources agree on. */
+import type { ProcessId } from '../sim/define.ts';
+
+/** What the answer of one server allows, both ends included. */
+export interface Interval {
+  readonly server: ProcessId;
+  readonly low: number;
+  readonly high: number;
+}
+
+/** Where two are shared by as many, the one that is met first; undefined: none is by more than half of `asked`. */
+export function mostShared(intervals: readonly Interval[], asked: number) {
+  let sharing: readonly Interval[] = [];
+  // A stretch that most allow begins where one of them begins.
+  for (const { low } of intervals) {
+    const allowing = intervals.filter((one) => one.low <= low && low <= one.high);
+    if (allowing.length > sharing.length) sharing = allowing;
+  }
+  if (sharing.length * 2 <= asked) return undefined;
+  const low = Math.max(...sharing.map((one) => one.low));
+  const high = Math.min(...sharing.map((one) => one.high));
+  return { sharing, middle: Math.floor((low + high) / 2), width: high - low };
+}
