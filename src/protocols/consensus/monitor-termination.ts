@@ -1,5 +1,4 @@
 /** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
-
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
 import { boundedFrom } from '../../scenario/check-model.ts';

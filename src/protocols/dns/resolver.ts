@@ -2,7 +2,6 @@
  * A recursive resolver: it asks from the root down to the authority on behalf of its clients, and caches what it learns
  * (RFC 1034 §5.3.3). Its cache is in memory: after a crash it asks again.
  */
-
 import { own } from '../../base/own.ts';
 import { cancelTimer, kind, type Outcome as Next, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
 import type { Cache } from './cache.ts';

@@ -1,5 +1,4 @@
 /** What a page may rely on, whatever carries it: the bytes of a resource in order, each once, and all of them in the end. */
-
 import { own } from '../../base/own.ts';
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { whileTimely } from '../../check/timely.ts';

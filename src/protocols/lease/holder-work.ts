@@ -1,15 +1,13 @@
 /** What a holder does with its lease: read the value, work on it, write it back. */
 import type { WithReading } from '../../sim/define.ts';
 import type { HolderContext, HolderOutcome } from './holder.ts';
-import { type Of, send, step, type Write } from './messages.ts';
+import { type Fetch, type Of, send, step, type Write } from './messages.ts';
 
 /** The lease was looked at and found valid: from here on the clock goes on and nobody looks. */
 export function begin(context: HolderContext, _: WithReading): HolderOutcome {
   const number = context.number + 1;
-  return [
-    { ...context, number },
-    [looked(context, true), send(context.resource, 'Fetch', { token: context.token, number })],
-  ];
+  const reads: Fetch = { token: context.token, number };
+  return [{ ...context, number }, [looked(context, true), send(context.resource, 'Fetch', reads)]];
 }
 
 export function isForThis({ token, number }: HolderContext, { payload }: Of<'Value' | 'Written'>): boolean {

@@ -1,5 +1,4 @@
 /** The claim that somebody gets the lease at all: what a time to live is for. */
-
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
 import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';

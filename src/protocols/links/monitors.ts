@@ -1,5 +1,4 @@
 /** What links promise, read off the messages themselves and not off what the processes believe. */
-
 import { PersistentMap } from '../../base/persistent-map.ts';
 import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent } from '../../sim/define.ts';
 import { broken, undecided, upheld } from '../../sim/define.ts';

@@ -1,5 +1,4 @@
 /** What an accrual detector promises: its level is the published formula, and silence without end crosses any threshold. */
-
 import { present } from '../../base/assert.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
 import { completeness } from '../../check/detection/completeness.ts';

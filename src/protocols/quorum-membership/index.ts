@@ -1,5 +1,4 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
-
 import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../sim/define.ts';
 import { flaws, SOURCE } from './flaws.ts';
 import { member } from './machine.ts';

@@ -4,8 +4,7 @@ import { isUpToDate, lastIndex, termAt } from './log.ts';
 import { type Of, type RequestVote, send, step } from './messages.ts';
 import { forgetRounds, needsNoop } from './reads.ts';
 import { appendOwn, broadcast } from './replication.ts';
-import { majorityOf, type Outcome, type RaftContext } from './state.ts';
-import { enterTerm } from './term.ts';
+import { enterTerm, majorityOf, type Outcome, type RaftContext } from './state.ts';
 
 type VoteRequested = Of<'RequestVote'>;
 type VoteReceived = Of<'RequestVoteReply'>;

@@ -19,8 +19,7 @@ import {
   refuseEntries,
   serveRequest,
 } from './replication.ts';
-import { createContext, type RaftContext } from './state.ts';
-import { enterTerm } from './term.ts';
+import { createContext, enterTerm, type RaftContext } from './state.ts';
 
 export const raftProcess = chart<RaftContext, RaftEvent>(createContext)({
   id: 'raft',

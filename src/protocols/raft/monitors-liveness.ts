@@ -1,5 +1,4 @@
 /** The claim that a leader comes at all. */
-
 import { timeText } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
 import { broken, undecided, upheld } from '../../sim/define/finding.ts';

@@ -26,8 +26,7 @@ import {
   shownIndex,
   type Told,
 } from './reads.ts';
-import { copyOf, majorityOf, type Outcome, type RaftContext } from './state.ts';
-import { enterTerm } from './term.ts';
+import { copyOf, enterTerm, majorityOf, type Outcome, type RaftContext } from './state.ts';
 
 type AppendEntriesReceived = Of<'AppendEntries'>;
 type AppendEntriesReplyReceived = Of<'AppendEntriesReply'>;

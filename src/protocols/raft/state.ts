@@ -154,3 +154,8 @@ export function copyOf(context: RaftContext): Writable<RaftContext> {
 export function persistent({ term, votedFor, log, self }: RaftContext): Persistent {
   return { term, votedFor: self.flaws.forgetVote ? null : votedFor, log };
 }
+
+/** A term later than one's own: it is taken over, and with it no vote given and no leader known (§5.1). */
+export function enterTerm(context: RaftContext, term: number): RaftContext {
+  return term <= context.term ? context : { ...context, term, votedFor: null, leader: null, votes: [] };
+}

@@ -1,5 +1,4 @@
 /** Payments as the trace has them: how often asked for, when booked, when answered. */
-
 import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { messageAt, type Payment, stepAt } from './messages.ts';
 

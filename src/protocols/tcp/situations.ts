@@ -1,5 +1,4 @@
 /** Moments worth a name. */
-
 import { situationAt } from '../../sim/define.ts';
 import { steps } from './messages.ts';
 

@@ -1,5 +1,4 @@
 /** Each request with what became of it: its round trip, and whether S1 suspected a process that was up. */
-
 import type { EventId, Scan, Trace, TrueTime } from '../../sim/define.ts';
 import { payloadAt, stepAt } from './messages.ts';
 

@@ -1,5 +1,4 @@
 /** What a screen may not do: go back. And what it should not do for ever: stand still. */
-
 import { own } from '../../base/own.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
