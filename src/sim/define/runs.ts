@@ -24,25 +24,17 @@ function readRun(file: string, text: string): GalleryRun {
   assert(path !== undefined, `${file}: a run is called NUMBER-NAME.scenario`);
   const lines = text.trimEnd().split('\n');
   const end = lines.findIndex((line) => !HEAD.test(line));
-  const head = new Map(lines.slice(0, end).map((line) => HEAD.exec(line)?.slice(1) as [string, string])); // each line is one
-  const said = (name: string) => head.get(name);
-  const time = (name: string) => (head.has(name) ? timeOf(head.get(name) ?? '', file) : undefined);
-  const [opensAt, shows] = [time('at'), time('shows')];
-  const [title, heading, view] = [said('title'), said('heading'), said('view')];
-  const [beside, formerly] = [said('beside'), said('formerly')];
+  const head = lines.slice(0, end).map((line) => HEAD.exec(line)?.slice(1) as [string, string]); // each line is one
+  const { section = '', look = '', try: attempt = '', at, shows, ...words } = Object.fromEntries(head);
   return {
     path,
-    section: said('section') ?? '',
+    section,
     text: lines.slice(end).join('\n'),
-    look: said('look') ?? '',
-    attempt: said('try') ?? '',
-    ...(opensAt === undefined ? {} : { opensAt }),
-    ...(title === undefined ? {} : { title }),
-    ...(heading === undefined ? {} : { heading }),
-    ...(view === undefined ? {} : { view }),
-    ...(shows === undefined ? {} : { shows }),
-    ...(beside === undefined ? {} : { beside }),
-    ...(formerly === undefined ? {} : { formerly }),
+    look,
+    attempt,
+    ...(at === undefined ? {} : { opensAt: timeOf(at, file) }),
+    ...(shows === undefined ? {} : { shows: timeOf(shows, file) }),
+    ...words,
   };
 }
 
