@@ -1,8 +1,12 @@
 /** Of a key whose operations no order explains: the first answer that none explains, and the longest order before it. */
 import { present } from '../base/assert.ts';
 import { type CheckedOperation, isKnown, precedes } from './history.ts';
+import { Linearization } from './linearize.ts';
 import { effectOn, explains, onlyObserves, type State } from './register.ts';
 import { orderByZones } from './zones.ts';
+
+/** Steps of a search for each operation: it only draws a verdict that stands already. */
+const STEPS_EACH = 50;
 
 export interface Refuted {
   /** Index into the operations that were given. */
@@ -21,10 +25,23 @@ export function firstRefuted(operations: readonly CheckedOperation[]): Refuted {
     if (orderByZones(until(operations, answers, middle)).kind === 'violated') high = middle;
     else low = middle + 1;
   }
-  const culprit = present(answers[low], 'answer');
-  const before = orderByZones(until(operations, answers, low - 1));
-  const order = before.kind === 'violated' ? [] : before.order;
+  const { order, earlier } = orderOf(until(operations, answers, low - 1));
+  const culprit = earlier ?? present(answers[low], 'answer');
   return { stuck: operations.indexOf(culprit), longest: prolonged(order, operations, culprit) };
+}
+
+/** Where zones find no place for a refused cas, a search finds one, or an `earlier` answer that nothing explains. */
+function orderOf(operations: readonly CheckedOperation[]): {
+  readonly order: readonly CheckedOperation[];
+  readonly earlier?: CheckedOperation;
+} {
+  const zones = orderByZones(operations);
+  if (zones.kind !== 'unclear') return { order: zones.kind === 'holds' ? zones.order : [] };
+  const search = new Linearization(operations);
+  const at = (place: number) => present(operations[place], 'operation');
+  const outcome = search.advance(STEPS_EACH * operations.length);
+  if (outcome === 'violated') return { order: search.longest.map(at), earlier: at(search.stuck) };
+  return { order: outcome === 'holds' ? search.witness.map(at) : zones.order };
 }
 
 /** What was known once `last` of the answers had come: later ones had not, and later operations had not begun. */

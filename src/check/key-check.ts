@@ -5,7 +5,7 @@ import type { CheckedOperation } from './history.ts';
 import { Linearization, type Outcome } from './linearize.ts';
 import { orderByZones } from './zones.ts';
 
-/** Up to so many operations, and within so many steps, every order is tried for the picture of a violation. */
+/** For the picture of a violation every order is tried, within so many steps, where operations or steps were few. */
 const [FEW, STEPS_TO_SHOW] = [100, 5_000];
 
 export class KeyCheck {
@@ -46,7 +46,8 @@ export class KeyCheck {
 
   /** Only where it is violated: the answer that nothing explains, and the longest order without it. */
   refuted(): Refuted {
-    const shown = this.operations.length > FEW ? undefined : new Linearization(this.operations, { looksAhead: false });
+    const isCheap = this.operations.length <= FEW || (this.search !== undefined && this.search.steps < STEPS_TO_SHOW);
+    const shown = isCheap ? new Linearization(this.operations, { looksAhead: false }) : undefined;
     const search = shown?.advance(STEPS_TO_SHOW) === 'violated' ? shown : this.search;
     if (search === undefined) return firstRefuted(this.operations);
     const { stuck, longest } = search;

@@ -127,3 +127,28 @@ function expectWitness(
     if (operation.status === 'fail') expect(told.has(index)).toBe(false);
   });
 }
+
+describe('the longest order of a long history', () => {
+  it('has a refused cas that fits only one of two orders of writes', () => {
+    const done = (client: string, invoke: number, end: number, asked: Partial<Operation>): Operation => ({
+      client,
+      op: 'write',
+      key: 'x',
+      invoke,
+      return: end,
+      result: null,
+      status: 'ok',
+      ...asked,
+    });
+    const verdict = check([
+      done('C1', 41, 43, { value: 'a' }),
+      done('C2', 44, 50, { op: 'read', result: 'a' }),
+      done('C1', 45, 69, { value: 'b' }),
+      done('C2', 52, 55, { op: 'cas', expected: 'a', value: 'c', result: false }),
+      done('C2', 56, 60, { value: 'd' }),
+      done('C2', 61, 63, { op: 'read', result: 'never written' }),
+      ...Array.from({ length: 100 }, (_, at) => done('C1', 70 + 2 * at, 71 + 2 * at, { value: `${at}` })),
+    ]);
+    expect(verdict).toMatchObject({ conflict: [5], longest: [[0, 1, 2, 3, 4].map((operation) => ({ operation }))] });
+  });
+});
