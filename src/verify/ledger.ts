@@ -46,14 +46,15 @@ export class Ledger {
     return this.grant(first, sleepers, places);
   }
 
-  /** A state that several have found goes to whoever has the fewest. */
+  /** A state that several have found goes to whoever has the fewest, counting all that may still fall to them. */
   private grant(
     first: number,
     sleepers: Rows,
     places: readonly (readonly number[])[],
   ): readonly Int32Array<ArrayBuffer>[] {
     const grants = places.map(() => new Integers());
-    const counts = places.map(() => 0);
+    // `reduce` skips the holes: states that a worker has not found.
+    const counts = places.map((mine) => mine.reduce((count) => count + 1, 0));
     const isForAll = this.isCommon && sleepers.length < ENOUGH_TO_SHARE;
     const give = (worker: number, index: number) => {
       const asleep = sleepers.get(index);
@@ -67,6 +68,7 @@ export class Ledger {
       let fewest = -1;
       for (let worker = 0; worker < places.length; worker += 1) {
         if (places[worker]?.[index] === undefined) continue;
+        counts[worker] = (counts[worker] as number) - 1;
         if (isForAll) give(worker, index);
         else if (fewest < 0 || (counts[worker] as number) < (counts[fewest] as number)) fewest = worker;
       }
