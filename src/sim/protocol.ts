@@ -263,6 +263,8 @@ export interface Prompt {
   readonly title: string;
   /** Whom it makes the process send a message: what a line drawn from lane to lane means. */
   readonly to?: ProcessId;
+  /** It stands for a wait by the clock: where every order is tried, it may come at any moment and counts as a timeout. */
+  readonly isTimeout?: boolean;
   /** What the chart is given. */
   readonly event: { readonly type: string; readonly [field: string]: Json };
 }

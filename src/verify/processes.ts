@@ -10,6 +10,7 @@ import {
   machineFor,
   type ProcessInput,
   type ProtocolDefinition,
+  promptsOf,
   type RoleDetail,
   type Snapshot,
 } from '../sim/protocol.ts';
@@ -29,6 +30,8 @@ const READING = { wall: 0, monotonic: 0 };
 const MOST_OPERATIONS = 1_000;
 /** Ways in which one handler can go, by what it picks. */
 const MOST_WAYS = 1_000;
+/** The id of a timer that is a prompt: it is there as long as its process is up, however often it runs out. */
+const PROMPT = 'prompt';
 
 export interface Timer {
   readonly id: string;
@@ -211,7 +214,7 @@ export class Processes {
       }
       case 'timer': {
         const timer = present(local.timers[event.index], 'timer');
-        const timers = local.timers.filter((other) => other !== timer);
+        const timers = local.timers.filter((other) => other !== timer || other.id === PROMPT);
         return this.dispatch(
           { ...local, timers },
           timer.event,
@@ -230,7 +233,10 @@ export class Processes {
     const written = stored?.ok === true ? stored.value : undefined;
     const stable = incarnation === 0 ? written : this.protocol.stable(local.snapshot);
     const [snapshot, effects] = start(this.machineOf(lane), this.inputOf(lane, stable, incarnation));
-    const begun: Local = { ...local, up: true, snapshot, role: undefined, incarnation: incarnation + 1 };
+    const timers = promptsOf(this.protocol, id, this.scenario.processes)
+      .filter(({ isTimeout }) => isTimeout)
+      .map(({ name, event }) => ({ id: PROMPT, name, event }));
+    const begun: Local = { ...local, up: true, snapshot, timers, role: undefined, incarnation: incarnation + 1 };
     return this.adopt(begun, effects, incarnation === 0 ? [] : this.happened(local, { kind: 'restart' }));
   }
 
@@ -317,9 +323,8 @@ export class Processes {
     if (id === count) {
       this.reactions.push(new Map());
       const isFirst = ({ name }: Timer, index: number) => timers.findIndex((other) => other.name === name) === index;
-      this.due.push(
-        timers.flatMap((timer, index) => (isFirst(timer, index) && this.triggerable.has(timer.name) ? [index] : [])),
-      );
+      const canRunOut = (timer: Timer) => timer.id === PROMPT || this.triggerable.has(timer.name);
+      this.due.push(timers.flatMap((timer, index) => (isFirst(timer, index) && canRunOut(timer) ? [index] : [])));
     }
     return id;
   }

@@ -69,6 +69,24 @@ export const KNOWN_RESULTS: readonly KnownResult[] = [
     breaks: 'linearizable',
   },
   {
+    lines: ['chain processes=M1,S1,S2 clients=2', '@0s C1 write x=a', '@0s C2 write x=b'],
+    limits: {},
+    flaw: 'no-resend',
+    breaks: 'update-propagation',
+  },
+  {
+    lines: ['chain processes=M1,S1,S2 clients=1', '@0s C1 write x=a', '@0s C1 read x', 'network fifo=true'],
+    limits: { timeouts: 1 },
+    flaw: 'no-lease',
+    breaks: 'linearizable',
+  },
+  {
+    lines: ['chain processes=M1,S1,S2 clients=0', 'set lease=0ms'],
+    limits: { timeouts: 2, crashes: 1 },
+    flaw: 'two-configurations',
+    breaks: 'one-chain-an-epoch',
+  },
+  {
     lines: ['craq processes=M1,S1,S2,S3 clients=2', '@0s C1 write x=a', '@0s C2 read x', '@0s C2 read x'],
     limits: {},
     flaw: 'serve-dirty',

@@ -110,10 +110,35 @@ describe('verify', () => {
     expect(shown(shared, foundTogether)).toEqual(shown(alone, found));
   });
 
+  it('gives each of two workers about half of the states', async () => {
+    const { scenario, protocol } = await open('raft processes=3 clients=1\n@0s C1 write x=a');
+    const limits = { ...LIMITS, timeouts: 2, depth: 10 };
+    const search = new Search(scenario, protocol, undefined, limits, { workers: 2 });
+    const other = new Expander(scenario, protocol, undefined, limits);
+    let grants: Int32Array | undefined;
+    while (search.progress.status === 'running') {
+      search.advance(Number.POSITIVE_INFINITY);
+      [grants] = search.endLevel([other.partOf(grants)]);
+    }
+    expect(other.length / (search.levels.at(-2) ?? 0)).toBeCloseTo(0.5, 1);
+  });
+
   it('duplicates no message where the transport delivers each once', async () => {
     const { scenario, protocol } = await open('raft processes=2 clients=0\nnetwork transport=reliable');
     const [none, some] = [0, 1].map((duplicates) => searchAll(scenario, protocol, { timeouts: 1, duplicates }).states);
     expect(some).toBe(none);
+  });
+
+  it('takes no server out of a chain while it can answer reads, and says that no lease ends', async () => {
+    const { scenario, protocol } = await open('chain processes=3\n@0s C1 write x=a\n@0s C1 read x\nnetwork fifo=true');
+    // Suspicions are the only timeouts: fewer states.
+    expect(searchAll(scenario, { ...protocol, timers: [] }, { timeouts: 1 })).toMatchObject({
+      status: 'complete',
+      found: undefined,
+    });
+    expect(checkVerifiable(scenario, protocol, undefined)).toMatchObject({
+      value: expect.stringContaining('depends on clocks'),
+    });
   });
 
   it('says what depends on clocks', async () => {

@@ -34,6 +34,7 @@ import {
 import { freshReports, nextConfiguration, noteHeartbeat, type Reports } from './control.ts';
 import { type Of, send, step } from './messages.ts';
 import type { ChainOptions } from './options.ts';
+import type { Suspicion } from './suspicion.ts';
 
 /** Under this key the log holds the chain. */
 const KEY = 'chain';
@@ -72,7 +73,8 @@ type ControlEvent =
   | Of<'Heartbeat' | 'Locate'>
   | RaftMessage
   | RaftTimer
-  | ({ readonly type: 'inspection' } & WithReading);
+  | ({ readonly type: 'inspection' } & WithReading)
+  | Suspicion;
 
 export const controlPlane = reducer<ControlState, ControlEvent>({
   id: 'control',
@@ -100,12 +102,14 @@ export const controlPlane = reducer<ControlState, ControlEvent>({
       const [member, effects] = startMember(input, members, stable, { electionTimeout, heartbeat });
       return [{ ...state, member }, effects];
     }
-    // The first chain, or the one that was.
-    const [decided, told] = decide(state, { reading });
-    return [decided, [...(decided === state ? tellAll(state) : told), startTimer('inspection', heartbeat)]];
+    // The first chain, before which there was no lease, or the one that was.
+    const begun = { ...state, reports: freshReports(state.servers, reading.monotonic, state.configuration.epoch > 0) };
+    const [decided, told] = decide(begun, { reading });
+    return [decided, [...(decided === begun ? tellAll(state) : told), startTimer('inspection', heartbeat)]];
   },
   on: {
     inspection: inspect,
+    suspicion: suspect,
     Heartbeat: hear,
     Locate: (state, { from }) => [state, state.configuration.epoch > 0 ? tell(state.configuration, [from]) : []],
     RequestVote: passToRaft,
@@ -158,13 +162,24 @@ function inspect(state: ControlState, event: WithReading): Next {
   return [decided, [...effects, startTimer('inspection', options.heartbeat)]];
 }
 
+/** A suspicion may be wrong, so a lease is waited out first (Gray, Cheriton 1989, §2): until an inspection finds silence. */
+function suspect(state: ControlState, event: Suspicion): Next {
+  const { reports, options, configuration } = state;
+  const { server, reading } = event;
+  const report = reports[server];
+  if (report === undefined || !leads(state) || !isInChain(configuration, server)) return [state, []];
+  if (!report.mayHaveLease || options.lease === 0) return decide(state, event, server);
+  const ignoredUntil = reading.monotonic + options.detectAfter + options.heartbeat;
+  return [{ ...state, reports: { ...reports, [server]: { ...report, ignoredUntil } } }, []];
+}
+
 /** A leader without a majority answers nobody; what it does not answer must not pile up. */
 const MOST_WAITING = 100;
 
 /** The heartbeat of a server in the chain is answered: by a leader when a majority has shown that nobody led after it had come. */
 function hear(state: ControlState, event: Of<'Heartbeat'>): Next {
-  if (!leads(state)) return [state, []];
-  const { from: server, payload } = event;
+  const { from: server, payload, reading } = event;
+  if (!leads(state) || reading.monotonic < (state.reports[server]?.ignoredUntil ?? 0)) return [state, []];
   const { sentAt, ready } = payload;
   const [noted, reminder] = noteAndRemind(state, event);
   const { member } = noted;
@@ -208,10 +223,10 @@ function tellAll({ configuration, servers, clients }: ControlState): readonly Ef
 }
 
 /** If another chain is needed: alone it is decided at once, a leader proposes it to its log. */
-function decide(state: ControlState, event: WithReading): Next {
+function decide(state: ControlState, event: WithReading, givenUp?: ProcessId): Next {
   const { servers, configuration, reports, options, member, announcesEarly } = state;
   const now = event.reading.monotonic;
-  const next = nextConfiguration({ servers, configuration, reports, detectAfter: options.detectAfter }, now);
+  const next = nextConfiguration({ servers, configuration, reports, detectAfter: options.detectAfter, givenUp }, now);
   if (next === undefined) return [state, []];
   if (member === null) return announce(state, next, now);
   if (announcesEarly) {

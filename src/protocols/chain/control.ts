@@ -11,13 +11,19 @@ export interface Report {
   readonly heartbeat: Heartbeat | null;
   /** When it was last sent the configuration. */
   readonly toldAt: number;
+  /** false only where it is sure that nobody has ever answered a heartbeat of this server. */
+  readonly mayHaveLease: boolean;
+  /** It is suspected: before this reading its heartbeats do not count. */
+  readonly ignoredUntil: number;
 }
 
 export type Reports = Readonly<Record<ProcessId, Report>>;
 
 /** Everybody gets the whole time to show that they are up: also after this process was away itself. */
-export function freshReports(servers: readonly ProcessId[], now: number): Reports {
-  return Object.fromEntries(servers.map((id) => [id, { heardAt: now, heartbeat: null, toldAt: 0 }]));
+export function freshReports(servers: readonly ProcessId[], now: number, mayHaveLease = true): Reports {
+  return Object.fromEntries(
+    servers.map((id) => [id, { heardAt: now, heartbeat: null, toldAt: 0, mayHaveLease, ignoredUntil: 0 }]),
+  );
 }
 
 /** A heartbeat of an older epoch than the last one from this server was overtaken by it and says nothing. */
@@ -27,7 +33,13 @@ export function noteHeartbeat(reports: Reports, server: ProcessId, heartbeat: He
   const older = before.heartbeat !== null && before.heartbeat.sentAt > heartbeat.sentAt;
   return {
     ...reports,
-    [server]: { heardAt: now, heartbeat: older ? before.heartbeat : heartbeat, toldAt: before.toldAt },
+    [server]: {
+      heardAt: now,
+      heartbeat: older ? before.heartbeat : heartbeat,
+      toldAt: before.toldAt,
+      mayHaveLease: true,
+      ignoredUntil: 0,
+    },
   };
 }
 
@@ -36,6 +48,8 @@ export interface Judgement {
   readonly configuration: Configuration;
   readonly reports: Reports;
   readonly detectAfter: number;
+  /** A server that counts as silent whatever the clock says. */
+  readonly givenUp: ProcessId | undefined;
 }
 
 /** The chain that should come next; undefined: the one there is will do. */
@@ -52,8 +66,8 @@ export function nextConfiguration(judgement: Judgement, now: number): Configurat
   return ready === undefined ? undefined : { epoch, members: [...configuration.members, { id: ready, since: epoch }] };
 }
 
-function isSilent({ reports, detectAfter }: Judgement, server: ProcessId, now: number): boolean {
-  return now - (reports[server]?.heardAt ?? now) > detectAfter;
+function isSilent({ reports, detectAfter, givenUp }: Judgement, server: ProcessId, now: number): boolean {
+  return server === givenUp || now - (reports[server]?.heardAt ?? now) > detectAfter;
 }
 
 function isWhole(reports: Reports, { id, since }: Member): boolean {

@@ -21,6 +21,7 @@ export const options = defineOptions({
     title: 'Lease',
     hint: 'How long a server may answer reads after a heartbeat that was answered.',
     fallback: 200 * MS,
+    min: 0,
   },
   resend: {
     kind: 'duration',
