@@ -108,3 +108,15 @@ export function withWord(chunks: readonly Chunk[], wanted: string, first: number
   }
   return found;
 }
+
+/** How many chunks both lists begin with. */
+export function countShared(chunks: readonly Chunk[], others: readonly Chunk[]): number {
+  let low = 0;
+  let high = Math.min(chunks.length, others.length);
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (chunks[middle] === others[middle]) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -8,6 +8,7 @@ import {
   type Chunk,
   copyChunk,
   copyInto,
+  countShared,
   MASK,
   newChunk,
   nextOfKind,
@@ -212,15 +213,8 @@ export class Trace {
   /** How many events both traces hold in the same memory. */
   sharedWith(other: Trace): number {
     if (other.store === this.store) return Math.min(this.length, other.length);
-    const { chunks } = this.store;
-    let low = 0;
-    let high = Math.min(chunks.length, other.store.chunks.length);
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (chunks[middle] === other.store.chunks[middle]) low = middle + 1;
-      else high = middle;
-    }
-    return Math.min(low << CHUNK_BITS, this.length, other.length);
+    const shared = countShared(this.store.chunks, other.store.chunks);
+    return Math.min(shared << CHUNK_BITS, this.length, other.length);
   }
 
   /** @internal For `TraceWriter`. */
