@@ -17,7 +17,8 @@ export interface Moment {
 
 /** Events looked at, back from the playhead, before the start of the run is told of instead. */
 const MOST_LOOKED_AT = 4_000;
-const TOLD_IN_ORDER = 1_000;
+/** So many at first, and more the further back the search has come. */
+const TOLD_IN_ORDER = 50;
 
 /** A run is a pure function of its scenario, so the sentence of one of its events never changes. */
 const told = new WeakMap<Scenario, Map<EventId, string | undefined>>();
@@ -33,7 +34,8 @@ export function momentAt(simulation: Simulation, at: TrueTime): Moment | undefin
     });
     // A run is replayed forwards only: where routine events ask for their worlds, those before are told in their order.
     if (text === undefined && replays)
-      for (let id = Math.max(0, event - TOLD_IN_ORDER); id < event; id += 1) sentenceOf(simulation, id);
+      for (let id = Math.max(0, event - TOLD_IN_ORDER - (last - event)); id < event; id += 1)
+        sentenceOf(simulation, id);
     if (text !== undefined) return { event, at: trace.at(event), text };
   }
   return undefined;

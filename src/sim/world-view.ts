@@ -18,8 +18,10 @@ const MOST_DRAWN = 100;
 /** `events`: how many have happened. Most who ask want one process: links and messages are described when they are looked at. */
 export function describeWorld(state: SimulationState, trace: Trace, at: TrueTime, events: number): World {
   const then = pastState(state);
+  const carried =
+    state.scenario.network.transport === 'datagram' ? then.inFlight : then.inFlight.filter(carriesMessage);
   let drawnOneIn = 1;
-  while (then.inFlight.length > drawnOneIn * MOST_DRAWN) drawnOneIn *= 2;
+  while (carried.length > drawnOneIn * MOST_DRAWN) drawnOneIn *= 2;
   const inOrder = (which: (message: MessageInFlight) => boolean) =>
     then.inFlight.filter(which).sort((a, b) => a.sequence - b.sequence);
   const described = (message: MessageInFlight) => flightOf(then, message);

@@ -92,7 +92,7 @@ export interface World {
   readonly links: readonly LinkState[];
   /** On the wire: of reliable links every copy. */
   readonly flights: readonly Flight[];
-  /** As many of `flights` as a drawing can tell apart, each of them for its whole way. */
+  /** As many of `flights` as a drawing can tell apart; the same ones as long as their number stays about the same. */
   readonly drawnFlights: readonly Flight[];
   /** Of so many messages one is drawn: `isDrawn` says which. */
   readonly drawnOneIn: number;

@@ -64,11 +64,11 @@ test('everything opens, and every tab, while the run plays on a slow laptop', as
 });
 
 test('a crowded run seen whole is painted from end to end, in pieces, while it plays', async ({ page }) => {
-  await page.goto('./#v1/raft_processes=9_duration=120s;network_delay=1..200ms_loss=20%25');
+  await page.goto('./#v1/raft_processes=9_duration=300s;network_delay=1..200ms_loss=20%25');
   await button(page, /^Play$/);
-  for (let press = 0; press < 14; press += 1) await button(page, 'Zoom out');
+  for (let press = 0; press < 16; press += 1) await button(page, 'Zoom out');
   const picture = page.locator('[data-picture="canvas"]');
-  await expect.poll(async () => Number(await picture.getAttribute('data-arrows'))).toBeGreaterThan(25_000);
+  await expect.poll(async () => Number(await picture.getAttribute('data-arrows'))).toBeGreaterThan(70_000);
   const isPainted = (canvas: HTMLCanvasElement) =>
     canvas.style.transform === '' &&
     [0.05, 0.5, 0.95].every((share) =>

@@ -15,6 +15,8 @@ const REFUSED = 18;
 const LINE = 38;
 const TAKEN = 60;
 const PIN = 11;
+/** On their way; the oldest are the ones that matter. */
+const MOST_WRITES = 50;
 /** Between two pins whose tokens have room, px. */
 const ROOM = 25;
 /** What is said of a late write, px. */
@@ -66,21 +68,24 @@ export function Gate({ world, ownership, scale, y, from, onSelect }: GateProps) 
       ) : (
         <Rule now={now} room={scale.width - now} words={resource?.takesAll ? 'no check' : 'checks the version'} />
       )}
-      {world.drawnFlights.map((flight) => {
-        const { message, copy, from: process, sentAt } = flight;
-        const sent = messageOf(flight);
-        if (sent?.type !== 'Write') return null;
-        const start = from(process) - y;
+      {world.flights
+        .filter(({ type }) => type === 'Write')
+        .slice(0, MOST_WRITES)
+        .map((flight) => {
+          const { message, copy, from: process, sentAt } = flight;
+          const sent = messageOf(flight);
+          if (sent?.type !== 'Write') return null;
+          const start = from(process) - y;
 
-        const end = start + (REFUSED - start) * shareGone(flight, world.at);
-        const { token } = sent.payload;
-        return (
-          <g key={`${message}/${copy}`} className={epochClass(token)}>
-            <line x1={xOf(scale, sentAt)} y1={start} x2={now} y2={end} className={styles.way} />
-            <Pin x={now} y={end} token={token} look={marks.epoch} />
-          </g>
-        );
-      })}
+          const end = start + (REFUSED - start) * shareGone(flight, world.at);
+          const { token } = sent.payload;
+          return (
+            <g key={`${message}/${copy}`} className={epochClass(token)}>
+              <line x1={xOf(scale, sentAt)} y1={start} x2={now} y2={end} className={styles.way} />
+              <Pin x={now} y={end} token={token} look={marks.epoch} />
+            </g>
+          );
+        })}
       {writes.map((write, place) => (
         <Attempt
           key={write.event}

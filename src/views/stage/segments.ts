@@ -22,6 +22,9 @@ export function foldedFlights({ drawnFlights, undelivered: standing }: World): r
   return [...[...best.values()].map((flight) => ({ flight, behind: 0 })), ...queues(standing)];
 }
 
+/** Among more no eye and no hand finds one. */
+const MOST_QUEUES = 100;
+
 /** Of those that stand at one place the first. */
 function queues(standing: readonly Flight[]): readonly Shown[] {
   const heads = new Map<string, Shown>();
@@ -30,7 +33,7 @@ function queues(standing: readonly Flight[]): readonly Shown[] {
     const known = heads.get(place);
     heads.set(place, known === undefined ? { flight, behind: 0 } : { ...known, behind: known.behind + 1 });
   }
-  return [...heads.values()];
+  return [...heads.values()].slice(0, MOST_QUEUES);
 }
 
 export interface AcknowledgementView extends Pick<Acknowledgement, 'from' | 'to' | 'sentAt' | 'arrivesAt'> {

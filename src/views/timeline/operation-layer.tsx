@@ -1,13 +1,15 @@
 /** Operations of clients: labelled boxes while they are few, bars where they are many. */
-import { memo, useMemo } from 'react';
+
+import { memo } from 'react';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import { classes } from '../ui/classes.ts';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
 import type { Tones } from '../ui/tones.ts';
+import { useGrown } from '../ui/use-grown.ts';
 
 import styles from './operations.module.css';
-import { callsOf, type Interval, intervalsIn, outcomeText } from './operations.ts';
+import { callsOf, type Interval, intervalsIn, type KnownCalls, outcomeText } from './operations.ts';
 import type { Row, Rows } from './rows.ts';
 
 /** Boxes with words in one lane; above it bars, of which no two share two pixels. */
@@ -36,7 +38,7 @@ export const OperationLayer = memo(function OperationLayer({
   reached,
 }: OperationLayerProps) {
   const view = shown(scale);
-  const calls = useMemo(() => callsOf(trace), [trace]);
+  const calls = useGrown((before: KnownCalls | undefined) => callsOf(trace, before)).byLane;
   const until = Math.min(view.to, reached);
   return rows.rows.map((row) => {
     const own = calls[row.lane];

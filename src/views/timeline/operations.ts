@@ -17,47 +17,71 @@ export interface Interval {
   readonly row: number;
 }
 
-/** One client's operations in order of invocation, as columns of numbers: only those in view become intervals. */
-export interface Calls {
+/** One client's operations in order of invocation, as columns: only those in view become intervals. */
+interface Columns {
+  readonly invokes: EventId[];
+  /** −1: none. */
+  readonly responses: EventId[];
+  readonly from: TrueTime[];
+  readonly to: TrueTime[];
+  readonly status: Operation['status'][];
+}
+
+export interface Calls extends Columns {
   readonly trace: Trace;
-  readonly invokes: readonly EventId[];
-  /** By the index of the operation in the trace; 0: it has none. */
-  readonly responses: Int32Array;
-  readonly to: Float64Array;
   readonly row: Uint8Array;
   readonly rows: number;
+}
+
+export interface KnownCalls {
+  readonly trace: Trace;
+  /** By the index of an operation: its place among those of its client. */
+  readonly places: number[];
+  readonly byLane: readonly Calls[];
 }
 
 /** Intervals side by side in one lane; more share the last row. */
 const MOST_ROWS = 3;
 
-/** By lane; undefined on the lanes of servers. */
-export function callsOf(trace: Trace): readonly (Calls | undefined)[] {
-  const calls = trace.calls();
-  const invokes = trace.lanes.map((): EventId[] => []);
-  const responses = new Int32Array(calls.length);
-  for (const id of calls) {
-    if (trace.kind(id) === 'invoke') invokes[trace.lane(id)]?.push(id);
-    else responses[trace.subject(id)] = id;
+/** Where the trace has only grown since `before`, the columns of that are written on. */
+export function callsOf(trace: Trace, before?: KnownCalls): KnownCalls {
+  if (before?.trace === trace) return before;
+  const known =
+    before !== undefined && before.trace.lanes === trace.lanes && trace.continues(before.trace) ? before : undefined;
+  const places = known?.places ?? [];
+  const lanes: readonly Columns[] =
+    known?.byLane ?? trace.lanes.map(() => ({ invokes: [], responses: [], from: [], to: [], status: [] }));
+  for (const id of trace.calls(known?.trace.length)) {
+    const { invokes, responses, from, to, status } = lanes[trace.lane(id)] as Columns; // a call has its lane
+    const at = trace.at(id);
+    if (trace.kind(id) === 'invoke') {
+      // An answer that never came is drawn up to the client's next try: after that the client itself has given up.
+      if (to.at(-1) === Infinity) to[to.length - 1] = at;
+      places[trace.subject(id)] = invokes.push(id) - 1;
+      responses.push(-1);
+      from.push(at);
+      to.push(Infinity);
+      status.push('unknown');
+    } else {
+      const place = places[trace.subject(id)] ?? 0;
+      responses[place] = id;
+      to[place] = at;
+      status[place] = (trace.extra(id) as Pick<Operation, 'status'>).status;
+    }
   }
-  return invokes.map((own, lane) => (lane < trace.serverCount ? undefined : stack(trace, own, responses)));
+  return { trace, places, byLane: lanes.map((columns) => ({ ...columns, trace, ...stack(columns) })) };
 }
 
-function stack(trace: Trace, invokes: readonly EventId[], responses: Int32Array): Calls {
-  const to = new Float64Array(invokes.length);
-  const row = new Uint8Array(invokes.length);
+function stack({ from, to }: Columns): Pick<Calls, 'row' | 'rows'> {
+  const row = new Uint8Array(from.length);
   const ends: TrueTime[] = [];
-  invokes.forEach((id, place) => {
-    // An answer that never came is drawn up to the client's next try: after that the client itself has given up.
-    const last = responses[trace.subject(id)] || invokes[place + 1];
-    const end = last === undefined ? Infinity : trace.at(last);
+  from.forEach((at, place) => {
     let free = 0;
-    while (free < MOST_ROWS - 1 && (ends[free] ?? 0) > trace.at(id)) free += 1;
-    ends[free] = Math.max(ends[free] ?? 0, end);
-    to[place] = end;
+    while (free < MOST_ROWS - 1 && (ends[free] ?? 0) > at) free += 1;
+    ends[free] = Math.max(ends[free] ?? 0, to[place] ?? 0);
     row[place] = free;
   });
-  return { trace, invokes, responses, to, row, rows: Math.max(ends.length, 1) };
+  return { row, rows: Math.max(ends.length, 1) };
 }
 
 /**
@@ -77,16 +101,14 @@ export function intervalsIn(
   for (let place = 0; place < invokes.length && found.length < most; place += 1) {
     const to = calls.to[place] ?? 0;
     if (to < from) continue;
-    const id = invokes[place] ?? 0;
-    if (trace.at(id) > until) break;
-    const index = trace.subject(id);
-    const response = responses[index];
+    if ((calls.from[place] ?? 0) > until) break;
     const row = calls.row[place] ?? 0;
-    const alike = ends[response ? (trace.extra(response) as Pick<Operation, 'status'>).status : 'unknown'];
+    const alike = ends[calls.status[place] ?? 'unknown'];
     if (to < (alike[row] ?? -Infinity) + apart) continue;
     alike[row] = to;
-    const operation = response ? answered(invoked(trace, id), trace, response) : invoked(trace, id);
-    found.push({ index, operation, from: operation.invoke, to, row });
+    const [id = 0, response = -1] = [invokes[place], responses[place]];
+    const operation = response >= 0 ? answered(invoked(trace, id), trace, response) : invoked(trace, id);
+    found.push({ index: trace.subject(id), operation, from: operation.invoke, to, row });
   }
   return found;
 }

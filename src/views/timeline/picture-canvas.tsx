@@ -25,25 +25,45 @@ interface PictureCanvasProps {
 
 export const PictureCanvas = memo(function PictureCanvas({ picture, frame, theme }: PictureCanvasProps) {
   const ref = useRef<HTMLCanvasElement>(null);
-  const colours = useRef<{ readonly theme: string; readonly palette: Palette }>(null);
-  const shown = useRef(frame);
+  const painter = useRef<(wanted: PictureCanvasProps) => void>(null);
   useLayoutEffect(() => {
-    const canvas = ref.current;
-    if (canvas === null) return;
+    if (ref.current === null) return;
+    painter.current ??= painterOf(ref.current);
+    painter.current({ picture, frame, theme });
+  }, [picture, frame, theme]);
+  return <canvas ref={ref} className={styles.picture} data-losses={picture.losses.length / 2} />;
+});
+
+/** Pictures may come faster than they are painted: what is begun is finished, then comes the latest. */
+function painterOf(canvas: HTMLCanvasElement) {
+  let colours: { readonly theme: string; readonly palette: Palette } | undefined;
+  let latest: PictureCanvasProps;
+  let shown: PictureCanvasProps | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  return function show(wanted: PictureCanvasProps): void {
+    const { picture, frame, theme } = wanted;
+    const isCrowded = marksIn(picture) > MANY;
+    latest = wanted;
+    // Meanwhile the picture before stands where its moments now are.
+    const { window, rate } = shown?.frame ?? frame;
+    canvas.style.transform = `translateX(${(window.from - frame.window.from) * frame.rate}px) scaleX(${frame.rate / rate})`;
+    if (isCrowded && timer !== undefined) return;
+    clearTimeout(timer);
+    timer = undefined;
     // To ask for them makes the browser style the whole page anew.
-    if (colours.current?.theme !== theme) colours.current = { theme, palette: paletteOf(canvas) };
-    const sheet = marksIn(picture) > MANY ? document.createElement('canvas') : canvas;
+    if (colours?.theme !== theme) colours = { theme, palette: paletteOf(canvas) };
+    const sheet = isCrowded ? document.createElement('canvas') : canvas;
     const pen = blank(sheet, picture);
     if (pen === null) return;
-    const pieces = paint(pen, picture, colours.current.palette, ratioFor(picture.width, picture.height));
-    if (sheet === canvas) {
-      shown.current = frame;
-      return atOnce(pieces);
+    const pieces = paint(pen, picture, colours.palette, ratioFor(picture.width, picture.height));
+    if (!isCrowded) {
+      shown = wanted;
+      atOnce(pieces);
+      return;
     }
-    // Meanwhile the picture before stands where its moments now are.
-    const { window, rate } = shown.current;
-    canvas.style.transform = `translateX(${(window.from - frame.window.from) * frame.rate}px) scaleX(${frame.rate / rate})`;
-    let timer = setTimeout(function goOn() {
+    timer = setTimeout(function goOn() {
+      timer = undefined;
+      if (!canvas.isConnected) return;
       const end = performance.now() + PIECE_MS;
       while (!pieces.next().done) {
         pen.getImageData(0, 0, 1, 1); // or the browser would put off all strokes until the last
@@ -52,12 +72,11 @@ export const PictureCanvas = memo(function PictureCanvas({ picture, frame, theme
         return;
       }
       blank(canvas, picture)?.drawImage(sheet, 0, 0);
-      shown.current = frame;
+      shown = wanted;
+      if (latest !== wanted) show(latest);
     });
-    return () => clearTimeout(timer);
-  }, [picture, frame, theme]);
-  return <canvas ref={ref} className={styles.picture} data-losses={picture.losses.length / 2} />;
-});
+  };
+}
 
 function marksIn({ bands, columns, batches, losses }: Picture): number {
   return batches.reduce(

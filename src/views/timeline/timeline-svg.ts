@@ -154,7 +154,7 @@ function operations(
   scale: TimeScale,
   colour: (name: string) => string,
 ): string {
-  const calls = callsOf(trace);
+  const calls = callsOf(trace).byLane;
   const view = shown(scale);
   return rows.rows
     .flatMap((row) => {

@@ -32,9 +32,9 @@ export function usePicture(wanted: PictureInput): Made | undefined {
     },
     [work],
   );
-  const made = () => work.made;
+  const made = () => work.made ?? work.earlier;
   // Not a state: React would put that off, and draw it in the task of the run's next slice.
-  return useSyncExternalStore(finish, made, made) ?? work.earlier;
+  return useSyncExternalStore(finish, made, made);
 }
 
 interface Work {

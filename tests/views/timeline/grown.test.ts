@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { advance, begin } from '../../../src/sim/simulation.ts';
 import { grownSpans, type KnownSpans, laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
+import { callsOf, intervalsIn, type KnownCalls } from '../../../src/views/timeline/operations.ts';
 
 import { scenarioOf } from '../../laws/run.ts';
 
-/** With crashes and losses: some roles end late. */
+/** With crashes and losses: some roles end late, some calls are answered late or never. */
 const { scenario, protocol } = scenarioOf(`raft clients=2 duration=4s
 network loss=10% delay=1..200ms
 @100ms..4s every=50ms C1 write x
@@ -17,6 +18,7 @@ describe('a timeline of a run that grows', () => {
     let run = begin(scenario, protocol);
     let spans: KnownSpans | undefined;
 
+    let calls: KnownCalls | undefined;
     let kept = 0;
 
     while (run.status === 'running') {
@@ -26,6 +28,14 @@ describe('a timeline of a run that grows', () => {
       expect(next.spans).toEqual(laneSpansOf(trace));
       if (next.spans === spans?.spans) kept += 1;
       spans = next;
+      calls = callsOf(trace, calls);
+      const shown = ({ byLane }: KnownCalls) => byLane.flatMap((own) => intervalsIn(own, 0, Infinity, 1000));
+      expect(shown(calls)).toEqual(shown(callsOf(trace)));
+      expect(
+        shown(calls)
+          .sort((a, b) => a.index - b.index)
+          .map(({ operation }) => operation),
+      ).toEqual(trace.operations);
     }
     expect(kept).toBeGreaterThan(3);
   });

@@ -10,7 +10,7 @@ describe('operations of clients', () => {
   run.operation(50, undefined, 'C1', { op: 'write', key: 'x', value: '9' });
   run.operation(80, 90, 'C1', { op: 'read', key: 'y' });
   const trace = run.done();
-  const calls = callsOf(trace)[1];
+  const calls = callsOf(trace).byLane[1];
   it('lie beside each other where they overlap', () => {
     expect(calls && intervalsIn(calls, 0, Infinity, 100).map((interval) => interval.row)).toEqual([0, 1, 0, 0]);
   });
