@@ -2,14 +2,12 @@
  * A card of the desk, drawn in its turn: not in the task that computed the run, nor together with all other cards.
  * Until then everything in it sees the session as it was. The card under the hand does not wait.
  */
-import { type ReactNode, useEffect, useState } from 'react';
 
+import { type ReactNode, useEffect, useState } from 'react';
 import { createStore } from 'zustand';
+import { THROTTLE_MS } from '../../store/throttle.ts';
 import { SeenSession, seenNow, session } from '../shell/session.ts';
 import { turns } from '../shell/stills.ts';
-
-/** While a hand drags, the other cards follow it this often, real ms. */
-const DRAGGING_MS = 40;
 
 let touched: unknown;
 
@@ -29,7 +27,8 @@ export function InTurn({ children }: { readonly children: ReactNode }) {
       const isSameRun =
         opening === before.state.opening && simulation.protocol.id === before.state.simulation.protocol.id;
       if (isPrompt && isSameRun) show();
-      else turns.ask(show, held && DRAGGING_MS);
+      // A hand that drags is followed in the steps of a run that plays.
+      else turns.ask(show, held && THROTTLE_MS);
     });
     return () => {
       stop();

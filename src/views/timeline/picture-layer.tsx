@@ -1,6 +1,6 @@
 /** Keeps one picture, wider than the view, and moves it while the view pans inside it; redraws only when it must. */
 
-import { memo, useDeferredValue, useEffect, useMemo, useState } from 'react';
+import { memo, useEffect, useMemo, useState } from 'react';
 import type { TimeSpan } from '../../model/time-span.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
@@ -56,13 +56,7 @@ interface PictureLayerProps {
 }
 
 export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps) {
-  const { rows, scale, duration, theme, faded, segments } = props;
-  // The run may grow or change many times a second: the picture follows when there is time, the hand never waits for it.
-  const trace = useDeferredValue(props.trace);
-  // What messages mean follows with them: another protocol's may have the same names.
-  const tones = useDeferredValue(props.tones);
-  const spans = useDeferredValue(props.spans);
-  const known = useDeferredValue(props.reached);
+  const { trace, tones, spans, reached: known, rows, scale, duration, theme, faded, segments } = props;
   const dense = useMemo(() => isDense(trace, scale.window), [trace, scale.window]);
   const frame = useFrame(scale, duration, dense);
   const reached = known > frame.window.to + trace.longestFlight ? Infinity : known;
