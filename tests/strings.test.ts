@@ -1,3 +1,4 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these strings are code
 /** Every language is a folder of translations beside English (docs/adr/0025). */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -28,7 +29,6 @@ describe('a translation', () => {
 
   it('becomes the text itself, with the forms of its language', () => {
     expect(compile('{all}: {n, plural, one {# vez} other {# veces}}', message, 'es')).toBe(
-      // biome-ignore lint/suspicious/noTemplateCurlyInString: this is the code
       '`${all}: ${plural(n, { one: `${number(n)} vez`, other: `${number(n)} veces` })}`',
     );
   });

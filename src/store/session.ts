@@ -86,6 +86,7 @@ interface SessionActions {
   editInSteps(edit: Edit, label: string, settled?: boolean): Generator<undefined, void>;
   /** Another scenario as an edit of this one, where the protocol changes as well: undo leads back. */
   replace(scenario: Scenario, protocol: ProtocolDefinition, label: string): void;
+  replaceInSteps(scenario: Scenario, protocol: ProtocolDefinition, label: string): Generator<undefined, void>;
   /** A run that is computed already, as an edit of this one while somebody types: what is in view stays, and nothing is told. */
   revise(simulation: Simulation, label: string): void;
   undo(): void;
@@ -183,20 +184,23 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
     });
   }
 
+  function* replaceInSteps(next: Scenario, definition: ProtocolDefinition, label: string): Generator<undefined, void> {
+    const state = opened(next, definition, getState().cursor);
+    yield;
+    setState(({ simulation, held, past, playing, speed, notice }) => ({
+      ...state,
+      playing,
+      speed,
+      ...withinMemory(state.simulation, { past: [...past, chapterOf(held ?? simulation, label)], future: [] }),
+      notice: noticed(notice, label, true),
+    }));
+  }
+
   return {
     editInSteps,
     edit: (change, label, settled) => atOnce(editInSteps(change, label, settled)),
-    replace: (next, definition, label) =>
-      setState(({ simulation, held, past, cursor, playing, speed, notice }) => {
-        const state = opened(next, definition, cursor);
-        return {
-          ...state,
-          playing,
-          speed,
-          ...withinMemory(state.simulation, { past: [...past, chapterOf(held ?? simulation, label)], future: [] }),
-          notice: noticed(notice, label, true),
-        };
-      }),
+    replaceInSteps,
+    replace: (next, definition, label) => atOnce(replaceInSteps(next, definition, label)),
     revise: (next, label) =>
       setState(({ simulation, held, past, cursor, selection }) => ({
         simulation: next,

@@ -32,7 +32,7 @@ export function createTurns(draw: (change: () => void) => void) {
     /** Whoever asks again before its turn keeps its place. `wait`: real ms before the first turn. */
     ask(change: () => void, wait = 0): void {
       waiting.add(change);
-      timer ??= setTimeout(drawSome, wait);
+      if (timer === undefined) timer = setTimeout(drawSome, wait);
     },
     drop: (change: () => void) => waiting.delete(change),
   };

@@ -1,6 +1,6 @@
 /** The editor of code: CodeMirror with what the lab's modules need, in the lab's colours. */
 import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { javascriptLanguage } from '@codemirror/lang-javascript';
 import {
   bracketMatching,
@@ -9,7 +9,7 @@ import {
   LanguageSupport,
   syntaxHighlighting,
 } from '@codemirror/language';
-import { type Diagnostic, lintGutter, setDiagnostics } from '@codemirror/lint';
+import { lintGutter } from '@codemirror/lint';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
 import { Compartment, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
 import {
@@ -23,11 +23,10 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
-import type { Problem } from '../../base/result.ts';
-import { adoptEditorStyles } from './adopted-styles.ts';
 import { completeCode, explainWord } from './completions.ts';
 import { theme } from './editor-theme.ts';
 import { formatCode } from './format-code.ts';
+import { linesAtOnce } from './text-editor.ts';
 
 export interface EditorEvents {
   readonly onChange: (code: string) => void;
@@ -36,8 +35,6 @@ export interface EditorEvents {
   /** Ctrl or ⌘ with Enter. */
   readonly onRun: () => void;
 }
-
-adoptEditorStyles();
 
 /** Lines count from the top of the scenario, as in every error. */
 const numbering = new Compartment();
@@ -67,18 +64,6 @@ const colours = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--muted)', fontStyle: 'italic' },
   { tag: [tags.definition(tags.propertyName), tags.function(tags.variableName)], color: 'var(--accent)' },
 ]);
-
-/**
- * Several lines that come as one input, as from dictation, are put in by the editor and not by the browser: reading them
- * back from the page, CodeMirror 6.44 loses the line break beside the lines that it has not drawn.
- */
-export const linesAtOnce = EditorView.domEventHandlers({
-  beforeinput({ inputType, data }, view) {
-    if (inputType !== 'insertText' || !data?.includes('\n')) return false;
-    view.dispatch(view.state.replaceSelection(data), { scrollIntoView: true, userEvent: 'input' });
-    return true;
-  },
-});
 
 function format(view: EditorView): boolean {
   void formatCode(view);
@@ -133,34 +118,8 @@ export function stateOf(code: string, firstLine: number, events: () => EditorEve
   });
 }
 
-/** Code that was changed elsewhere, by the lab's undo or as text: only the part that differs is replaced. */
-export function setCode(view: EditorView, code: string): void {
-  const now = view.state.doc.toString();
-  let from = 0;
-  while (from < now.length && from < code.length && now[from] === code[from]) from += 1;
-  let [to, end] = [now.length, code.length];
-  while (to > from && end > from && now[to - 1] === code[end - 1]) [to, end] = [to - 1, end - 1];
-  view.dispatch({
-    changes: { from, to, insert: code.slice(from, end) },
-    // The editor's own undo brings back what this replaces.
-    annotations: [Transaction.remote.of(true), isolateHistory.of('full')],
-  });
-}
-
 export function setFirstLine(view: EditorView, line: number): void {
   view.dispatch({ effects: numbering.reconfigure(numberedFrom(line)) });
-}
-
-/** `firstLine`: that of the code in the scenario; what is wrong above it is told below the editor alone. */
-export function showProblems(view: EditorView, problems: readonly Problem[], firstLine: number): void {
-  const { doc } = view.state;
-  const diagnostics = problems.flatMap(({ line, message }): Diagnostic[] => {
-    const number = (line ?? 0) - firstLine + 1;
-    if (number < 1 || number > doc.lines) return [];
-    const { from, to, text } = doc.line(number);
-    return [{ from: from + (text.length - text.trimStart().length), to, severity: 'error', message }];
-  });
-  view.dispatch(setDiagnostics(view.state, diagnostics));
 }
 
 /** `line`: of the code, from 1; undefined: none is marked. */

@@ -9,9 +9,10 @@ import type { Scenario } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { session, useSession } from '../shell/session.ts';
-import { type EditorEvents, setCode, setFirstLine, showHandler, showProblems, stateOf } from './editor.ts';
+import { type EditorEvents, setFirstLine, showHandler, stateOf } from './editor.ts';
 import { formatCode } from './format-code.ts';
 import { errorsIn, isTyped, type Taken, takeCode } from './take-code.ts';
+import { setCode, showProblems } from './text-editor.ts';
 import { keepTyped, typedOver } from './unfinished.ts';
 
 /** Milliseconds after the last key until the run follows. */

@@ -67,5 +67,5 @@ function* stepsOf(text: string, { onProblems, onSame }: Listeners): Steps {
   if (wanted === before) return onSame(wanted);
   yield;
   if (other === protocol) yield* session.editInSteps(() => normal.value, strings.editTheText);
-  else session.replace(normal.value, other, strings.editTheText);
+  else yield* session.replaceInSteps(normal.value, other, strings.editTheText);
 }

@@ -5,8 +5,8 @@ import { Compartment, Transaction } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { linesAtOnce, setCode, showProblems } from '../code/editor.ts';
 import { theme } from '../code/editor-theme.ts';
+import { linesAtOnce, setCode, showProblems } from '../code/text-editor.ts';
 import styles from './scenario-panel.module.css';
 import { attributesOf, type TextFieldProps } from './text-field-props.ts';
 

@@ -1,5 +1,6 @@
-/** Clips of the fault track and their rows. */
+/** Clips of the fault track, their rows and their places. */
 import type { Fault, Micros, TrueTime } from '../../sim/scenario.ts';
+import { type TimeScale, xOf } from '../ui/scale.ts';
 import { isLasting } from './fault-kinds.ts';
 
 export interface Clip {
@@ -46,4 +47,44 @@ export function clipsOf(faults: readonly Fault[], duration: Micros, held?: reado
 
 export function rowCount(clips: readonly Clip[]): number {
   return clips.reduce((most, clip) => Math.max(most, clip.row + 1), 1);
+}
+
+/** Width of a fault that takes no time, px. */
+export const INSTANT = 10;
+
+/** Up to so many clips in view are all drawn, so that keys reach also those that lie under another. */
+const FEW = 60;
+
+/** Those in view; of many, not those whose time lies within the least width of the one before them in their row. */
+export function visibleClips(clips: readonly Clip[], scale: TimeScale): readonly Clip[] {
+  const inView = clips.filter((clip) => isInView(clip, scale));
+  if (inView.length <= FEW) return inView;
+  const covered: number[] = [];
+  return inView
+    .sort((a, b) => a.from - b.from)
+    .filter((clip) => {
+      if (xOf(scale, clip.to) <= (covered[clip.row] ?? -Infinity)) return false;
+      const { x, width } = extent(clip, scale);
+      covered[clip.row] = x + width;
+      return true;
+    });
+}
+
+/** With the words that may stand beside it. */
+function isInView(clip: Clip, scale: TimeScale): boolean {
+  const { x, width } = extent(clip, scale);
+  return x <= scale.width + 4 && x + Math.max(width, 200) >= -4;
+}
+
+/** Clipped to the view with a little to spare, so that words stay in sight. */
+export function extent(
+  clip: Clip,
+  scale: TimeScale,
+): { readonly x: number; readonly width: number; readonly cut: boolean } {
+  const x = xOf(scale, clip.from);
+  if (clip.instant) return { x: x - INSTANT / 2, width: INSTANT, cut: false };
+  const end = clip.open ? Math.max(xOf(scale, clip.to), x) + 4 : xOf(scale, clip.to);
+  const from = x < -12 && end > 0 ? Math.min(-12, end - 6) : x;
+  const to = Math.max(Math.min(end, Math.max(scale.width + 12, from + 6)), from + 6);
+  return { x: from, width: to - from, cut: from !== x };
 }

@@ -9,7 +9,7 @@ import { pointIn } from '../ui/on-screen.ts';
 import { type TimeScale, timeAt, xOf } from '../ui/scale.ts';
 import { useBatches } from '../ui/use-batches.ts';
 import type { ClipIntents } from './fault-clip.tsx';
-import { type Clip, clipsOf, rowCount } from './fault-clips.ts';
+import { type Clip, clipsOf, extent, INSTANT, rowCount, visibleClips } from './fault-clips.ts';
 import type { PromptTitle } from './fault-label.ts';
 import styles from './fault-track.module.css';
 
@@ -35,7 +35,6 @@ interface FaultTrackProps {
 const HEIGHTS = [28, 28, 44, 60, 76, 92, 108] as const;
 const HIGHEST = HEIGHTS[6];
 const INSET = 3;
-const INSTANT = 10;
 
 export function trackHeight(faults: readonly Fault[], duration: Micros): number {
   return heightOf(rowCount(clipsOf(faults, duration)));
@@ -61,9 +60,8 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   const inHand = useRef<number>(undefined);
   inHand.current = held && (inHand.current ?? chosen); // taking hold of one selects it
   // A clip in a hand stays even where the hand has pulled it out of view.
-  const wanted = clips.filter(
-    (clip) => clip.index === chosen || clip.index === inHand.current || isInView(clip, scale),
-  );
+  const seen = useMemo(() => new Set(visibleClips(clips, scale)), [clips, scale]);
+  const wanted = clips.filter((clip) => clip.index === chosen || clip.index === inHand.current || seen.has(clip));
   const drawn = useBatches(wanted, ({ index }) => index);
   const onDoubleClick = (event: MouseEvent<HTMLElement>) => {
     const { x } = pointIn(event.currentTarget, event);
@@ -107,22 +105,6 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
     </div>
   );
 });
-
-/** With the words that may stand beside it. */
-function isInView(clip: Clip, scale: TimeScale): boolean {
-  const { x, width } = extent(clip, scale);
-  return x <= scale.width + 4 && x + Math.max(width, 200) >= -4;
-}
-
-/** Clipped to the view with a little to spare, so that words stay in sight. */
-function extent(clip: Clip, scale: TimeScale): { readonly x: number; readonly width: number; readonly cut: boolean } {
-  const x = xOf(scale, clip.from);
-  if (clip.instant) return { x: x - INSTANT / 2, width: INSTANT, cut: false };
-  const end = clip.open ? Math.max(xOf(scale, clip.to), x) + 4 : xOf(scale, clip.to);
-  const from = x < -12 && end > 0 ? Math.min(-12, end - 6) : x;
-  const to = Math.max(Math.min(end, Math.max(scale.width + 12, from + 6)), from + 6);
-  return { x: from, width: to - from, cut: from !== x };
-}
 
 /** By index: how far the words of an instant may run to the right before the next clip of its row begins. */
 function roomsOf(clips: readonly Clip[], scale: TimeScale): ReadonlyMap<number, number> {

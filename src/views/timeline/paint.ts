@@ -49,21 +49,52 @@ export function paletteOf(element: HTMLElement): Palette {
 
 type Pen = CanvasRenderingContext2D;
 
-/** Marks of one piece. */
-const PIECE = 500;
+/** Effort is counted in short lines, which take some 10 µs each where there is no graphics card. */
+const EFFORT = { band: 4, column: 0.3, outage: 10, dot: 0.3, clock: 8, cross: 2, head: 1 } as const;
+/** The effort of one piece. */
+const PIECE = 300;
 
 export function* paint(pen: Pen, picture: Picture, palette: Palette, ratio: number): Pieces {
   pen.setTransform(ratio, 0, 0, ratio, 0, 0);
   pen.lineJoin = 'round';
-  yield* inParts(picture.bands, PIECE, (bands) => paintBands(pen, bands, palette));
-  yield* inParts(picture.columns, PIECE, (columns) => paintColumns(pen, columns, palette));
+  yield* inParts(picture.bands, EFFORT.band, (bands) => paintBands(pen, bands, palette));
+  yield* inParts(picture.columns, EFFORT.column, (columns) => paintColumns(pen, columns, palette));
   for (const batch of picture.batches) yield* paintBatch(pen, batch, palette);
-  paintOutages(pen, picture, palette);
-  paintSmall(pen, picture, palette);
-  yield* inParts(picture.losses, BATCH, (losses) => paintCrosses(pen, losses, 3.5, palette.lost));
+  yield* inParts(picture.outages, EFFORT.outage, (outages) => paintOutages(pen, outages, palette));
+  yield* inParts(picture.dots, EFFORT.dot, (dots) => paintDots(pen, dots, palette), 2);
+  yield* inParts(picture.timers, EFFORT.dot, (timers) => paintTimers(pen, timers, palette), 2);
+  yield* inParts(picture.clocks, EFFORT.clock, (clocks) => paintClocks(pen, clocks, palette), 2);
+  yield* inParts(picture.losses, EFFORT.cross, (losses) => paintCrosses(pen, losses, 3.5, palette.lost), 2);
 }
 
-function* inParts<Mark>(marks: readonly Mark[], size: number, paintSome: (some: readonly Mark[]) => void): Pieces {
+export function effortOf({ bands, columns, batches, outages, dots, timers, clocks, losses }: Picture): number {
+  const points =
+    (dots.length + timers.length) * EFFORT.dot + clocks.length * EFFORT.clock + losses.length * EFFORT.cross;
+  let effort =
+    bands.length * EFFORT.band + columns.length * EFFORT.column + outages.length * EFFORT.outage + points / 2;
+  for (const { lines, heads } of batches) {
+    effort += (heads.length / 6) * EFFORT.head;
+    for (let at = 0; at < lines.length; at += 4) effort += effortOfLine(lines, at);
+  }
+  return effort;
+}
+
+/** So much of a line takes as long as to begin one, px. */
+const SHORT = 50;
+
+function effortOfLine(lines: readonly number[], at: number): number {
+  const across = Math.abs((lines[at + 2] ?? 0) - (lines[at] ?? 0));
+  return 1 + Math.max(across, Math.abs((lines[at + 3] ?? 0) - (lines[at + 1] ?? 0))) / SHORT;
+}
+
+/** `effort`: of one mark, which is `stride` entries of `marks`. */
+function* inParts<Entry>(
+  marks: readonly Entry[],
+  effort: number,
+  paintSome: (some: readonly Entry[]) => void,
+  stride = 1,
+): Pieces {
+  const size = stride * Math.ceil(PIECE / effort);
   for (let from = 0; from < marks.length; from += size) {
     paintSome(marks.slice(from, from + size));
     yield;
@@ -96,8 +127,6 @@ function paintColumns(pen: Pen, columns: Picture['columns'], palette: Palette): 
 
 /** Lines past which a batch is drawn in hairlines and without dashes: nobody can tell, and it takes a tenth of the time. */
 const MANY = 400;
-/** Lines that make one path: in software long paths cost far more than many short ones. */
-const BATCH = 200;
 
 function* paintBatch(pen: Pen, batch: PathBatch, palette: Palette): Pieces {
   const reply = batch.form === 'reply';
@@ -107,9 +136,10 @@ function* paintBatch(pen: Pen, batch: PathBatch, palette: Palette): Pieces {
   pen.globalAlpha = batch.look === 'quiet' ? 0.28 : batch.look === 'flying' ? 0.35 : reply ? 0.6 : many ? 0.75 : 0.95;
   pen.lineWidth = batch.look === 'copy' || batch.look === 'wire' ? 0.7 : reply || many ? 1 : 1.3;
   pen.setLineDash(reply && !many ? [3, 3] : []);
-  for (let from = 0; from < batch.lines.length; from += 4 * BATCH) {
+  for (let at = 0; at < batch.lines.length; ) {
     pen.beginPath();
-    for (let at = from; at < Math.min(from + 4 * BATCH, batch.lines.length); at += 4) {
+    for (let effort = 0; effort < PIECE && at < batch.lines.length; at += 4) {
+      effort += effortOfLine(batch.lines, at);
       pen.moveTo(batch.lines[at] ?? 0, batch.lines[at + 1] ?? 0);
       pen.lineTo(batch.lines[at + 2] ?? 0, batch.lines[at + 3] ?? 0);
     }
@@ -117,21 +147,23 @@ function* paintBatch(pen: Pen, batch: PathBatch, palette: Palette): Pieces {
     yield;
   }
   pen.setLineDash([]);
-  for (let from = 0; from < batch.heads.length; from += 6 * BATCH) {
-    pen.beginPath();
-    for (let at = from; at < Math.min(from + 6 * BATCH, batch.heads.length); at += 6) {
-      pen.moveTo(batch.heads[at] ?? 0, batch.heads[at + 1] ?? 0);
-      pen.lineTo(batch.heads[at + 2] ?? 0, batch.heads[at + 3] ?? 0);
-      pen.lineTo(batch.heads[at + 4] ?? 0, batch.heads[at + 5] ?? 0);
-    }
-    if (reply) pen.stroke();
-    else pen.fill();
-  }
+  yield* inParts(batch.heads, EFFORT.head, (heads) => paintHeads(pen, heads, reply), 6);
   pen.globalAlpha = 1;
 }
 
-function paintOutages(pen: Pen, picture: Picture, palette: Palette): void {
-  for (const mark of picture.outages) {
+function paintHeads(pen: Pen, heads: readonly number[], open: boolean): void {
+  pen.beginPath();
+  for (let at = 0; at < heads.length; at += 6) {
+    pen.moveTo(heads[at] ?? 0, heads[at + 1] ?? 0);
+    pen.lineTo(heads[at + 2] ?? 0, heads[at + 3] ?? 0);
+    pen.lineTo(heads[at + 4] ?? 0, heads[at + 5] ?? 0);
+  }
+  if (open) pen.stroke();
+  else pen.fill();
+}
+
+function paintOutages(pen: Pen, outages: Picture['outages'], palette: Palette): void {
+  for (const mark of outages) {
     if (mark.kind === 'paused' && mark.width < 8) paintBlock(pen, mark.x, mark.y - 8.5, mark.width, palette);
     else if (mark.kind === 'paused') paintHatch(pen, mark.x, mark.y - 8.5, mark.width, palette);
     else {
@@ -176,20 +208,22 @@ function paintHatch(pen: Pen, x: number, y: number, width: number, palette: Pale
   pen.restore();
 }
 
-function paintSmall(pen: Pen, picture: Picture, palette: Palette): void {
+function paintDots(pen: Pen, dots: readonly number[], palette: Palette): void {
   pen.fillStyle = palette.muted;
-  for (let at = 0; at < picture.dots.length; at += 2) {
-    pen.fillRect((picture.dots[at] ?? 0) - 1, (picture.dots[at + 1] ?? 0) - 1.5, 2, 3);
-  }
+  for (let at = 0; at < dots.length; at += 2) pen.fillRect((dots[at] ?? 0) - 1, (dots[at + 1] ?? 0) - 1.5, 2, 3);
+}
+
+function paintTimers(pen: Pen, timers: readonly number[], palette: Palette): void {
   pen.fillStyle = palette.ink;
   pen.globalAlpha = 0.35;
-  for (let at = 0; at < picture.timers.length; at += 2) {
-    pen.fillRect((picture.timers[at] ?? 0) - 0.5, (picture.timers[at + 1] ?? 0) - 3.5, 1, 7);
-  }
+  for (let at = 0; at < timers.length; at += 2)
+    pen.fillRect((timers[at] ?? 0) - 0.5, (timers[at + 1] ?? 0) - 3.5, 1, 7);
   pen.globalAlpha = 1;
-  for (let at = 0; at < picture.clocks.length; at += 2) {
-    paintDisc(pen, picture.clocks[at] ?? 0, picture.clocks[at + 1] ?? 0, 4.5, palette.surface, palette.tone.seeking);
-  }
+}
+
+function paintClocks(pen: Pen, clocks: readonly number[], palette: Palette): void {
+  for (let at = 0; at < clocks.length; at += 2)
+    paintDisc(pen, clocks[at] ?? 0, clocks[at + 1] ?? 0, 4.5, palette.surface, palette.tone.seeking);
 }
 
 function paintDisc(pen: Pen, x: number, y: number, radius: number, fill: string, stroke: string): void {

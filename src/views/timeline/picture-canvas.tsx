@@ -2,7 +2,7 @@
 
 import { memo, useLayoutEffect, useRef } from 'react';
 import { atOnce } from '../../base/at-once.ts';
-import { type Palette, paint, paletteOf } from './paint.ts';
+import { effortOf, type Palette, paint, paletteOf } from './paint.ts';
 import styles from './picture.module.css';
 import type { Picture, PictureInput } from './picture.ts';
 
@@ -12,8 +12,8 @@ const MOST_RATIO = 2;
 const MOST_SIDE = 16_000;
 const MOST_AREA = 24_000_000;
 
-/** A picture of more marks is painted out of sight, for so many real ms at a time. */
-const MANY = 2500;
+/** A picture of more effort is painted out of sight, for so many real ms at a time. */
+const MANY = 2000;
 const PIECE_MS = 8;
 
 interface PictureCanvasProps {
@@ -42,7 +42,7 @@ function painterOf(canvas: HTMLCanvasElement) {
   let timer: ReturnType<typeof setTimeout> | undefined;
   return function show(wanted: PictureCanvasProps): void {
     const { picture, frame, theme } = wanted;
-    const isCrowded = marksIn(picture) > MANY;
+    const isCrowded = effortOf(picture) > MANY;
     latest = wanted;
     // Meanwhile the picture before stands where its moments now are.
     const { window, rate } = shown?.frame ?? frame;
@@ -76,13 +76,6 @@ function painterOf(canvas: HTMLCanvasElement) {
       if (latest !== wanted) show(latest);
     });
   };
-}
-
-function marksIn({ bands, columns, batches, losses }: Picture): number {
-  return batches.reduce(
-    (sum, { lines }) => sum + lines.length / 4,
-    2 * bands.length + columns.length / 3 + losses.length,
-  );
 }
 
 /** Empties the canvas and gives it the picture's size. */

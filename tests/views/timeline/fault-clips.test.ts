@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../src/sim/scenario.ts';
-import { clipsOf, rowCount } from '../../../src/views/timeline/fault-clips.ts';
+import { clipsOf, extent, rowCount, visibleClips } from '../../../src/views/timeline/fault-clips.ts';
 import { announceFault, describeFault } from '../../../src/views/timeline/fault-label.ts';
 import { moveFault, SNAP, stretchFault } from '../../../src/views/timeline/fault-moves.ts';
+import { timeScale, xOf } from '../../../src/views/ui/scale.ts';
 
 const RUN = 10_000_000;
 const pause: Fault = { kind: 'pause', process: 'S1', at: 1_000_000, until: 2_000_000 };
@@ -21,6 +22,24 @@ describe('clips of the fault track', () => {
   });
   it('run to the end of the run where the fault is for good', () => {
     expect(clipsOf([crash], RUN)[0]).toMatchObject({ from: 2_000_000, to: RUN, open: true, instant: false });
+  });
+});
+
+describe('of hundreds of clips', () => {
+  const touching = Array.from({ length: 499 }, (_, index) => ({ ...pause, at: index * 1000, until: (index + 1) * 1000 }));
+  const whole = timeScale({ from: 0, to: RUN }, 1000);
+
+  it('those that lie under another are not drawn, and no moment of a fault is left bare', () => {
+    const clips = clipsOf(touching, RUN);
+    const drawn = visibleClips(clips, whole).map((clip) => extent(clip, whole));
+    expect(drawn.length).toBeLessThan(12);
+    const isCovered = (at: number) => drawn.some(({ x, width }) => x <= xOf(whole, at) && xOf(whole, at) <= x + width);
+    expect(clips.filter(({ from, to }) => !isCovered(from) || !isCovered(to))).toEqual([]);
+  });
+  it('each is drawn where the view is close enough, in another row, or one of few', () => {
+    expect(visibleClips(clipsOf(touching, RUN), timeScale({ from: 0, to: 499_000 }, 4000))).toHaveLength(499);
+    expect(visibleClips(clipsOf([...touching, { ...skew, at: 1500 }], RUN), whole).map(({ index }) => index)).toContain(499);
+    expect(visibleClips(clipsOf(touching.slice(0, 20), RUN), whole)).toHaveLength(20);
   });
 });
 
