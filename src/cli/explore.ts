@@ -14,7 +14,7 @@ import { encodeLink } from '../scenario/link.ts';
 import { printText } from '../scenario/print.ts';
 import { parseScenario } from '../scenario/text-or-json.ts';
 import type { FaultKind } from '../sim/scenario.ts';
-import { readArguments, readNumber } from './arguments.ts';
+import { readArguments, readCount } from './arguments.ts';
 import { finish } from './finish.ts';
 import { type Loaded, load } from './load.ts';
 
@@ -83,7 +83,7 @@ function readSpace({
   const range = [Number(first), Number(last)] as const;
   if (!(range[0] <= range[1] && range[1] <= MAX_SEED))
     return fail(`--seeds takes a range from 0 to ${MAX_SEED}, e.g. 1-100, not "${seeds}"`);
-  const most = readNumber(faults, 'faults', 0, MAX_FAULTS);
+  const most = readCount(faults, 'faults', 0, MAX_FAULTS);
   if (!most.ok) return most;
   const wanted =
     kinds === undefined
@@ -115,7 +115,7 @@ function tell({ scenario, hit }: Found, { protocol }: Loaded, target: Target, js
   const text = printText(scenario, protocol);
   const link = encodeLink(scenario, protocol, { at: hit.at });
   if (!json) return void process.stdout.write(`${text}\n\n${link}\n`);
-  const story = storyOf(hit.simulation.trace, hit.events).map((id) => hit.simulation.trace.event(id));
+  const story = storyOf(hit.simulation.trace, scenario.faults, hit.events).map((id) => hit.simulation.trace.event(id));
   process.stdout.write(
     `${JSON.stringify({ found: target.id, at: hit.at, message: hit.message, scenario: text, link, story })}\n`,
   );

@@ -5,7 +5,7 @@ import { MAX_DURATION } from '../scenario/limits.ts';
 import { toJson } from '../scenario/to-json.ts';
 import { advance, begin, type Simulation } from '../sim/simulation.ts';
 import { printTrace } from '../sim/trace-json.ts';
-import { readArguments, readNumber } from './arguments.ts';
+import { readArguments, readCount, readNumber } from './arguments.ts';
 import { finish } from './finish.ts';
 import { type Loaded, load } from './load.ts';
 import { measure } from './measure.ts';
@@ -32,7 +32,7 @@ async function simulate(args: readonly string[]): Promise<Result<number, string>
   if (fileOrLink === undefined) return fail('name a scenario: a file, or a link in quotes');
   const until = readNumber(values.until, 'until', 0, MAX_DURATION / 1000);
   if (!until.ok) return until;
-  const repeat = readNumber(values.repeat, 'repeat', 1, MAX_REPEAT);
+  const repeat = readCount(values.repeat, 'repeat', 1, MAX_REPEAT);
   if (!repeat.ok) return repeat;
   const loaded = await load(fileOrLink);
   if (!loaded.ok) return loaded;

@@ -6,16 +6,15 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { type MessagePort, parentPort, Worker } from 'node:worker_threads';
 import { fail, ok, type Result } from '../base/result.ts';
-import { shrink } from '../explore/shrink.ts';
-import { hitIn, type Target } from '../explore/target.ts';
+import { trimmed } from '../explore/trim.ts';
 import { encodeLink } from '../scenario/link.ts';
 import { printText } from '../scenario/print.ts';
 import { NotVerifiable } from '../sim/any-order.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import type { Part } from '../verify/expander.ts';
-import { checkVerifiable } from '../verify/needs-time.ts';
-import { type Helper, helperFor, searchAll, type Task } from '../verify/together.ts';
-import { readArguments, readNumber } from './arguments.ts';
+import { type ReadyTask, readyTask, type Task } from '../verify/task.ts';
+import { type Helper, helperFor, searchAll } from '../verify/together.ts';
+import { readArguments, readCount, readNumber } from './arguments.ts';
 import { finish } from './finish.ts';
 import { load } from './load.ts';
 
@@ -45,18 +44,13 @@ const OPTIONS = {
 } as const;
 
 const [VIOLATED, NOT_COMPLETE] = [3, 4];
-/** Attempts at a smaller scenario: each runs it once. */
-const MOST_ATTEMPTS = 2_000;
 
 /** A worker runs this file too, with the same arguments. */
 if (parentPort === null) finish(await verify(process.argv.slice(2)));
 else await help(process.argv.slice(2), parentPort);
 
-interface Asked {
-  readonly task: Task;
+interface Asked extends ReadyTask {
   readonly numbers: Numbers;
-  /** What the answer does not cover, as a sentence. */
-  readonly leftAside: string;
 }
 
 async function read(args: readonly string[]): Promise<Result<Asked, string>> {
@@ -70,10 +64,8 @@ async function read(args: readonly string[]): Promise<Result<Asked, string>> {
   const opened = await load(file);
   if (!opened.ok) return opened;
   const claim = typeof values.claim === 'string' ? values.claim : undefined;
-  const verifiable = checkVerifiable(opened.value.scenario, opened.value.protocol, claim);
-  if (!verifiable.ok) return verifiable;
-  const task = { ...opened.value, claim, limits: numbers.value };
-  return ok({ task, numbers: numbers.value, leftAside: verifiable.value });
+  const ready = readyTask({ ...opened.value, claim, limits: numbers.value });
+  return ready.ok ? ok({ ...ready.value, numbers: numbers.value }) : ready;
 }
 
 async function verify(args: readonly string[]): Promise<Result<number, string>> {
@@ -117,9 +109,9 @@ type Numbers = Readonly<Record<keyof typeof NUMBERS, number>>;
 function readNumbers(values: Readonly<Record<string, string | boolean | undefined>>): Result<Numbers, string> {
   const read = new Map<string, number>();
   for (const [name, [usual, most]] of Object.entries(NUMBERS)) {
-    const number = readNumber(values[name], name, 0, most);
+    const number = (name === 'seconds' ? readNumber : readCount)(values[name], name, 0, most);
     if (!number.ok) return number;
-    read.set(name, Math.floor(number.value ?? usual));
+    read.set(name, number.value ?? usual);
   }
   return ok(Object.fromEntries(read) as Numbers);
 }
@@ -146,17 +138,8 @@ async function search({ task, numbers, leftAside }: Asked, workers: readonly Wor
   return found !== undefined ? VIOLATED : result.complete ? 0 : NOT_COMPLETE;
 }
 
-/** Faults that the violation can do without are left out. */
 function report({ protocol }: Task, shown: Scenario, claim: string): object {
-  const target: Target = { kind: 'claim', id: claim, title: claim };
-  const hit = hitIn(shown, protocol, target);
-  if (hit === undefined) return { claim, message: '', scenario: printText(shown, protocol) };
-  let smallest = { scenario: shown, hit };
-  for (const { attempts, smallest: smaller } of shrink(smallest, protocol, target)) {
-    smallest = smaller;
-    if (attempts >= MOST_ATTEMPTS) break;
-  }
-  const { scenario } = smallest;
-  const link = encodeLink(scenario, protocol, { at: smallest.hit.at });
-  return { claim, message: smallest.hit.message, scenario: printText(scenario, protocol), link };
+  const { scenario, hit } = trimmed(shown, protocol, claim);
+  const link = encodeLink(scenario, protocol, { at: hit.at });
+  return { claim, message: hit.message, scenario: printText(scenario, protocol), link };
 }

@@ -1,24 +1,42 @@
 /** The shortest causal story that leads to a failure: of all that happened before it, what it could not have come about without. */
+import type { Fault } from '../sim/scenario.ts';
 import type { Trace } from '../sim/trace.ts';
-import type { EventId } from '../sim/trace-event.ts';
+import type { EventId, EventKind } from '../sim/trace-event.ts';
 
-/** Events of a story at most: what is left out is the oldest. */
+/** Direct causes in a story at most: what is left out is the oldest. */
 const LONGEST = 24;
 
-/**
- * The chains of direct causes that lead to the given events, merged, in order of time: the message that made a process
- * act, what made its sender send it, the step during which a timer was set.
- */
-export function storyOf(trace: Trace, events: readonly EventId[]): readonly EventId[] {
-  const told = new Set<EventId>();
-  for (const event of events) {
-    for (let now: EventId | undefined = event; now !== undefined && !told.has(now); now = causeOf(trace, now))
-      told.add(now);
-  }
-  return [...told].sort((a, b) => a - b).slice(-LONGEST);
-}
+/** What befalls a process. */
+const BLOWS: ReadonlySet<EventKind> = new Set(['crash', 'restart', 'pause', 'resume']);
+/** Faults that no event of a process tells of. */
+const OF_THE_WORLD: ReadonlySet<Fault['kind']> = new Set([
+  'cut',
+  'partition',
+  'isolate',
+  'degrade',
+  'skew',
+  'drift',
+  'corrupt',
+]);
 
-function causeOf(trace: Trace, event: EventId): EventId | undefined {
-  const cause = trace.cause(event);
-  return cause >= 0 ? cause : undefined;
+/**
+ * The chains of direct causes that lead to the given events: the message that made a process act, what made its sender
+ * send it, the step during which a timer was set. With them, in order of time, what acts through the state of a process
+ * and is no direct cause: the faults so far, and the role in which each of these events was done.
+ */
+export function storyOf(trace: Trace, faults: readonly Fault[], events: readonly EventId[]): readonly EventId[] {
+  const causes = new Set<EventId>();
+  for (const event of events)
+    for (let now = event; now >= 0 && !causes.has(now) && trace.kind(now) !== 'fault'; now = trace.cause(now))
+      causes.add(now);
+  const chain = [...causes].sort((a, b) => a - b).slice(-LONGEST);
+  const before = trace.landmarks(0, chain.at(-1) ?? 0);
+  const isFault = (id: EventId) => {
+    const fault = trace.kind(id) === 'fault' ? faults[trace.subject(id)] : undefined;
+    return BLOWS.has(trace.kind(id)) || (fault !== undefined && OF_THE_WORLD.has(fault.kind));
+  };
+  // Of all steps only roles are landmarks. What a process is from the start is no news.
+  const roles = before.filter((id) => trace.kind(id) === 'step' && trace.cause(id) >= 0);
+  const roleAt = (event: EventId) => roles.findLast((id) => id < event && trace.lane(id) === trace.lane(event)) ?? [];
+  return [...new Set([...chain, ...before.filter(isFault), ...chain.flatMap(roleAt)])].sort((a, b) => a - b);
 }

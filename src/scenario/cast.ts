@@ -27,7 +27,8 @@ export function castOf(json: CheckedJson, protocol: ProtocolDefinition, problems
   const clients = numbered('C', json.clients ?? protocol.defaults.clients);
   const [min, max] = [protocol.limits.processes[0], Math.min(protocol.limits.processes[1], MAX_PROCESSES)];
   if (processes.length < min || processes.length > max) {
-    problems.add('processes', `${protocol.id} runs with ${min} to ${max} processes, not ${processes.length}`);
+    const range = min === max ? min : `${min} to ${max}`;
+    problems.add('processes', `${protocol.id} runs with ${range} processes, not ${processes.length}`);
   }
   const wrong = protocol.checkCast?.(processes, clients);
   if (wrong !== undefined) problems.add('processes', wrong);

@@ -45,7 +45,8 @@ export interface Local {
   readonly up: boolean;
   readonly snapshot: Snapshot;
   readonly role: RoleDetail | undefined;
-  readonly incarnation: number;
+  /** How often it has started: the incarnation of its next start. */
+  readonly starts: number;
   readonly timers: readonly Timer[];
   /** Of a client: operations that it was asked for, began and has an answer to. */
   readonly asked: number;
@@ -141,7 +142,7 @@ export class Processes {
     const stable = stored?.ok === true ? stored.value : undefined;
     const [snapshot] = start(this.machineOf(lane), this.inputOf(lane, stable, 0));
     const operations = this.operationsOf.get(id)?.length ?? 0;
-    const none = { role: undefined, incarnation: 0, timers: [], asked: 0, invoked: 0, answered: 0, operations };
+    const none = { role: undefined, starts: 0, timers: [], asked: 0, invoked: 0, answered: 0, operations };
     return this.localId({ lane, up: false, snapshot, ...none });
   }
 
@@ -226,7 +227,7 @@ export class Processes {
 
   /** At first from what the scenario says, later from what stable storage holds. */
   private restart(local: Local): Reaction {
-    const { lane, incarnation } = local;
+    const { lane, starts: incarnation } = local;
     const id = this.lanes[lane] ?? '';
     const initial = this.scenario.initial[id];
     const stored = initial === undefined ? undefined : this.protocol.parseInitial(initial, id);
@@ -236,7 +237,7 @@ export class Processes {
     const timers = promptsOf(this.protocol, id, this.scenario.processes)
       .filter(({ isTimeout }) => isTimeout)
       .map(({ name, event }) => ({ id: PROMPT, name, event }));
-    const begun: Local = { ...local, up: true, snapshot, timers, role: undefined, incarnation: incarnation + 1 };
+    const begun: Local = { ...local, up: true, snapshot, timers, role: undefined, starts: incarnation + 1 };
     return this.adopt(begun, effects, incarnation === 0 ? [] : this.happened(local, { kind: 'restart' }));
   }
 

@@ -133,7 +133,7 @@ export class System {
       const id = this.locals[lane] as number;
       const { up, asked, answered, operations, timers } = processes.locals[id] as Local;
       if (!up) {
-        actions.push({ kind: 'restart', lane });
+        if (processes.scenario.model.process !== 'crash-stop') actions.push({ kind: 'restart', lane });
         continue;
       }
       // A client that is asked for more while it waits begins that later: asking it later is the same.
@@ -264,8 +264,10 @@ export class System {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       const before = locals[lane] as number;
       let reaction = processes.react(before, next);
-      if (reaction.picks !== undefined)
-        reaction = this.wayOf(reaction, lane, (processes.locals[before] as Local).incarnation);
+      if (reaction.picks !== undefined) {
+        const { starts } = processes.locals[before] as Local;
+        reaction = this.wayOf(reaction, lane, next.kind === 'start' ? starts : starts - 1);
+      }
       locals[lane] = reaction.next;
       count += 1;
       for (const message of reaction.sent) {

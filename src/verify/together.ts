@@ -1,18 +1,10 @@
 /** A search to its end, on one worker or on many that share each level. */
-import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { Expander, type Part } from './expander.ts';
 import type { Counterexample } from './path.ts';
-import { type Limits, Search } from './search.ts';
+import { Search } from './search.ts';
+import type { Task } from './task.ts';
 import { toScenario } from './to-scenario.ts';
-
-export interface Task {
-  readonly scenario: Scenario;
-  readonly protocol: ProtocolDefinition;
-  /** undefined: all safety claims. */
-  readonly claim: string | undefined;
-  readonly limits: Limits;
-}
 
 /** Another worker, which answers with `partOf` of an expander of its own. */
 export type Helper = (grants: Int32Array<ArrayBuffer> | undefined) => Promise<Part>;

@@ -7,6 +7,7 @@ class FakeWorker {
   static all: FakeWorker[] = [];
   readonly asked: unknown[] = [];
   isRunning = true;
+  onerror = () => {};
   onmessage: (event: { readonly data: VerifyNews }) => void = () => {};
   constructor() {
     FakeWorker.all.push(this);
@@ -44,6 +45,14 @@ describe('a search through every order', () => {
     openState(3, () => {});
     expect(running()).toEqual([true, false]);
     expect(FakeWorker.all[0]?.asked.at(-1)).toEqual({ kind: 'open', state: 3 });
+  });
+
+  it('makes the page look for a new version where a worker does not start', () => {
+    const told: string[] = [];
+    vi.stubGlobal('dispatchEvent', ({ type }: Event) => told.push(type));
+    FakeWorker.all[0]?.onerror();
+    expect(told).toEqual(['vite:preloadError']);
+    expect(useVerify.getState().phase).toBe('failed');
   });
 
   it('ends as a whole where one worker fails, and says why', () => {

@@ -65,6 +65,14 @@ test('every order is tried, and the states stand on a map: each of them can be o
     .first()
     .click();
   await expect(page.getByTestId('time')).toHaveText('0.020 s');
+  // Under another budget the answer is withdrawn; a new search is of the run that the state came from.
+  await reopen();
+  await dialog.getByLabel('Duplicates').fill('1');
+  await dialog.getByLabel('Duplicates').press('Enter');
+  await expect(dialog.locator('[inert]')).toContainText('A claim is violated');
+  await dialog.getByRole('button', { name: 'Verify' }).click();
+  await dialog.getByRole('button', { name: 'Open it' }).click();
+  await expect(page.getByTestId('claims-summary')).toContainText('✗');
   // It says nothing about another run, whose few operations are all tried.
   await open(page, ['raft processes=2 clients=1', '@0s C1 write x=a', '@0s C1 read x'], 0);
   await reopen();

@@ -114,19 +114,21 @@ describe('shrinking', () => {
 });
 
 describe('a story', () => {
-  it('is a chain of direct causes that ends in the failure', () => {
+  it('is a chain of direct causes that ends in the failure, with the faults on the way', () => {
     const { scenario, protocol } = scenarioOf(
       BROKEN.replace('duration=4s', 'duration=6s').replace('break', '@1.5s..3s partition S4/S1,S2,S3,S5\nbreak'),
     );
     const hit = hitIn(scenario, protocol, targetNamed('acknowledged-survives'));
     if (hit === undefined) throw new Error('the claim holds');
     const { trace } = hit.simulation;
-    const story = storyOf(trace, hit.events);
+    const story = storyOf(trace, scenario.faults, hit.events);
     expect(story.at(-1)).toBe(Math.max(...hit.events));
     expect(story.length).toBeGreaterThan(3);
-    for (const event of story.slice(0, -1)) {
+    const isLandmark = new Set(trace.landmarks());
+    for (const event of story.filter((id) => !isLandmark.has(id))) {
       const leads = story.some((later) => trace.cause(later) === event) || hit.events.includes(event);
       expect(leads, `event ${event} leads somewhere`).toBe(true);
     }
+    expect(story.filter((id) => trace.kind(id) === 'fault').map((id) => trace.subject(id))).toContain(0);
   });
 });

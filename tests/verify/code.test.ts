@@ -52,6 +52,16 @@ describe('verify, with code', () => {
     expect(await verify(text)).toMatchObject({ violated: 'Not both are blue', steps: 0 });
   });
 
+  it('finds a seed for what is picked in a handler, and after a restart', async () => {
+    const text = module(`
+      state: { lives: 0, first: 0, second: 0 },
+      durable: ['lives', 'first'],
+      start(state, node) { state.lives += 1; node.after(100, 'pick') },
+      timers: { pick(state, node) { state[state.lives === 1 ? 'first' : 'second'] = node.pick([1, 2, 3, 4, 5, 6]) } },
+      always: { 'No two sixes': (nodes) => Object.values(nodes).every(({ first, second }) => first + second !== 12) },`);
+    expect(await verify(text, { timeouts: 2, crashes: 1 })).toMatchObject({ violated: 'No two sixes', steps: 4 });
+  });
+
   const RELAY = `
     state: { got: 0 },
     start(state, node) { if (node.id === 'S1') { node.send('S2', { type: 'A' }); node.send('S2', { type: 'B' }) } },

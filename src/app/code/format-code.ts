@@ -1,7 +1,9 @@
 /** *Format*: one step of the editor's undo, and the caret stays where it was in the code. */
+
 import { isolateHistory } from '@codemirror/commands';
 import type { EditorView } from '@codemirror/view';
 import * as strings from '#strings/code.ts';
+import { tellMissing } from '../../views/ui/missing.ts';
 import { session } from '../shell/session.ts';
 import type { Layout, Written } from './format-worker.ts';
 
@@ -33,6 +35,7 @@ function askWorker(written: Written): Promise<Layout | string> {
     asked.onerror = () => {
       worker = undefined;
       answer(strings.theFormatterWasNotFetched);
+      tellMissing();
     };
     asked.postMessage(written, [its]);
   });

@@ -4,11 +4,8 @@ import { useMemo, useState } from 'react';
 import { LOCALE } from '#language';
 import * as strings from '#strings/explore.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
-import { namesOf } from '../../scenario/cast.ts';
 import { printText } from '../../scenario/print.ts';
 import { parseText } from '../../scenario/text.ts';
-import type { Flaw, ProtocolDefinition } from '../../sim/protocol.ts';
-import { Requests } from '../../sim/requests.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { runToEnd } from '../../sim/simulation.ts';
 import controls from '../../views/ui/controls.module.css';
@@ -22,38 +19,52 @@ import { RuleField } from './rule-field.tsx';
 import { SecondsField } from './seconds-field.tsx';
 import { StateMap } from './state-map.tsx';
 import { cancelVerify, openState, startVerify, useVerify, type VerifyState } from './verify-run.ts';
+import {
+  asksTheSame,
+  mostOperations,
+  operationsOf,
+  type Settings,
+  scenarioToVerify,
+  usualSettings,
+} from './verify-settings.ts';
 
 /** States that a browser's thread has room for: each takes some hundred bytes. */
 const MOST_STATES = 3_000_000;
 const MOST_STEPS = 1_000;
-/** Three processes show what five do, with a thousandth of the states. */
-const FEW = 3;
-
-/** A workload of more operations is cut down to its first: each one multiplies the states. */
-const FEW_OPERATIONS = 3;
-
-type Counted = 'processes' | 'operations' | 'timeouts' | 'crashes' | 'duplicates' | 'losses' | 'seconds';
-
-interface Settings extends Readonly<Record<Counted, number>> {
-  readonly claim: string;
-  readonly flaw: Flaw | undefined;
-}
 
 /** What the last search was asked, by the runs that its answer is about: the one searched, and states opened from it. */
-let asked = new WeakMap<Scenario, Settings>();
+let asked = new WeakMap<Scenario, { readonly base: Scenario; readonly settings: Settings }>();
 
 export function EveryOrder({ onOpen }: { readonly onOpen: () => void }) {
-  const { scenario } = useSession((state) => state.simulation);
+  const { scenario, protocol } = useSession((state) => state.simulation);
   const { result } = useVerify();
+  const last = asked.get(scenario);
+  // A state that was opened has only the operations on the way to it.
+  const base = last?.base ?? scenario;
+  const [settings, setSettings] = useState(() => last?.settings ?? usualSettings(base, protocol));
+  const start = () => {
+    asked = new WeakMap([[scenario, { base, settings }]]);
+    const { claim, operations, timeouts, crashes, duplicates, losses, seconds } = settings;
+    const limits = { timeouts, crashes, duplicates, losses, operations, depth: MOST_STEPS, states: MOST_STATES };
+    const text = printText(scenarioToVerify(base, protocol, settings), protocol);
+    startVerify({ text, claim: claim === '' ? undefined : claim, limits, seconds });
+  };
+  const states = <States onOpen={onOpen} />;
   return (
     <>
-      <Form />
-      {asked.has(scenario) && (
-        <>
+      <Form base={base} settings={settings} onChange={setSettings} onStart={start} />
+      {last !== undefined && (
+        // An answer to other settings fades and keeps its place: else Verify would move away under the press that left a field.
+        <div className={styles.answer} inert={!asksTheSame(last.settings, settings)}>
           <Progress />
-          <States onOpen={onOpen} />
-          {result !== undefined && <ExploreResultView key={result.text} result={result} onOpen={onOpen} />}
-        </>
+          {result === undefined ? (
+            states
+          ) : (
+            <ExploreResultView key={result.text} result={result} onOpen={onOpen}>
+              {states}
+            </ExploreResultView>
+          )}
+        </div>
       )}
     </>
   );
@@ -69,8 +80,8 @@ function States({ onOpen }: { readonly onOpen: () => void }) {
       const of = parsed.ok ? protocolOf(parsed.value) : undefined;
       if (!parsed.ok || of === undefined) return;
       onOpen();
-      const [run, settings] = [runToEnd(parsed.value, of), asked.get(scenario)];
-      if (settings !== undefined) asked.set(run.scenario, settings);
+      const [run, last] = [runToEnd(parsed.value, of), asked.get(scenario)];
+      if (last !== undefined) asked.set(run.scenario, last);
       session.show(run, at);
       addressOpened();
     });
@@ -78,23 +89,23 @@ function States({ onOpen }: { readonly onOpen: () => void }) {
   return levels.length > 1 ? <LevelBars levels={levels} /> : null;
 }
 
-function Form() {
-  const { scenario, protocol } = useSession((state) => state.simulation);
+interface FormProps {
+  readonly base: Scenario;
+  readonly settings: Settings;
+  readonly onChange: (change: (before: Settings) => Settings) => void;
+  readonly onStart: () => void;
+}
+
+function Form({ base, settings, onChange, onStart }: FormProps) {
+  const protocol = useSession((state) => state.simulation.protocol);
   const busy = useVerify((state) => state.phase === 'running');
   const claims = useMemo(() => protocol.monitors.filter(({ type }) => type === 'safety'), [protocol]);
-  const [settings, setSettings] = useState(() => asked.get(scenario) ?? usualSettings(scenario, protocol));
   const { claim, flaw, processes, operations, timeouts, crashes, duplicates, losses, seconds } = settings;
+  const most = mostOperations(base, protocol);
   const set =
     <Name extends keyof Settings>(name: Name) =>
     (value: Settings[Name]) =>
-      setSettings((before) => ({ ...before, [name]: value }));
-  const start = () => {
-    asked = new WeakMap([[scenario, settings]]);
-    const flaws = flaw === undefined ? scenario.flaws : [...new Set([...scenario.flaws, flaw.id])];
-    const text = textOf({ ...scenario, flaws }, protocol, processes);
-    const limits = { timeouts, crashes, duplicates, losses, operations, depth: MOST_STEPS, states: MOST_STATES };
-    startVerify({ text, claim: claim === '' ? undefined : claim, limits, seconds });
-  };
+      onChange((before) => ({ ...before, [name]: value }));
   return (
     <fieldset className={styles.form} disabled={busy}>
       <legend className={controls.unseen}>{strings.whatToTry}</legend>
@@ -117,20 +128,23 @@ function Form() {
           range={protocol.limits.processes}
           onSettle={set('processes')}
         />
-        <Count label={strings.operations} value={operations} range={[0, 100]} onSettle={set('operations')} />
+        {most > 0 && (
+          <Count label={strings.operations} value={operations} range={[0, most]} onSettle={set('operations')} />
+        )}
         <Count label={strings.timeouts} value={timeouts} range={[0, 20]} onSettle={set('timeouts')} />
         <Count label={strings.crashes} value={crashes} range={[0, 20]} onSettle={set('crashes')} />
         <Count label={strings.duplicates} value={duplicates} range={[0, 20]} onSettle={set('duplicates')} />
-        {scenario.code !== undefined && (
+        {base.code !== undefined && (
           <Count label={strings.losses} value={losses} range={[0, 20]} onSettle={set('losses')} />
         )}
         <SecondsField value={seconds} onSettle={set('seconds')} />
         {!busy && (
-          <button type="button" className={`${controls.button} ${controls.primary}`} onClick={start}>
+          <button type="button" className={`${controls.button} ${controls.primary}`} onClick={onStart}>
             {strings.verify}
           </button>
         )}
       </div>
+      {most > operationsOf(base) && <p className={controls.hint}>{strings.operationsAdded}</p>}
     </fieldset>
   );
 }
@@ -144,27 +158,6 @@ interface CountProps {
 
 function Count({ label, value, range: [min, max], onSettle }: CountProps) {
   return <NumberField label={label} value={value} min={min} max={max} width={48} decimals={0} onSettle={onSettle} />;
-}
-
-function usualSettings(scenario: Scenario, protocol: ProtocolDefinition): Settings {
-  const requests = new Requests(scenario);
-  let count = 0;
-  while (count <= FEW_OPERATIONS && requests.get(count) !== undefined) count += 1;
-  const operations = count > FEW_OPERATIONS ? 1 : count;
-  const budget = { timeouts: 2, crashes: 0, duplicates: 0, losses: 0, seconds: 60 };
-  return { claim: '', flaw: undefined, processes: usualCount(scenario, protocol), operations, ...budget };
-}
-
-/** Where processes have parts of their own, a smaller cast may lack one. */
-function usualCount({ processes }: Scenario, { named }: ProtocolDefinition): number {
-  return named === undefined ? Math.min(processes.length, FEW) : processes.length;
-}
-
-/** Faults do not count here; with another number of processes neither does what was said of single ones. */
-function textOf(scenario: Scenario, protocol: ProtocolDefinition, count: number): string {
-  const base: Scenario = { ...scenario, faults: [], title: '', notes: '' };
-  if (count === scenario.processes.length) return printText(base, protocol);
-  return printText({ ...base, processes: namesOf(count, protocol), initial: {}, processOptions: {} }, protocol);
 }
 
 function Progress() {
@@ -202,9 +195,10 @@ function sentenceOf({ phase, states, depth, message }: VerifyState): string {
     case 'found':
       return strings.aClaimIsViolatedAfter(count);
     case 'complete':
-      return strings.completeTheClaimsHold(count);
-    case 'limit':
+      return states === 1 ? strings.nothingCanHappen : strings.completeTheClaimsHold(count);
     case 'stopped':
+      return strings.stoppedNoViolationWithin(depth, count);
+    case 'limit':
       return strings.notCompleteNoViolationWithin(depth, count);
     case 'failed':
       return strings.itCannotBeVerified(message);

@@ -7,7 +7,7 @@ import { ADDABLE, type Space, USUAL_SPACE } from '../../explore/space.ts';
 import { targetsOf } from '../../explore/target.ts';
 import { printText } from '../../scenario/print.ts';
 import type { Flaw, ProtocolDefinition } from '../../sim/protocol.ts';
-import type { FaultKind } from '../../sim/scenario.ts';
+import type { FaultKind, Scenario } from '../../sim/scenario.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Tabs } from '../../views/ui/tabs.tsx';
 import { NumberField } from '../controls/number-field.tsx';
@@ -33,6 +33,9 @@ const WAYS = [
 ] as const;
 type Way = (typeof WAYS)[number]['id'];
 
+/** The run that the last search by chance was about. */
+let searched: Scenario | undefined;
+
 export function ExploreDialog() {
   const [way, setWay] = useState<Way>('chance');
   const choose = (next: Way) => {
@@ -53,8 +56,7 @@ export function ExploreDialog() {
           {way === 'chance' ? (
             <>
               <Form />
-              <Progress />
-              <Result />
+              <Answer />
             </>
           ) : (
             <EveryOrder onOpen={close} />
@@ -93,6 +95,7 @@ function Form() {
   };
   const start = () => {
     if (target === undefined) return;
+    searched = scenario;
     const space: Space = { seeds: [1, seeds], kinds: kinds.filter((kind) => kindsHere.includes(kind)), faults, delays };
     const flaws = flaw === undefined ? scenario.flaws : [...new Set([...scenario.flaws, flaw.id])];
     startExplore(printText({ ...scenario, flaws, title: '', notes: '' }, protocol), target, space, seconds);
@@ -141,7 +144,7 @@ interface TargetFieldProps {
 
 const GROUPS = [
   { of: 'claim', label: strings.aClaimThatBreaks },
-  { of: 'situation', label: 'A situation' },
+  { of: 'situation', label: strings.aSituation },
 ] as const;
 
 function TargetField({ targets, chosen, onChoose }: TargetFieldProps) {
@@ -234,7 +237,14 @@ function Progress() {
   );
 }
 
-function Result() {
-  const result = useExplore((state) => state.result);
-  return result === undefined ? null : <ExploreResultView key={result.text} result={result} onOpen={close} />;
+function Answer() {
+  const scenario = useSession((state) => state.simulation.scenario);
+  const { result } = useExplore();
+  if (scenario !== searched) return null;
+  return (
+    <>
+      <Progress />
+      {result !== undefined && <ExploreResultView key={result.text} result={result} onOpen={close} />}
+    </>
+  );
 }

@@ -1,5 +1,5 @@
 /** What a search has found: its scenario, and the story of the failure. */
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import * as strings from '#strings/explore.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { parseText } from '../../scenario/text.ts';
@@ -14,8 +14,15 @@ import { session } from '../shell/session.ts';
 import styles from './explore-dialog.module.css';
 import type { ExploreResult } from './explore-worker.ts';
 
-/** The scenario as it stands, and the causes that lead to the failure, each a way into the run. */
-export function ExploreResultView({ result, onOpen }: { readonly result: ExploreResult; readonly onOpen: () => void }) {
+interface ExploreResultProps {
+  readonly result: ExploreResult;
+  readonly onOpen: () => void;
+  /** A picture of the search; it stands above the story. */
+  readonly children?: ReactNode;
+}
+
+/** The failure, the causes that lead to it, each a way into the run, and last its scenario, which may be pages long. */
+export function ExploreResultView({ result, onOpen, children }: ExploreResultProps) {
   const opened = useMemo(() => {
     const parsed = parseText(result.text, loaded);
     const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
@@ -30,14 +37,11 @@ export function ExploreResultView({ result, onOpen }: { readonly result: Explore
     addressOpened();
     if (event !== undefined) goToEvent(event);
   };
-  // With code it is pages long, and stands last.
-  const text = <pre className={styles.text}>{result.text}</pre>;
   return (
     <section className={styles.result} aria-label={strings.whatWasFound}>
       <p>
         <strong>{(result.at / 1_000_000).toFixed(3)} s:</strong> {result.message}
       </p>
-      {scenario.code === undefined && text}
       <div className={controls.row}>
         <button
           type="button"
@@ -48,6 +52,7 @@ export function ExploreResultView({ result, onOpen }: { readonly result: Explore
         </button>
         <span className={controls.hint}>{strings.whatYouHaveOpenNow}</span>
       </div>
+      {children}
       <h3>{strings.howItComesAbout}</h3>
       <ol className={styles.span}>
         {result.span.map((event) => (
@@ -59,7 +64,7 @@ export function ExploreResultView({ result, onOpen }: { readonly result: Explore
           </li>
         ))}
       </ol>
-      {scenario.code !== undefined && text}
+      <pre className={styles.text}>{result.text}</pre>
     </section>
   );
 }

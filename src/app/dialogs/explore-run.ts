@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import * as strings from '#strings/explore.ts';
 import type { Space } from '../../explore/space.ts';
 import type { Target } from '../../explore/target.ts';
+import { tellMissing } from '../../views/ui/missing.ts';
 import type { ExploreNews, ExploreOrder, ExploreResult } from './explore-worker.ts';
 
 interface ExploreState {
@@ -35,7 +36,10 @@ export function startExplore(text: string, target: Target, space: Space, seconds
   const workers = Array.from({ length: count }, (_, index) => {
     const worker = new Worker(new URL('./explore-worker.ts', import.meta.url), { type: 'module' });
     worker.onmessage = ({ data }: MessageEvent<ExploreNews>) => hear(index, data);
-    worker.onerror = () => finish({ phase: 'failed', message: strings.theSearchStoppedItsThread });
+    worker.onerror = () => {
+      finish({ phase: 'failed', message: strings.workerDidNotStart });
+      tellMissing();
+    };
     const order: ExploreOrder = {
       text,
       target: { kind: target.kind, id: target.id },

@@ -74,7 +74,7 @@ async function explore({ text, target: wanted, space, shard }: ExploreOrder): Pr
         at,
         message,
         events,
-        span: storyOf(simulation.trace, events),
+        span: storyOf(simulation.trace, smallest.scenario.faults, events),
       };
     };
     tell({ kind: 'shrinking', attempts: 0, result: result() });

@@ -6,7 +6,7 @@ import styles from './state-map.module.css';
 
 export function LevelBars({ levels }: { readonly levels: readonly number[] }) {
   const most = Math.max(...levels);
-  const says = strings.mostStatesAre(most.toLocaleString(LOCALE), levels.indexOf(most));
+  const says = strings.thePeakIsAt(most.toLocaleString(LOCALE), levels.indexOf(most));
   return (
     <figure className={styles.map}>
       <figcaption className={controls.hint}>

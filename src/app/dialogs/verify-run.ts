@@ -3,6 +3,7 @@
 import { create } from 'zustand';
 import * as strings from '#strings/explore.ts';
 import type { StateGraph } from '../../verify/state-graph.ts';
+import { tellMissing } from '../../views/ui/missing.ts';
 import type { ExploreResult } from './explore-worker.ts';
 import type { OpenOrder, VerifyNews, VerifyOrder } from './verify-worker.ts';
 
@@ -57,7 +58,8 @@ export function startVerify(order: Omit<VerifyOrder, 'kind'>): void {
     const worker = new Worker(new URL('./verify-worker.ts', import.meta.url), { type: 'module' });
     worker.onerror = () => {
       endWorkers();
-      useVerify.setState({ phase: 'failed', message: strings.theThreadOfTheSearch });
+      useVerify.setState({ phase: 'failed', message: strings.workerDidNotStart });
+      tellMissing();
     };
     worker.onmessage = ({ data: news }: MessageEvent<VerifyNews>) => {
       if (news.kind === 'run') return onRun?.(news.text, news.at);

@@ -1,20 +1,19 @@
 /** Tries every order of events in a thread of its own, and makes small what it finds. */
 import * as strings from '#strings/explore.ts';
-import { shrink } from '../../explore/shrink.ts';
 import { storyOf } from '../../explore/story.ts';
-import { hitIn, type Target } from '../../explore/target.ts';
+import { trimmed } from '../../explore/trim.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
 import { printText } from '../../scenario/print.ts';
 import { parseText } from '../../scenario/text.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import type { Part } from '../../verify/expander.ts';
-import { checkVerifiable } from '../../verify/needs-time.ts';
 import type { Counterexample } from '../../verify/path.ts';
 import type { Limits, Progress, Search } from '../../verify/search.ts';
 import { Grapher, MOST_DRAWN, type StateGraph } from '../../verify/state-graph.ts';
+import { type ReadyTask, readyTask, type Task } from '../../verify/task.ts';
 import { runTo } from '../../verify/to-scenario.ts';
-import { type Helper, helperFor, searchAll, type Task } from '../../verify/together.ts';
+import { type Helper, helperFor, searchAll } from '../../verify/together.ts';
 import type { ExploreResult } from './explore-worker.ts';
 
 export interface VerifyOrder {
@@ -44,9 +43,10 @@ export type VerifyNews =
 
 /** How often news come, ms. */
 const EVERY = 100;
-const MOST_ATTEMPTS = 500;
 
 const tell = (news: VerifyNews) => postMessage(news);
+const tellFailure = (error: unknown) =>
+  tell({ kind: 'failed', message: error instanceof Error ? error.message : String(error) });
 
 addEventListener('message', ({ data, ports }: MessageEvent<VerifyOrder | OpenOrder>) => {
   const carryOut = async () => {
@@ -54,26 +54,19 @@ addEventListener('message', ({ data, ports }: MessageEvent<VerifyOrder | OpenOrd
     const { task, leftAside } = await read(data);
     return data.kind === 'help' ? help(task, ports[0]) : verify(task, data.seconds, leftAside, ports);
   };
-  carryOut().catch((error: unknown) =>
-    tell({ kind: 'failed', message: error instanceof Error ? error.message : String(error) }),
-  );
+  carryOut().catch(tellFailure);
 });
 
-/** `leftAside`: what the answer does not cover, as a sentence. */
-async function read({
-  text,
-  claim,
-  limits,
-}: VerifyOrder): Promise<{ readonly task: Task; readonly leftAside: string }> {
+async function read({ text, claim, limits }: VerifyOrder): Promise<ReadyTask> {
   const [missing] = await loadFor(text);
   const parsed = parseText(text, loaded);
   const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
   if (missing !== undefined) throw new Error(missing.message);
   if (!parsed.ok) throw new Error(parsed.error[0]?.message);
   if (protocol === undefined) throw new Error(strings.noSuchProtocol);
-  const verifiable = checkVerifiable(parsed.value, protocol, claim);
-  if (!verifiable.ok) throw new Error(verifiable.error);
-  return { task: { scenario: parsed.value, protocol, claim, limits }, leftAside: verifiable.value };
+  const ready = readyTask({ scenario: parsed.value, protocol, claim, limits });
+  if (!ready.ok) throw new Error(ready.error);
+  return ready.value;
 }
 
 /** Looks at parts of levels for the worker at the other end. */
@@ -81,8 +74,12 @@ function help(task: Task, port: MessagePort | undefined): void {
   const look = helperFor(task);
   if (port === undefined) return;
   port.onmessage = ({ data }: MessageEvent<Int32Array | undefined>) => {
-    const part = look(data);
-    port.postMessage(part, [part.offers.buffer]);
+    try {
+      const part = look(data);
+      port.postMessage(part, [part.offers.buffer]);
+    } catch (error) {
+      tellFailure(error);
+    }
   };
 }
 
@@ -135,17 +132,11 @@ function open(state: number): void {
 }
 
 function explain(shown: Scenario, protocol: ProtocolDefinition, claim: string): ExploreResult {
-  const target: Target = { kind: 'claim', id: claim, title: claim };
-  const hit = hitIn(shown, protocol, target);
-  if (hit === undefined) throw new Error('the run that was found does not show the violation');
-  let smallest = { scenario: shown, hit };
-  for (const attempt of shrink(smallest, protocol, target)) {
-    smallest = attempt.smallest;
-    if (attempt.attempts >= MOST_ATTEMPTS) break;
-  }
-  const { at, events, simulation } = smallest.hit;
+  const { scenario, hit } = trimmed(shown, protocol, claim);
+  const { at, events, simulation } = hit;
   // A claim of code may say no more than that it does not hold.
   const own = protocol.monitors.find(({ id, untimed }) => id === claim && untimed !== undefined);
-  const message = own === undefined ? smallest.hit.message : `${own.claim}: ${smallest.hit.message}`;
-  return { text: printText(smallest.scenario, protocol), at, message, events, span: storyOf(simulation.trace, events) };
+  const message = own === undefined ? hit.message : `${own.claim}: ${hit.message}`;
+  const span = storyOf(simulation.trace, scenario.faults, events);
+  return { text: printText(scenario, protocol), at, message, events, span };
 }

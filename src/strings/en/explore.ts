@@ -40,6 +40,8 @@ export const claim = 'Claim';
 export const allSafetyClaims = 'All safety claims';
 export const processes = 'Processes';
 export const operations = 'Operations';
+export const operationsAdded = 'Operations are taken from the scenario. Any further ones are writes of x.';
+export const aSituation = 'A situation';
 export const timeouts = 'Timeouts';
 export const crashes = 'Crashes';
 export const duplicates = 'Duplicates';
@@ -49,13 +51,16 @@ export const statesASecond = 'states a second';
 export const statesStepsDeep = (count: string, depth: number) => `${count} states, ${depth} steps deep`;
 export const aClaimIsViolatedAfter = (count: string) =>
   `A claim is violated. This is the shortest run that shows it (${count} states were checked).`;
-export const completeTheClaimsHold = (count: string) => `Complete: the claims hold in all ${count} states.`;
+export const completeTheClaimsHold = (count: string) =>
+  `Complete: the claims hold in all ${count} states within these limits.`;
+export const nothingCanHappen = 'Nothing can happen within these limits. Allow an operation or a timeout.';
+export const stoppedNoViolationWithin = (depth: number, count: string) =>
+  `Stopped: no violation within ${depth} steps, in ${count} states.`;
 export const notCompleteNoViolationWithin = (depth: number, count: string) =>
-  `Not complete: no violation within ${depth} steps, in ${count} states.`;
+  `Not complete: time or memory ran out. No violation within ${depth} steps, in ${count} states.`;
 export const itCannotBeVerified = (message: string) => `It cannot be verified: ${message}.`;
-export const theSearchStoppedItsThread = 'the search stopped: its worker could not start';
+export const workerDidNotStart = 'the search stopped: its worker could not start';
 export const whatWasAskedForDoes = 'this search does not fit the scenario';
-export const theThreadOfTheSearch = 'the search stopped: its worker could not start';
 export const noSuchProtocol = 'no such protocol';
 export const violationsWereFoundThatNo = (unplaced: number) =>
   `${unplaced} violations were found, but they cannot be shown as a run`;
@@ -77,7 +82,6 @@ export const startsItsNextOperation = (who: string) => `${who} starts its next o
 export const restarts = (who: string) => `${who} restarts`;
 export const down = 'down';
 export const statesByStep = 'States by their distance from the start';
-export const mostStatesAre = (count: string, steps: number) =>
-  `Most states are ${steps} steps from the start: ${count}.`;
+export const thePeakIsAt = (count: string, steps: number) => `The peak is at step ${steps}, with ${count} states.`;
 export const stepsFromTheStart = (steps: number) => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
 export const howToSearch = 'How to search';

@@ -1,9 +1,11 @@
 /** The part of a run's history that is drawn, with its verdict: a short one is checked at once, a long one in a worker. */
+
 import { useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/history.ts';
 import { checkHistory } from '../../check/check-history.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Operation } from '../../sim/trace-event.ts';
+import { tellMissing } from '../ui/missing.ts';
 import { type CheckedPage, LONG, PAGE, pageAround } from './checked-page.ts';
 
 /** Steps of the search in the page: it is done again with every change of the run. */
@@ -51,6 +53,9 @@ export function useCheckedPage(operations: readonly Operation[], at: TrueTime): 
 function startChecker(hear: (page: Partial<CheckedPage>) => void): Worker {
   const worker = new Worker(new URL('./check-worker.ts', import.meta.url), { type: 'module' });
   worker.onmessage = ({ data }: MessageEvent<CheckedPage>) => hear(data);
-  worker.onerror = () => hear({ verdict: { verdict: 'undecided', message: strings.workerDidNotStart } });
+  worker.onerror = () => {
+    hear({ verdict: { verdict: 'undecided', message: strings.workerDidNotStart } });
+    tellMissing();
+  };
   return worker;
 }
