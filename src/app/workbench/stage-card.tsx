@@ -25,7 +25,9 @@ export function StageCard({ arrangement }: StageCardProps) {
   return (
     <Stage
       world={worldAt(simulation, cursor)}
-      upcoming={playing ? upcoming(simulation, cursor, rateOf(session.getState())) : undefined}
+      upcoming={
+        playing ? upcoming(simulation, cursor, rateOf({ ...session.getState(), simulation, cursor })) : undefined
+      }
       trace={simulation.trace}
       protocol={simulation.protocol}
       scenario={simulation.scenario}

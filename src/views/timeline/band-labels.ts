@@ -1,7 +1,6 @@
 /** Which words stand above the bands, and where: each stays in view as long as its span does, and none touches another. */
 
 import * as strings from '#strings/timeline.ts';
-import type { TimeSpan } from '../../model/time-span.ts';
 import type { Tone } from '../../sim/protocol.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
@@ -41,9 +40,8 @@ export function bandLabels(
     const span = spans.lanes[row.lane];
     if (row.client || span === undefined) continue;
     const until = Math.min(view.to, reached);
-    const hasRoom = ({ from, to }: TimeSpan) => (to - from) * scale.rate >= ADVANCE;
-    const roles = spansIn(span.roles, view.from, until).filter(hasRoom);
-    const outages = spansIn(span.outages, view.from, until).filter(hasRoom);
+    const roles = spansIn(span.roles, view.from, until, ADVANCE / scale.rate);
+    const outages = spansIn(span.outages, view.from, until, ADVANCE / scale.rate);
     const share = MOST / rows.rows.length;
     const gap = roles.length > share ? scale.width / share : GAP;
     const taken: [number, number][] = [];

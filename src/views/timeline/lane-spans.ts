@@ -138,7 +138,10 @@ function isBallot(value: unknown): value is { readonly round: number; readonly p
 }
 
 function endRole(draft: Draft, at: TrueTime): void {
-  if (draft.role !== undefined && at > draft.role.from) draft.roles.push({ ...draft.role, to: at });
+  if (draft.role === undefined) return;
+  // Field by field: a long run has 100,000 of them (docs/adr/0022).
+  const { from, role, epoch, event } = draft.role;
+  if (at > from) draft.roles.push({ from, to: at, role, epoch, event });
   draft.role = undefined;
 }
 
@@ -174,13 +177,19 @@ export function spanAt<S extends TimeSpan>(spans: readonly S[], at: TrueTime): S
   return span !== undefined && span.from <= at ? span : undefined;
 }
 
-/** The spans that touch [from, to]. */
-export function spansIn<S extends TimeSpan>(spans: readonly S[], from: TrueTime, to: TrueTime): readonly S[] {
+/** The spans that touch [from, to] and last at least `least` µs; runs of shorter ones are leapt over. */
+export function spansIn<S extends TimeSpan>(
+  spans: readonly S[],
+  from: TrueTime,
+  to: TrueTime,
+  least = 0,
+): readonly S[] {
   const result: S[] = [];
   for (let index = firstAfter(spans, from); index < spans.length; index += 1) {
     const span = spans[index] as S;
     if (span.from > to) break;
-    result.push(span);
+    if (span.to - span.from >= least) result.push(span);
+    else index = Math.max(index, firstAfter(spans, span.from + least) - 1);
   }
   return result;
 }

@@ -26,7 +26,11 @@ describe('clips of the fault track', () => {
 });
 
 describe('of hundreds of clips', () => {
-  const touching = Array.from({ length: 499 }, (_, index) => ({ ...pause, at: index * 1000, until: (index + 1) * 1000 }));
+  const touching = Array.from({ length: 499 }, (_, index) => ({
+    ...pause,
+    at: index * 1000,
+    until: (index + 1) * 1000,
+  }));
   const whole = timeScale({ from: 0, to: RUN }, 1000);
 
   it('those that lie under another are not drawn, and no moment of a fault is left bare', () => {
@@ -38,7 +42,9 @@ describe('of hundreds of clips', () => {
   });
   it('each is drawn where the view is close enough, in another row, or one of few', () => {
     expect(visibleClips(clipsOf(touching, RUN), timeScale({ from: 0, to: 499_000 }, 4000))).toHaveLength(499);
-    expect(visibleClips(clipsOf([...touching, { ...skew, at: 1500 }], RUN), whole).map(({ index }) => index)).toContain(499);
+    expect(visibleClips(clipsOf([...touching, { ...skew, at: 1500 }], RUN), whole).map(({ index }) => index)).toContain(
+      499,
+    );
     expect(visibleClips(clipsOf(touching.slice(0, 20), RUN), whole)).toHaveLength(20);
   });
 });

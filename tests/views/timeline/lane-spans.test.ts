@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { epochOf, laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
+import { epochOf, laneSpansOf, spansIn } from '../../../src/views/timeline/lane-spans.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 
 describe('the span of a lane', () => {
@@ -45,4 +45,19 @@ it('writes the number of a role with the first letter of its name, and a ballot 
   expect(epochOf({ role: 'holder', token: 34 })).toEqual({ value: 34, text: 't34' });
   expect(epochOf({ role: 'proposer', ballot: { round: 2, process: 'P1' } })).toEqual({ value: 2, text: '2.P1' });
   expect(epochOf({ role: 'idle' })).toBeUndefined();
+});
+
+describe('spans of a least length', () => {
+  it('are all found, however many short ones lie between them', () => {
+    let to = 0;
+    const spans = Array.from({ length: 300 }, (_, index) => {
+      const from = to;
+      to += 1 + ((index * index) % 13);
+      return { from, to };
+    });
+    for (const least of [0, 1, 5, 10, 13, 14])
+      expect(spansIn(spans, 100, 1500, least)).toEqual(
+        spans.filter((span) => span.to > 100 && span.from <= 1500 && span.to - span.from >= least),
+      );
+  });
 });
