@@ -31,6 +31,8 @@ export default defineConfig({
   use: {
     baseURL: `http://localhost:${PORT}/`,
     viewport: { width: 1440, height: 900 },
+    // A fourth of the pixels saves an eighth of the time. Journeys that judge pictures ask for all of them.
+    deviceScaleFactor: 0.5,
     trace: 'on-first-retry',
     screenshot: 'only-on-failure',
     // Every journey would fetch all of the lab for offline use; `offline.spec.ts` does it for all.

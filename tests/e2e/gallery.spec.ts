@@ -4,6 +4,8 @@ import { protocols } from './catalog.ts';
 import { eventCount, expect, expectClean, known, test } from './lab.ts';
 import { flawsOfPictures } from './pictures.ts';
 
+test.use({ deviceScaleFactor: 1 });
+
 const SIZES = [
   { width: 1024, height: 768 },
   { width: 390, height: 844 },
