@@ -1,10 +1,10 @@
 /** Everything a person can do without pointing at a place: one list feeds keys, palette and the sheet of keys. */
 import * as strings from '#strings/commands.ts';
+import { pageNotLoaded } from '#strings/shell.ts';
 import { own } from '../../base/own.ts';
 import { pan, fit as whole, zoom } from '../../model/time-span.ts';
-import { encodeLink } from '../../scenario/link.ts';
+import { fitsInLink } from '../../scenario/link.ts';
 import { stepBy, stepCausal, stepEvent, stepMoment } from '../../store/stepping.ts';
-import { compareAddress } from '../pages/compare/compare-address.ts';
 import { actOn, selectedProcess } from '../popover/fault-actions.ts';
 import { present } from '../presenter/presenting.ts';
 import { backToWork } from './address.ts';
@@ -219,19 +219,11 @@ export function whatIf(): void {
   useUi.setState({ pane: 'timeline' });
 }
 
-/** The run on the desk beside what it was before it was changed, the counterpart that the gallery knows, or itself, to be exchanged. */
 function sideBySide(): void {
-  const { reference, past, cursor } = session.getState();
-  const here = currentLink().slice(1);
-  const before = reference?.simulation ?? past[0];
-  if (before !== undefined) {
-    const { scenario, protocol } = before;
-    const old = encodeLink(scenario, protocol, { at: Math.round(cursor) }).slice(1);
-    return location.assign(compareAddress(old, here));
-  }
-  const page = currentPage();
-  const beside = page.kind === 'workbench' ? page.welcome?.beside : undefined;
-  location.assign(compareAddress(here, beside ?? here));
+  import('./compare-in-hand.ts').then(
+    ({ compareInHand }) => compareInHand(),
+    () => session.tell(pageNotLoaded),
+  );
 }
 
 export function newAlgorithm(): void {
@@ -273,7 +265,9 @@ function cut(): void {
 }
 
 async function copyLink(): Promise<void> {
-  if (await copyText(pageAddress(currentLink()))) session.tell(strings.linkCopied);
+  const link = currentLink();
+  // What is too long for a link is offered as a file there.
+  if (fitsInLink(link) && (await copyText(pageAddress(link)))) session.tell(strings.linkCopied);
   else openDialog('share');
 }
 

@@ -12,7 +12,6 @@ import type { LayerProps } from './layer.ts';
 import { onLane, type Place, type RingLayout } from './layout.ts';
 import { type Loss, strengthOf } from './losses.ts';
 import { type FlightView, inSteps, isUnderWay, shareGone } from './scene.ts';
-import type { AcknowledgementView } from './segments.ts';
 import styles from './stage.module.css';
 
 export interface FlightLayerProps extends LayerProps {
@@ -87,7 +86,7 @@ function translation(x: number, y: number): string {
 }
 
 /** The drawing may hold what is not sent yet, or has arrived since. Gives `shown`. */
-function showWhile(mark: Element, shown: boolean): boolean {
+export function showWhile(mark: Element, shown: boolean): boolean {
   if (shown) mark.removeAttribute('visibility');
   else if (!mark.hasAttribute('visibility')) mark.setAttribute('visibility', 'hidden');
   return shown;
@@ -111,47 +110,6 @@ function Words({ caption, x, y, tone }: { caption: Caption; x: number; y: number
         {caption.text}
       </text>
     </>
-  );
-}
-
-/** Small and hollow: no message of the protocol's. */
-export function AcknowledgementLayer({
-  views,
-  at,
-  layer,
-}: {
-  readonly views: readonly AcknowledgementView[];
-  readonly at: TrueTime;
-  readonly layer: LayerProps;
-}) {
-  return views.map((view) => {
-    const [from, to] = endsOf(view, layer.layout);
-    if (from === undefined || to === undefined) return null;
-    return <Acknowledgement key={view.key} view={view} from={from} to={to} at={at} layer={layer} />;
-  });
-}
-
-interface AcknowledgementProps {
-  readonly view: AcknowledgementView;
-  readonly from: Place;
-  readonly to: Place;
-  readonly at: TrueTime;
-  readonly layer: LayerProps;
-}
-
-function Acknowledgement({ view, from, to, at, layer }: AcknowledgementProps) {
-  const placeAt = (moment: TrueTime) => onLane(from, to, inSteps(shareGone(view, moment), layer.reducedMotion));
-  const dot = useMotion<SVGCircleElement>(layer.playhead, (mark, moment) => {
-    const { x, y } = placeAt(moment);
-    mark.setAttribute('cx', String(x));
-    mark.setAttribute('cy', String(y));
-    showWhile(mark, isUnderWay(view, moment));
-  });
-  const { x, y } = placeAt(at);
-  return (
-    <circle ref={dot} cx={x} cy={y} r={3.25} className={styles.acknowledgement} data-acknowledgement={view.key}>
-      <title>{view.name}</title>
-    </circle>
   );
 }
 

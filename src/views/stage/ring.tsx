@@ -12,10 +12,9 @@ import type { Playhead } from '../ui/motion.ts';
 import { anchorOf } from '../ui/on-screen.ts';
 import { captions, withPills } from './captions.ts';
 import { corners } from './corners.ts';
-import { AcknowledgementLayer, FlightLayer, LossLayer, lossBoxes } from './flight-layer.tsx';
+import { FlightLayer, LossLayer, lossBoxes } from './flight-layer.tsx';
 import type { Size } from './geometry.ts';
 import { layoutRing, type RingLayout } from './layout.ts';
-import { commonLabel, linkLabels } from './link-labels.ts';
 import { LinkLabels, LinkLayer } from './link-layer.tsx';
 import { type Loss, recentLosses } from './losses.ts';
 import { placeNotes } from './notes.ts';
@@ -30,7 +29,7 @@ import {
   type SceneProtocol,
   shareGone,
 } from './scene.ts';
-import { acknowledgementView, foldedFlights, foldedLosses, recentlyAstray } from './segments.ts';
+import { foldedFlights, foldedLosses, recentlyAstray } from './segments.ts';
 import styles from './stage.module.css';
 import { useOnStage } from './use-on-stage.ts';
 import { useRoving } from './use-roving.ts';
@@ -38,6 +37,8 @@ import { keyOf, type StageActions, useStagePointer } from './use-stage-pointer.t
 
 const StrokeLayer = lazy(async () => (await import('./stroke-layer.tsx')).StrokeLayer);
 const useCutting = fetchOnce(() => import('./cut-across.ts'));
+const useLabelling = fetchOnce(() => import('./link-labels.ts'));
+const AcknowledgementLayer = lazy(async () => (await import('./acknowledgement-layer.tsx')).AcknowledgementLayer);
 const WallLayer = lazy(async () => (await import('./wall-layer.tsx')).WallLayer);
 
 export interface RingProps extends StageActions {
@@ -73,7 +74,6 @@ export function Ring(props: RingProps) {
     share: inSteps(shareGone(view.flight, at), reducedMotion),
   });
   const flights = flightsOf(props, layout).map((view) => place(view, world.at));
-  const acknowledgements = segments ? acknowledgementsOf(world) : [];
   const stage = useOnStage({ layout, links, flights, playhead, place });
 
   const { stroke, hover, handlers } = useStagePointer(svg, stage, props);
@@ -92,7 +92,8 @@ export function Ring(props: RingProps) {
   const cut = useCutting(stroke !== undefined)?.cutAcross(stroke ?? [], layout);
   const losses = trace === undefined ? [] : lossesOf(trace, world, scenario, segments);
   const transport = segments && scenario.network.transport !== 'datagram';
-  const { notes, labels, taken } = placeWords(protocol, transport, processes, links, losses, layout, size);
+  const labelling = useLabelling(links.some(({ label }) => label !== undefined));
+  const { notes, labels, taken } = placeWords(protocol, transport, processes, links, losses, layout, labelling);
   const layer = { layout, playhead, reducedMotion, active, selected, hovered, onFocus, onPress };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a drawing with buttons in it is a group, not a fieldset
@@ -122,7 +123,7 @@ export function Ring(props: RingProps) {
       <LinkLabels labels={labels} />
       <ProcessNotes notes={notes} />
       <LossLayer losses={losses} at={world.at} layer={layer} />
-      <AcknowledgementLayer views={acknowledgements} at={world.at} layer={layer} />
+      {segments && <AcknowledgementLayer world={world} layer={layer} />}
       <FlightLayer {...layer} views={flights} captions={captions(flights, layout, named, taken)} />
       {stroke !== undefined && cut !== undefined && <StrokeLayer stroke={stroke} groups={cut.groups} size={size} />}
     </svg>
@@ -137,9 +138,10 @@ function placeWords(
   links: ReturnType<typeof linkViews>,
   losses: readonly Loss[],
   layout: RingLayout,
-  size: Size,
+  labelling: ReturnType<typeof useLabelling>,
 ) {
-  const common = commonLabel(links, layout);
+  const { size } = layout;
+  const common = labelling?.commonLabel(links, layout);
   const fixed = [
     ...corners(roles, messages, size, processes.length, transport),
     ...(common === undefined ? [] : [common.box]),
@@ -147,7 +149,12 @@ function placeWords(
   const notes = placeNotes(processes, layout, fixed);
   const words = [...fixed, ...notes.map(({ box }) => box)];
   const cramped = size.width * size.height < CRAMPED;
-  const labels = cramped ? [] : common === undefined ? linkLabels(links, layout, words) : [common];
+  const labels =
+    cramped || labelling === undefined
+      ? []
+      : common === undefined
+        ? labelling.linkLabels(links, layout, words)
+        : [common];
   return { notes, labels, taken: [...words, ...labels.map(({ box }) => box), ...lossBoxes(losses, layout)] };
 }
 
@@ -174,10 +181,6 @@ function Hatch({ id }: { readonly id: string }) {
       </pattern>
     </defs>
   );
-}
-
-function acknowledgementsOf({ acknowledgements, drawnOneIn }: World) {
-  return acknowledgements.filter(({ segment }) => isDrawn(segment, drawnOneIn)).map(acknowledgementView);
 }
 
 function flightsOf({ world, protocol, upcoming = [], segments }: RingProps, layout: RingLayout) {

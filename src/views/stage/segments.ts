@@ -1,8 +1,7 @@
 /** What of reliable links is on the stage: the protocol's messages alone, or all that is on the wire. */
-import * as strings from '#strings/stage.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
-import type { Acknowledgement, Flight, World } from '../../sim/world.ts';
+import type { Flight, World } from '../../sim/world.ts';
 import { FADE, type Loss } from './losses.ts';
 
 /** One message on the stage, and how many more stand at the same place behind it. */
@@ -34,23 +33,6 @@ function queues(standing: readonly Flight[]): readonly Shown[] {
     heads.set(place, known === undefined ? { flight, behind: 0 } : { ...known, behind: known.behind + 1 });
   }
   return [...heads.values()].slice(0, MOST_QUEUES);
-}
-
-export interface AcknowledgementView extends Pick<Acknowledgement, 'from' | 'to' | 'sentAt' | 'arrivesAt'> {
-  readonly key: string;
-  readonly name: string;
-}
-
-export function acknowledgementView(acknowledgement: Acknowledgement): AcknowledgementView {
-  const { kind, from, to, ack, segment, copy, sentAt, arrivesAt } = acknowledgement;
-  return {
-    key: `${segment}#${copy}`,
-    from,
-    to,
-    sentAt,
-    arrivesAt,
-    name: kind === 'ack' ? strings.received(from, ack) : strings.restarted(from),
-  };
 }
 
 /** Of recent losses those that matter where segments are folded away: what its process already has was no loss. */
