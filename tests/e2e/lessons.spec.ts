@@ -51,6 +51,8 @@ test('questions are answered by pressing a process, a link, an event; nothing ha
   await page.goto('./#/lesson/raft/electing-a-leader/3');
   await expect(lesson).toContainText('Press a process');
   await expect(see).toBeDisabled();
+  // The title of the run would give the answer away.
+  await expect(page.getByLabel('Title of the scenario')).toHaveCount(0);
   await page.locator('[data-key="S5"]').click();
   await expect(lesson.locator('output')).toHaveText('S5');
   await expect(page.getByRole('dialog')).toHaveCount(0);

@@ -1,8 +1,8 @@
 /** The tabs beside the stage: what each process knows, what is claimed, what happened, what was asked for. */
 import * as strings from '#strings/inspector.ts';
+import { timeText } from '../../base/words.ts';
 import { load } from '../../protocols/loading.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import { type Simulation, worldAt } from '../../sim/simulation.ts';
+import { worldAt } from '../../sim/simulation.ts';
 import { ClaimsPanel } from '../../views/inspector/claims-panel.tsx';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
@@ -12,6 +12,7 @@ import { FailureBoundary } from '../shell/failure-boundary.tsx';
 import { goToEvent } from '../shell/go-to-event.ts';
 import { session, useCursor, useSession, useSimulation } from '../shell/session.ts';
 import { openDialog, useUi } from '../shell/ui.ts';
+import { useFindings } from '../shell/use-findings.ts';
 import styles from './inspector-card.module.css';
 
 const EventDetail = lazy(async () => (await import('../../views/inspector/event-detail.tsx')).EventDetail);
@@ -79,7 +80,7 @@ function Content({ tab }: { readonly tab: string }) {
   const { trace, protocol, scenario } = simulation;
   const selection = useSession((state) => state.selection);
   const comparing = useSession((state) => state.comparing);
-  const veiled = useUi(({ asking }) => asking !== undefined);
+  const findings = useFindings();
   // Only what is shown follows the playhead.
   const moving = tab === 'state' || tab === 'events';
   const cursor = useCursor(moving);
@@ -88,17 +89,9 @@ function Content({ tab }: { readonly tab: string }) {
   if (tab === 'state') return <StatePanel {...props} world={worldAt(simulation, cursor)} />;
   if (tab === 'scenario') return <ScenarioPanel />;
   if (tab === 'claims') {
-    const { verdicts, matches } = veiled ? knownAt(simulation, session.getState().cursor) : simulation;
     return (
       <>
-        <ClaimsPanel
-          {...props}
-          verdicts={verdicts}
-          matches={matches}
-          flaws={scenario.flaws}
-          whole={simulation.status !== 'running'}
-          onSelectEvent={goToEvent}
-        />
+        <ClaimsPanel {...props} findings={findings} flaws={scenario.flaws} onSelectEvent={goToEvent} />
         <p className={styles.find}>
           <button type="button" className={controls.button} onClick={() => openDialog('explore')}>
             {strings.findAFailure}
@@ -130,25 +123,12 @@ function Content({ tab }: { readonly tab: string }) {
   return null;
 }
 
-/** While a question is open the claims know no more than the playhead: the rest would give the answer away. */
-function knownAt({ verdicts, matches }: Simulation, cursor: TrueTime): Pick<Simulation, 'verdicts' | 'matches'> {
-  return {
-    verdicts: verdicts.map((verdict) =>
-      verdict.at === null || verdict.at <= cursor
-        ? verdict
-        : { ...verdict, holds: verdict.type === 'safety' ? true : null, at: null, events: [], message: '' },
-    ),
-    matches: matches.filter(({ at }) => at <= cursor),
-  };
-}
-
 function Waiting() {
   return <p className={controls.nothing}>{strings.loading}</p>;
 }
 
 function ClaimsSummary() {
-  const verdicts = useSession((state) => state.simulation.verdicts);
-  const growing = useSession((state) => state.simulation.status === 'running');
+  const { verdicts, status, reached } = useFindings();
   const broken = verdicts.filter(({ holds }) => holds === false).length;
   const awaited = verdicts.filter(({ holds }) => holds === null).length;
   const claims = (count: number) => strings.countClaims(count);
@@ -160,7 +140,12 @@ function ClaimsSummary() {
   const sign = broken > 0 ? '✗' : waiting ? '…' : '✓';
   const [count, words] = [said.slice(0, said.indexOf(' ')), said.slice(said.indexOf(' '))];
   const others = awaited > 0 && broken === 0 && !waiting ? strings.awaitedNamed(awaited) : '';
-  const rest = `${others} ${growing ? strings.soFar : strings.inTheWholeRun}`;
+  const extent = {
+    running: strings.soFar,
+    finished: strings.inTheWholeRun,
+    exhausted: strings.upTo(timeText(reached)),
+  };
+  const rest = `${others} ${extent[status]}`;
   return (
     <button
       type="button"

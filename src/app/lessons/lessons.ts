@@ -18,6 +18,7 @@ import type { FoundLesson } from './find-lesson.ts';
 import { NO_PROGRESS, type Progress, progressKey, readProgress, writeProgress } from './lesson-progress.ts';
 import { type OpenLesson, useLesson } from './open-lesson.ts';
 import { sameAnswer } from './picked-answer.ts';
+import { ask } from './use-asking.ts';
 import { whenWhole } from './use-whole-run.ts';
 
 /** Real seconds in which a step plays what it wants seen, where it names no speed. */
@@ -133,6 +134,8 @@ function showStep({ name, lesson, next }: FoundLesson, progress: Progress, wante
   });
   pointTo(shown);
   if (shown.question === undefined || progress.answers[step] !== undefined) play(shown);
+  // At once: the desk is drawn before the card that asks has come.
+  else ask(shown.question);
   return undefined;
 }
 

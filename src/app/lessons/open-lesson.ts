@@ -16,6 +16,6 @@ export interface OpenLesson extends FoundLesson {
 export const useLesson = create<{ readonly open: OpenLesson | undefined }>(() => ({ open: undefined }));
 
 export function leaveLesson(): void {
-  useUi.setState({ pointedTo: [] });
+  useUi.setState({ pointedTo: [], asking: undefined });
   useLesson.setState({ open: undefined });
 }

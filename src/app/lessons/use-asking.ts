@@ -5,10 +5,13 @@ import { useUi } from '../shell/ui.ts';
 
 /** While `waiting`, the future is veiled, and what is pressed is an answer where one is to be pressed. */
 export function useQuestion(question: Question | undefined, waiting: boolean): void {
-  const kind = question === undefined ? undefined : 'pick' in question ? question.pick : 'choice';
-  const asking = waiting ? kind : undefined;
   useEffect(() => {
-    useUi.setState({ asking });
+    ask(waiting ? question : undefined);
     return () => useUi.setState({ asking: undefined });
-  }, [asking]);
+  }, [question, waiting]);
+}
+
+/** undefined: no question waits. */
+export function ask(question: Question | undefined): void {
+  useUi.setState({ asking: question && ('pick' in question ? question.pick : 'choice') });
 }

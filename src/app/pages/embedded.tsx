@@ -29,8 +29,9 @@ function Lesson({ children }: { readonly children: ReactNode }) {
 function Run() {
   const playing = useSession((state) => state.playing);
   const title = useSession(({ simulation: { scenario, protocol } }) => runTitle(scenario, protocol));
+  const lesson = useLesson((state) => state.open?.lesson.title);
   return (
-    <main className={styles.frame} aria-label={strings.lightcone(title)}>
+    <main className={styles.frame} aria-label={strings.lightcone(lesson ?? title)}>
       <div className={styles.stage}>
         <FailureBoundary what={strings.stage}>
           <FigureCard />

@@ -6,6 +6,7 @@ import { own } from '../../base/own.ts';
 import { shownTitle } from '../../model/title.ts';
 import { setTitle } from '../../store/edits.ts';
 import controls from '../../views/ui/controls.module.css';
+import { useLesson } from '../lessons/open-lesson.ts';
 import { commands, showKey, switchTheme } from './commands.ts';
 import styles from './header.module.css';
 import { session, useSession } from './session.ts';
@@ -25,18 +26,24 @@ const THEME_ICONS = { light: Sun, dark: Moon, system: SunMoon } as const;
 export function Header() {
   const protocol = useSession((state) => state.simulation.protocol.title);
   const title = useSession(({ simulation }) => shownTitle(simulation.scenario, simulation.protocol));
+  // The title of a run tells how it ends, which a lesson asks.
+  const lesson = useLesson((state) => state.open?.lesson.title);
   const undo = useSession((state) => state.past.at(-1)?.label);
   const redo = useSession((state) => state.future.at(-1)?.label);
   const theme = useUi((state) => state.theme);
   const Theme = THEME_ICONS[theme];
   return (
     <header className={styles.header}>
-      <h1 className={`${controls.unseen} ${styles.heading}`}>{strings.titleOf(title === '' ? protocol : title)}</h1>
+      <h1 className={`${controls.unseen} ${styles.heading}`}>{strings.titleOf(lesson ?? (title || protocol))}</h1>
       <Brand />
       <nav className={styles.crumbs} aria-label={strings.breadcrumb}>
         <a href="#/gallery">{protocol}</a>
-        <span aria-hidden="true">/</span>
-        <Title key={title} title={title} />
+        {lesson === undefined && (
+          <>
+            <span aria-hidden="true">/</span>
+            <Title key={title} title={title} />
+          </>
+        )}
       </nav>
       <button
         type="button"

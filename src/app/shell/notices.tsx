@@ -4,15 +4,14 @@ import * as strings from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
 import styles from './notices.module.css';
 import { session, useSession } from './session.ts';
+import { useFindings } from './use-findings.ts';
 
 const SHOWN_MS = 6000;
 
 /** A notice belongs to the page on which it came up: what is there when another page opens is not shown again. */
 export function Notices() {
   const notice = useSession((state) => state.notice);
-  const broken = useSession(
-    (state) => state.simulation.verdicts.find(({ holds, type }) => holds === false && type === 'safety')?.claim,
-  );
+  const broken = useFindings().verdicts.find(({ holds, type }) => holds === false && type === 'safety')?.claim;
   const dragging = useSession((state) => state.held !== undefined);
   const [hidden, setHidden] = useState(notice);
   useEffect(() => {

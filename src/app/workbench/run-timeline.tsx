@@ -13,6 +13,7 @@ import { prompt } from '../popover/fault-actions.ts';
 import { playhead, session, useCursor, useSession, useSimulation } from '../shell/session.ts';
 import { shownTheme } from '../shell/theme.ts';
 import { openPopover, useUi } from '../shell/ui.ts';
+import { useFindings } from '../shell/use-findings.ts';
 import { firstRolesOf } from './first-roles.ts';
 
 interface RunTimelineProps {
@@ -23,7 +24,8 @@ interface RunTimelineProps {
 
 export function RunTimeline({ name, change }: RunTimelineProps) {
   const simulation = useSimulation();
-  const { trace, protocol, scenario, reached, verdicts, matches } = simulation;
+  const { trace, protocol, scenario, reached } = simulation;
+  const { verdicts, matches } = useFindings();
   const window = useSession((state) => state.window);
   const cursor = useCursor();
   const selection = useSession((state) => state.selection);
@@ -42,7 +44,7 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
       scenario={scenario}
       reached={reached}
       verdicts={verdicts}
-      matches={veiled ? matches.filter(({ at }) => at <= cursor) : matches}
+      matches={matches}
       window={window}
       cursor={cursor}
       playhead={playhead}

@@ -15,5 +15,6 @@ export const notDecidedYet = 'not decided yet';
 export const happened = (when: string) => `happened${when}`;
 export const held = 'holds in the whole run';
 export const holdsSoFar = 'holds so far';
+export const holdsUpTo = (at: string) => `holds up to ${at}, where the run stops`;
 export const foundInThisRun = 'Found in this run';
 export const interestingMoments = 'Interesting moments (not violations).';

@@ -16,3 +16,4 @@ export const broken = (broken: string) => `${broken} broken`;
 export const awaitedNamed = (awaited: number) => `, ${awaited} awaited`;
 export const countClaims = (count: number) => `${count} ${count === 1 ? 'claim' : 'claims'}`;
 export const hold = (claims: string, one: boolean) => `${claims} ${one ? 'holds' : 'hold'}`;
+export const upTo = (at: string) => `up to ${at}`;

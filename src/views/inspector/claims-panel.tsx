@@ -4,7 +4,8 @@ import { type ReactNode, useState } from 'react';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/claims.ts';
 import { timeText } from '../../base/words.ts';
-import type { Match, Monitor, ProtocolDefinition, Verdict } from '../../sim/protocol.ts';
+import type { Findings } from '../../model/findings.ts';
+import type { Monitor, ProtocolDefinition, Verdict } from '../../sim/protocol.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -15,28 +16,20 @@ import styles from './claims-panel.module.css';
 const ClaimEvents = lazy(async () => (await import('./claim-events.tsx')).ClaimEvents);
 
 export interface ClaimsPanelProps {
-  readonly verdicts: readonly Verdict[];
-  readonly matches: readonly Match[];
+  readonly findings: Findings;
   readonly protocol: ProtocolDefinition;
   readonly trace: Trace;
   /** Ids of the rules that are left out on purpose. */
   readonly flaws: readonly string[];
-  /** The verdicts are of the whole run, not of what is computed so far. */
-  readonly whole: boolean;
   readonly onSeek: (at: TrueTime) => void;
   readonly onSelectEvent: (event: EventId) => void;
 }
 
-export function ClaimsPanel({
-  verdicts,
-  matches,
-  protocol,
-  trace,
-  flaws,
-  whole,
-  onSeek,
-  onSelectEvent,
-}: ClaimsPanelProps) {
+export function ClaimsPanel({ findings, protocol, trace, flaws, onSeek, onSelectEvent }: ClaimsPanelProps) {
+  const { verdicts, matches, status, reached } = findings;
+  const held = { running: strings.holdsSoFar, finished: strings.held, exhausted: strings.holdsUpTo(timeText(reached)) }[
+    status
+  ];
   const broken = protocol.flaws.filter(({ id }) => flaws.includes(id));
   return (
     <div className={styles.panel}>
@@ -50,13 +43,13 @@ export function ClaimsPanel({
         title={strings.safety}
         hint={strings.safetyHint}
         verdicts={verdicts.filter(({ type }) => type === 'safety')}
-        {...{ protocol, trace, whole, onSelectEvent }}
+        {...{ protocol, trace, held, onSelectEvent }}
       />
       <Group
         title={strings.liveness}
         hint={strings.livenessHint}
         verdicts={verdicts.filter(({ type }) => type === 'liveness')}
-        {...{ protocol, trace, whole, onSelectEvent }}
+        {...{ protocol, trace, held, onSelectEvent }}
       />
       {verdicts.length === 0 && <p className={controls.hint}>{strings.noClaims}</p>}
       <Situations matches={matches} protocol={protocol} onSeek={onSeek} onSelectEvent={onSelectEvent} />
@@ -70,11 +63,12 @@ interface GroupProps {
   readonly verdicts: readonly Verdict[];
   readonly protocol: ProtocolDefinition;
   readonly trace: Trace;
-  readonly whole: boolean;
+  /** What is said of a safety claim that nothing has broken. */
+  readonly held: string;
   readonly onSelectEvent: (event: EventId) => void;
 }
 
-function Group({ title, hint, verdicts, protocol, trace, whole, onSelectEvent }: GroupProps) {
+function Group({ title, hint, verdicts, protocol, trace, held, onSelectEvent }: GroupProps) {
   if (verdicts.length === 0) return null;
   return (
     <section>
@@ -88,7 +82,7 @@ function Group({ title, hint, verdicts, protocol, trace, whole, onSelectEvent }:
             monitor={protocol.monitors.find(({ id }) => id === verdict.claim)}
             protocol={protocol}
             trace={trace}
-            whole={whole}
+            held={held}
             onSelectEvent={onSelectEvent}
           />
         ))}
@@ -97,7 +91,7 @@ function Group({ title, hint, verdicts, protocol, trace, whole, onSelectEvent }:
   );
 }
 
-interface ClaimProps extends Pick<GroupProps, 'protocol' | 'trace' | 'whole' | 'onSelectEvent'> {
+interface ClaimProps extends Pick<GroupProps, 'protocol' | 'trace' | 'held' | 'onSelectEvent'> {
   readonly verdict: Verdict;
   readonly monitor: Monitor | undefined;
 }
@@ -106,7 +100,7 @@ type Standing = 'holds' | 'broken' | 'awaited';
 
 const SIGNS: Readonly<Record<Standing, string>> = { holds: '✓', broken: '✗', awaited: '…' };
 
-function Claim({ verdict, monitor, protocol, trace, whole, onSelectEvent }: ClaimProps) {
+function Claim({ verdict, monitor, protocol, trace, held, onSelectEvent }: ClaimProps) {
   const standing = standingOf(verdict);
   const events = verdict.events.filter((id) => id < trace.length);
   return (
@@ -117,7 +111,7 @@ function Claim({ verdict, monitor, protocol, trace, whole, onSelectEvent }: Clai
       <div className={styles.words}>
         <p className={styles.sentence}>{monitor?.claim ?? verdict.claim}</p>
         <p className={styles.message}>
-          {messageOf(verdict, standing, whole)}
+          {messageOf(verdict, standing, held)}
           {monitor !== undefined && <cite className={styles.source}> · {monitor.source}</cite>}
         </p>
         {standing === 'broken' && events.length > 0 && <ClaimEvents {...{ events, trace, protocol, onSelectEvent }} />}
@@ -145,7 +139,7 @@ const Report =
         return ({ message }: ReportProps) => findingText(message);
       }, English);
 
-function messageOf({ message, type, at }: Verdict, standing: Standing, whole: boolean): ReactNode {
+function messageOf({ message, type, at }: Verdict, standing: Standing, held: string): ReactNode {
   const when = at === null ? '' : strings.atTime(timeText(at));
   if (message !== '')
     return (
@@ -156,7 +150,7 @@ function messageOf({ message, type, at }: Verdict, standing: Standing, whole: bo
     );
   if (standing === 'broken') return type === 'safety' ? strings.broken(when) : strings.didNotHappen;
   if (standing === 'awaited') return type === 'liveness' ? strings.stillAwaited : strings.notDecidedYet;
-  return type === 'liveness' ? strings.happened(when) : whole ? strings.held : strings.holdsSoFar;
+  return type === 'liveness' ? strings.happened(when) : held;
 }
 
 /** Situations that are listed at first, and with each press. */
@@ -167,7 +161,7 @@ function Situations({
   protocol,
   onSeek,
   onSelectEvent,
-}: Pick<ClaimsPanelProps, 'matches' | 'protocol' | 'onSeek' | 'onSelectEvent'>) {
+}: Pick<Findings, 'matches'> & Pick<ClaimsPanelProps, 'protocol' | 'onSeek' | 'onSelectEvent'>) {
   const [listed, setListed] = useState(BATCH);
   if (matches.length === 0) return null;
   const titleOf = (id: string) => protocol.situations.find((situation) => situation.id === id)?.title ?? id;

@@ -1,0 +1,12 @@
+/** The one way by which verdicts and matches reach the desk, so that no part of it tells more than another. */
+import { type Findings, findingsAt } from '../../model/findings.ts';
+import { useCursor, useSimulation } from './session.ts';
+import { useUi } from './ui.ts';
+
+/** While a question waits for its answer they end at the playhead. */
+export function useFindings(): Findings {
+  const simulation = useSimulation();
+  const veiled = useUi(({ asking }) => asking !== undefined);
+  const cursor = useCursor(veiled);
+  return veiled ? findingsAt(simulation, cursor) : simulation;
+}
