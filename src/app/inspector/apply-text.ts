@@ -13,7 +13,7 @@ interface Listeners {
   /** None where the text was taken. */
   readonly onProblems: (problems: readonly Problem[]) => void;
   /** It says the scenario in hand in other words, which is no edit. */
-  readonly onSame: (printed: string) => void;
+  readonly onSame: () => void;
 }
 
 type Steps = Generator<undefined, void>;
@@ -64,7 +64,7 @@ function* stepsOf(text: string, { onProblems, onSame }: Listeners): Steps {
   yield;
   const wanted = printText(normal.value, other);
   onProblems([]);
-  if (wanted === before) return onSame(wanted);
+  if (wanted === before) return onSame();
   yield;
   if (other === protocol) yield* session.editInSteps(() => normal.value, strings.editTheText);
   else yield* session.replaceInSteps(normal.value, other, strings.editTheText);

@@ -1,6 +1,6 @@
 /** The scenario itself: its text to edit, its options, and the rules that can be broken. */
 import { Switch } from 'radix-ui';
-import { type MouseEvent, useEffect, useMemo, useState } from 'react';
+import { type MouseEvent, useEffect, useMemo } from 'react';
 import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../base/result.ts';
 import { namesOf } from '../../scenario/cast.ts';
@@ -13,13 +13,15 @@ import { setDuration, setProcesses } from '../../store/setting-edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { session, useSession } from '../shell/session.ts';
-import { applyText } from './apply-text.ts';
+import { useFindings } from '../shell/use-findings.ts';
 import { NetworkEditor } from './network-editor.tsx';
 import { OptionsEditor } from './options-editor.tsx';
 import styles from './scenario-panel.module.css';
 import { TextField } from './text-field.tsx';
+import { applyTyped, discardTyped, forgetTaken, typeText, useTyped } from './typed-text.ts';
 
 const MS = 1000;
+const NO_PROBLEMS: readonly Problem[] = [];
 
 export function ScenarioPanel() {
   return (
@@ -38,34 +40,51 @@ function ScenarioText() {
   const scenario = useSession((state) => state.simulation.scenario);
   const protocol = useSession((state) => state.simulation.protocol);
   const printed = useMemo(() => printText(scenario, protocol), [scenario, protocol]);
-  const [text, setText] = useState(printed);
-  const [problems, setProblems] = useState<readonly Problem[]>([]);
-  const discard = () => {
-    setText(printed);
-    setProblems([]);
-  };
-  // The scenario may be edited elsewhere, or come back by undo.
-  useEffect(discard, [printed]);
-  const apply = async () => {
-    if (text === printed) return;
-    await applyText(text, { onProblems: setProblems, onSame: setText });
-  };
+  const opening = useSession((state) => state.opening);
+  const { typed } = useTyped();
+  const own = typed?.opening === opening ? typed : undefined;
+  const { text, problems } = own ?? { text: printed, problems: NO_PROBLEMS };
+  // To apply it takes back what was edited elsewhere since: leaving the field is not enough for that.
+  const overtaken = own !== undefined && !own.taken && own.base !== printed;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: whenever the run has another text
+  useEffect(forgetTaken, [printed]);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the text is applied when the focus leaves its field and its buttons
-    <section onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || apply()}>
+    <section
+      onBlur={({ currentTarget, relatedTarget }) => overtaken || currentTarget.contains(relatedTarget) || applyTyped()}
+    >
       <h3 className={styles.heading}>{strings.scenario}</h3>
-      <TextField applied={printed} text={text} problems={problems} onChange={setText} onApply={apply} />
+      <TextField
+        applied={printed}
+        text={text}
+        problems={problems}
+        onChange={(next) => typeText(next, printed)}
+        onApply={applyTyped}
+      />
       <Problems problems={problems} />
+      {overtaken && (
+        <p role="status" className={controls.error}>
+          {strings.theRunHasChanged}
+        </p>
+      )}
+      {typed !== own && typed?.taken === false && (
+        <p role="status" className={controls.error}>
+          {strings.aTextWasNotApplied}{' '}
+          <button type="button" className={controls.button} onClick={() => typeText(typed.text, printed)}>
+            {strings.showThatText}
+          </button>
+        </p>
+      )}
       <div className={controls.row}>
-        <button type="button" className={controls.button} disabled={text === printed} onClick={apply}>
+        <button type="button" className={controls.button} disabled={text === printed} onClick={applyTyped}>
           {strings.apply}
         </button>
         <button
           type="button"
           className={controls.button}
-          disabled={text === printed}
+          disabled={typed === undefined}
           onMouseDown={keepFocus}
-          onClick={discard}
+          onClick={discardTyped}
         >
           {strings.discard}
         </button>
@@ -129,8 +148,7 @@ function Processes() {
 function BreakARule() {
   const protocol = useSession((state) => state.simulation.protocol);
   const flaws = useSession((state) => state.simulation.scenario.flaws);
-  const known = useSession((state) => state.simulation.status !== 'running');
-  const verdicts = useSession((state) => state.simulation.verdicts);
+  const { verdicts, status } = useFindings();
   const shows = ({ breaks }: Flaw) => verdicts.some(({ claim, holds }) => holds === false && breaks.includes(claim));
   if (protocol.flaws.length === 0) return null;
   return (
@@ -157,7 +175,7 @@ function BreakARule() {
                 <a href={`#/${protocol.id}/${flaw.exposedBy}`}>{strings.openTheRunThatShows}</a>
               )}
             </p>
-            {flaws.includes(flaw.id) && known && !shows(flaw) && (
+            {flaws.includes(flaw.id) && status !== 'running' && !shows(flaw) && (
               <p role="status" className={controls.error}>
                 {strings.withoutTheRuleNoClaim}
                 {flaw.exposedBy !== '' && strings.theRunAboveShowsWhy}
