@@ -77,6 +77,15 @@ export function decodeLink(
   upgrades: readonly Upgrade[] = UPGRADES,
 ): Result<OpenedLink, LinkFailure> {
   if (!fitsInLink(link)) return failWith(`the link is longer than ${MAX_LINK_BYTES / 1024} KiB`, textOfLink(link));
+  return decodeLongLink(link, catalog, upgrades);
+}
+
+/** The same for a link that need not be one that can be sent: only the limit of a scenario's text holds. */
+export function decodeLongLink(
+  link: string,
+  catalog: Catalog,
+  upgrades: readonly Upgrade[] = UPGRADES,
+): Result<OpenedLink, LinkFailure> {
   const [, version, fragment = '', viewText = ''] = SCENARIO.exec(fragmentOf(link)) ?? [];
   if (version === undefined) return failWith(`this link holds no scenario: it does not begin with #v${VERSION}/`);
   const view = decodeView(viewText);

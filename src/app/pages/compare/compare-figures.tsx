@@ -59,7 +59,7 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
         y={{ title: strings.latencyMs, domain: [0, slowest * 1.05] }}
         lines={lines(figures.map(answers), names).map((line) => ({ ...line, dotted: true }))}
       />
-      <Measures figures={figures} names={names} />
+      <Measures figures={figures} names={names} whole={left.status === 'finished' && right.status === 'finished'} />
       <h3>{strings.throughput}</h3>
       <LineChart
         {...common}
@@ -82,14 +82,16 @@ function answers({ writes }: RunFigures) {
 interface MeasuresProps {
   readonly figures: readonly [left: RunFigures, right: RunFigures];
   readonly names: Names;
+  /** Both runs are known to their end: neither grows, and no limit has stopped one. */
+  readonly whole: boolean;
 }
 
-function Measures({ figures, names }: MeasuresProps) {
+function Measures({ figures, names, whole }: MeasuresProps) {
   return (
     <Table
       className={styles.figures}
       columns={[
-        strings.overTheWholeRun,
+        whole ? strings.overTheWholeRun : strings.asFarAsComputed,
         ...['left', 'right'].map((side, place) => (
           <span key={side}>
             <span className={styles.mark} data-side={side} aria-hidden="true" />

@@ -4,7 +4,7 @@ import { create, useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import type { Problem } from '../../../base/result.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
-import { decodeLink, encodeLink, kindOfLink } from '../../../scenario/link.ts';
+import { decodeLongLink, encodeLink, kindOfLink } from '../../../scenario/link.ts';
 import type { TrueTime } from '../../../sim/scenario.ts';
 import {
   createSideBySide,
@@ -28,7 +28,7 @@ interface Compared {
 }
 
 /** What the runs are called: they stand beside or below each other, as the page has room. */
-export const RUN_NAMES = { left: 'first', right: 'second' } as const;
+export const RUN_NAMES = { left: strings.first, right: strings.second } as const;
 
 export const useCompared = create<Compared>(() => ({ store: undefined, number: 0 }));
 
@@ -48,14 +48,15 @@ export function openCompared(path: string): readonly Problem[] {
 type Side = (Subject & { readonly at: TrueTime }) | { readonly problems: readonly Problem[] };
 
 function sideOf(part: string, index: number): Side {
-  const place = index === 0 ? 'left' : 'right';
+  const place = index === 0 ? strings.firstRun : strings.secondRun;
   const problems = (messages: readonly Problem[]): Side => ({
-    problems: messages.map((problem) => ({ ...problem, message: `${place}: ${problem.message}` })),
+    problems: messages.map((problem) => ({ ...problem, message: `${place} ${problem.message}` })),
   });
   const text = decoded(part);
   if (text === undefined) return problems([{ path: '', message: strings.theAddressIsDamaged }]);
   if (kindOfLink(text).kind === 'scenario') {
-    const opened = decodeLink(`#${text}`, loaded);
+    // The page writes this address itself, from runs of any length.
+    const opened = decodeLongLink(`#${text}`, loaded);
     if (!opened.ok) return problems(opened.error.problems);
     const { scenario, view } = opened.value;
     const protocol = protocolOf(scenario);

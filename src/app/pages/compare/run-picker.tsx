@@ -1,17 +1,19 @@
 /** The head of a run that stands beside another: which one it is, whether its claims hold, and the way into the lab. */
 import { ExternalLink } from 'lucide-react';
-import { useMemo, useRef, useState } from 'react';
+import { type MouseEvent, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/compare.ts';
 import { runTitle } from '../../../model/title.ts';
 import type { ProtocolContents } from '../../../protocols/contents.ts';
 import { loadFor } from '../../../protocols/loading.ts';
 import { bySection } from '../../../protocols/sections.ts';
-import { encodeLink } from '../../../scenario/link.ts';
+import { encodeLink, fitsInLink } from '../../../scenario/link.ts';
 import type { ProtocolDefinition } from '../../../sim/protocol.ts';
 import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { addressOpened } from '../../shell/address.ts';
 import { useContents } from '../../shell/contents.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
+import { session } from '../../shell/session.ts';
 import { putOn, RUN_NAMES, useSides } from './compare.ts';
 import styles from './compare-page.module.css';
 
@@ -23,6 +25,12 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
   const address = useMemo(() => addressOf(link, protocol), [link, protocol]);
   const { choose, missing } = useChoice(store, side);
   const broken = verdicts.filter(({ holds }) => holds === false).length;
+  const openLong = (event: MouseEvent) => {
+    if (fitsInLink(link)) return;
+    event.preventDefault();
+    session.open(scenario, protocol);
+    addressOpened();
+  };
   return (
     <div className={styles.runHead}>
       <span className={styles.mark} data-side={side} aria-hidden="true" />
@@ -38,7 +46,7 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
       <span className={styles.claims} data-broken={broken > 0}>
         {broken > 0 ? strings.broken(broken) : strings.hold(verdicts.filter(({ holds }) => holds === true).length)}
       </span>
-      <a className={`${controls.link} ${styles.open}`} href={link}>
+      <a className={`${controls.link} ${styles.open}`} href={link} onClick={openLong}>
         {strings.openInTheLab}
         <ExternalLink size={13} aria-hidden="true" />
       </a>
