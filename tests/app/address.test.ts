@@ -271,6 +271,60 @@ const MALFORMED: readonly (readonly [name: string, hash: string])[] = [
   ['nothing we know', '#what-is-this'],
 ];
 
+describe('the empty address of a first visit', () => {
+  it('has the first run again when Back leads there from another', async () => {
+    const tab = newTab();
+    const page = await load(tab);
+    const first = page.title();
+    await page.visit(LINK);
+    tab.entries.pop();
+    await page.openAddress(false);
+    expect(page.title()).toBe(first);
+    expect(page.currentPage()).toMatchObject({ welcome: { path: 'start-up' } });
+  });
+
+  it('keeps the playhead when Back leads there from the gallery', async () => {
+    const tab = newTab();
+    const page = await load(tab);
+    page.session.seek(700_000);
+    await page.visit('#/gallery');
+    tab.entries.pop();
+    await page.openAddress(false);
+    expect(page.session.getState().cursor).toBe(700_000);
+  });
+});
+
+describe('the address of two runs', () => {
+  const both = (first: string, second: string) =>
+    `#/compare/${encodeURIComponent(first)}/${encodeURIComponent(second)}`;
+
+  it('holds runs that are too long for a link', async () => {
+    const writes = Array.from({ length: 600 }, (_, key) => `@1000ms_C1_write_key${key}=value${key}`);
+    const page = await load(newTab());
+    await page.visit(both('v1/raft', ['v1/raft', ...writes].join(';')));
+    expect(page.currentPage()).toEqual({ kind: 'compare' });
+  });
+
+  it('names the run that cannot be opened as the page does', async () => {
+    const page = await load(newTab());
+    await page.visit(both('v1/raft', 'raft/none'));
+    expect(page.currentPage()).toMatchObject({
+      failure: { problems: [{ message: expect.stringMatching(/^Second run: /) }] },
+    });
+  });
+});
+
+describe('the runs that are kept', () => {
+  it('are the last 100', async () => {
+    const page = await load(newTab());
+    const { keepRun } = await import('../../src/app/runs/runs-database.ts');
+    for (let edited = 1; edited <= 102; edited += 1)
+      await keepRun({ id: `run${edited}`, title: `${edited}`, text: 'raft', version: 1, at: 0, edited }, 0);
+    const titles = await page.kept();
+    expect([titles.length, titles[0], titles.at(-1)]).toEqual([100, '102', '3']);
+  });
+});
+
 describe('an address', () => {
   it('that cannot be opened says what is wrong, and leads back to the run in hand', async () => {
     const page = await load(newTab());

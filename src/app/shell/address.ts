@@ -19,6 +19,8 @@ const QUIET_MS = 300;
 
 /** Whether a run has been on the desk since the page was loaded. */
 let begun = false;
+/** Which of the session's openings was that of the first run, for which the empty address stands. */
+let firstOpening: number | undefined;
 
 /** Opens what the address names. At the start an empty address brings back the last run that was edited, or the first of the gallery, playing. */
 export async function openAddress(start: boolean): Promise<void> {
@@ -102,7 +104,7 @@ async function restFor(hash: string): Promise<Rest> {
 function openHash(hash: string, start: boolean, earlier: boolean, { openLesson, compare }: Rest): void {
   leaveLesson();
   const kind = kindOfLink(hash);
-  if (kind.kind === 'empty') return openFirst(start);
+  if (kind.kind === 'empty') return openFirst();
   const plain = kind.kind === 'path' ? PLAIN_PAGES.find((page) => page === kind.path) : undefined;
   if (plain !== undefined) return show({ kind: plain });
   if (kind.kind === 'path' && compare !== undefined) return openSideBySide(kind.path, hash, compare);
@@ -127,13 +129,15 @@ function openHash(hash: string, start: boolean, earlier: boolean, { openLesson, 
   show({ ...WORKBENCH, earlier });
 }
 
-function openFirst(start: boolean): void {
+function openFirst(): void {
   begun = true;
-  if (!start) return show({ ...WORKBENCH, protocol: session.getState().simulation.protocol.id });
   const { run, scenario, protocol } = firstRun();
   show({ ...WORKBENCH, welcome: run, protocol: protocol.id });
+  // Back from a page that has opened no other run: the playhead stays.
+  if (firstOpening !== undefined && firstOpening === session.getState().opening) return;
   useUi.setState({ figure: run.view });
   session.open(scenario, protocol, run.opensAt ?? 0, run.shows);
+  firstOpening = session.getState().opening;
   session.play(!matchMedia('(prefers-reduced-motion: reduce)').matches);
 }
 
