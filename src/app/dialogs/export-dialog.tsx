@@ -4,6 +4,7 @@ import { type ReactNode, useRef, useState } from 'react';
 import * as strings from '#strings/export.ts';
 import { toMermaid } from '../../interop/to-mermaid.ts';
 import { toPerfetto } from '../../interop/to-perfetto.ts';
+import { fitsInLink } from '../../scenario/link.ts';
 import { printText } from '../../scenario/print.ts';
 import { toJson } from '../../scenario/to-json.ts';
 import { advance } from '../../sim/simulation.ts';
@@ -48,7 +49,7 @@ export function ExportDialog() {
           <Data attempt={attempt} />
           <Embed />
           {problem !== '' && (
-            <p role="alert" className={controls.error}>
+            <p key={problem} ref={bringIntoView} role="alert" className={controls.error}>
               {problem}
             </p>
           )}
@@ -59,6 +60,11 @@ export function ExportDialog() {
       </Dialog.Portal>
     </Dialog.Root>
   );
+}
+
+/** On a low screen the end of the dialog is out of sight. */
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }
 
 type Attempt = (act: () => void | Promise<void>) => Promise<void>;
@@ -230,6 +236,8 @@ function Data({ attempt }: { readonly attempt: Attempt }) {
 }
 
 function Embed() {
+  // A frame opens a link.
+  if (!fitsInLink(currentLink())) return null;
   const snippet = `<iframe src="${pageAddress(`?embed${currentLink().replace(/"/g, '%22')}`)}" width="960" height="600" style="border:0" title="Lightcone"></iframe>`;
   return (
     <Part title={strings.embedInAnotherPage}>

@@ -60,7 +60,14 @@ export async function filmStage(
   session.play(false);
   recorder.stop();
   await stopped;
-  return new Blob(parts, { type });
+  return filmOf(parts, type);
+}
+
+/** Throws where nothing was recorded: WebKit without an encoder offers the format and then gives no bytes. */
+export function filmOf(parts: readonly Blob[], type: string): Blob {
+  const film = new Blob([...parts], { type });
+  if (film.size === 0) throw new Error(strings.nothingWasRecorded);
+  return film;
 }
 
 async function imageOf(svg: string): Promise<HTMLImageElement> {

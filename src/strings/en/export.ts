@@ -14,6 +14,8 @@ export const transparent = 'Transparent';
 export const svg = 'SVG';
 export const png = 'PNG';
 export const thisBrowserCannotRecord = 'This browser cannot record a video of the stage.';
+export const nothingWasRecorded =
+  'This browser recorded an empty video, so nothing was saved. Save a picture, or try another browser.';
 export const stopRecording = 'Stop recording';
 export const recordingStop = 'Recording… Stop';
 export const scenarioAsText = 'Scenario as text';
