@@ -43,6 +43,15 @@ describe('the search', () => {
     expect(first('side by side')[0]).toBe('side-by-side');
   });
 
+  it.each(['verify', 'model checking', 'every order'])('leads from "%s" to Find a failure', (typed) => {
+    expect(first(typed)[0]).toBe('explore');
+  });
+
+  it('puts the runs and lessons that show a GC pause first', () => {
+    expect(first('GC pause').filter((id) => !/^(?:Run|Lesson) /.test(id))).toEqual([]);
+    expect(first('GC pause')).toContain('Run lease/pause-outlives-lease');
+  });
+
   it('has synonyms for every protocol, and none for what there is not', () => {
     expect(protocols.map(({ id }) => id).filter((id) => !synonymKeys.includes(id))).toEqual([]);
     const names = new Set(all.map(({ id }) => id.slice(id.indexOf(' ') + 1)));

@@ -17,7 +17,7 @@ export const COMMAND_WORDS: Readonly<Record<string, string>> = {
   'zoom-in': 'magnify larger',
   'zoom-out': 'smaller overview',
   fit: 'zoom all overview fit',
-  'pause-process': 'GC pause freeze stall stop the world fault',
+  'pause-process': 'freeze stall stop the world fault GC',
   crash: 'kill node failure fault down',
   restart: 'recover reboot node up',
   cut: 'network partition disconnect unplug split fault',
@@ -32,7 +32,8 @@ export const COMMAND_WORDS: Readonly<Record<string, string>> = {
   'export-shiviz': 'ShiViz GoVector log download save',
   export: 'SVG PNG picture image film video movie JSON data download save print embed iframe',
   'copy-link': 'URL clipboard',
-  explore: 'search bug counterexample violation fuzz chaos test',
+  explore:
+    'search bug counterexample violation fuzz chaos test verify verification model checking model checker every order exhaustive state space TLA+',
   keys: 'shortcuts keyboard help hotkeys',
   theme: 'dark mode light mode night colours appearance',
   import: 'trace file upload open ShiViz GoVector Jepsen log',
