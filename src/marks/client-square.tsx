@@ -1,5 +1,6 @@
 /** A client: square where processes are round, so that it is never taken for one. */
 import styles from './client-square.module.css';
+import { fitName } from './fit-name.ts';
 
 export interface ClientSquareProps {
   readonly name: string;
@@ -11,6 +12,7 @@ export interface ClientSquareProps {
 }
 
 export function ClientSquare({ name, radius, status, busy }: ClientSquareProps) {
+  const { text, size } = fitName(name, 2 * radius - 3, Math.min(12, radius * 0.8));
   return (
     <g className={`${styles[status] ?? ''} ${busy ? styles.busy : ''}`}>
       <rect
@@ -21,8 +23,8 @@ export function ClientSquare({ name, radius, status, busy }: ClientSquareProps) 
         rx={radius * 0.42}
         className={styles.square}
       />
-      <text y={4} className={styles.name} fontSize={Math.min(12, radius * 0.8)}>
-        {name}
+      <text y={4} className={styles.name} fontSize={size}>
+        {text}
       </text>
     </g>
   );

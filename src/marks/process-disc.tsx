@@ -1,5 +1,6 @@
 /** A process: its role is hue, thickness of the ring and a word; what ails it is seen in the ring itself. */
 import { epochClass } from './epoch-colour.ts';
+import { fitName } from './fit-name.ts';
 import styles from './process-disc.module.css';
 import { type Tone, toneClass } from './tone.ts';
 
@@ -27,6 +28,7 @@ const TALL = 26;
 export function ProcessDisc({ name, tone, radius, status, words, epoch, hatch }: ProcessDiscProps) {
   const lines = words === undefined || !holds(words, radius) ? [] : inLines(words, radius);
   const size = fitting(lines, radius);
+  const fitted = fitName(name, 1.8 * radius - 4, Math.max(12, Math.min(18, radius * 0.46)));
   return (
     <g className={`${toneClass(tone)} ${styles[status] ?? ''}`}>
       <circle r={radius} className={styles.disc} strokeWidth={RING[tone]} />
@@ -35,9 +37,9 @@ export function ProcessDisc({ name, tone, radius, status, words, epoch, hatch }:
       <text
         y={lines.length === 0 ? size * 0.42 : lines.length > 1 ? -size * 0.55 : -size * 0.12}
         className={styles.name}
-        fontSize={Math.max(12, Math.min(18, radius * 0.46))}
+        fontSize={fitted.size}
       >
-        {name}
+        {fitted.text}
       </text>
       {lines.length > 0 && (
         <Words

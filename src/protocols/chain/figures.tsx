@@ -1,6 +1,7 @@
 /** The chain: updates go down, acknowledgements come back up, and each server shows what it has. */
 
 import { epochClass } from '../../marks/epoch-colour.ts';
+import { fitName } from '../../marks/fit-name.ts';
 import { stateOf, type World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import type { FigureProps, Figures } from '../../views/figure/parts.ts';
@@ -8,12 +9,10 @@ import { Label, MessageMark, markWidth, Name, Note, Panel, Reading, swatch, Tile
 import { type Configuration, chainOf } from './configuration.ts';
 import { controlPlane, leads } from './control-plane.ts';
 import styles from './figures.module.css';
-import { type Box, CONTROL, type Layout, layoutOf } from './layout.ts';
+import { type Box, CONTROL, type Layout, layoutOf, leastHeight } from './layout.ts';
 import type { Update } from './messages.ts';
 import { decidedChain, type Server, serversOf, wordOf } from './picture.ts';
 
-/** Below this height it scrolls, px. */
-const LEAST = 150;
 /** Height of a server's name and of one of its objects, px. */
 const NAME = 34;
 const OBJECT = 26;
@@ -22,6 +21,10 @@ const ROW = 150;
 /** Beside the versions: the name of their object, px. */
 const LABEL = 30;
 const KEY = 24;
+/** A server that is narrower or lower has no margins to spare, px. */
+const SMALL = { width: 56, height: 46 };
+/** Of the control plane's words, px. */
+const LETTER = 7.5;
 const FONT = { least: 13, most: 36 } as const;
 
 const LEGEND = [swatch('on its way', styles.dirty), swatch('the tail has it', marks.full)];
@@ -30,7 +33,11 @@ export function Chain({ world, protocol, onSelect }: FigureProps) {
   const configuration = decidedChain(world);
   const servers = serversOf(world, configuration);
   return (
-    <Panel label={describe(configuration, servers)} least={LEAST} legend={LEGEND}>
+    <Panel
+      label={describe(configuration, servers)}
+      least={(width) => leastHeight(servers.length, width)}
+      legend={LEGEND}
+    >
       {(size) => {
         const layout = layoutOf(
           servers.map(({ id }) => id),
@@ -76,8 +83,12 @@ function ControlPlane({ world, configuration, width }: ControlPlaneProps) {
   });
   const wide = width >= 520;
   const { epoch } = configuration;
-  const chain = epoch === 0 ? 'no chain yet' : `epoch ${epoch}${wide ? `: ${chainOf(configuration).join(' → ')}` : ''}`;
   const first = wide ? 126 : 10;
+  const left = first + members.length * 42 + 14;
+  const order = `: ${chainOf(configuration).join(' → ')}`;
+  // The servers below stand in that order too.
+  const fits = wide && `epoch ${epoch}${order}`.length * LETTER < width - left;
+  const chain = epoch === 0 ? 'no chain yet' : `epoch ${epoch}${fits ? order : ''}`;
   return (
     <g className={epochClass(epoch)}>
       <rect x={0} y={0} width={width} height={CONTROL - 6} className={marks.track} />
@@ -101,7 +112,7 @@ function ControlPlane({ world, configuration, width }: ControlPlaneProps) {
           isRound
         />
       ))}
-      <Label x={first + members.length * 42 + 14} y={21} ink="epoch">
+      <Label x={left} y={21} ink="epoch">
         {chain}
       </Label>
     </g>
@@ -138,20 +149,41 @@ function ServerBox({ server: { id, status, inChain, place, objects }, box, isRow
   if (box === undefined) return null;
   const { x, y, width, height } = box;
   // In a column the name stands beside the objects.
-  const inner = isRow ? { x: 10, y: NAME, width: width - 20 } : { x: 84, y: 6, width: width - 94 };
+  const isNarrow = width < SMALL.width;
+  const side = isNarrow ? 2 : 10;
+  const isLow = !isRow && height < SMALL.height;
+  const [beside, top] = isLow ? [130, 1] : [84, 6];
+  const inner = isRow
+    ? { x: side, y: NAME, width: width - 2 * side }
+    : { x: beside, y: top, width: width - beside - 10 };
+  const name = fitName(id, isRow ? inner.width - 2 : isLow ? 42 : 72, 16);
+  const line = height / 2 + 5;
   const room = Math.max(1, Math.floor((height - inner.y) / OBJECT));
   // Few objects are drawn large: what a server has is seen from far away.
-  const row = Math.min((height - inner.y - 6) / Math.min(room, Math.max(1, objects.size)), ROW);
+  const row = Math.min((height - inner.y - (isLow ? -1 : 6)) / Math.min(room, Math.max(1, objects.size)), ROW);
   const label = width > 70 ? LABEL : 0;
   const look = status === 'crashed' ? marks.crashed : inChain ? styles.server : marks.open;
   return (
     <g style={{ transform: `translate(${x}px, ${y}px)` }} className={styles.moves} onPointerDown={onSelect}>
       <rect width={width} height={height} rx={10} className={look} />
-      <Name x={10} y={isRow ? 24 : Math.min(24, height - 19)}>
-        {id}
+      <Name
+        x={isNarrow ? width / 2 : side}
+        y={isLow ? line : 24}
+        anchor={isNarrow ? 'middle' : 'start'}
+        size={name.size}
+      >
+        {name.text}
       </Name>
-      <Note x={isRow ? width - 10 : 10} y={isRow ? 23 : Math.min(42, height - 4)} anchor={isRow ? 'end' : 'start'}>
-        {place.length * 7 < (isRow ? width - 46 : 72) ? place : inChain || width < 80 ? '' : 'out'}
+      <Note
+        x={isRow ? width - 10 : isLow ? 56 : 10}
+        y={isRow ? 23 : isLow ? line : 42}
+        anchor={isRow ? 'end' : 'start'}
+      >
+        {place.length * 7 < (isRow ? width - 26 - name.text.length * 10 : 72)
+          ? place
+          : inChain || width < 80
+            ? ''
+            : 'out'}
       </Note>
       {[...objects]
         .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -39,6 +39,13 @@ const LANE = 15;
 const EDGE = 10;
 /** From this width on the chain is a row. */
 const WIDE = 520;
+/** The height of a row, and what a server with its gap needs in a column, px. */
+const LEAST = { row: 150, pitch: 38 };
+
+/** Below this height the figure scrolls, px. */
+export function leastHeight(servers: number, width: number): number {
+  return Math.max(LEAST.row, width >= WIDE ? 0 : CONTROL + EDGE + servers * LEAST.pitch);
+}
 
 export function layoutOf(servers: readonly ProcessId[], { width, height }: Pick<Box, 'width' | 'height'>): Layout {
   const isRow = width >= WIDE;

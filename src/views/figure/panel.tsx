@@ -9,8 +9,8 @@ import styles from './panel.module.css';
 export interface PanelProps {
   /** The picture as a sentence. */
   readonly label: string;
-  /** Below this height it scrolls, px. */
-  readonly least: number;
+  /** Below this height it scrolls, px; it may depend on the width. */
+  readonly least: number | ((width: number) => number);
   /** In a larger place everything is drawn larger, words as well: the figure fills it and is read from far. */
   readonly usual?: Size;
   /** Stands under the drawing. */
@@ -26,7 +26,11 @@ export function Panel({ label, least, usual, legend, children }: PanelProps) {
   const size = useSize(place);
   return (
     <>
-      <div ref={place} className={styles.place} style={{ minHeight: least }}>
+      <div
+        ref={place}
+        className={styles.place}
+        style={{ minHeight: typeof least === 'number' ? least : least(size?.width ?? Number.POSITIVE_INFINITY) }}
+      >
         {size !== undefined && size.width > 0 && <Drawing {...{ size, usual, label, children }} />}
       </div>
       {legend && <Legend label={strings.legend} entries={legend} className={styles.legend} />}

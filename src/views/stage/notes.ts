@@ -103,7 +103,7 @@ interface Size {
 function sizeOf({ view, titled, votes }: Note): Size {
   const widths = view.notes.map(({ text }) => badgeWidth(text));
   return {
-    width: Math.max(titled ? view.role.length * 7 : 0, votes === undefined ? 0 : slotsWidth(votes.needed), ...widths),
+    width: Math.max(titled ? view.role.length * 7 : 0, votes === undefined ? 0 : slotsWidth(votes), ...widths),
     height: (votes === undefined ? 0 : VOTES) + (titled ? ROLE : 0) + PILL * widths.length,
   };
 }
