@@ -1,7 +1,7 @@
 /** The lab in a hand: a phone's width, fingers, no mouse. */
 import type { CDPSession, Locator, Page } from '@playwright/test';
 import { objections } from './axe.ts';
-import { CLUSTER, expect, linkOf, onStage, searchGallery, test } from './lab.ts';
+import { CLUSTER, expect, linkOf, onStage, searchGallery, test, tool } from './lab.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -121,6 +121,7 @@ const PLACES: readonly (readonly [name: string, go: (page: Page) => Promise<void
   ['the presentation', present],
   ['a lesson', lesson],
   ['the gallery', gallery],
+  ['the runs that are kept', yours],
 ];
 
 /** An action, by its name in the palette. */
@@ -151,6 +152,12 @@ async function gallery(page: Page): Promise<void> {
   await searchGallery(page);
 }
 
+async function yours(page: Page): Promise<void> {
+  await page.goto('./#/yours');
+  const heading = await page.getByRole('heading', { name: 'Your runs' }).boundingBox();
+  expect(heading?.height, 'in one line').toBeLessThan(30);
+}
+
 test('everything fits a phone, and a finger hits what it means', async ({ page }) => {
   await page.goto(linkOf(RUN, 2000));
   for (const [name, go] of PLACES)
@@ -162,10 +169,26 @@ test('everything fits a phone, and a finger hits what it means', async ({ page }
       if ((await dialog.count()) > 0) await expectInside(dialog);
       expect(await objections(page, { rule: 'target-size' })).toEqual([]);
       expect(await smallButtons(page)).toEqual([]);
+      expect(await smallFields(page)).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(dialog.or(page.getByRole('main', { name: 'Presentation' }))).toHaveCount(0);
     });
+  await page.goto(linkOf(RUN, 2000));
+  await tool(page, 'New algorithm');
+  await expect(page.locator('[contenteditable="true"]')).toBeAttached();
+  expect(await smallFields(page)).toEqual([]);
 });
+
+/** Fields whose words are below 16 px: an iPhone enlarges the page around them. */
+function smallFields(page: Page): Promise<string[]> {
+  return page
+    .locator('input, select, textarea, [contenteditable="true"]')
+    .evaluateAll((fields) =>
+      fields
+        .filter((field) => Number.parseFloat(getComputedStyle(field).fontSize) < 16)
+        .map((field) => field.getAttribute('aria-label') ?? field.tagName),
+    );
+}
 
 /** Buttons that can be pressed and are narrower or lower than 24 px; what lies on the axis of time has its own neighbourhood. */
 function smallButtons(page: Page): Promise<string[]> {

@@ -12,8 +12,6 @@ const floating = {
 export const theme = EditorView.theme({
   '&': { height: '100%', background: 'var(--surface)', color: 'var(--ink)', fontSize: '13px' },
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
-  // Fields under 16 px make an iPhone zoom.
-  '@media (pointer: coarse)': { '&': { fontSize: '16px' } },
   '.cm-scroller': { fontFamily: 'var(--font-values)', lineHeight: '1.55', fontVariantLigatures: 'none' },
   '.cm-content': { caretColor: 'var(--accent)' },
   '&.cm-focused > .cm-scroller > .cm-cursorLayer .cm-cursor': { borderLeft: '2px solid var(--accent)' },

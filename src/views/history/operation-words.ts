@@ -15,9 +15,10 @@ export function wordsFor(operations: readonly Operation[]): OperationWords {
 /** Characters that name the key and the kind of an operation. */
 const HEAD = 9;
 
-/** Without its middle: values that were appended to differ at their ends. */
+/** Without its middle: the value stands last, and those that were appended to differ at their ends. */
 export function shortened(words: string, length: number): string {
-  const head = Math.min(HEAD, length - 1);
+  const value = words.length - 1 - words.lastIndexOf(' ');
+  const head = Math.min(HEAD, length - 1 - Math.min(value, Math.floor(length / 2)));
   return `${words.slice(0, head)}…${words.slice(words.length - (length - 1 - head))}`;
 }
 
