@@ -12,6 +12,18 @@ test('a crash has happened when its button is let go, and one undo brings the le
   await expect(onStage(page, first)).toHaveAccessibleName(/down/);
   await page.getByRole('button', { name: 'Undo', exact: true }).first().click();
   await expect(page.locator('[data-fault]')).toHaveCount(0);
+  // A notice goes by itself, and stays behind on its page.
+  const notice = page.getByRole('complementary', { name: 'Last change' });
+  await page.clock.install();
+  await page.keyboard.press('Control+y');
+  await expect(notice).toContainText('Done again');
+  await page.clock.fastForward(7000);
+  expect(await notice.count()).toBe(0);
+  await page.keyboard.press('Control+z');
+  await expect(notice).toBeVisible();
+  await page.evaluate(() => location.assign('#/yours'));
+  await expect(page.getByRole('heading', { name: 'Your runs' })).toBeVisible();
+  expect(await notice.count()).toBe(0);
 });
 
 test('a search for a failure finds one at its first press, and opens it under its own words', async ({ page }) => {
