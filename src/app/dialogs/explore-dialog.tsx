@@ -35,12 +35,15 @@ type Way = (typeof WAYS)[number]['id'];
 
 /** The run that the last search by chance was about. */
 let searched: Scenario | undefined;
+/** The dialog opens as it was left. */
+let lastWay: Way = 'chance';
 
 export function ExploreDialog() {
-  const [way, setWay] = useState<Way>('chance');
+  const [way, setWay] = useState(lastWay);
   const choose = (next: Way) => {
     cancelExplore();
     cancelVerify();
+    lastWay = next;
     setWay(next);
   };
   return (

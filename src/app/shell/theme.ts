@@ -18,13 +18,9 @@ export function applyTheme(choice: ThemeChoice): void {
   document.documentElement.dataset.theme = shownTheme(choice);
 }
 
-/** Kept: it is asked at every change of the page, and follows the system by itself. */
-let prefersDark: MediaQueryList | undefined;
-
 export function shownTheme(choice: ThemeChoice): ShownTheme {
   if (choice !== 'system') return choice;
-  prefersDark ??= matchMedia('(prefers-color-scheme: dark)');
-  return prefersDark.matches ? 'dark' : 'light';
+  return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
 }
 
 export function nextTheme(choice: ThemeChoice): ThemeChoice {

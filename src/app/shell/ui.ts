@@ -103,6 +103,11 @@ export function closePopover(): void {
   useUi.setState({ popover: undefined });
 }
 
+/** The theme whose colours the page has now. The system's may be a frame ahead: a canvas would keep the old colours for it. */
+export function usePageTheme(): string {
+  return useUi(() => globalThis.document?.documentElement.dataset.theme ?? '');
+}
+
 /** What is painted in colours of its own asks again when the system changes its theme; the page itself follows by `public/theme.js`. */
 export function followSystemTheme(): () => void {
   const dark = matchMedia('(prefers-color-scheme: dark)');

@@ -11,8 +11,7 @@ import type { Change } from '../../views/timeline/change.ts';
 import { Timeline } from '../../views/timeline/timeline.tsx';
 import { prompt } from '../popover/fault-actions.ts';
 import { playhead, session, useCursor, useSession, useSimulation } from '../shell/session.ts';
-import { shownTheme } from '../shell/theme.ts';
-import { openPopover, useUi } from '../shell/ui.ts';
+import { openPopover, usePageTheme, useUi } from '../shell/ui.ts';
 import { useFindings } from '../shell/use-findings.ts';
 import { firstRolesOf } from './first-roles.ts';
 
@@ -32,7 +31,7 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
   const hover = useSession((state) => state.hover);
   const segments = useUi((state) => state.segments);
   const clocks = useUi((state) => state.clocks);
-  const theme = useUi((state) => shownTheme(state.theme));
+  const theme = usePageTheme();
   const veiled = useUi(({ asking }) => asking !== undefined && asking !== 'event');
   return (
     <Timeline

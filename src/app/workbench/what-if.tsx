@@ -10,8 +10,7 @@ import type { Change } from '../../views/timeline/change.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Tabs } from '../../views/ui/tabs.tsx';
 import { session, useCursor, useSession, useSimulation } from '../shell/session.ts';
-import { shownTheme } from '../shell/theme.ts';
-import { useUi } from '../shell/ui.ts';
+import { usePageTheme, useUi } from '../shell/ui.ts';
 import { divergenceSentence, firstWords, flagWords } from './divergence-words.ts';
 import { RunTimeline } from './run-timeline.tsx';
 import { StillTimeline } from './still-timeline.tsx';
@@ -128,7 +127,7 @@ function OldRun({ simulation, change }: OldRunProps) {
   const window = useSession((state) => state.window);
   const cursor = useCursor();
   const segments = useUi((state) => state.segments);
-  const theme = useUi((state) => shownTheme(state.theme));
+  const theme = usePageTheme();
   const [hover, setHover] = useState<EventId>();
   const [selection, select] = useState<Selection>();
   const playhead = useMemo(() => playheadOf(session, () => duration), [duration]);

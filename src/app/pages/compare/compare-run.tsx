@@ -9,8 +9,7 @@ import { playheadOf } from '../../../store/playhead.ts';
 import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import { Stage } from '../../../views/stage/stage.tsx';
 import controls from '../../../views/ui/controls.module.css';
-import { shownTheme } from '../../shell/theme.ts';
-import { useUi } from '../../shell/ui.ts';
+import { usePageTheme } from '../../shell/ui.ts';
 import { usePrefersReducedMotion } from '../../shell/use-reduced-motion.ts';
 import { StillTimeline } from '../../workbench/still-timeline.tsx';
 import { RUN_NAMES, useSides, useStill } from './compare.ts';
@@ -25,7 +24,7 @@ interface ComparedRunProps {
 export function ComparedRun({ store, side }: ComparedRunProps) {
   const { simulation, cursor } = useStill(store, side);
   const window = useSides(store, (state) => state.window);
-  const theme = useUi((state) => shownTheme(state.theme));
+  const theme = usePageTheme();
   const reducedMotion = usePrefersReducedMotion();
   const [selection, select] = useState<Selection>();
   const [hover, setHover] = useState<EventId>();

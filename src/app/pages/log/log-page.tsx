@@ -11,8 +11,7 @@ import { backToWork } from '../../shell/address.ts';
 import { FailureBoundary } from '../../shell/failure-boundary.tsx';
 import header from '../../shell/header.module.css';
 import { Brand } from '../../shell/header.tsx';
-import { shownTheme } from '../../shell/theme.ts';
-import { openDialog, useUi } from '../../shell/ui.ts';
+import { openDialog, usePageTheme } from '../../shell/ui.ts';
 import { logFacts } from './log-facts.ts';
 import { logStore, useLog } from './log-in-hand.ts';
 import { listenForLogKeys } from './log-keys.ts';
@@ -127,7 +126,7 @@ function Facts() {
 
 function LogTimeline() {
   const view = useLog(({ open }) => open?.view);
-  const theme = useUi((state) => shownTheme(state.theme));
+  const theme = usePageTheme();
   const duration = view?.duration ?? 0;
   const scenario = useMemo(() => ({ duration, faults: NOTHING, processes: NOTHING }), [duration]);
   if (view === undefined) return null;
