@@ -38,7 +38,7 @@ describe('simulate', () => {
   });
 
   it.each([
-    [[file, '--until', '-5'], "Option '--until' argument is ambiguous"],
+    [[file, '--until', '-5'], '--until takes a number from 0 to 600000, not "-5"'],
     [[file, '--out', ''], '--out names no file'],
     [['#v1/raft;@1s_C9_write_x'], 'line 2: workload[0].client: "C9" is no client of this run (C1)'],
     [['#/constructor/toString'], '#/constructor/toString is no run of the gallery'],
