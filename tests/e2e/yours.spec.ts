@@ -114,6 +114,7 @@ test('opening something else never replaces what was edited', async ({ page, con
   await crash(other, 'S3');
   await other.goto('./#v1/raft;@1s_explode_S1');
   await other.getByRole('button', { name: 'Back to my run' }).click();
+  await expect(other.locator('[data-fault]')).toHaveCount(2);
   await crash(other, 'S4');
   // The first tab still has its run open: the other one has made its own of it.
   await expect.poll(async () => (await keptTexts(page)).length).toBe(2);
