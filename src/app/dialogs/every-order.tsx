@@ -70,9 +70,9 @@ export function EveryOrder({ onOpen }: { readonly onOpen: () => void }) {
   );
 }
 
-/** All states where they are few, otherwise how many there are at each distance from the start. */
+/** All states where they are few. Otherwise how many there are at each distance, unless a violation has a story to tell. */
 function States({ onOpen }: { readonly onOpen: () => void }) {
-  const { graph, levels } = useVerify();
+  const { graph, levels, result } = useVerify();
   const { scenario, protocol } = useSession((state) => state.simulation);
   const open = (state: number) =>
     openState(state, (text, at) => {
@@ -86,7 +86,7 @@ function States({ onOpen }: { readonly onOpen: () => void }) {
       addressOpened();
     });
   if (graph !== undefined) return <StateMap graph={graph} protocol={protocol} onOpen={open} />;
-  return levels.length > 1 ? <LevelBars levels={levels} /> : null;
+  return levels.length > 1 && result === undefined ? <LevelBars levels={levels} /> : null;
 }
 
 interface FormProps {
