@@ -40,7 +40,17 @@ export interface Mistake {
 
 export const noHistory: History = { writes: PersistentMap.empty(), held: PersistentMap.empty() };
 
-export function judge(history: History, event: TraceEvent): readonly [History, readonly Mistake[]] {
+type Judged = readonly [History, readonly Mistake[]];
+
+let last: readonly [History, TraceEvent, Judged] | undefined;
+
+/** Four claims and situations ask the same in turn, and share one history that way. */
+export function judge(history: History, event: TraceEvent): Judged {
+  if (last?.[0] !== history || last[1] !== event) last = [history, event, judgeAnew(history, event)];
+  return last[2];
+}
+
+function judgeAnew(history: History, event: TraceEvent): Judged {
   const step = stepOf(event);
   if (step === undefined) return [history, []];
   if (step.name === 'basis') return [withWrite(history, step.detail, step.id), []];
@@ -92,17 +102,12 @@ function lostOf(history: History, scheme: SchemeId, had: readonly string[], has:
 }
 
 /** What is there beside a write whose writer had read it. */
-function falseOf(history: History, scheme: SchemeId, has: readonly string[]): readonly Found[] {
+export function falseOf(history: History, scheme: SchemeId, has: readonly string[]): readonly Found[] {
   const known = knownTo(history, scheme, has, has);
   return has.flatMap((id) => {
     const by = known.get(id);
     return by === undefined ? [] : [{ kind: 'false-sibling' as const, id, by }];
   });
-}
-
-/** Whether `earlier` lies in the causal history of `later`. */
-export function knows(history: History, scheme: SchemeId, later: string, earlier: string): boolean {
-  return knownTo(history, scheme, [later], [earlier]).has(earlier);
 }
 
 /** By write, back to the oldest of `earlier`: the first of `later` that knows it. */

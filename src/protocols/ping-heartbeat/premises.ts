@@ -22,7 +22,7 @@ const NONE_SENT: Sent = { times: PersistentVector.empty(), ended: 0 };
 export interface Premises {
   /** Where links are cut or slow, thousands are under way. */
   readonly sent: PersistentMap<Sent>;
-  /** By link: what took how long and ended when, the slow and the lost; cleared of what is too old to matter. */
+  /** By link: what took how long and ended when. One that a later one outlasts says nothing more, so they are few. */
   readonly trouble: PersistentMap<readonly { readonly at: TrueTime; readonly took: Micros }[]>;
   /** When a process last started, stopped or stood still. */
   readonly interrupted: Readonly<Record<ProcessId, TrueTime>>;
@@ -58,8 +58,6 @@ export const PREMISE_KINDS = [
 
 /** Longest that the past is looked back at, µs. */
 const MEMORY = 600_000_000;
-/** Ends of flights kept a link: more than fall into one timeout. */
-const MOST_KEPT = 64;
 
 export function premisesAfter(premises: Premises, event: TraceEvent): Premises {
   switch (event.kind) {
@@ -76,11 +74,11 @@ export function premisesAfter(premises: Premises, event: TraceEvent): Premises {
       // Another copy of one that has ended.
       if (sentAt === undefined) return premises;
       const took = event.kind === 'lost' ? MEMORY : event.at - sentAt;
-      const kept = [...(premises.trouble.get(link) ?? []), { at: event.at, took }].slice(-MOST_KEPT);
+      const slower = (premises.trouble.get(link) ?? []).filter((earlier) => earlier.took > took);
       return {
         ...premises,
         sent: premises.sent.set(link, withoutOne(before, number)),
-        trouble: premises.trouble.set(link, kept),
+        trouble: premises.trouble.set(link, [...slower, { at: event.at, took }]),
       };
     }
     case 'crash':
