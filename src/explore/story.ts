@@ -3,21 +3,15 @@ import type { Fault } from '../sim/scenario.ts';
 import type { Trace } from '../sim/trace.ts';
 import type { EventId, EventKind } from '../sim/trace-event.ts';
 
-/** Direct causes in a story at most: what is left out is the oldest. */
+/** Direct causes in a story at most, and faults: what is left out is the oldest. */
 const LONGEST = 24;
 
 /** What befalls a process. */
 const BLOWS: ReadonlySet<EventKind> = new Set(['crash', 'restart', 'pause', 'resume']);
-/** Faults that no event of a process tells of. */
-const OF_THE_WORLD: ReadonlySet<Fault['kind']> = new Set([
-  'cut',
-  'partition',
-  'isolate',
-  'degrade',
-  'skew',
-  'drift',
-  'corrupt',
-]);
+/** Faults that an event of their process tells of. */
+const TOLD_OTHERWISE: ReadonlySet<Fault['kind']> = new Set(['crash', 'restart', 'pause', 'trigger']);
+/** More delays than this only put messages in an order, which the story shows by itself. */
+const FEW_DELAYS = 2;
 
 /**
  * The chains of direct causes that lead to the given events: the message that made a process act, what made its sender
@@ -31,12 +25,16 @@ export function storyOf(trace: Trace, faults: readonly Fault[], events: readonly
       causes.add(now);
   const chain = [...causes].sort((a, b) => a - b).slice(-LONGEST);
   const before = trace.landmarks(0, chain.at(-1) ?? 0);
+  const tellsDelays = faults.filter(({ kind }) => kind === 'delay').length <= FEW_DELAYS;
   const isFault = (id: EventId) => {
-    const fault = trace.kind(id) === 'fault' ? faults[trace.subject(id)] : undefined;
-    return BLOWS.has(trace.kind(id)) || (fault !== undefined && OF_THE_WORLD.has(fault.kind));
+    const kind = trace.kind(id) === 'fault' ? faults[trace.subject(id)]?.kind : undefined;
+    if (kind === undefined) return BLOWS.has(trace.kind(id));
+    return kind === 'delay' ? tellsDelays : !TOLD_OTHERWISE.has(kind);
   };
   // Of all steps only roles are landmarks. What a process is from the start is no news.
   const roles = before.filter((id) => trace.kind(id) === 'step' && trace.cause(id) >= 0);
   const roleAt = (event: EventId) => roles.findLast((id) => id < event && trace.lane(id) === trace.lane(event)) ?? [];
-  return [...new Set([...chain, ...before.filter(isFault), ...chain.flatMap(roleAt)])].sort((a, b) => a - b);
+  return [...new Set([...chain, ...before.filter(isFault).slice(-LONGEST), ...chain.flatMap(roleAt)])].sort(
+    (a, b) => a - b,
+  );
 }

@@ -133,4 +133,15 @@ describe('a typed text with a wrong line', () => {
     await deskWith(runText('raft duration=200ms'));
     expect(await panel()).toMatch(/duration=200ms<\/textarea>.*Show that text/s);
   });
+
+  it('outlasts typing in another run, and is not applied to that by itself', async () => {
+    await typed();
+    await deskWith(runText('raft duration=200ms'));
+    const { showAside, typeText } = await import('../../src/app/inspector/typed-text.ts');
+    typeText('raft duration=201ms', 'raft duration=200ms');
+    showAside();
+    expect(await panel()).toMatch(/@20ms explode<\/textarea>.*The run has changed.*Show that text/s);
+    showAside();
+    expect(await panel()).toContain('duration=201ms</textarea>');
+  });
 });

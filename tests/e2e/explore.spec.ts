@@ -19,6 +19,9 @@ test('a lost write is found, made small, and opened at the event that shows it',
   await dialog.getByRole('button', { name: 'Open it' }).click();
   await expect(dialog).toHaveCount(0);
   await expect(page.getByTestId('claims-summary')).toContainText('✗');
+  // Its story is still there.
+  await page.keyboard.press('Control+Shift+F');
+  await expect(dialog.getByRole('region', { name: 'What was found' })).toBeVisible();
 });
 
 test('a search can be cancelled', async ({ page }) => {

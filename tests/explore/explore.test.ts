@@ -7,6 +7,7 @@ import { storyOf } from '../../src/explore/story.ts';
 import { hitIn, targetsOf } from '../../src/explore/target.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
 import { printText } from '../../src/scenario/print.ts';
+import { runToEnd } from '../../src/sim/simulation.ts';
 import { scenarioOf, whole } from '../laws/run.ts';
 
 const BROKEN = `raft seed=42 duration=4s
@@ -124,11 +125,20 @@ describe('a story', () => {
     const story = storyOf(trace, scenario.faults, hit.events);
     expect(story.at(-1)).toBe(Math.max(...hit.events));
     expect(story.length).toBeGreaterThan(3);
-    const isLandmark = new Set(trace.landmarks());
-    for (const event of story.filter((id) => !isLandmark.has(id))) {
+    const isBeside = (id: number) =>
+      trace.kind(id) === 'fault' || (trace.kind(id) === 'step' && trace.word(id) === 'role');
+    for (const event of story.filter((id) => !isBeside(id))) {
       const leads = story.some((later) => trace.cause(later) === event) || hit.events.includes(event);
       expect(leads, `event ${event} leads somewhere`).toBe(true);
     }
     expect(story.filter((id) => trace.kind(id) === 'fault').map((id) => trace.subject(id))).toContain(0);
+  });
+
+  it('names a message that was dropped', () => {
+    const { scenario, protocol } = scenarioOf('raft duration=1s\n@0s drop S1-S2.1\n@0s drop S2-S1.1');
+    const { trace } = runToEnd(scenario, protocol);
+    expect(storyOf(trace, scenario.faults, [trace.length - 1]).filter((id) => trace.kind(id) === 'fault')).not.toEqual(
+      [],
+    );
   });
 });

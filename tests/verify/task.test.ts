@@ -27,7 +27,11 @@ async function verify(text: string, limits: Partial<Limits>) {
 async function story(text: string, limits: Partial<Limits>) {
   const { scenario, hit } = present((await verify(text, limits)).run, 'violation');
   const { trace } = hit.simulation;
-  return storyOf(trace, scenario.faults, hit.events).map((id) => trace.event(id));
+  const events = storyOf(trace, scenario.faults, hit.events).map((id) => trace.event(id));
+  return {
+    events,
+    faults: events.flatMap((event) => (event.kind === 'fault' ? [scenario.faults[event.fault]?.kind] : [])),
+  };
 }
 
 describe('every order', () => {
@@ -59,14 +63,14 @@ describe('every order', () => {
 
 describe('the story of a violation', () => {
   it('tells of the crash in which a vote was forgotten, and of each timeout once', async () => {
-    const kinds = (await story(FORGETS, { timeouts: 2, crashes: 1 })).map(({ kind }) => kind);
-    expect(kinds).toEqual(expect.arrayContaining(['crash', 'restart', 'timer']));
-    expect(kinds).not.toContain('fault');
+    const { events, faults } = await story(FORGETS, { timeouts: 2, crashes: 1 });
+    expect(events.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['crash', 'restart', 'timer']));
+    expect(faults.filter((kind) => kind !== 'delay')).toEqual([]);
   });
 
   it('tells of both elections where an old leader answers a read', async () => {
     const text = 'raft processes=2 clients=1\n@0s C1 write x=a\n@0s C1 read x\nbreak leader-reads-locally';
-    const leaders = (await story(text, { timeouts: 2 })).filter(
+    const leaders = (await story(text, { timeouts: 2 })).events.filter(
       (event) => event.kind === 'step' && event.detail.role === 'leader',
     );
     expect(leaders.map(({ process }) => process).sort()).toEqual(['S1', 'S2']);

@@ -32,7 +32,7 @@ import {
 const MOST_STATES = 3_000_000;
 const MOST_STEPS = 1_000;
 
-/** What the last search was asked, by the runs that its answer is about: the one searched, and states opened from it. */
+/** What the last search was asked, by the runs that its answer is about: the one searched, and those opened from it. */
 let asked = new WeakMap<Scenario, { readonly base: Scenario; readonly settings: Settings }>();
 
 export function EveryOrder({ onOpen }: { readonly onOpen: () => void }) {
@@ -49,7 +49,11 @@ export function EveryOrder({ onOpen }: { readonly onOpen: () => void }) {
     const text = printText(scenarioToVerify(base, protocol, settings), protocol);
     startVerify({ text, claim: claim === '' ? undefined : claim, limits, seconds });
   };
-  const states = <States onOpen={onOpen} />;
+  const opened = () => {
+    if (last !== undefined) asked.set(session.getState().simulation.scenario, last);
+    onOpen();
+  };
+  const states = <States onOpen={opened} />;
   return (
     <>
       <Form base={base} settings={settings} onChange={setSettings} onStart={start} />
@@ -60,7 +64,7 @@ export function EveryOrder({ onOpen }: { readonly onOpen: () => void }) {
           {result === undefined ? (
             states
           ) : (
-            <ExploreResultView key={result.text} result={result} onOpen={onOpen}>
+            <ExploreResultView key={result.text} result={result} onOpen={opened}>
               {states}
             </ExploreResultView>
           )}
@@ -73,17 +77,15 @@ export function EveryOrder({ onOpen }: { readonly onOpen: () => void }) {
 /** All states where they are few. Otherwise how many there are at each distance, unless a violation has a story to tell. */
 function States({ onOpen }: { readonly onOpen: () => void }) {
   const { graph, levels, result } = useVerify();
-  const { scenario, protocol } = useSession((state) => state.simulation);
+  const protocol = useSession((state) => state.simulation.protocol);
   const open = (state: number) =>
     openState(state, (text, at) => {
       const parsed = parseText(text, loaded);
       const of = parsed.ok ? protocolOf(parsed.value) : undefined;
       if (!parsed.ok || of === undefined) return;
-      onOpen();
-      const [run, last] = [runToEnd(parsed.value, of), asked.get(scenario)];
-      if (last !== undefined) asked.set(run.scenario, last);
-      session.show(run, at);
+      session.show(runToEnd(parsed.value, of), at);
       addressOpened();
+      onOpen();
     });
   if (graph !== undefined) return <StateMap graph={graph} protocol={protocol} onOpen={open} />;
   return levels.length > 1 && result === undefined ? <LevelBars levels={levels} /> : null;
@@ -109,7 +111,7 @@ function Form({ base, settings, onChange, onStart }: FormProps) {
   return (
     <fieldset className={styles.form} disabled={busy}>
       <legend className={controls.unseen}>{strings.whatToTry}</legend>
-      <RuleField flaw={flaw} onChange={set('flaw')} />
+      <RuleField leftOut={base.flaws} flaw={flaw} onChange={set('flaw')} />
       <label className={styles.wide}>
         {strings.claim}
         <select className={controls.field} value={claim} onChange={(event) => set('claim')(event.target.value)}>

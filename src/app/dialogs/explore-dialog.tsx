@@ -11,7 +11,7 @@ import type { FaultKind, Scenario } from '../../sim/scenario.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Tabs } from '../../views/ui/tabs.tsx';
 import { NumberField } from '../controls/number-field.tsx';
-import { useSession } from '../shell/session.ts';
+import { session, useSession } from '../shell/session.ts';
 import { openDialog } from '../shell/ui.ts';
 import { EveryOrder } from './every-order.tsx';
 import styles from './explore-dialog.module.css';
@@ -33,8 +33,8 @@ const WAYS = [
 ] as const;
 type Way = (typeof WAYS)[number]['id'];
 
-/** The run that the last search by chance was about. */
-let searched: Scenario | undefined;
+/** The runs that the last search by chance is about: the one searched, and the one found. */
+let searched = new WeakSet<Scenario>();
 /** The dialog opens as it was left. */
 let lastWay: Way = 'chance';
 
@@ -98,7 +98,7 @@ function Form() {
   };
   const start = () => {
     if (target === undefined) return;
-    searched = scenario;
+    searched = new WeakSet([scenario]);
     const space: Space = { seeds: [1, seeds], kinds: kinds.filter((kind) => kindsHere.includes(kind)), faults, delays };
     const flaws = flaw === undefined ? scenario.flaws : [...new Set([...scenario.flaws, flaw.id])];
     startExplore(printText({ ...scenario, flaws, title: '', notes: '' }, protocol), target, space, seconds);
@@ -106,7 +106,7 @@ function Form() {
   return (
     <fieldset className={styles.form} disabled={busy}>
       <legend className={controls.unseen}>{strings.whatToLook}</legend>
-      <RuleField flaw={flaw} onChange={leaveOut} />
+      <RuleField leftOut={scenario.flaws} flaw={flaw} onChange={leaveOut} />
       <TargetField targets={targets} chosen={chosen} onChoose={setChosen} />
       <KindsField kindsHere={kindsHere} kinds={kinds} delays={delays} onKinds={setKinds} onDelays={setDelays} />
       <div className={controls.row}>
@@ -243,11 +243,15 @@ function Progress() {
 function Answer() {
   const scenario = useSession((state) => state.simulation.scenario);
   const { result } = useExplore();
-  if (scenario !== searched) return null;
+  if (!searched.has(scenario)) return null;
+  const opened = () => {
+    searched.add(session.getState().simulation.scenario);
+    close();
+  };
   return (
     <>
       <Progress />
-      {result !== undefined && <ExploreResultView key={result.text} result={result} onOpen={close} />}
+      {result !== undefined && <ExploreResultView key={result.text} result={result} onOpen={opened} />}
     </>
   );
 }

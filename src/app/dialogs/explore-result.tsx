@@ -16,6 +16,7 @@ import type { ExploreResult } from './explore-worker.ts';
 
 interface ExploreResultProps {
   readonly result: ExploreResult;
+  /** The run that was found is on the desk. */
   readonly onOpen: () => void;
   /** A picture of the search; it stands above the story. */
   readonly children?: ReactNode;
@@ -31,11 +32,11 @@ export function ExploreResultView({ result, onOpen, children }: ExploreResultPro
   if (opened === undefined) return null;
   const { scenario, protocol, trace } = opened;
   const open = (event: EventId | undefined) => {
-    onOpen();
     // The search has dropped the title with all else that the failure does not need.
     session.show(amend(opened, setTitle(result.message.slice(0, 200))(scenario)), result.at);
     addressOpened();
     if (event !== undefined) goToEvent(event);
+    onOpen();
   };
   return (
     <section className={styles.result} aria-label={strings.whatWasFound}>

@@ -6,13 +6,15 @@ import { useSession } from '../shell/session.ts';
 import styles from './explore-dialog.module.css';
 
 interface RuleFieldProps {
+  /** Those that the scenario leaves out already. */
+  readonly leftOut: readonly string[];
   readonly flaw: Flaw | undefined;
   readonly onChange: (flaw: Flaw | undefined) => void;
 }
 
 /** Nothing where the protocol has no such rules. */
-export function RuleField({ flaw, onChange }: RuleFieldProps) {
-  const { scenario, protocol } = useSession((state) => state.simulation);
+export function RuleField({ leftOut, flaw, onChange }: RuleFieldProps) {
+  const protocol = useSession((state) => state.simulation.protocol);
   if (protocol.flaws.length === 0) return null;
   return (
     <label className={styles.wide}>
@@ -22,9 +24,7 @@ export function RuleField({ flaw, onChange }: RuleFieldProps) {
         value={flaw?.id ?? ''}
         onChange={({ target: { value } }) => onChange(protocol.flaws.find(({ id }) => id === value))}
       >
-        <option value="">
-          {scenario.flaws.length > 0 ? strings.noneButThoseOfThis : strings.noneACorrectAlgorithm}
-        </option>
+        <option value="">{leftOut.length > 0 ? strings.noneButThoseOfThis : strings.noneACorrectAlgorithm}</option>
         {protocol.flaws.map(({ id, title }) => (
           <option key={id} value={id}>
             {title}

@@ -1,4 +1,4 @@
-/** Tries every order of events in a thread of its own, and makes small what it finds. */
+/** Tries every order of events in a thread of its own, and tells what it finds as a run. */
 import * as strings from '#strings/explore.ts';
 import { storyOf } from '../../explore/story.ts';
 import { trimmed } from '../../explore/trim.ts';

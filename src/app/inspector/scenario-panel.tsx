@@ -18,7 +18,7 @@ import { NetworkEditor } from './network-editor.tsx';
 import { OptionsEditor } from './options-editor.tsx';
 import styles from './scenario-panel.module.css';
 import { TextField } from './text-field.tsx';
-import { applyTyped, discardTyped, forgetTaken, typeText, useTyped } from './typed-text.ts';
+import { applyTyped, discardTyped, forgetTaken, showAside, typeText, unapplied, useTyped } from './typed-text.ts';
 
 const MS = 1000;
 const NO_PROBLEMS: readonly Problem[] = [];
@@ -41,7 +41,9 @@ function ScenarioText() {
   const protocol = useSession((state) => state.simulation.protocol);
   const printed = useMemo(() => printText(scenario, protocol), [scenario, protocol]);
   const opening = useSession((state) => state.opening);
-  const { typed } = useTyped();
+  const texts = useTyped();
+  const { typed } = texts;
+  const isOffered = unapplied(texts, opening).length > 0;
   const own = typed?.opening === opening ? typed : undefined;
   const { text, problems } = own ?? { text: printed, problems: NO_PROBLEMS };
   // To apply it takes back what was edited elsewhere since: leaving the field is not enough for that.
@@ -67,10 +69,10 @@ function ScenarioText() {
           {strings.theRunHasChanged}
         </p>
       )}
-      {typed !== own && typed?.taken === false && (
+      {isOffered && (
         <p role="status" className={controls.error}>
           {strings.aTextWasNotApplied}{' '}
-          <button type="button" className={controls.button} onClick={() => typeText(typed.text, printed)}>
+          <button type="button" className={controls.button} onClick={showAside}>
             {strings.showThatText}
           </button>
         </p>
@@ -82,7 +84,7 @@ function ScenarioText() {
         <button
           type="button"
           className={controls.button}
-          disabled={typed === undefined}
+          disabled={own === undefined && !isOffered}
           onMouseDown={keepFocus}
           onClick={discardTyped}
         >

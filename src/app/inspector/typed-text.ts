@@ -10,34 +10,62 @@ interface Typed {
   readonly problems: readonly Problem[];
   /** The text of the run when the typing began. */
   readonly base: string;
-  /** Which of the session's runs it was typed for; undefined: one from before a reload. */
-  readonly opening: number | undefined;
+  /** Which of the session's runs it was typed for. */
+  readonly opening: number;
   /** It parses, and the run is about to have it. */
   readonly taken: boolean;
 }
 
+interface Texts {
+  readonly typed: Typed | undefined;
+  /** Texts that were left unapplied before it, the latest last. */
+  readonly aside: readonly string[];
+}
+
 const KEY = 'lightcone.typed';
+/** Between texts in storage; no scenario has it. */
+const APART = '\0';
+/** Each may be 256 KiB, and a tab has 5 MB. */
+const MOST_ASIDE = 8;
 
-export const useTyped = create<{ readonly typed: Typed | undefined }>(() => {
-  const text = kept(KEY, 'sessionStorage');
-  return { typed: text === null ? undefined : { text, problems: [], base: '', opening: undefined, taken: false } };
-});
+export const useTyped = create<Texts>(() => ({
+  typed: undefined,
+  aside: kept(KEY, 'sessionStorage')?.split(APART) ?? [],
+}));
 
-function setTyped(typed: Typed | undefined): void {
-  useTyped.setState({ typed });
-  keep(KEY, typed === undefined || typed.taken ? null : typed.text, 'sessionStorage');
+function setTyped(typed: Typed | undefined, aside = useTyped.getState().aside): void {
+  useTyped.setState({ typed, aside: aside.slice(-MOST_ASIDE) });
+  const texts = unapplied(useTyped.getState());
+  keep(KEY, texts.length === 0 ? null : texts.join(APART), 'sessionStorage');
+}
+
+/** The latest last; `opening`: without the one that stands in the field of that run. */
+export function unapplied({ typed, aside }: Texts, opening?: number): readonly string[] {
+  return typed === undefined || typed.taken || typed.opening === opening ? aside : [...aside, typed.text];
 }
 
 /** `printed`: the text of the run in hand. */
 export function typeText(text: string, printed: string): void {
   const { opening } = session.getState();
-  const { typed } = useTyped.getState();
+  const texts = useTyped.getState();
+  const { typed } = texts;
   const { base, problems } = typed?.opening === opening && !typed.taken ? typed : { base: printed, problems: [] };
-  setTyped(text === printed ? undefined : { text, problems, base, opening, taken: false });
+  setTyped(text === printed ? undefined : { text, problems, base, opening, taken: false }, unapplied(texts, opening));
 }
 
+/** Into the field, whose own text is put aside in turn. It was typed for another run: only Apply applies it. */
+export function showAside(): void {
+  const { opening } = session.getState();
+  const text = unapplied(useTyped.getState(), opening).at(-1);
+  if (text === undefined) return;
+  const others = unapplied(useTyped.getState()).filter((other) => other !== text);
+  setTyped({ text, problems: [], base: '', opening, taken: false }, others);
+}
+
+/** The text in the field, or else the one that is offered. */
 export function discardTyped(): void {
-  setTyped(undefined);
+  const { typed, aside } = useTyped.getState();
+  setTyped(undefined, typed === undefined ? aside.slice(0, -1) : aside);
 }
 
 /** The field shows the run's own text again, where that is what was typed. */

@@ -19,8 +19,8 @@ const QUIET_MS = 300;
 
 /** Whether a run has been on the desk since the page was loaded. */
 let begun = false;
-/** Which of the session's openings was that of the first run, for which the empty address stands. */
-let firstOpening: number | undefined;
+/** The first run as it was opened last: the empty address stands for it. */
+let first: unknown;
 
 /** Opens what the address names. At the start an empty address brings back the last run that was edited, or the first of the gallery, playing. */
 export async function openAddress(start: boolean): Promise<void> {
@@ -134,10 +134,10 @@ function openFirst(): void {
   const { run, scenario, protocol } = firstRun();
   show({ ...WORKBENCH, welcome: run, protocol: protocol.id });
   // Back from a page that has opened no other run: the playhead stays.
-  if (firstOpening !== undefined && firstOpening === session.getState().opening) return;
+  if (first !== undefined && first === session.getState().simulation.scenario) return;
   useUi.setState({ figure: run.view });
   session.open(scenario, protocol, run.opensAt ?? 0, run.shows);
-  firstOpening = session.getState().opening;
+  first = scenario;
   session.play(!matchMedia('(prefers-reduced-motion: reduce)').matches);
 }
 

@@ -1,4 +1,4 @@
-/** The one way by which verdicts and matches reach the desk, so that no part of it tells more than another. */
+/** The one way by which verdicts and matches of the run in hand reach the desk, so that no part tells more than another. */
 import { type Findings, findingsAt } from '../../model/findings.ts';
 import { useCursor, useSimulation } from './session.ts';
 import { useUi } from './ui.ts';

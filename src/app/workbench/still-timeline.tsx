@@ -1,4 +1,5 @@
 /** The timeline of a run to be looked at, not edited: pointing at an event shows its light cone. */
+import { findingsAt } from '../../model/findings.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { Timeline } from '../../views/timeline/timeline.tsx';
@@ -14,7 +15,8 @@ interface StillTimelineProps extends Omit<TimelineProps, OfTheRun | OfEditing> {
 }
 
 export function StillTimeline({ simulation, cursor, ...props }: StillTimelineProps) {
-  const { trace, protocol, scenario, reached, verdicts, matches } = simulation;
+  const { trace, protocol, scenario, reached } = simulation;
+  const { verdicts, matches } = props.veiled === true ? findingsAt(simulation, cursor) : simulation;
   return (
     <Timeline
       {...{ trace, protocol, scenario, reached, verdicts, matches }}

@@ -128,11 +128,13 @@ function OldRun({ simulation, change }: OldRunProps) {
   const cursor = useCursor();
   const segments = useUi((state) => state.segments);
   const theme = usePageTheme();
+  const veiled = useUi(({ asking }) => asking !== undefined);
   const [hover, setHover] = useState<EventId>();
   const [selection, select] = useState<Selection>();
   const playhead = useMemo(() => playheadOf(session, () => duration), [duration]);
   return (
     <StillTimeline
+      veiled={veiled}
       name={strings.timelineOfTheOldRun}
       {...{ simulation, change, window, cursor, playhead, selection, hover, theme, segments }}
       onSelect={select}
