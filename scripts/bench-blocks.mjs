@@ -92,9 +92,21 @@ export async function undoMemory(browser, home, say) {
 }
 
 export async function whileDragging(browser, home, say) {
+  const near = await movesOfAFault(browser, home, 0);
+  say('computing and drawing a move of a fault in 60 s, CPU ms (median)', near.median, '≤ 16');
+  say('the same (p95)', near.p95, '≤ 33');
+  const whole = await movesOfAFault(browser, home, ZOOMS);
+  say('the same with all 60 s in view (median)', whole.median, 'half a minute is computed, over several frames');
+}
+
+async function movesOfAFault(browser, home, zooms) {
   const page = await watched(browser, `${home}${ONE_MINUTE}~t=30200`);
-  const box = await page.locator('[data-fault="0"]').boundingBox();
+  const clip = page.locator('[data-fault="0"]');
+  await clip.waitFor();
   await page.evaluate(framesUntilKnown);
+  for (let zoom = 0; zoom < zooms; zoom += 1) await press(page, 'Zoom out');
+  await page.waitForTimeout(1000);
+  const box = await clip.boundingBox();
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();
@@ -110,9 +122,8 @@ export async function whileDragging(browser, home, say) {
   }
   await page.mouse.up();
   times.sort((a, b) => a - b);
-  say('computing and drawing a move of a fault in 60 s, CPU ms (median)', times[times.length / 2].toFixed(1), '≤ 16');
-  say('the same (p95)', times[times.length * 0.95].toFixed(1), '≤ 33');
   await page.close();
+  return { median: times[times.length / 2].toFixed(1), p95: times[times.length * 0.95].toFixed(1) };
 }
 
 /** A page that notes its tasks of more than 50 ms: of shorter ones the browser does not tell. */
