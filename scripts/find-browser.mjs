@@ -26,13 +26,14 @@ const MAC = [
 ];
 const SPARTICUZ = '@sparticuz/chromium@147.0.0';
 
+// What is here already, then what Debian or the makers of Playwright have built; a third party's copy only as the last resort.
 const CANDIDATES = [
   ['CHROMIUM_PATH', () => process.env.CHROMIUM_PATH],
   ['Playwright’s browser', () => chromium.executablePath()],
   ['a browser of the system', inSystem],
-  ['@sparticuz/chromium', fromNpm],
-  ['Playwright’s download', downloaded],
   ['Debian’s chromium', fromDebian],
+  ['Playwright’s download', downloaded],
+  ['@sparticuz/chromium', fromNpm],
 ];
 
 for (const [name, find] of CANDIDATES) {
