@@ -13,6 +13,7 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
   () => import('../popover/target-popover.tsx'),
   () => import('../../views/timeline/tip.tsx'),
   () => import('../../views/timeline/overlay.tsx'),
+  () => import('../../views/timeline/operation-bars.tsx'),
   () => import('../../views/stage/cut-across.ts'),
   () => import('../../views/stage/stroke-layer.tsx'),
   () => import('../../views/stage/link-labels.ts'),

@@ -123,7 +123,11 @@ function countVotes(state: MemberState): Next {
   const { id, peers, votes, votesOf, needed, declaresAlone } = state;
   const effects: Effect[] = [];
   let { dead } = state;
+  // Most votes are against the same few.
+  const counted: Member[] = [];
   for (const one of [...votes, ...peers.flatMap((peer) => own(votesOf, peer) ?? [])]) {
+    if (counted.some(({ process, epoch }) => process === one.process && epoch === one.epoch)) continue;
+    counted.push(one);
     if (includes(dead, one.process, one.epoch)) continue;
     const hasVoted = (voter: ProcessId) =>
       includes(voter === id ? votes : (own(votesOf, voter) ?? []), one.process, one.epoch);

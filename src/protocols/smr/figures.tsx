@@ -48,7 +48,7 @@ export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
           <>
             <Titles right={right + 8} isEmpty={log.length === 0} />
             {shown.map((index) => (
-              <LogEntry key={index} index={index} entry={log.get(index - 1)} x={x(index)} colour={colour} />
+              <LogEntry key={index % room} index={index} entry={log.get(index - 1)} x={x(index)} colour={colour} />
             ))}
             {replicas.map((one, place) => (
               <g key={one.id}>
@@ -57,7 +57,7 @@ export function Replicas({ world, trace, selection, onSelect }: FigureProps) {
                 </Name>
                 {shown.map((index) => (
                   <Cell
-                    key={index}
+                    key={index % room}
                     cell={states.get(one.id)?.[index - 1]}
                     own={logOf(one).get(index - 1)}
                     usual={log.get(index - 1)}

@@ -7,6 +7,8 @@ export interface Screen {
   readonly player: ProcessId;
   /** In order: when a snapshot came on the screen, and when the server had taken it. */
   readonly shown: readonly { readonly at: TrueTime; readonly number: number; readonly taken: TrueTime }[];
+  /** The highest age that a picture had when the next one came, µs. */
+  readonly oldest: number;
   readonly late: number;
   /** When a snapshot for this player was lost. */
   readonly lost: readonly TrueTime[];
@@ -26,10 +28,14 @@ export function scanScreens(): Scan<readonly Screen[]> {
       taken.set(detail.number, at);
       return;
     }
-    const screen = all.get(process) ?? { shown: [], late: 0, lost: [] };
+    const screen = all.get(process) ?? { shown: [], oldest: 0, late: 0, lost: [] };
     all.set(process, screen);
-    if (step.name === 'late') screen.late += 1;
-    else screen.shown.push({ at, number: detail.number, taken: taken.get(detail.number) ?? at });
+    if (step.name === 'late') {
+      screen.late += 1;
+      return;
+    }
+    screen.oldest = oldestAge(screen, at);
+    screen.shown.push({ at, number: detail.number, taken: taken.get(detail.number) ?? at });
   };
   const result = () => {
     const named = [...all].map(([player, screen]) => ({ player, ...screen }));
@@ -41,6 +47,7 @@ export function scanScreens(): Scan<readonly Screen[]> {
 interface Draft extends Omit<Screen, 'player'> {
   readonly shown: { at: TrueTime; number: number; taken: TrueTime }[];
   readonly lost: TrueTime[];
+  oldest: number;
   late: number;
 }
 
@@ -66,6 +73,6 @@ export function ageLine(
 }
 
 /** The highest point of that line. */
-export function oldestAge({ shown }: Screen, until: TrueTime): number {
-  return shown.reduce((most, { taken }, index) => Math.max(most, (shown[index + 1]?.at ?? until) - taken), 0);
+export function oldestAge({ shown, oldest }: Pick<Screen, 'shown' | 'oldest'>, until: TrueTime): number {
+  return Math.max(oldest, until - (shown.at(-1)?.taken ?? until));
 }

@@ -5,7 +5,7 @@ import type { Tone } from '../../sim/protocol.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
 import type { Tones } from '../ui/tones.ts';
-import { type LaneSpans, type RoleSpan, spansIn } from './lane-spans.ts';
+import { epochOf, type LaneSpans, type RoleSpan, spansIn } from './lane-spans.ts';
 import type { Row, Rows } from './rows.ts';
 
 export interface BandLabel {
@@ -83,14 +83,14 @@ function rank(tone: Tone): number {
 function wordings(span: RoleSpan, tones: Tones): readonly string[] {
   const spoken = tones.isSpoken(span.role);
   const title = spoken || tones.role(span.role) !== 'following' ? tones.title(span.role) : '';
-  const epoch = span.epoch?.text ?? '';
+  const epoch = epochOf(span.detail)?.text ?? '';
   const whole = [title, epoch].filter((part) => part !== '').join(' · ');
   return (spoken ? [whole, title, epoch] : [whole, epoch]).filter((text) => text !== '');
 }
 
 function roleLabel(row: Row, span: RoleSpan, tones: Tones, x: number, y: number, text: string): BandLabel {
   const tone = tones.role(span.role);
-  return { key: `${row.lane} ${span.from}`, x, y, text, tone, epoch: span.epoch?.value };
+  return { key: `${row.lane} ${span.from}`, x, y, text, tone, epoch: epochOf(span.detail)?.value };
 }
 
 function outageLabel(row: Row, kind: 'paused' | 'down', x: number, y: number): BandLabel {

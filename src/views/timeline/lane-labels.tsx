@@ -9,7 +9,7 @@ import { afterLongPress } from '../ui/long-press.ts';
 import { anchorOf } from '../ui/on-screen.ts';
 import toneStyles from '../ui/tones.module.css';
 import type { Tones } from '../ui/tones.ts';
-import { type LaneSpans, spanAt } from './lane-spans.ts';
+import { epochOf, type LaneSpans, spanAt } from './lane-spans.ts';
 import styles from './lanes.module.css';
 import type { Row, Rows } from './rows.ts';
 
@@ -34,7 +34,7 @@ export function LaneLabels(props: LaneLabelsProps) {
     const span = spanAt(lane?.roles ?? [], cursor);
     const role = span?.event === undefined ? (laneRole?.(process) ?? span?.role) : span.role;
     const outage = spanAt(lane?.outages ?? [], cursor);
-    const epoch = span?.epoch?.text ?? '';
+    const epoch = epochOf(span?.detail)?.text ?? '';
     return (
       <LaneLabel
         key={process}

@@ -10,8 +10,8 @@ export interface RoleSpan {
   readonly to: TrueTime;
   /** undefined: up, and has not said yet what it is. */
   readonly role: string | undefined;
-  /** Its term, ballot or token, and how it is written: `t3`, or `1.P2` where others share the number. */
-  readonly epoch: { readonly value: number; readonly text: string } | undefined;
+  /** What the step said that began it. */
+  readonly detail: Readonly<Record<string, unknown>> | undefined;
   readonly event: EventId | undefined;
 }
 
@@ -115,17 +115,19 @@ function note(draft: Draft, trace: Trace, id: EventId): void {
 }
 
 function roleless(from: TrueTime): RoleSpan {
-  return { from, to: Infinity, role: undefined, epoch: undefined, event: undefined };
+  return { from, to: Infinity, role: undefined, detail: undefined, event: undefined };
 }
 
 function roleSpan(trace: Trace, id: EventId): RoleSpan {
   const detail = trace.extra(id) as Readonly<Record<string, unknown>>; // steps carry a record
   const role = typeof detail.role === 'string' ? detail.role : undefined;
-  return { from: trace.at(id), to: Infinity, role, epoch: epochOf(detail), event: id };
+  return { from: trace.at(id), to: Infinity, role, detail, event: id };
 }
 
-/** The number of a role, whatever the protocol calls it: it stands alone beside the role. */
-export function epochOf(detail: Readonly<Record<string, unknown>>): RoleSpan['epoch'] {
+/** The term, ballot or token that stands alone beside a role, and how it is written: `t3`, or `1.P2` where others share the number. */
+export function epochOf(
+  detail: RoleSpan['detail'] = {},
+): { readonly value: number; readonly text: string } | undefined {
   const name = Object.keys(detail).find((field) => field !== 'role') ?? '';
   const value = detail[name];
   if (typeof value === 'number') return { value, text: `${name.slice(0, 1)}${value}` };
@@ -140,8 +142,8 @@ function isBallot(value: unknown): value is { readonly round: number; readonly p
 function endRole(draft: Draft, at: TrueTime): void {
   if (draft.role === undefined) return;
   // Field by field: a long run has 100,000 of them (docs/adr/0022).
-  const { from, role, epoch, event } = draft.role;
-  if (at > from) draft.roles.push({ from, to: at, role, epoch, event });
+  const { from, role, detail, event } = draft.role;
+  if (at > from) draft.roles.push({ from, to: at, role, detail, event });
   draft.role = undefined;
 }
 

@@ -4,13 +4,26 @@ import { memo } from 'react';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import { classes } from '../ui/classes.ts';
+import { lazy } from '../ui/lazy.tsx';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
 import type { Tones } from '../ui/tones.ts';
+import { useDrawAgain } from '../ui/use-draw-again.ts';
 import { useGrown } from '../ui/use-grown.ts';
 
 import styles from './operations.module.css';
-import { callsOf, type Interval, intervalsIn, type KnownCalls, outcomeText } from './operations.ts';
+import {
+  type Box,
+  type Calls,
+  callsOf,
+  type Interval,
+  intervalsIn,
+  type KnownCalls,
+  outcomeText,
+  partToRead,
+} from './operations.ts';
 import type { Row, Rows } from './rows.ts';
+
+const Bars = lazy(async () => (await import('./operation-bars.tsx')).Bars);
 
 /** Boxes with words in one lane; above it bars, of which no two share two pixels. */
 const MOST_BOXES = 60;
@@ -38,7 +51,7 @@ export const OperationLayer = memo(function OperationLayer({
   reached,
 }: OperationLayerProps) {
   const view = shown(scale);
-  const calls = useGrown((before: KnownCalls | undefined) => callsOf(trace, before)).byLane;
+  const calls = useCalls(trace);
   const until = Math.min(view.to, reached);
   return rows.rows.map((row) => {
     const own = calls[row.lane];
@@ -65,11 +78,12 @@ export const OperationLayer = memo(function OperationLayer({
   });
 });
 
-interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
+/** By lane. A long run that comes all at once is read in several goes; until then those of the run before stand. */
+function useCalls(trace: Trace): readonly Calls[] {
+  const read = useGrown((before: KnownCalls | undefined) => callsOf(partToRead(trace, before), before));
+  const isBehind = read.trace !== trace;
+  useDrawAgain(isBehind);
+  return useGrown((before: KnownCalls = read) => (isBehind && !trace.continues(before.trace) ? before : read)).byLane;
 }
 
 function boxOf(interval: Interval, row: Row, lanes: number, scale: TimeScale, reached: TrueTime): Box {
@@ -110,31 +124,5 @@ function OperationBox({ interval, text, box, room }: OperationBoxProps) {
         </div>
       )}
     </>
-  );
-}
-
-interface BarsProps {
-  readonly found: readonly Interval[];
-  readonly shape: (interval: Interval) => Box;
-  readonly row: Row;
-  readonly width: number;
-}
-
-function Bars({ found, shape, row, width }: BarsProps) {
-  const paths = { ok: '', fail: '', unknown: '' };
-
-  for (const interval of found) {
-    const { status } = interval.operation;
-    const box = shape(interval);
-
-    paths[status] +=
-      `M${box.x.toFixed(1)},${(box.y - row.top).toFixed(1)}h${box.width.toFixed(1)}v${box.height}h${(-box.width).toFixed(1)}z`;
-  }
-  return (
-    <svg className={styles.bars} style={{ top: row.top }} width={width} height={row.height} aria-hidden="true">
-      <path className={styles.ok} d={paths.ok} />
-      <path className={styles.fail} d={paths.fail} />
-      <path className={styles.unknown} d={paths.unknown} />
-    </svg>
   );
 }

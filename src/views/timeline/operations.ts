@@ -17,6 +17,13 @@ export interface Interval {
   readonly row: number;
 }
 
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
 /** One client's operations in order of invocation, as columns: only those in view become intervals. */
 interface Columns {
   readonly invokes: EventId[];
@@ -43,11 +50,23 @@ export interface KnownCalls {
 /** Intervals side by side in one lane; more share the last row. */
 const MOST_ROWS = 3;
 
+/** Invocations and responses that are read in one go. */
+const MOST_CALLS = 8000;
+
+/** As much of `trace` as can be read in one go after `before`. */
+export function partToRead(trace: Trace, before: KnownCalls | undefined): Trace {
+  const end = trace.calls(grownFrom(before, trace)?.trace.length)[MOST_CALLS];
+  return end === undefined ? trace : trace.prefix(end);
+}
+
+function grownFrom(before: KnownCalls | undefined, trace: Trace): KnownCalls | undefined {
+  return before?.trace.lanes === trace.lanes && trace.continues(before.trace) ? before : undefined;
+}
+
 /** Where the trace has only grown since `before`, the columns of that are written on. */
 export function callsOf(trace: Trace, before?: KnownCalls): KnownCalls {
   if (before?.trace === trace) return before;
-  const known =
-    before !== undefined && before.trace.lanes === trace.lanes && trace.continues(before.trace) ? before : undefined;
+  const known = grownFrom(before, trace);
   const places = known?.places ?? [];
   const lanes: readonly Columns[] =
     known?.byLane ?? trace.lanes.map(() => ({ invokes: [], responses: [], from: [], to: [], status: [] }));

@@ -97,7 +97,7 @@ export function* drawPicture(input: PictureInput): Pieces<Picture> {
   return {
     width,
     height: rows.height,
-    bands: bandsOf(input),
+    bands: yield* bandsOf(input),
     outages: outagesOf(input),
     ...messages,
     ...(yield* smallMarks(input, width)),
@@ -112,11 +112,12 @@ function place(input: PictureInput, at: TrueTime): number {
 }
 
 /** Bands in the order of painting: what matters most is painted last and never thinner than can be seen. */
-function bandsOf(input: PictureInput): readonly Band[] {
+function* bandsOf(input: PictureInput): Pieces<readonly Band[]> {
   const { rows, spans, window, tones } = input;
   const bands: Band[] = [];
   for (const row of rows.rows) {
     if (row.client) continue;
+    yield;
     const slivers = new Map<Tone, { x: number; width: number; solid?: boolean }>();
     for (const span of spansIn(spans.lanes[row.lane]?.roles ?? [], window.from, Math.min(window.to, input.reached))) {
       const tone = tones.role(span.role);
@@ -138,7 +139,7 @@ function bandsOf(input: PictureInput): readonly Band[] {
     }
   }
   const order: readonly Tone[] = ['neutral', 'following', 'seeking', 'leading'];
-  return bands.sort((a, b) => order.indexOf(a.tone) - order.indexOf(b.tone));
+  return order.flatMap((tone) => bands.filter((band) => band.tone === tone));
 }
 
 function outagesOf(input: PictureInput): readonly OutageMark[] {
@@ -202,6 +203,7 @@ function* drawMessages(input: PictureInput, width: number): Pieces<Messages> {
     addArrow(batchOf(batches, tone, form, 'wire'), x1, y1, x2, y2, course.ending === 'arrived' && !headless ? 4.5 : 0);
   };
   if (input.segments === true) yield* walkSegments(trace, input.window, input.reached, drawSegment);
+  yield;
   const sorted = batches.sort(bySolidity);
   const seen = dense ? thinned(sorted, width, rows.height) : sorted;
   return { batches: seen, columns: crowd?.columns() ?? [], losses, arrows };

@@ -1,5 +1,6 @@
 /** Hundreds of marks that come at once hold the page while they are made and laid out. */
-import { useEffect, useReducer, useRef } from 'react';
+import { useEffect, useRef } from 'react';
+import { useDrawAgain } from './use-draw-again.ts';
 
 /** New marks in one drawing. */
 const BATCH = 40;
@@ -9,14 +10,11 @@ const REST_MS = 16;
 /** Those of `items` that are drawn already and a batch of the others; it draws again until all are there. */
 export function useBatches<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] {
   const drawn = useRef(new Set<unknown>());
-  const [, drawAgain] = useReducer((count: number) => count + 1, 0);
   let added = 0;
   const shown = items.filter((item) => drawn.current.has(keyOf(item)) || added++ < BATCH);
   useEffect(() => {
     drawn.current = new Set(shown.map(keyOf));
-    if (shown.length === items.length) return;
-    const timer = setTimeout(drawAgain, REST_MS);
-    return () => clearTimeout(timer);
   });
+  useDrawAgain(shown.length < items.length, REST_MS);
   return shown;
 }

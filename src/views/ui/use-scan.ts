@@ -1,7 +1,8 @@
 /** What a drawing reads off the run, without holding up the page however long that is. */
-import { useEffect, useMemo, useReducer } from 'react';
+import { useMemo } from 'react';
 import { followScan, type Scan } from '../../sim/scan.ts';
 import type { Trace } from '../../sim/trace.ts';
+import { useDrawAgain } from './use-draw-again.ts';
 
 /** Real ms of reading for one drawing; it is drawn again until all is read. */
 const READING_MS = 8;
@@ -15,13 +16,8 @@ export function useScan<Settings extends readonly unknown[], Result>(
 ): Result {
   // biome-ignore lint/correctness/useExhaustiveDependencies: nothing that was read of other lanes may be shown
   const follow = useMemo(() => followScan(() => begin(...settings)), [begin, trace.lanes.join(), ...settings]);
-  const [, drawAgain] = useReducer((count: number) => count + 1, 0);
   const end = performance.now() + READING_MS;
   const { result, isBehind } = follow(trace, events, () => performance.now() < end);
-  useEffect(() => {
-    if (!isBehind) return;
-    const timer = setTimeout(drawAgain);
-    return () => clearTimeout(timer);
-  });
+  useDrawAgain(isBehind);
   return result;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { consensus } from '../../../src/protocols/consensus/index.ts';
+import { joined } from '../../../src/views/timeline/operation-bars.tsx';
 import { callsOf, intervalsIn, outcomeText } from '../../../src/views/timeline/operations.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 
@@ -23,6 +24,11 @@ describe('operations of clients', () => {
   });
   it('are thinned where they would cover each other, but one without an answer never behind one that has one', () => {
     expect(calls && intervalsIn(calls, 0, Infinity, 100, 1e6).map(({ index }) => index)).toEqual([0, 1, 2]);
+  });
+  it('are one bar where they touch in a row, and a pause between them stays a gap', () => {
+    const bar = (x: number, width: number, y = 0) => ({ x, y, width, height: 5 });
+    const boxes = [bar(0, 10), bar(1, 2, 6), bar(2, 2), bar(10.5, 2), bar(14, 2)];
+    expect(joined(boxes)).toEqual([bar(0, 12.5), bar(1, 2, 6), bar(14, 2)]);
   });
   it('say what was asked and what came of it', () => {
     expect(trace.operations.map((operation) => outcomeText(operation))).toEqual([

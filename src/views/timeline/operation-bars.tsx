@@ -1,0 +1,44 @@
+/** The operations of a client who has too many in view for boxes with words. */
+import styles from './operations.module.css';
+import type { Box, Interval } from './operations.ts';
+import type { Row } from './rows.ts';
+
+/** Bars that are closer than this are one: the browser takes its time for each part of a path, px. */
+const GAP = 1;
+
+interface BarsProps {
+  /** In order of their beginnings. */
+  readonly found: readonly Interval[];
+  readonly shape: (interval: Interval) => Box;
+  readonly row: Row;
+  readonly width: number;
+}
+
+export function Bars({ found, shape, row, width }: BarsProps) {
+  const pathOf = (status: Interval['operation']['status']) =>
+    joined(found.filter(({ operation }) => operation.status === status).map(shape))
+      .map(
+        ({ x, y, width, height }) => `M${x.toFixed(1)},${y - row.top}h${width.toFixed(1)}v${height}H${x.toFixed(1)}z`,
+      )
+      .join('');
+  return (
+    <svg className={styles.bars} style={{ top: row.top }} width={width} height={row.height} aria-hidden="true">
+      <path className={styles.ok} d={pathOf('ok')} />
+      <path className={styles.fail} d={pathOf('fail')} />
+      <path className={styles.unknown} d={pathOf('unknown')} />
+    </svg>
+  );
+}
+
+/** Of boxes from left to right, those of one row that touch become one. */
+export function joined(boxes: readonly Box[]): readonly Box[] {
+  const bars: Box[] = [];
+  const lastOfRow = new Map<number, number>();
+  for (const box of boxes) {
+    const place = lastOfRow.get(box.y) ?? -1;
+    const last = bars[place];
+    if (last === undefined || box.x >= last.x + last.width + GAP) lastOfRow.set(box.y, bars.push(box) - 1);
+    else bars[place] = { ...last, width: Math.max(last.width, box.x + box.width - last.x) };
+  }
+  return bars;
+}
