@@ -154,6 +154,7 @@ function press(page, name) {
     const button = [...document.querySelectorAll('button')].find((one) => (one.ariaLabel ?? one.textContent) === name);
     return new Promise((done) =>
       setTimeout(() => {
+        button?.dispatchEvent(new PointerEvent('pointerdown', { bubbles: true }));
         button?.click();
         done(button !== undefined);
       }),

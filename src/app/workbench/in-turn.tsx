@@ -9,7 +9,10 @@ import { THROTTLE_MS } from '../../store/throttle.ts';
 import { SeenSession, seenNow, session } from '../shell/session.ts';
 import { turns } from '../shell/stills.ts';
 
+/** The card under the hand. */
 let touched: unknown;
+// Heard before any card hears it: a hand that goes to the header or the transport has left them all.
+for (const type of ['pointerdown', 'focusin']) globalThis.addEventListener?.(type, () => (touched = undefined), true);
 
 export function InTurn({ children }: { readonly children: ReactNode }) {
   const [seen] = useState(() => createStore(seenNow));

@@ -35,7 +35,7 @@ export const Axis = memo(function Axis(props: AxisProps) {
       axis.children[index]?.classList.toggle(styles.covered ?? '', index >= from && index < before);
     });
   });
-  const seen = matches.filter((match) => isInside(xOf(scale, match.at), scale)).slice(0, MOST_SIGHTINGS);
+  const seen = sightings(matches, scale);
   const say = ({ situation, at }: Match) =>
     `${situations.find(({ id }) => id === situation)?.title ?? situation}, ${timeText(at)}`;
   return (
@@ -65,8 +65,13 @@ export const Axis = memo(function Axis(props: AxisProps) {
   );
 });
 
-function isInside(x: number, scale: TimeScale): boolean {
-  return x >= 0 && x <= scale.width;
+/** Those in view; of many, those that keep apart over the whole axis. */
+export function sightings(matches: readonly Match[], scale: TimeScale): readonly Match[] {
+  const share = ({ at }: Match) => xOf(scale, at) / scale.width;
+  const inView = matches.filter((match) => share(match) >= 0 && share(match) <= 1);
+  if (inView.length <= MOST_SIGHTINGS) return inView;
+  const taken = new Set<number>();
+  return inView.filter((match) => taken.size < taken.add(Math.floor(share(match) * MOST_SIGHTINGS)).size);
 }
 
 /** Pointer handlers that seek to where the pointer is while it is down; x is counted from the element's left edge. */

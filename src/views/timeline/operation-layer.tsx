@@ -27,6 +27,8 @@ const Bars = lazy(async () => (await import('./operation-bars.tsx')).Bars);
 
 /** Boxes with words in one lane; above it bars, of which no two share two pixels. */
 const MOST_BOXES = 60;
+/** Where all lanes together have more, each has only its share of these. */
+const MOST_OF_ALL = 120;
 
 /** Boxes narrower than this say nothing, px. */
 const WORDS_FROM = 26;
@@ -53,12 +55,14 @@ export const OperationLayer = memo(function OperationLayer({
   const view = shown(scale);
   const calls = useCalls(trace);
   const until = Math.min(view.to, reached);
+  const inView = calls.map((own) => intervalsIn(own, view.from, until, MOST_BOXES + 1));
+  const boxed = inView.filter(({ length }) => length > 0 && length <= MOST_BOXES);
+  const most = boxed.flat().length > MOST_OF_ALL ? MOST_OF_ALL / boxed.length : MOST_BOXES;
   return rows.rows.map((row) => {
-    const own = calls[row.lane];
+    const [own, found = []] = [calls[row.lane], inView[row.lane]];
     if (own === undefined) return null;
-    const found = intervalsIn(own, view.from, until, MOST_BOXES + 1);
     const shape = (interval: Interval) => boxOf(interval, row, own.rows, scale, reached);
-    return found.length <= MOST_BOXES ? (
+    return found.length <= most ? (
       found.map((interval, index) => {
         const box = shape(interval);
         const next = found.slice(index + 1).find((other) => other.row === interval.row);

@@ -18,9 +18,9 @@ import { usePicture } from './use-picture.ts';
 
 const PictureCanvas = lazy(async () => (await import('./picture-canvas.tsx')).PictureCanvas, Sketch);
 
-/** Too much for SVG, in which each band is an element and each outage three. */
+/** Too much for SVG, in which each band is an element and each outage several. */
 function isMany({ arrows, bands, outages }: Picture): boolean {
-  return arrows + 3 * bands.length + 9 * outages.length > 1000;
+  return arrows + 3 * bands.length + 15 * outages.length > 1000;
 }
 
 /** While the painter comes. A picture of thousands takes longer to draw this way than the painter to come. */
