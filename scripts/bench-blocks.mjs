@@ -6,7 +6,7 @@ const TEN_MINUTES = '#v1/raft_processes=9_duration=600s;@100ms..600s_every=100ms
 const ONE_MINUTE = '#v1/raft_duration=60s;@100ms..60s_every=100ms_C1_write_x;@30s..30.5s_partition_S1,S2/S3,S4,S5';
 const EDITS = 60;
 /** Presses that bring ten minutes into view. */
-const ZOOMS = 16;
+export const ZOOMS = 16;
 /** Two frames of a screen of 60 Hz, and what its clock is off by, ms. */
 const TWO_FRAMES_MS = 34;
 
@@ -127,7 +127,7 @@ async function movesOfAFault(browser, home, zooms) {
 }
 
 /** A page that notes its tasks of more than 50 ms: of shorter ones the browser does not tell. */
-async function watched(browser, address) {
+export async function watched(browser, address) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   await page.addInitScript(() => {
     window.blocks = [];
@@ -140,16 +140,16 @@ async function watched(browser, address) {
 }
 
 /** Those since it was last asked, ms. */
-function blocks(page) {
+export function blocks(page) {
   return page.evaluate(() => window.blocks.splice(0));
 }
 
-function sayBlocks(say, what, found) {
+export function sayBlocks(say, what, found) {
   say(`long tasks, ${what}`, found.length, found.length === 0 ? '0' : `0; the longest ${Math.max(...found)} ms`);
 }
 
 /** Whether there was such a button. Found by the page itself: the driver's search by role is a long task of its own. */
-function press(page, name) {
+export function press(page, name) {
   return page.evaluate((name) => {
     const button = [...document.querySelectorAll('button')].find((one) => (one.ariaLabel ?? one.textContent) === name);
     return new Promise((done) =>
@@ -169,7 +169,7 @@ function paste(field, text) {
 }
 
 /** In the page: the times between frames until the whole run is known, ms. */
-async function framesUntilKnown() {
+export async function framesUntilKnown() {
   const frame = () => new Promise((done) => requestAnimationFrame(done));
   const clock = document.querySelector('[data-testid="time"]').parentElement;
   const times = [];

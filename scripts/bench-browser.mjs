@@ -8,6 +8,7 @@ import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { galleryBlocks, hardBlocks, longBlocks, undoMemory, whileComputing, whileDragging } from './bench-blocks.mjs';
 import { whilePlaying } from './bench-playing.mjs';
+import { toolBlocks } from './bench-tools.mjs';
 import { whileTyping } from './bench-typing.mjs';
 
 const PORT = 4318;
@@ -27,6 +28,7 @@ const PARTS = new Map([
   ['computing', whileComputing],
   ['gallery', galleryBlocks],
   ['hard', hardBlocks],
+  ['tools', toolBlocks],
   ['long', longBlocks],
   ['undo', undoMemory],
 ]);

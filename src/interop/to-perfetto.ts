@@ -13,30 +13,32 @@ type Entry = Readonly<Record<string, Json>>;
 const INSTANT = 1;
 const PID = 1;
 
-/** `title` names the run; times are µs of true time. */
-export function toPerfetto(trace: Trace, protocol: Words, title: string, duration: number): string {
-  const entries: Entry[] = [
-    { ph: 'M', pid: PID, tid: 0, name: 'process_name', args: { name: title } },
-    ...trace.lanes.flatMap((name, lane): Entry[] => [
-      { ph: 'M', pid: PID, tid: lane + 1, name: 'thread_name', args: { name } },
-      { ph: 'M', pid: PID, tid: lane + 1, name: 'thread_sort_index', args: { sort_index: lane } },
-    ]),
-    ...roles(trace, duration),
-    ...trace.operations.map(
-      ({ client, invoke, return: answered, status, result, ...asked }): Entry => ({
-        ph: 'X',
-        pid: PID,
-        tid: trace.lanes.indexOf(client) + 1,
-        name: operationText(asked),
-        cat: 'operation',
-        ts: invoke,
-        dur: Math.max((answered ?? duration) - invoke, INSTANT),
-        args: { status, result },
-      }),
-    ),
-  ];
-  for (let id = 0; id < trace.length; id += 1) entries.push(...entriesOf(trace, id, protocol));
-  return `${JSON.stringify({ displayTimeUnit: 'ms', traceEvents: entries })}\n`;
+/** The text, part by part. `title` names the run; times are µs of true time. */
+export function* toPerfetto(trace: Trace, protocol: Words, title: string, duration: number): Generator<string> {
+  const first: Entry = { ph: 'M', pid: PID, tid: 0, name: 'process_name', args: { name: title } };
+  yield `{"displayTimeUnit":"ms","traceEvents":[${JSON.stringify(first)}`;
+  for (const entry of allEntries(trace, protocol, duration)) yield `,${JSON.stringify(entry)}`;
+  yield ']}\n';
+}
+
+function* allEntries(trace: Trace, protocol: Words, duration: number): Generator<Entry> {
+  for (const [lane, name] of trace.lanes.entries()) {
+    yield { ph: 'M', pid: PID, tid: lane + 1, name: 'thread_name', args: { name } };
+    yield { ph: 'M', pid: PID, tid: lane + 1, name: 'thread_sort_index', args: { sort_index: lane } };
+  }
+  yield* roles(trace, duration);
+  for (const { client, invoke, return: answered, status, result, ...asked } of trace.operations)
+    yield {
+      ph: 'X',
+      pid: PID,
+      tid: trace.lanes.indexOf(client) + 1,
+      name: operationText(asked),
+      cat: 'operation',
+      ts: invoke,
+      dur: Math.max((answered ?? duration) - invoke, INSTANT),
+      args: { status, result },
+    };
+  for (let id = 0; id < trace.length; id += 1) yield* entriesOf(trace, id, protocol);
 }
 
 function entriesOf(trace: Trace, id: number, protocol: Words): readonly Entry[] {
@@ -82,23 +84,21 @@ function entriesOf(trace: Trace, id: number, protocol: Words): readonly Entry[] 
 }
 
 /** A slice from each `role` step of a lane to its next. */
-function roles(trace: Trace, duration: number): readonly Entry[] {
+function* roles(trace: Trace, duration: number): Generator<Entry> {
   const open = new Map<number, { readonly name: string; readonly ts: number }>();
-  const entries: Entry[] = [];
-  const close = (lane: number, at: number) => {
+  function* close(lane: number, at: number): Generator<Entry> {
     const role = open.get(lane);
     if (role !== undefined)
-      entries.push({ ph: 'X', pid: PID, tid: lane + 1, ...role, cat: 'role', dur: Math.max(at - role.ts, INSTANT) });
+      yield { ph: 'X', pid: PID, tid: lane + 1, ...role, cat: 'role', dur: Math.max(at - role.ts, INSTANT) };
     open.delete(lane);
-  };
+  }
   for (const id of trace.landmarks()) {
-    const event = trace.event(id);
     const lane = trace.lane(id);
-    if (event.kind === 'crash') close(lane, event.at);
-    if (event.kind !== 'step' || event.name !== 'role') continue;
-    close(lane, event.at);
+    if (trace.kind(id) === 'crash') yield* close(lane, trace.at(id));
+    const event = trace.kind(id) === 'step' ? trace.event(id) : undefined;
+    if (event?.kind !== 'step' || event.name !== 'role') continue;
+    yield* close(lane, event.at);
     open.set(lane, { name: Object.values(event.detail).map(String).join(' '), ts: event.at });
   }
-  for (const lane of [...open.keys()]) close(lane, duration);
-  return entries;
+  for (const lane of [...open.keys()]) yield* close(lane, duration);
 }

@@ -6,15 +6,11 @@ import type { EventId } from '../sim/trace-event.ts';
 /** Two words, put before such as the expression would take for a host and its clock. */
 const GUARD = 'the event';
 
-/** Only events that logical clocks count; `words` says what happened. */
-export function toShiviz(trace: Trace, words: (event: EventId) => string): string {
+/** Event by event, of those that logical clocks count; `words` says what happened. */
+export function* toShiviz(trace: Trace, words: (event: EventId) => string): Generator<string> {
   const hosts = hostNames(trace.lanes);
-  const lines: string[] = [];
-  for (let id = 0; id < trace.length; id += 1) {
-    if (!ticks(trace, id)) continue;
-    lines.push(oneLine(words(id)), `${hosts[trace.lane(id)]} ${clockOf(trace, id, hosts)}`);
-  }
-  return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
+  for (let id = 0; id < trace.length; id += 1)
+    if (ticks(trace, id)) yield `${oneLine(words(id))}\n${hosts[trace.lane(id)]} ${clockOf(trace, id, hosts)}\n`;
 }
 
 function clockOf(trace: Trace, id: EventId, hosts: readonly string[]): string {

@@ -1,4 +1,5 @@
 /** One of two runs that are compared: its lanes as places that both runs share, and its messages as carriers of news. */
+import { type Pieces, walk } from '../base/pieces.ts';
 import type { Fault, ProcessId, TrueTime } from './scenario.ts';
 import type { Trace } from './trace.ts';
 import type { EventId } from './trace-event.ts';
@@ -49,20 +50,20 @@ export function sideOf({ trace, scenario }: Compared, names: readonly ProcessId[
 }
 
 /** Lowers the border of whoever receives what was sent beyond a border; tells whether there was any. */
-export function widen({ trace, end, placeOf }: Side, borders: Borders): boolean {
+export function* widen({ trace, end, placeOf }: Side, borders: Borders): Pieces<boolean> {
   let widened = false;
-  for (let id = 0; id < end; id += 1) {
-    if (trace.kind(id) !== 'receive') continue;
+  yield* walk(0, end, (id) => {
+    if (trace.kind(id) !== 'receive') return;
     const lane = trace.lane(id);
     const to = placeOf[lane] ?? -1;
     const border = borders[to] ?? 0;
     const counter = trace.vector(id, lane);
-    if (counter >= border) continue;
+    if (counter >= border) return;
     const sent = trace.cause(id);
     const from = trace.lane(sent);
-    if (trace.vector(sent, from) < (borders[placeOf[from] ?? -1] ?? Infinity)) continue;
+    if (trace.vector(sent, from) < (borders[placeOf[from] ?? -1] ?? Infinity)) return;
     borders[to] = counter;
     widened = true;
-  }
+  });
   return widened;
 }

@@ -1,4 +1,6 @@
 /** Two runs beside each other: where they part, which events only one of them has, and how far the news has travelled. */
+import { atOnce } from '../base/at-once.ts';
+import { type Pieces, walk } from '../base/pieces.ts';
 import { isTicking } from './causality.ts';
 import { type Borders, type Compared, type Side, sideOf, widen } from './divergence-side.ts';
 import type { ProcessId, TrueTime } from './scenario.ts';
@@ -39,23 +41,29 @@ export interface Divergence {
 
 /** Undefined where both are the same as far as both are known. */
 export function divergenceOf(before: Compared, now: Compared): Divergence | undefined {
+  return atOnce(findDivergence(before, now));
+}
+
+/** The same in pieces: runs of ten minutes take a second. */
+export function* findDivergence(before: Compared, now: Compared): Pieces<Divergence | undefined> {
   const until = Math.min(before.reached, now.reached);
   const names = [...new Set([...before.trace.lanes, ...now.trace.lanes])];
   const old = sideOf(before, names, until);
   const young = sideOf(now, names, until);
-  const shared = sharedPrefix(old, young);
+  const shared = yield* sharedPrefix(old, young);
   const onlyBefore = new Uint8Array(old.end);
   const onlyNow = new Uint8Array(young.end);
-  const rests = [restByPlace(old, shared), restByPlace(young, shared)] as const;
-  const partings = names.map((_, place) =>
-    partingOf(old, young, rests[0].places[place] ?? [], rests[1].places[place] ?? [], shared, place),
-  );
-  for (let place = 0; place < names.length; place += 1)
-    mark(old, young, rests[0].places[place] ?? [], rests[1].places[place] ?? [], onlyBefore, onlyNow);
-  mark(old, young, rests[0].world, rests[1].world, onlyBefore, onlyNow);
+  const rests = [yield* restByPlace(old, shared), yield* restByPlace(young, shared)] as const;
+  const partings: (Parting | undefined)[] = [];
+  for (let place = 0; place < names.length; place += 1) {
+    const [ofOld = [], ofYoung = []] = rests.map(({ places }) => places[place]);
+    partings.push(yield* partingOf(old, young, ofOld, ofYoung, shared, place));
+    yield* mark(old, young, ofOld, ofYoung, onlyBefore, onlyNow);
+  }
+  yield* mark(old, young, rests[0].world, rests[1].world, onlyBefore, onlyNow);
   const at = Math.min(firstAt(old.trace, onlyBefore), firstAt(young.trace, onlyNow));
   if (at === Infinity) return undefined;
-  const { roots, borders } = coneOf(old, young, partings);
+  const { roots, borders } = yield* coneOf(old, young, partings);
   const first = earliest(partings);
   return {
     at,
@@ -69,10 +77,13 @@ export function divergenceOf(before: Compared, now: Compared): Divergence | unde
     }),
     onlyBefore,
     onlyNow,
-    counts: { onlyBefore: sum(onlyBefore), onlyNow: sum(onlyNow), now: young.end },
+    counts: { onlyBefore: yield* sum(onlyBefore), onlyNow: yield* sum(onlyNow), now: young.end },
     until,
   };
 }
+
+/** Events that are compared between two pauses. */
+const AT_ONCE = 512;
 
 /** Where a place's two courses part. */
 interface Parting {
@@ -84,33 +95,34 @@ interface Parting {
 }
 
 /** How many events at the beginning are the same, one by one. */
-function sharedPrefix(old: Side, young: Side): number {
+function* sharedPrefix(old: Side, young: Side): Pieces<number> {
   if (old.trace.lanes.join() !== young.trace.lanes.join()) return 0;
   const end = Math.min(old.end, young.end);
   let id = 0;
-  while (id < end && old.trace.lane(id) === young.trace.lane(id) && isSame(old, id, young, id)) id += 1;
+  while (id < end && old.trace.lane(id) === young.trace.lane(id) && isSame(old, id, young, id))
+    if (++id % AT_ONCE === 0) yield;
   return id;
 }
 
 /** Events from `shared` on by place, and the world's own. */
-function restByPlace({ trace, end, placeOf }: Side, shared: number) {
+function* restByPlace({ trace, end, placeOf }: Side, shared: number) {
   const places: EventId[][] = placeOf.length === 0 ? [] : Array.from({ length: Math.max(...placeOf) + 1 }, () => []);
   const world: EventId[] = [];
-  for (let id = shared; id < end; id += 1) {
+  yield* walk(shared, end, (id) => {
     const lane = trace.lane(id);
     (lane < 0 ? world : (places[placeOf[lane] ?? -1] ?? world)).push(id);
-  }
+  });
   return { places, world };
 }
 
-function partingOf(
+function* partingOf(
   old: Side,
   young: Side,
   before: readonly EventId[],
   now: readonly EventId[],
   shared: number,
   place: number,
-): Parting | undefined {
+): Pieces<Parting | undefined> {
   let index = 0;
   let ticked = old.ticksBelow(place, shared);
   for (; ; index += 1) {
@@ -121,21 +133,23 @@ function partingOf(
       return { place, at: Math.min(...times), pair: { before: a ?? -1, now: b ?? -1 }, border: ticked + 1 };
     }
     if (isTicking(old.trace.kind(a))) ticked += 1;
+    if ((index + 1) % AT_ONCE === 0) yield;
   }
 }
 
 /** Marks what has no counterpart at its own time; both lists are in order of time. */
-function mark(
+function* mark(
   old: Side,
   young: Side,
   before: readonly EventId[],
   now: readonly EventId[],
   onlyBefore: Uint8Array,
   onlyNow: Uint8Array,
-): void {
+): Pieces {
   for (const id of before) onlyBefore[id] = 1;
   let first = 0;
-  for (const id of now) {
+  yield* walk(0, now.length, (place) => {
+    const id = now[place] ?? -1;
     const at = young.trace.at(id);
     while (first < before.length && old.trace.at(before[first] ?? 0) < at) first += 1;
     let found = -1;
@@ -146,7 +160,7 @@ function mark(
     }
     if (found < 0) onlyNow[id] = 1;
     else onlyBefore[found] = 0;
-  }
+  });
 }
 
 /** The same thing at the same time; nothing here looks at ids, which an event elsewhere can shift. */
@@ -172,7 +186,7 @@ function sameJson(a: unknown, b: unknown): boolean {
  * The light cone of the change. A place that differs where no message can have told it of an earlier difference
  * is a root; from the roots' borders the cone widens along every message of either run.
  */
-function coneOf(old: Side, young: Side, partings: readonly (Parting | undefined)[]) {
+function* coneOf(old: Side, young: Side, partings: readonly (Parting | undefined)[]) {
   const borders: Borders = partings.map(() => Infinity);
   const roots: number[] = [];
   const inOrder = partings.filter((one) => one !== undefined).sort((a, b) => a.at - b.at || a.place - b.place);
@@ -180,7 +194,7 @@ function coneOf(old: Side, young: Side, partings: readonly (Parting | undefined)
     if ((borders[place] ?? Infinity) <= border) continue;
     roots.push(place);
     borders[place] = border;
-    while (widen(old, borders) || widen(young, borders));
+    while ((yield* widen(old, borders)) || (yield* widen(young, borders)));
   }
   return { roots, borders };
 }
@@ -197,6 +211,10 @@ function firstAt(trace: Trace, only: Uint8Array): TrueTime {
   return id < 0 ? Infinity : trace.at(id);
 }
 
-function sum(flags: Uint8Array): number {
-  return flags.reduce((total, flag) => total + flag, 0);
+function* sum(flags: Uint8Array): Pieces<number> {
+  let total = 0;
+  yield* walk(0, flags.length, (id) => {
+    total += flags[id] ?? 0;
+  });
+  return total;
 }

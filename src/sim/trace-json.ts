@@ -1,4 +1,5 @@
 /** A run as the document that outside checkers read (trace version 1), and its hash. */
+import { atOnce } from '../base/at-once.ts';
 import { Fnv64 } from './fnv.ts';
 import type { Json } from './scenario.ts';
 import type { Simulation } from './simulation.ts';
@@ -6,30 +7,31 @@ import type { Trace } from './trace.ts';
 
 /** The document as text: one event a line, so that two traces can be compared line by line. `scenario` is its JSON form. */
 export function printTrace(simulation: Simulation, scenario: Json): string {
-  const { trace } = simulation;
-  const field = (name: string, value: unknown) => `"${name}":${JSON.stringify(value)}`;
-  return [
-    '{',
-    [
-      field('format', 'lightcone-trace'),
-      field('version', 1),
-      field('scenario', scenario),
-      // Clients are processes too: they have lanes, clocks and vectors.
-      field('processes', trace.lanes),
-      // Of a run that met a limit: everything up to then is known, µs, and nothing after.
-      ...(simulation.status === 'exhausted' ? [field('stoppedAt', Math.max(simulation.reached, 0))] : []),
-      `"events":${printLines(trace.length, (id) => JSON.stringify(trace.event(id)))}`,
-      `"operations":${printLines(trace.operations.length, (index) => JSON.stringify(trace.operations[index]))}`,
-      `"verdicts":${printLines(simulation.verdicts.length, (index) => JSON.stringify(simulation.verdicts[index]))}`,
-      field('hash', traceHash(trace)),
-    ].join(',\n'),
-    '}\n',
-  ].join('\n');
+  return [...traceParts(simulation, scenario)].join('');
 }
 
-function printLines(count: number, line: (index: number) => string): string {
-  if (count === 0) return '[]';
-  return `[\n${Array.from({ length: count }, (_, index) => line(index)).join(',\n')}\n]`;
+/** The same, part by part; some are empty. */
+export function* traceParts(simulation: Simulation, scenario: Json): Generator<string> {
+  const { trace, verdicts } = simulation;
+  const field = (name: string, value: unknown) => `"${name}":${JSON.stringify(value)},\n`;
+  yield `{\n${field('format', 'lightcone-trace')}${field('version', 1)}${field('scenario', scenario)}`;
+  // Clients are processes too: they have lanes, clocks and vectors.
+  yield field('processes', trace.lanes);
+  // Of a run that met a limit: everything up to then is known, µs, and nothing after.
+  if (simulation.status === 'exhausted') yield field('stoppedAt', Math.max(simulation.reached, 0));
+  yield* listParts('events', trace.length, (id) => trace.event(id));
+  yield* listParts('operations', trace.operations.length, (index) => trace.operations[index]);
+  yield* listParts('verdicts', verdicts.length, (index) => verdicts[index]);
+  const hashing = hashSteps(trace);
+  let step = hashing.next();
+  for (; step.done !== true; step = hashing.next()) yield '';
+  yield `"hash":"${step.value}"\n}\n`;
+}
+
+function* listParts(name: string, count: number, entry: (index: number) => unknown): Generator<string> {
+  yield `"${name}":[`;
+  for (let index = 0; index < count; index += 1) yield `${index > 0 ? ',' : ''}\n${JSON.stringify(entry(index))}`;
+  yield count === 0 ? '],\n' : '\n],\n';
 }
 
 /**
@@ -37,11 +39,7 @@ function printLines(count: number, line: (index: number) => string): string {
  * keys sorted, characters beyond ASCII as \uXXXX.
  */
 export function traceHash(trace: Trace): string {
-  const steps = hashSteps(trace);
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done === true) return value;
-  }
+  return atOnce(hashSteps(trace));
 }
 
 /** Events hashed between two pauses: less than a millisecond of work. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { divergenceSentence, firstWords } from '../../src/app/workbench/divergence-words.ts';
+import { divergenceSentence, firstWords, sameSentence } from '../../src/app/workbench/divergence-words.ts';
 import { divergenceOf } from '../../src/sim/divergence.ts';
 import { runText } from '../support/gallery-run.ts';
 
@@ -15,6 +15,12 @@ describe('a what-if in words', () => {
       /^The runs differ from 1\.000 s on: S1 and S2 are affected; [\d,]+ of [\d,]+ events are new, [\d,]+ old ones are gone; S3 and S4 are outside its light cone\.$/,
     );
     expect(firstWords(found, before, now)?.now).toBe('S2 crashes (1.000 s)');
+  });
+
+  it('does not call two runs the same beyond a limit that stopped one', () => {
+    const run = runText(PAIRS);
+    expect(sameSentence(run, run)).toBe('All events are the same.');
+    expect(sameSentence(run, { ...run, status: 'exhausted' })).toMatch(/as far as both .* The run stops at 2 s/);
   });
 
   it('says where nothing but the change itself differs', () => {

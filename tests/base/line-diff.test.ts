@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { diffLines } from '../../src/base/line-diff.ts';
+import { diffLines, shortened } from '../../src/base/line-diff.ts';
 
 const lines = fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { maxLength: 12 });
 
@@ -12,6 +12,13 @@ describe('two texts beside each other', () => {
       { left: undefined, right: 'y' },
       { left: 'end', right: 'end' },
     ]);
+  });
+
+  it('show of thousands of lines those that differ, with their neighbours', () => {
+    const text = Array.from({ length: 2000 }, (_, line) => `${line}`);
+    const rows = shortened(diffLines(text, text.toSpliced(700, 0, 'new')));
+    expect(rows.map(({ right }) => right)).toEqual(['0', '⋯', '699', 'new', '700', '⋯']);
+    expect(shortened(diffLines(text, text.toReversed())).length).toBe(101);
   });
 
   it('hold each text whole and in order', () => {

@@ -31,6 +31,11 @@ test('pictures and data can be saved; too many messages for a sequence diagram a
   expect(timeline.bytes.readUInt32BE(16)).toBe(2560);
   const trace = JSON.parse((await saved(page, 'Trace as JSON: save')).bytes.toString()) as { hash: string };
   expect(digest).toContain(trace.hash);
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('button', { name: 'Trace as JSON: copy' }).click();
+  await expect
+    .poll(() => page.evaluate(async () => (await navigator.clipboard.readText()).slice(-40)))
+    .toContain(trace.hash);
   const text = await saved(page, 'Scenario as text: save');
   expect(text.bytes.toString()).toContain('@1.9s..2.1s cut S1-S2');
   expect(await page.getByRole('textbox', { name: /HTML code that embeds/ }).inputValue()).toContain('?embed#v1/raft');

@@ -1,5 +1,6 @@
 /** What is taken away: every message of the window once, nothing that the other tool's grammar would take for its own. */
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../src/base/at-once.ts';
 import { MOST_MESSAGES, toMermaid } from '../../src/interop/to-mermaid.ts';
 import { toPerfetto } from '../../src/interop/to-perfetto.ts';
 import { timelineSvg } from '../../src/views/timeline/timeline-svg.ts';
@@ -52,7 +53,7 @@ describe('Mermaid', () => {
 describe('Perfetto', () => {
   it('has a thread for each lane and binds each receipt to its send', () => {
     const { trace, protocol, scenario } = run();
-    const { traceEvents } = JSON.parse(toPerfetto(trace, protocol, 'A run', scenario.duration)) as {
+    const { traceEvents } = JSON.parse([...toPerfetto(trace, protocol, 'A run', scenario.duration)].join('')) as {
       traceEvents: { ph: string; id?: number; name: string; ts?: number; dur?: number; args?: { name?: string } }[];
     };
     expect(traceEvents.filter(({ name }) => name === 'thread_name').map(({ args }) => args?.name)).toEqual(trace.lanes);
@@ -65,20 +66,22 @@ describe('Perfetto', () => {
 });
 
 describe('the timeline as SVG', () => {
-  const svg = (transparent: boolean) => {
-    const { trace, protocol, scenario, reached } = run();
+  const svg = (transparent: boolean, of = run(), window = { from: 1_900_000, to: 2_400_000 }) => {
+    const { trace, protocol, scenario, reached } = of;
     const colours = { surface: '#fff', ink: '#111' };
-    return timelineSvg({
-      trace,
-      firstRoles: [],
-      protocol,
-      scenario,
-      reached,
-      window: { from: 1_900_000, to: 2_400_000 },
-      width: 900,
-      colours,
-      transparent,
-    });
+    return atOnce(
+      timelineSvg({
+        trace,
+        firstRoles: [],
+        protocol,
+        scenario,
+        reached,
+        window,
+        width: 900,
+        colours,
+        transparent,
+      }),
+    );
   };
 
   it('needs nothing from outside and holds words as words', () => {
@@ -96,6 +99,14 @@ describe('the timeline as SVG', () => {
     const strokes = (losses?.[1] ?? '').split('M').length - 1;
     // The picture is a little wider than the window: two strokes each, at least those inside.
     expect(strokes / 2).toBeGreaterThanOrEqual(kindsIn(1_900_000, 2_400_000)('lost'));
+  });
+
+  it('sums up tens of thousands of events, and is no larger for twice as many', () => {
+    const { scenario, protocol } = scenarioOf('raft duration=120s');
+    const long = whole(scenario, protocol);
+    const [half = '', all = ''] = [60, 120].map((seconds) => svg(false, long, { from: 0, to: seconds * 1e6 }));
+    expect(all).toMatch(/<rect [^>]* opacity="0\.\d\d"/);
+    expect(all.length).toBeLessThan(1.5 * half.length);
   });
 
   it('leaves out its ground where it is to be transparent', () => {

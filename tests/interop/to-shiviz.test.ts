@@ -21,7 +21,7 @@ const RUN = `raft seed=42 duration=4s
 describe('a run as a ShiViz log', () => {
   const { scenario, protocol } = scenarioOf(RUN);
   const { trace } = runToEnd(scenario, protocol);
-  const text = toShiviz(trace, (id) => eventSentence(trace, id, protocol, scenario));
+  const text = [...toShiviz(trace, (id) => eventSentence(trace, id, protocol, scenario))].join('');
 
   it('is taken by ShiViz’s own rules, with one event for each that ticks', () => {
     const counted = Array.from({ length: trace.length }, (_, id) => id).filter((id) => ticks(trace, id));
@@ -44,7 +44,7 @@ describe('a run as a ShiViz log', () => {
     if (first === undefined) return;
     const run = scenarioOf(first.text);
     const whole = runToEnd(run.scenario, run.protocol).trace;
-    const log = toShiviz(whole, (event) => eventSentence(whole, event, own, run.scenario));
+    const log = [...toShiviz(whole, (event) => eventSentence(whole, event, own, run.scenario))].join('');
     expect(readAsShiviz(log).length).toBe(imported(log).length);
     expectSameOrder(whole, imported(log), 41);
   });
@@ -67,7 +67,7 @@ describe('words that read like a clock', () => {
     '',
     'a\tb\r\nc',
   ])('%j do not become an event', (words) => {
-    const events = readAsShiviz(toShiviz(trace, () => words));
+    const events = readAsShiviz([...toShiviz(trace, () => words)].join(''));
     expect(events.map(({ host, clock }) => [host, clock])).toEqual([
       ['A', { A: 1 }],
       ['B', { A: 1, B: 1 }],
@@ -80,7 +80,7 @@ describe('names that hold white space', () => {
   it('stay apart', () => {
     const hand = new HandTrace(['my host', 'my_host', 'my\thost']);
     for (const lane of ['my host', 'my_host', 'my\thost']) hand.step(1, lane, 'x');
-    const hosts = readAsShiviz(toShiviz(hand.done(), () => 'x')).map(({ host }) => host);
+    const hosts = readAsShiviz([...toShiviz(hand.done(), () => 'x')].join('')).map(({ host }) => host);
     expect(new Set(hosts).size).toBe(3);
   });
 });

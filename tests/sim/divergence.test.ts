@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/catalog.ts';
-import { type Divergence, divergenceOf } from '../../src/sim/divergence.ts';
+import { type Divergence, divergenceOf, findDivergence } from '../../src/sim/divergence.ts';
 import type { Fault, Scenario } from '../../src/sim/scenario.ts';
 import { advance, amend, begin, type Simulation } from '../../src/sim/simulation.ts';
 import type { EventId } from '../../src/sim/trace-event.ts';
@@ -19,6 +19,11 @@ const COMPARED = ['raft', 'gossip', 'vector', 'chain'];
 function byHand(run: HandTrace) {
   return { trace: run.done(), reached: 100_000, scenario: { faults: [] } };
 }
+
+it('long runs are compared in pieces of some thousand events, whether they are the same or not', () => {
+  const [one, other] = [runText('raft seed=1 duration=60s'), runText('raft seed=2 duration=60s')];
+  for (const now of [one, other]) expect([...findDivergence(one, now)].length).toBeGreaterThan(one.trace.length / 1000);
+});
 
 describe('two runs written by hand', () => {
   /** S1 tells S2, S2 tells S3; S4 is on its own. `other`: S2 says something else to S3. */

@@ -154,5 +154,5 @@ function jepsenLog(): string {
 function shivizOf(scenario: Scenario | undefined): string {
   if (scenario === undefined) return '';
   const { trace } = advance(begin(scenario, protocolOf(scenario)), scenario.duration, 60);
-  return toShiviz(trace, (id) => trace.kind(id));
+  return [...toShiviz(trace, (id) => trace.kind(id))].join('');
 }

@@ -1,13 +1,16 @@
 /** What a search has found: its scenario, and the story of the failure. */
-import { type ReactNode, useMemo } from 'react';
+import type { ReactNode } from 'react';
 import * as strings from '#strings/explore.ts';
+import type { Pieces } from '../../base/pieces.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { parseText } from '../../scenario/text.ts';
-import { amend, runToEnd } from '../../sim/simulation.ts';
+import { amend, begin, type Simulation } from '../../sim/simulation.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { setTitle } from '../../store/edits.ts';
+import { toEnd } from '../../store/to-end.ts';
 import { eventSentence } from '../../views/inspector/event-sentence.ts';
 import controls from '../../views/ui/controls.module.css';
+import { usePieces } from '../../views/ui/use-pieces.ts';
 import { addressOpened } from '../shell/address.ts';
 import { goToEvent } from '../shell/go-to-event.ts';
 import { session } from '../shell/session.ts';
@@ -22,13 +25,16 @@ interface ExploreResultProps {
   readonly children?: ReactNode;
 }
 
+function* runOf(text: string): Pieces<Simulation | undefined> {
+  const parsed = parseText(text, loaded);
+  const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
+  return parsed.ok && protocol !== undefined ? yield* toEnd(begin(parsed.value, protocol)) : undefined;
+}
+
 /** The failure, the causes that lead to it, each a way into the run, and last its scenario, which may be pages long. */
 export function ExploreResultView({ result, onOpen, children }: ExploreResultProps) {
-  const opened = useMemo(() => {
-    const parsed = parseText(result.text, loaded);
-    const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
-    return parsed.ok && protocol !== undefined ? runToEnd(parsed.value, protocol) : undefined;
-  }, [result.text]);
+  const made = usePieces(result.text, runOf);
+  const opened = made?.input === result.text ? made.value : undefined;
   if (opened === undefined) return null;
   const { scenario, protocol, trace } = opened;
   const open = (event: EventId | undefined) => {

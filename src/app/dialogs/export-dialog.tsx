@@ -4,14 +4,16 @@ import { type ReactNode, useRef, useState } from 'react';
 import * as strings from '#strings/export.ts';
 import { toMermaid } from '../../interop/to-mermaid.ts';
 import { toPerfetto } from '../../interop/to-perfetto.ts';
+import { runTitle } from '../../model/title.ts';
 import { fitsInLink } from '../../scenario/link.ts';
 import { printText } from '../../scenario/print.ts';
 import { toJson } from '../../scenario/to-json.ts';
-import { advance } from '../../sim/simulation.ts';
-import { printTrace } from '../../sim/trace-json.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { traceParts } from '../../sim/trace-json.ts';
 import { timelineSvg } from '../../views/timeline/timeline-svg.ts';
 import controls from '../../views/ui/controls.module.css';
 import { copyText } from '../shell/clipboard.ts';
+import { gently } from '../shell/gently.ts';
 import { currentLink } from '../shell/in-hand.ts';
 import { pageAddress } from '../shell/page-address.ts';
 import { session } from '../shell/session.ts';
@@ -21,6 +23,7 @@ import { firstRolesOf } from '../workbench/first-roles.ts';
 import styles from './export-dialog.module.css';
 import { type FilmFormat, filmFormat, filmStage } from './stage-video.ts';
 import { coloursOf, pngOf, save, stageSvg } from './svg-images.ts';
+import { copyLater, fileOfRun, nameOfRun, type Write } from './whole-run.ts';
 
 /** Width of an exported timeline, px. */
 const WIDTH = 1280;
@@ -69,6 +72,13 @@ function bringIntoView(element: HTMLElement | null): void {
 
 type Attempt = (act: () => void | Promise<void>) => Promise<void>;
 
+function timelineInView(theme: ShownTheme, transparent: boolean): Promise<string> {
+  const { simulation, window } = session.getState();
+  const { trace, protocol, scenario, reached } = simulation;
+  const run = { trace, protocol, scenario, reached, firstRoles: firstRolesOf(simulation) };
+  return gently(timelineSvg({ ...run, window, width: WIDTH, colours: coloursOf(theme), transparent }));
+}
+
 function Pictures({ attempt }: { readonly attempt: Attempt }) {
   const choice = useUi((state) => state.theme);
   const [theme, setTheme] = useState<ShownTheme>(shownTheme(choice));
@@ -78,21 +88,7 @@ function Pictures({ attempt }: { readonly attempt: Attempt }) {
     if (svg === undefined) throw new Error(strings.thereIsNoPicture);
     return svg;
   };
-  const timeline = () => {
-    const { simulation, window } = session.getState();
-    const { trace, protocol, scenario, reached } = simulation;
-    return timelineSvg({
-      trace,
-      firstRoles: firstRolesOf(simulation),
-      protocol,
-      scenario,
-      reached,
-      window,
-      width: WIDTH,
-      colours: coloursOf(theme),
-      transparent,
-    });
-  };
+  const timeline = () => timelineInView(theme, transparent);
   const format = filmFormat();
   const kinds = [
     [strings.stage, 'stage', stage],
@@ -122,13 +118,13 @@ function Pictures({ attempt }: { readonly attempt: Attempt }) {
           <span>{title}</span>
           <Act
             label={strings.asSvg(title)}
-            onClick={() => attempt(() => save(nameOf(`${what}.svg`), svg(), 'image/svg+xml'))}
+            onClick={() => attempt(async () => save(nameOf(`${what}.svg`), await svg(), 'image/svg+xml'))}
           >
             {strings.svg}
           </Act>
           <Act
             label={strings.asPng(title)}
-            onClick={() => attempt(async () => save(nameOf(`${what}.png`), await pngOf(svg()), 'image/png'))}
+            onClick={() => attempt(async () => save(nameOf(`${what}.png`), await pngOf(await svg()), 'image/png'))}
           >
             {strings.png}
           </Act>
@@ -171,66 +167,77 @@ function Film({ theme, format, attempt }: FilmProps) {
   );
 }
 
+/** A file is made of the run in hand at once, or written from the whole run. */
+type Content = { readonly make: (run: Simulation) => string } | { readonly write: Write };
+
+const FILES: readonly (readonly [title: string, file: string, type: string, content: Content])[] = [
+  [
+    strings.scenarioAsText,
+    'scenario.txt',
+    'text/plain',
+    { make: ({ scenario, protocol }) => `${printText(scenario, protocol)}\n` },
+  ],
+  [
+    strings.scenarioAsJson,
+    'scenario.json',
+    'application/json',
+    { make: ({ scenario, protocol }) => `${JSON.stringify(toJson(scenario, protocol), null, 2)}\n` },
+  ],
+  [
+    strings.traceAsJson,
+    'trace.json',
+    'application/json',
+    { write: (run) => traceParts(run, toJson(run.scenario, run.protocol)) },
+  ],
+  [strings.messagesInViewAsMermaid, 'messages.mmd', 'text/plain', { make: mermaidOf }],
+  [
+    strings.runForPerfettoOrChrome,
+    'perfetto.json',
+    'application/json',
+    {
+      write: ({ trace, protocol, scenario }) =>
+        toPerfetto(trace, protocol, runTitle(scenario, protocol), scenario.duration),
+    },
+  ],
+];
+
+function mermaidOf({ trace, protocol }: Simulation): string {
+  const { window } = session.getState();
+  const text = toMermaid(trace, protocol, Math.floor(window.from), Math.ceil(window.to));
+  if (!text.ok) throw new Error(text.error);
+  return text.value;
+}
+
 function Data({ attempt }: { readonly attempt: Attempt }) {
-  const whole = () => {
+  const saveFile = async ([title, file, type, content]: (typeof FILES)[number]) => {
+    const name = nameOf(file);
     const { simulation } = session.getState();
-    return advance(simulation, simulation.scenario.duration);
+    save(name, 'make' in content ? content.make(simulation) : await fileOfRun(content.write, type), type);
+    session.tell(strings.saved(title));
   };
-  const mermaid = () => {
-    const { simulation, window } = session.getState();
-    const text = toMermaid(simulation.trace, simulation.protocol, Math.floor(window.from), Math.ceil(window.to));
-    if (!text.ok) throw new Error(text.error);
-    return text.value;
+  const copy = async (title: string, content: Content) => {
+    const { simulation } = session.getState();
+    const copying =
+      'make' in content ? copyText(content.make(simulation)) : copyLater(fileOfRun(content.write, 'text/plain'));
+    if (!(await copying)) throw new Error(strings.copyingNotAllowed);
+    session.tell(strings.copied(title));
   };
-  const files: readonly (readonly [title: string, file: string, type: string, make: () => string])[] = [
-    [strings.scenarioAsText, 'scenario.txt', 'text/plain', () => `${printText(whole().scenario, whole().protocol)}\n`],
-    [
-      strings.scenarioAsJson,
-      'scenario.json',
-      'application/json',
-      () => `${JSON.stringify(toJson(whole().scenario, whole().protocol), null, 2)}\n`,
-    ],
-    [
-      strings.traceAsJson,
-      'trace.json',
-      'application/json',
-      () => {
-        const run = whole();
-        return printTrace(run, toJson(run.scenario, run.protocol));
-      },
-    ],
-    [strings.messagesInViewAsMermaid, 'messages.mmd', 'text/plain', mermaid],
-    [
-      strings.runForPerfettoOrChrome,
-      'perfetto.json',
-      'application/json',
-      () => {
-        const { trace, protocol, scenario } = whole();
-        return toPerfetto(trace, protocol, scenario.title === '' ? protocol.title : scenario.title, scenario.duration);
-      },
-    ],
-  ];
   return (
     <Part title={strings.data}>
-      {files.map(([title, file, type, make]) => (
-        <div key={file} className={`${controls.row} ${styles.line}`}>
-          <span>{title}</span>
-          <Act label={strings.saveOf(title)} onClick={() => attempt(() => save(nameOf(file), make(), type))}>
-            {strings.save}
-          </Act>
-          <Act
-            label={strings.copyOf(title)}
-            onClick={() =>
-              attempt(async () => {
-                if (!(await copyText(make()))) throw new Error(strings.copyingNotAllowed);
-                session.tell(strings.copied(title));
-              })
-            }
-          >
-            {strings.copy}
-          </Act>
-        </div>
-      ))}
+      {FILES.map((entry) => {
+        const [title, file, , content] = entry;
+        return (
+          <div key={file} className={`${controls.row} ${styles.line}`}>
+            <span>{title}</span>
+            <Act label={strings.saveOf(title)} onClick={() => attempt(() => saveFile(entry))}>
+              {strings.save}
+            </Act>
+            <Act label={strings.copyOf(title)} onClick={() => attempt(() => copy(title, content))}>
+              {strings.copy}
+            </Act>
+          </div>
+        );
+      })}
     </Part>
   );
 }
@@ -280,12 +287,5 @@ function Act({
 
 /** `old-leader-comes-back-timeline.svg`. */
 function nameOf(what: string): string {
-  const { scenario, protocol } = session.getState().simulation;
-  const title = (scenario.title === '' ? protocol.id : scenario.title).toLowerCase();
-  return `${
-    title
-      .replace(/[^a-z0-9]+/g, '-')
-      .replace(/^-+|-+$/g, '')
-      .slice(0, 60) || 'run'
-  }-${what}`;
+  return `${nameOfRun()}-${what}`;
 }

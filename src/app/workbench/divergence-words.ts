@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/what-if.ts';
 import { timeText } from '../../base/words.ts';
+import { limitMet } from '../../scenario/limit-met.ts';
 import type { Divergence, Pair, PlaceOutcome } from '../../sim/divergence.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { EventId } from '../../sim/trace-event.ts';
@@ -22,6 +23,12 @@ export function divergenceSentence({ at, places, counts, first }: Divergence): s
     ...(outside.length === 0 ? [] : [strings.areOutside(outside, outside.length)]),
   ];
   return `${strings.differsFrom(timeText(at))} ${parts.join('; ')}.`;
+}
+
+/** Of two whole runs that do not part. What comes after a limit nobody has compared. */
+export function sameSentence(before: Simulation, now: Simulation): string {
+  const limit = limitMet(before) ?? limitMet(now);
+  return limit === undefined ? strings.allEventsAreTheSame : `${strings.sameAsFarAsComputed} ${limit}.`;
 }
 
 interface FirstWords {

@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'react';
 import * as strings from '#strings/what-if.ts';
 import type { Selection } from '../../model/selection.ts';
-import { type Divergence, divergenceOf, type Pair } from '../../sim/divergence.ts';
+import type { Divergence, Pair } from '../../sim/divergence.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { playheadOf } from '../../store/playhead.ts';
@@ -11,13 +11,11 @@ import controls from '../../views/ui/controls.module.css';
 import { Tabs } from '../../views/ui/tabs.tsx';
 import { session, useCursor, useSession, useSimulation } from '../shell/session.ts';
 import { usePageTheme, useUi } from '../shell/ui.ts';
-import { divergenceSentence, firstWords, flagWords } from './divergence-words.ts';
+import { divergenceSentence, firstWords, flagWords, sameSentence } from './divergence-words.ts';
 import { RunTimeline } from './run-timeline.tsx';
 import { StillTimeline } from './still-timeline.tsx';
+import { useDivergence } from './use-divergence.ts';
 import styles from './what-if.module.css';
-
-/** A run with more events than this is compared when it is whole, not with every frame. */
-const LIVE_EVENTS = 20_000;
 
 const SIDES = [
   { id: 'before', title: strings.oldRun },
@@ -26,17 +24,20 @@ const SIDES = [
 
 export function WhatIf() {
   const before = useSession((state) => state.reference?.simulation);
+  return before === undefined ? null : <Both before={before} />;
+}
+
+function Both({ before }: { readonly before: Simulation }) {
   const now = useSimulation();
   const [side, setSide] = useState<keyof Pair>('now');
-  const found = useMemo(() => (before === undefined ? undefined : compared(before, now)), [before, now]);
+  const { found, isFinal } = useDivergence(before, now);
   const [old, young] = useMemo(
-    () => (before === undefined ? [] : [changeOf(found, 'before', before), changeOf(found, 'now', now)]),
+    () => [changeOf(found, 'before', before), changeOf(found, 'now', now)],
     [found, before, now],
   );
-  if (before === undefined) return null;
   return (
     <section className={`${controls.column} ${styles.whatIf}`} aria-label={strings.whatIf} data-side={side}>
-      <Bar before={before} now={now} found={found} />
+      <Bar before={before} now={now} found={found} isFinal={isFinal} />
       <Tabs name={strings.whichRunIsShown} choices={SIDES} value={side} onChoose={setSide} className={styles.sides} />
       <div className={`${styles.run} ${styles.before}`}>
         <h3 className={styles.name}>{strings.oldRun}</h3>
@@ -48,12 +49,6 @@ export function WhatIf() {
       </div>
     </section>
   );
-}
-
-function compared(before: Simulation, now: Simulation): Divergence | undefined {
-  if (before.scenario === now.scenario) return undefined;
-  const growing = [before, now].some(({ status, trace }) => status === 'running' && trace.length > LIVE_EVENTS);
-  return growing ? undefined : divergenceOf(before, now);
 }
 
 function changeOf(found: Divergence | undefined, side: keyof Pair, simulation: Simulation): Change | undefined {
@@ -72,11 +67,12 @@ interface BarProps {
   readonly before: Simulation;
   readonly now: Simulation;
   readonly found: Divergence | undefined;
+  readonly isFinal: boolean;
 }
 
-function Bar({ before, now, found }: BarProps) {
+function Bar({ before, now, found, isFinal }: BarProps) {
   const dragging = useSession((state) => state.held !== undefined);
-  const settled = !dragging && before.status !== 'running' && now.status !== 'running';
+  const settled = !dragging && isFinal;
   const first = found && firstWords(found, before, now);
   const sentence =
     found !== undefined
@@ -84,7 +80,7 @@ function Bar({ before, now, found }: BarProps) {
       : before.scenario === now.scenario
         ? strings.theOldRunIsKept
         : settled
-          ? strings.allEventsAreTheSame
+          ? sameSentence(before, now)
           : strings.computingTheNewRun;
   return (
     <div className={styles.bar}>

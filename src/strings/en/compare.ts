@@ -25,7 +25,6 @@ export const compare = 'Compare';
 export const backToTheWorkbench = 'Back to the workbench';
 export const speed = 'Speed';
 export const firstDifference = 'First difference';
-export const allEventsAreTheSame = 'All events are the same.';
 export const computingBothRuns = 'Computing both runs…';
 export const theRunsDiffer = 'The runs differ from the start.';
 export const first = 'first';

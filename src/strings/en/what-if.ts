@@ -7,6 +7,7 @@ export const newRun = 'New run';
 export const whatIf = 'What if';
 export const theOldRunIsKept = 'The old run is kept. Change something to see both runs.';
 export const allEventsAreTheSame = 'All events are the same.';
+export const sameAsFarAsComputed = 'All events are the same as far as both runs are computed.';
 export const computingTheNewRun = 'Computing the new run…';
 export const thenLabel = 'Then:';
 export const nowLabel = 'Now:';

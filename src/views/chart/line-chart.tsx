@@ -5,6 +5,7 @@
 
 import { type PointerEvent, useId, useRef } from 'react';
 import * as strings from '#strings/figures.ts';
+import { dotPath } from '../../marks/arrow.ts';
 import { swatch } from '../figure/swatch.tsx';
 import { Legend } from '../ui/legend.tsx';
 import { pointIn } from '../ui/on-screen.ts';
@@ -117,16 +118,25 @@ interface DotsProps {
   readonly now: number | undefined;
 }
 
+/** Two paths for those that are past and two for those to come, however many there are. */
 function Dots({ line: { look, points }, area, now = Number.POSITIVE_INFINITY }: DotsProps) {
+  const draw = (some: readonly Point[], opacity?: number) => {
+    const places = some.map(([x, y]) => [area.x(x), area.y(y)] as const);
+    const stems = places.map(([x, y]) => `M${x.toFixed(1)} ${area.bottom}V${y.toFixed(1)}`);
+    return (
+      <g opacity={opacity}>
+        <path className={styles.stem} d={stems.join('')} />
+        <path d={dotPath(places.flat(), DOT)} />
+      </g>
+    );
+  };
   return (
     <g className={`${styles.dot} ${styles[look]}`}>
-      {points.map(([x, y], index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: points have no other name than their place
-        <g key={index} opacity={x > now ? 0.35 : undefined}>
-          <path className={styles.stem} d={`M${area.x(x)} ${area.bottom}V${area.y(y)}`} />
-          <circle cx={area.x(x)} cy={area.y(y)} r={DOT} />
-        </g>
-      ))}
+      {draw(points.filter(([x]) => x <= now))}
+      {draw(
+        points.filter(([x]) => x > now),
+        0.35,
+      )}
     </g>
   );
 }

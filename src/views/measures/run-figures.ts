@@ -1,4 +1,5 @@
 /** What a run gave its clients and what that cost, for two runs to be held against each other. */
+import { type Pieces, walk } from '../../base/pieces.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId, Operation } from '../../sim/trace-event.ts';
@@ -25,27 +26,33 @@ export interface Latencies {
 /** So many writes say how many messages one takes. */
 const SAMPLE = 200;
 
-export function runFigures(trace: Trace): RunFigures {
+export function* runFigures(trace: Trace): Pieces<RunFigures> {
   let [messages, lost] = [0, 0];
-  for (let id = 0; id < trace.length; id += 1) {
+  yield* walk(0, trace.length, (id) => {
     if (trace.kind(id) === 'send') messages += 1;
     else if (trace.kind(id) === 'lost') lost += 1;
-  }
+  });
   return {
-    writes: latencies(trace, ({ op }) => op !== 'read'),
-    reads: latencies(trace, ({ op }) => op === 'read'),
+    writes: yield* latencies(trace, ({ op }) => op !== 'read'),
+    reads: yield* latencies(trace, ({ op }) => op === 'read'),
     messages,
     lost,
-    messagesAWrite: messagesAWrite(trace),
+    messagesAWrite: yield* messagesAWrite(trace),
   };
 }
 
-function latencies({ operations }: Trace, counts: (operation: Operation) => boolean): Latencies {
-  const asked = operations.filter(counts);
-  const points = asked.flatMap(({ invoke, return: end }) => (end === null ? [] : [[invoke, end - invoke] as const]));
-  const sorted = points.map(([, took]) => took).sort((a, b) => a - b);
+function* latencies({ operations }: Trace, counts: (operation: Operation) => boolean): Pieces<Latencies> {
+  const points: [at: TrueTime, took: number][] = [];
+  let asked = 0;
+  yield* walk(0, operations.length, (index) => {
+    const operation = operations[index];
+    if (operation === undefined || !counts(operation)) return;
+    asked += 1;
+    if (operation.return !== null) points.push([operation.invoke, operation.return - operation.invoke]);
+  });
+  const sorted = new Float64Array(points.map(([, took]) => took)).sort();
   return {
-    asked: asked.length,
+    asked,
     answered: points.length,
     median: sorted[Math.floor(sorted.length / 2)],
     p95: sorted[Math.floor(sorted.length * 0.95)],
@@ -53,29 +60,33 @@ function latencies({ operations }: Trace, counts: (operation: Operation) => bool
   };
 }
 
-function messagesAWrite(trace: Trace): number | undefined {
+function* messagesAWrite(trace: Trace): Pieces<number | undefined> {
   const called = new Map<number, EventId>();
   let [writes, messages] = [0, 0];
-  for (let id = 0; id < trace.length && writes < SAMPLE; id += 1) {
-    if (trace.kind(id) === 'invoke') called.set(trace.subject(id), id);
-    if (trace.kind(id) !== 'respond') continue;
-    const call = called.get(trace.subject(id));
-    if (call === undefined || trace.operations[trace.subject(id)]?.op === 'read') continue;
-    writes += 1;
-    messages += sentBecauseOf(trace, call, id);
+  for (const id of trace.calls()) {
+    if (writes === SAMPLE) break;
+    const index = trace.subject(id);
+    if (trace.operations[index]?.op === 'read') continue;
+    const call = called.get(index);
+    if (call === undefined) called.set(index, id);
+    else {
+      writes += 1;
+      messages += yield* sentBecauseOf(trace, call, id);
+      yield;
+    }
   }
   return writes === 0 ? undefined : messages / writes;
 }
 
 /** How many messages of the chains of causes that begin with the call were sent before the answer. */
-function sentBecauseOf(trace: Trace, call: EventId, answer: EventId): number {
+function* sentBecauseOf(trace: Trace, call: EventId, answer: EventId): Pieces<number> {
   const caused = new Set([call]);
   let messages = 0;
-  for (let id = call + 1; id < answer; id += 1) {
-    if (!caused.has(trace.cause(id))) continue;
+  yield* walk(call + 1, answer, (id) => {
+    if (!caused.has(trace.cause(id))) return;
     caused.add(id);
     if (trace.kind(id) === 'send') messages += 1;
-  }
+  });
   return messages;
 }
 

@@ -3,29 +3,26 @@
 import { memo, useMemo } from 'react';
 import { timeText } from '../../base/words.ts';
 import { crossPath, headPath, linePath } from '../../marks/arrow.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace.ts';
 import { classes } from '../ui/classes.ts';
 import { type TimeScale, xOf } from '../ui/scale.ts';
+import { usePieces } from '../ui/use-pieces.ts';
 import styles from './change.module.css';
-import { type Change, changeShape } from './change.ts';
+import { type Change, type ChangeMarks, changeMarks, type Plane, regionOf } from './change.ts';
 import marks from './overlay.module.css';
-import type { Rows } from './rows.ts';
 import frame from './timeline.module.css';
 
-interface ChangeLayerProps {
-  readonly trace: Trace;
-  readonly rows: Rows;
-  readonly scale: TimeScale;
-  readonly reached: TrueTime;
+interface ChangeLayerProps extends Plane {
   readonly change: Change;
 }
 
+const NO_MARKS: ChangeMarks = { lines: [], heads: [], dots: [], losses: [] };
+
 export const ChangeLayer = memo(function ChangeLayer({ trace, rows, scale, reached, change }: ChangeLayerProps) {
-  const shape = useMemo(
-    () => changeShape({ trace, rows, scale, reached }, change),
-    [trace, rows, scale, reached, change],
-  );
+  const wanted = useMemo(() => ({ trace, rows, scale, reached, change }), [trace, rows, scale, reached, change]);
+  const made = usePieces(wanted, (input) => changeMarks(input, input.change));
+  // Those of the run before may stand for a moment, but not at the wrong place.
+  const shape = made?.input.scale === scale && made.input.rows === rows ? made.value : NO_MARKS;
+  const region = regionOf(wanted, change);
   return (
     <svg
       className={classes(frame.overlay, styles[change.side])}
@@ -35,7 +32,7 @@ export const ChangeLayer = memo(function ChangeLayer({ trace, rows, scale, reach
       data-change={change.side}
       data-differing={shape.dots.length / 2}
     >
-      {shape.region !== '' && <polygon className={marks.region} points={shape.region} />}
+      {region !== '' && <polygon className={marks.region} points={region} />}
       <path className={marks.line} d={linePath(shape.lines)} />
       <path className={marks.head} d={headPath(shape.heads, true)} />
       <path className={styles.dots} d={pointPath(shape.dots)} />

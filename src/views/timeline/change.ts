@@ -1,4 +1,5 @@
 /** What a what-if changed, as shapes: the light cone of the change, and the events and messages that only this run has. */
+import { type Pieces, walk } from '../../base/pieces.ts';
 import { type Arrows, addArrow } from '../../marks/arrow.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
@@ -6,7 +7,7 @@ import type { EventId } from '../../sim/trace-event.ts';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
 import { arrowEnds } from './arrow-ends.ts';
 import { firstFrom } from './endings.ts';
-import { eachFlight } from './flights.ts';
+import { walkFlights } from './flights.ts';
 import type { Rows } from './rows.ts';
 
 /** One run of a what-if beside the other. */
@@ -23,16 +24,14 @@ export interface Change {
   readonly cone: readonly EventId[];
 }
 
-export interface ChangeShape extends Arrows {
-  /** SVG points of the light cone; empty where it is not in view. */
-  readonly region: string;
+export interface ChangeMarks extends Arrows {
   /** x, y of each event. */
   readonly dots: readonly number[];
   /** x, y of each loss. */
   readonly losses: readonly number[];
 }
 
-interface Plane {
+export interface Plane {
   readonly trace: Trace;
   readonly rows: Rows;
   readonly scale: TimeScale;
@@ -46,12 +45,12 @@ const MOST_ARROWS = 2_500;
 /** How far beyond the view the region reaches, px. */
 const OUTSIDE = 40;
 
-export function changeShape(plane: Plane, change: Change): ChangeShape {
-  return { region: regionOf(plane, change), dots: dotsOf(plane, change), ...flightsOf(plane, change) };
+export function* changeMarks(plane: Plane, change: Change): Pieces<ChangeMarks> {
+  return { dots: yield* dotsOf(plane, change), ...(yield* flightsOf(plane, change)) };
 }
 
-/** Everything right of the first event of each lane that can know of the change. */
-function regionOf({ trace, rows, scale }: Plane, { cone }: Change): string {
+/** Everything right of the first event of each lane that can know of the change, as SVG points; empty: not in view. */
+export function regionOf({ trace, rows, scale }: Plane, { cone }: Change): string {
   const outside = scale.width + OUTSIDE;
   const edges = rows.rows.map(({ lane }) => {
     const event = cone[lane] ?? -1;
@@ -65,29 +64,28 @@ function regionOf({ trace, rows, scale }: Plane, { cone }: Change): string {
   return [...points, `${outside},${rows.height}`, `${outside},0`].join(' ');
 }
 
-function dotsOf({ trace, rows, scale }: Plane, { only }: Change): number[] {
+function* dotsOf({ trace, rows, scale }: Plane, { only }: Change): Pieces<number[]> {
   const dots: number[] = [];
   const taken = new Set<number>();
   const view = shown(scale);
-  const end = trace.countAt(view.to);
-  for (let id = firstFrom(trace, view.from); id < end; id += 1) {
+  yield* walk(firstFrom(trace, view.from), trace.countAt(view.to), (id) => {
     const lane = trace.lane(id);
     const row = rows.rows[lane];
-    if (only[id] !== 1 || row === undefined) continue;
+    if (only[id] !== 1 || row === undefined) return;
     const x = xOf(scale, trace.at(id));
     const place = Math.round(x / GRAIN) * rows.rows.length + lane;
-    if (taken.has(place)) continue;
+    if (taken.has(place)) return;
     taken.add(place);
     dots.push(x, row.y);
-  }
+  });
   return dots;
 }
 
-function flightsOf({ trace, rows, scale, reached }: Plane, { only }: Change) {
+function* flightsOf({ trace, rows, scale, reached }: Plane, { only }: Change) {
   const arrows = { lines: [] as number[], heads: [] as number[], losses: [] as number[] };
   const taken = new Set<string>();
   const plane = { trace, rows, window: { from: -scale.origin / scale.rate, to: 0 }, rate: scale.rate, reached };
-  eachFlight(trace, shown(scale), reached, (send, end, ending) => {
+  const flights = walkFlights(trace, shown(scale), reached, (send, end, ending) => {
     if (taken.size > MOST_ARROWS || (only[send] !== 1 && only[end] !== 1)) return;
     const ends = arrowEnds(plane, send, end, ending);
     if (ends === undefined) return;
@@ -98,5 +96,6 @@ function flightsOf({ trace, rows, scale, reached }: Plane, { only }: Change) {
     addArrow(arrows, x1, y1, x2, y2, ending === 'arrived' ? 7.5 : 0);
     if (ending === 'lost') arrows.losses.push(x2, y2);
   });
+  while (taken.size <= MOST_ARROWS && flights.next().done !== true) yield;
   return taken.size > MOST_ARROWS ? { lines: [], heads: [], losses: [] } : arrows;
 }

@@ -26,16 +26,3 @@ export function timedEvent(trace: Trace, event: EventId): EventId {
   const send = sendOf(trace, event);
   return send < 0 ? event : send;
 }
-
-/** Work that can be interrupted. */
-export type Pieces<Value = void> = Generator<undefined, Value>;
-
-/** Events of one piece. */
-const PIECE = 2048;
-
-export function* walk(first: EventId, end: EventId, visit: (id: EventId) => void): Pieces {
-  for (let start = first; start < end; start += PIECE) {
-    if (start > first) yield;
-    for (let id = start; id < Math.min(start + PIECE, end); id += 1) visit(id);
-  }
-}

@@ -1,11 +1,12 @@
 /** Messages as pairs of events: found by bisecting the trace, never by walking all of it. */
 
 import { atOnce } from '../../base/at-once.ts';
+import { type Pieces, walk } from '../../base/pieces.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
-import { firstFrom, type Pieces, sendOf, type Visit, walk } from './endings.ts';
+import { firstFrom, sendOf, type Visit } from './endings.ts';
 import { finalLosses } from './messages.ts';
 
 /** Calls `visit` for every message whose flight touches `window`, in order of their ends, those without one last. */

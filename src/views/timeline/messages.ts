@@ -3,10 +3,10 @@
  * A copy that was lost is no loss of the message while the transport has it and sends it again.
  */
 
+import { type Pieces, walk } from '../../base/pieces.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
-import { type Pieces, walk } from './endings.ts';
 import { isData, keyOfSend, messageOfSegment } from './segments.ts';
 
 /** Of the losses in [first, last) those after which the message was neither received nor sent again. */

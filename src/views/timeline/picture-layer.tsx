@@ -8,13 +8,13 @@ import { classes } from '../ui/classes.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
 import type { Tones } from '../ui/tones.ts';
+import { usePieces } from '../ui/use-pieces.ts';
 import { isDense } from './flights.ts';
 import type { LaneSpans } from './lane-spans.ts';
 import styles from './picture.module.css';
-import type { Picture } from './picture.ts';
+import { drawPicture, type Picture, type PictureInput } from './picture.ts';
 import { PictureSvg } from './picture-svg.tsx';
 import type { Rows } from './rows.ts';
-import { usePicture } from './use-picture.ts';
 
 const PictureCanvas = lazy(async () => (await import('./picture-canvas.tsx')).PictureCanvas, Sketch);
 
@@ -65,9 +65,9 @@ export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps)
     () => ({ ...run, rows, tones, window: frame.window, rate: frame.rate, dense, segments }),
     [run, rows, tones, frame, dense, segments],
   );
-  const made = usePicture(wanted);
+  const made = usePieces(wanted, drawPicture, hasOnlyGrown);
   if (made === undefined) return null;
-  const { picture, input } = made;
+  const { value: picture, input } = made;
   const isPainted = input.dense || isMany(picture);
   const stretch = scale.rate / input.rate;
   const transform = `translateX(${xOf(scale, input.window.from)}px)${stretch === 1 ? '' : ` scaleX(${stretch})`}`;
@@ -83,6 +83,10 @@ export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps)
     </div>
   );
 });
+
+function hasOnlyGrown(before: PictureInput, now: PictureInput): boolean {
+  return now.window === before.window && now.trace.continues(before.trace);
+}
 
 interface DrawnRun {
   readonly trace: Trace;

@@ -3,7 +3,7 @@
  * SVG and canvas draw the same picture. It is wider than the view, so that panning only moves it.
  */
 
-import { atOnce } from '../../base/at-once.ts';
+import { type Pieces, walk } from '../../base/pieces.ts';
 import { type Arrows, addArrow } from '../../marks/arrow.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import { payloadOf } from '../../sim/payload.ts';
@@ -15,7 +15,7 @@ import { isTransportStep } from '../../sim/transport/steps.ts';
 import type { Tones } from '../ui/tones.ts';
 import { arrowEnds, endsBetween, within } from './arrow-ends.ts';
 import { type Column, Crowd, thinned } from './crowd.ts';
-import { type Ending, firstFrom, type Pieces, type Visit, walk } from './endings.ts';
+import { type Ending, firstFrom, type Visit } from './endings.ts';
 import { walkFlights } from './flights.ts';
 import { type LaneSpans, spansIn } from './lane-spans.ts';
 import type { Rows } from './rows.ts';
@@ -85,10 +85,6 @@ export interface PictureInput {
 
 /** Arrows closer together than this lose their heads, px² of picture an arrow. */
 const HEADLESS = 900;
-
-export function pictureOf(input: PictureInput): Picture {
-  return atOnce(drawPicture(input));
-}
 
 export function* drawPicture(input: PictureInput): Pieces<Picture> {
   const { rows, window, rate } = input;

@@ -1,11 +1,12 @@
 /** What the transport puts on the wire, copy by copy, as pairs of events (docs/adr/0010): found by walking the window only. */
 
+import { type Pieces, walk } from '../../base/pieces.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { EventId } from '../../sim/trace-event.ts';
 import { isTransportStep } from '../../sim/transport/steps.ts';
-import { type Ending, firstFrom, type Pieces, walk } from './endings.ts';
+import { type Ending, firstFrom } from './endings.ts';
 
 export interface SegmentFlight {
   readonly kind: 'data' | 'ack';

@@ -1,4 +1,5 @@
 /** A window of the timeline as one SVG of its own: no styles, no fonts and no scripts from outside. */
+import type { Pieces } from '../../base/pieces.ts';
 import { crossPath, dotPath, headPath, linePath } from '../../marks/arrow.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import { runTitle } from '../../model/title.ts';
@@ -8,12 +9,13 @@ import type { Trace } from '../../sim/trace.ts';
 import { shown, type TimeScale, ticksOf, timeScale, xOf } from '../ui/scale.ts';
 import { type Tones, tonesOf } from '../ui/tones.ts';
 import { bandLabels } from './band-labels.ts';
+import { firstFrom } from './endings.ts';
 import { clipsOf, rowCount } from './fault-clips.ts';
 import { groupOf } from './fault-kinds.ts';
 import { describeFault } from './fault-label.ts';
 import { type FirstRoles, laneSpansOf } from './lane-spans.ts';
 import { callsOf, intervalsIn, outcomeText } from './operations.ts';
-import { type Picture, pictureOf } from './picture.ts';
+import { drawPicture, type Picture } from './picture.ts';
 import { layoutRows, type Rows } from './rows.ts';
 
 /** CSS colours by the names of the tokens, without `--`. */
@@ -39,10 +41,12 @@ const LANE = 46;
 const MARGIN = 8;
 /** Operations with words in one lane. */
 const MOST_OPERATIONS = 200;
+/** More events than these are summed up as on the page: one by one they are a wall, and a file that no program opens. */
+const MOST_EVENTS = 5000;
 /** Width of a letter of the label face, px. */
 const LETTER = 6.6;
 
-export function timelineSvg(input: TimelineSvgInput): string {
+export function* timelineSvg(input: TimelineSvgInput): Pieces<string> {
   const { trace, scenario, window, width, colours, reached, protocol } = input;
   const colour = (name: string) => colours[name] ?? 'currentColor';
   const lanes = trace.lanes.length;
@@ -54,17 +58,12 @@ export function timelineSvg(input: TimelineSvgInput): string {
   const tones = tonesOf(protocol);
   const spans = laneSpansOf(trace, input.firstRoles);
   const view = shown(scale);
-  const picture = pictureOf({
-    trace,
-    spans,
-    rows,
-    tones,
-    window: view,
-    rate: scale.rate,
-    reached,
-    dense: false,
-    complete: true,
-  });
+  const dense = trace.countAt(view.to) - firstFrom(trace, view.from) > MOST_EVENTS;
+  const frame = { window: view, rate: scale.rate, reached };
+  const picture = yield* drawPicture({ trace, spans, rows, tones, ...frame, dense, complete: !dense });
+  yield;
+  const drawn = pictureSvg(picture, colour, input.transparent);
+  yield;
   const words = (x: number, y: number, text: string, fill: string, more = '') =>
     `<text x="${px(x)}" y="${px(y)}" fill="${fill}" ${more}>${escaped(text)}</text>`;
   const ticks = ticksOf(scale, scenario.duration)
@@ -108,7 +107,7 @@ export function timelineSvg(input: TimelineSvgInput): string {
 ${input.transparent ? '' : `<rect width="${width}" height="${px(height)}" fill="${colour('surface')}"/>`}
 ${labels}
 <g transform="translate(${LABELS})" clip-path="url(#plot)">${ticks}${faults}
-<g transform="translate(0 ${AXIS + track})">${laneLines(rows, scale, colour)}${pictureSvg(picture, colour, input.transparent)}${roles}${operations(input, rows, tones, scale, colour)}</g></g>
+<g transform="translate(0 ${AXIS + track})">${laneLines(rows, scale, colour)}${drawn}${roles}${operations(input, rows, tones, scale, colour)}</g></g>
 </svg>
 `;
 }
@@ -137,8 +136,13 @@ function pictureSvg(picture: Picture, colour: (name: string) => string, transpar
     const request = form === 'request';
     return `<g opacity="${look === 'quiet' ? 0.3 : look === 'flying' ? 0.4 : request ? 1 : 0.7}"><path d="${linePath(lines)}" fill="none" stroke="${toneOf(tone)}" stroke-width="${look === 'copy' ? 0.75 : 1.2}"${request ? '' : ' stroke-dasharray="3 3"'}/><path d="${headPath(heads, request)}" fill="${request ? toneOf(tone) : 'none'}" stroke="${request ? 'none' : toneOf(tone)}"/></g>`;
   });
+  const columns = picture.columns.map(
+    ({ x, y1, y2, width, tone, weight }) =>
+      `<rect x="${x}" y="${px(y1)}" width="${width}" height="${px(y2 - y1)}" fill="${toneOf(tone)}" opacity="${weight.toFixed(2)}"/>`,
+  );
   return [
     ...bands,
+    ...columns,
     ...outages,
     ...batches,
     `<path d="${dotPath(picture.dots, 1.75)}" fill="${colour('muted')}"/>`,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/base/at-once.ts';
 import { runFigures, throughput } from '../../../src/views/measures/run-figures.ts';
 import { runText } from '../../support/gallery-run.ts';
 
@@ -7,10 +8,10 @@ const ORDERS = `@500ms..3.8s every=200ms C1 write x
 
 describe('the figures of a run', () => {
   it('count the messages of a write: down the chain and up again, or to all followers and back', () => {
-    const chain = runFigures(runText(`chain clients=2 seed=4 duration=4s\n${ORDERS}`).trace);
+    const chain = atOnce(runFigures(runText(`chain clients=2 seed=4 duration=4s\n${ORDERS}`).trace));
     // To the head, two updates, two acknowledgements, the answer.
     expect(chain.messagesAWrite).toBe(6);
-    const raft = runFigures(runText(`raft processes=3 clients=2 seed=4 duration=4s\n${ORDERS}`).trace);
+    const raft = atOnce(runFigures(runText(`raft processes=3 clients=2 seed=4 duration=4s\n${ORDERS}`).trace));
     // To the leader, to both followers, their answers as far as they are quick enough, the answer.
     expect(raft.messagesAWrite).toBeGreaterThanOrEqual(5);
     expect(raft.messagesAWrite).toBeLessThan(7);
@@ -22,7 +23,7 @@ describe('the figures of a run', () => {
 @2s crash S1
 @2s crash S2
 @2s crash S3`);
-    const { writes, reads } = runFigures(trace);
+    const { writes, reads } = atOnce(runFigures(trace));
     expect(writes.asked).toBe(trace.operations.length);
     expect(writes.answered).toBe(writes.points.length);
     expect(writes.answered).toBeLessThan(writes.asked);

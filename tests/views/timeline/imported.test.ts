@@ -1,6 +1,7 @@
 /** Traces of imported logs: one event may send to several hosts and have received itself. */
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
+import { atOnce } from '../../../src/base/at-once.ts';
 import { generateLog } from '../../../src/interop/generate-log.ts';
 import { durationOf, traceOf } from '../../../src/interop/log-trace.ts';
 import { parseLog } from '../../../src/interop/shiviz-log.ts';
@@ -9,7 +10,7 @@ import { lightCone } from '../../../src/sim/causality.ts';
 import { coneShape } from '../../../src/views/timeline/cone.ts';
 import { hitAt } from '../../../src/views/timeline/hit.ts';
 import { laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
-import { pictureOf } from '../../../src/views/timeline/picture.ts';
+import { drawPicture } from '../../../src/views/timeline/picture.ts';
 import { layoutRows } from '../../../src/views/timeline/rows.ts';
 import { timeScale, xOf } from '../../../src/views/ui/scale.ts';
 import { tonesOf } from '../../../src/views/ui/tones.ts';
@@ -30,16 +31,18 @@ function drawn(text: string) {
 describe('the diagram of an imported log', () => {
   it('draws an arrow to each receiver, from events that received too', () => {
     const { trace, duration, rows, scale } = drawn(TO_ALL.join('\n'));
-    const picture = pictureOf({
-      trace,
-      rows,
-      spans: laneSpansOf(trace),
-      tones: tonesOf({ roles: [], messages: [] }),
-      window: { from: 0, to: duration },
-      rate: scale.rate,
-      reached: duration,
-      dense: false,
-    });
+    const picture = atOnce(
+      drawPicture({
+        trace,
+        rows,
+        spans: laneSpansOf(trace),
+        tones: tonesOf({ roles: [], messages: [] }),
+        window: { from: 0, to: duration },
+        rate: scale.rate,
+        reached: duration,
+        dense: false,
+      }),
+    );
     expect(picture.arrows).toBe(3);
     expect(picture.batches.map(({ look, lines }) => [look, lines.length / 4])).toEqual([['plain', 3]]);
     const ends = Array.from({ length: 3 }, (_, arrow) => (picture.batches[0]?.lines ?? [])[4 * arrow + 1] ?? 0);

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/base/at-once.ts';
 import type { ProtocolDefinition } from '../../../src/sim/protocol.ts';
 import type { Trace } from '../../../src/sim/trace.ts';
 import { eachFlight, isDense } from '../../../src/views/timeline/flights.ts';
 import { laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
-import { pictureOf } from '../../../src/views/timeline/picture.ts';
+import { drawPicture } from '../../../src/views/timeline/picture.ts';
 import { layoutRows } from '../../../src/views/timeline/rows.ts';
 import { tonesOf } from '../../../src/views/ui/tones.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
@@ -22,16 +23,18 @@ function draw(trace: Trace, from: number, to: number, dense: boolean, reached = 
   const window = { from: from * 1000, to: to * 1000 };
   return {
     rows,
-    picture: pictureOf({
-      trace,
-      spans: laneSpansOf(trace),
-      rows,
-      tones: tonesOf(protocol),
-      window,
-      rate,
-      reached,
-      dense,
-    }),
+    picture: atOnce(
+      drawPicture({
+        trace,
+        spans: laneSpansOf(trace),
+        rows,
+        tones: tonesOf(protocol),
+        window,
+        rate,
+        reached,
+        dense,
+      }),
+    ),
   };
 }
 

@@ -7,7 +7,7 @@ import { isTransportStep } from '../../../src/sim/transport/steps.ts';
 import { foldedFlights } from '../../../src/views/stage/segments.ts';
 import { eachFlight } from '../../../src/views/timeline/flights.ts';
 import { laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
-import { pictureOf } from '../../../src/views/timeline/picture.ts';
+import { drawPicture } from '../../../src/views/timeline/picture.ts';
 import { layoutRows } from '../../../src/views/timeline/rows.ts';
 import { type SegmentFlight, walkSegments } from '../../../src/views/timeline/segments.ts';
 import { tonesOf } from '../../../src/views/ui/tones.ts';
@@ -19,7 +19,7 @@ function marks(transport: string, segments: boolean): number {
   const window = { from: 0, to: scenario.duration };
   const rows = layoutRows(trace.lanes.length, trace.serverCount, 300);
   const input = { trace, spans: laneSpansOf(trace), rows, tones: tonesOf(protocol), window, rate: 0.01 };
-  return pictureOf({ ...input, reached: scenario.duration, dense: false, segments }).dots.length / 2;
+  return atOnce(drawPicture({ ...input, reached: scenario.duration, dense: false, segments })).dots.length / 2;
 }
 
 it('shows them only when asked', () => {

@@ -2,6 +2,7 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/compare.ts';
+import { walk } from '../../../base/pieces.ts';
 import { inMs } from '../../../base/words.ts';
 import type { Simulation } from '../../../sim/simulation.ts';
 import { durationOf, type SideBySideStore, seek } from '../../../store/side-by-side.ts';
@@ -9,11 +10,16 @@ import { LineChart } from '../../../views/chart/line-chart.tsx';
 import { type RunFigures, runFigures, throughput } from '../../../views/measures/run-figures.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
+import { usePieces } from '../../../views/ui/use-pieces.ts';
 import { RUN_NAMES, useStill } from './compare.ts';
 import styles from './compare-page.module.css';
 
-/** Answers are counted in spans of this length, µs. */
+/** Answers are counted in spans of this length, µs, or in so many longer ones. */
 const SPAN = 250_000;
+const MOST_SPANS = 240;
+/** More writes than these are thinned to one in each cell of a grid of so many columns and rows. */
+const MANY = 300;
+const GRID = 40;
 
 const ROWS: readonly (readonly [name: string, value: (figures: RunFigures) => string])[] = [
   [strings.writesAnswered, ({ writes }) => strings.of(writes.answered, writes.asked)],
@@ -30,12 +36,11 @@ const ROWS: readonly (readonly [name: string, value: (figures: RunFigures) => st
 export function ComparedFigures({ store }: { readonly store: SideBySideStore }) {
   const { simulation: left, cursor } = useStill(store, 'left');
   const { simulation: right } = useStill(store, 'right');
-  const figures = useMemo(() => [runFigures(left.trace), runFigures(right.trace)] as const, [left.trace, right.trace]);
+  const wanted = useMemo(() => [left, right] as const, [left, right]);
+  const made = usePieces(wanted, measure, haveOnlyGrown);
+  if (made === undefined) return null;
+  const { figures, answers, flow, slowest } = made.value;
   const duration = durationOf({ left, right });
-  const flow = useMemo(
-    () => [left, right].map(({ trace, scenario }) => throughput(trace, scenario.duration, SPAN)),
-    [left, right],
-  );
   if (figures.every(({ writes, reads }) => writes.asked + reads.asked === 0))
     return (
       <section className={`${controls.card} ${styles.fact}`} aria-label={strings.figures}>
@@ -46,7 +51,6 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
   const names = namesOf(left, right);
   const seconds = { title: strings.timeS, domain: [0, duration / 1e6] } as const;
   const common = { x: seconds, playhead: cursor / 1e6, onSeek: (at: number) => seek(store, at * 1e6), height: 150 };
-  const slowest = Math.max(1, ...figures.flatMap(({ writes }) => writes.points.map(([, took]) => took / 1000)));
   const busiest = Math.max(1, ...flow.flat().map(([, rate]) => rate));
   return (
     <section className={`${controls.card} ${styles.fact}`} aria-label={strings.figures}>
@@ -57,9 +61,9 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
         height={270}
         label={strings.latencyOfEachWrite}
         y={{ title: strings.latencyMs, domain: [0, slowest * 1.05] }}
-        lines={lines(figures.map(answers), names).map((line) => ({ ...line, dotted: true }))}
+        lines={lines(answers, names).map((line) => ({ ...line, dotted: true }))}
       />
-      <Measures figures={figures} names={names} whole={left.status === 'finished' && right.status === 'finished'} />
+      <Measures figures={figures} names={names} whole={made.input.every(({ status }) => status === 'finished')} />
       <h3>{strings.throughput}</h3>
       <LineChart
         {...common}
@@ -74,9 +78,31 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
   );
 }
 
-/** Each write at the moment of its answer, with the time that it took. */
-function answers({ writes }: RunFigures) {
-  return writes.points.map(([at, took]) => [(at + took) / 1e6, took / 1000] as const);
+type Both = readonly [left: Simulation, right: Simulation];
+
+function haveOnlyGrown(before: Both, now: Both): boolean {
+  return before[0].scenario === now[0].scenario && before[1].scenario === now[1].scenario;
+}
+
+function* measure([left, right]: Both) {
+  const figures = [yield* runFigures(left.trace), yield* runFigures(right.trace)] as const;
+  const longest = ({ writes }: RunFigures) => writes.points.reduce((most, [, took]) => Math.max(most, took), 1000);
+  const corner = [durationOf({ left, right }), Math.max(...figures.map(longest))] as const;
+  const answers = [yield* answersOf(figures[0], corner), yield* answersOf(figures[1], corner)];
+  const span = SPAN * Math.ceil(corner[0] / SPAN / MOST_SPANS);
+  const flow = [left, right].map(({ trace, scenario }) => throughput(trace, scenario.duration, span));
+  return { figures, answers, flow, slowest: corner[1] / 1000 };
+}
+
+/** Each write at the moment of its answer, with the time that it took; of many, none that another one would cover. */
+function* answersOf({ writes: { points } }: RunFigures, [duration, slowest]: readonly [number, number]) {
+  const dots = new Map<number, readonly [seconds: number, ms: number]>();
+  yield* walk(0, points.length, (index) => {
+    const [at = 0, took = 0] = points[index] ?? [];
+    const cell = Math.round((GRID * (at + took)) / duration) * (GRID + 1) + Math.round((GRID * took) / slowest);
+    dots.set(points.length > MANY ? cell : index, [(at + took) / 1e6, took / 1000]);
+  });
+  return [...dots.values()];
 }
 
 interface MeasuresProps {

@@ -2,34 +2,33 @@
 
 import { useMemo, useState } from 'react';
 import * as strings from '#strings/compare.ts';
-import { diffLines } from '../../../base/line-diff.ts';
+import { diffLines, shortened } from '../../../base/line-diff.ts';
 import type { Problem } from '../../../base/result.ts';
 import { timeText } from '../../../base/words.ts';
 import { loaded, loadFor, protocolOf } from '../../../protocols/loading.ts';
 import { printText } from '../../../scenario/print.ts';
 import { formatProblem } from '../../../scenario/problems.ts';
 import { parseScenario } from '../../../scenario/text-or-json.ts';
-import { divergenceOf } from '../../../sim/divergence.ts';
 import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
-import { firstWords } from '../../workbench/divergence-words.ts';
-import { putOn, RUN_NAMES, useSides } from './compare.ts';
+import { firstWords, sameSentence } from '../../workbench/divergence-words.ts';
+import { useDivergence } from '../../workbench/use-divergence.ts';
+import { putOn, RUN_NAMES, useSides, useStill } from './compare.ts';
 import styles from './compare-page.module.css';
 
 /** The first moment at which one does what the other does not, and the way there. */
 export function Parting({ store }: { readonly store: SideBySideStore }) {
-  const left = useSides(store, (state) => state.left);
-  const right = useSides(store, (state) => state.right);
-  const known = left.status !== 'running' && right.status !== 'running';
-  const found = useMemo(() => (known ? divergenceOf(left, right) : undefined), [known, left, right]);
+  const { simulation: left } = useStill(store, 'left');
+  const { simulation: right } = useStill(store, 'right');
+  const { found, isFinal } = useDivergence(left, right);
   const words = found && firstWords(found, left, right);
   return (
     <section className={`${controls.card} ${styles.fact}`} aria-label={strings.firstDifference}>
       <h2>{strings.firstDifference}</h2>
-      {found === undefined ? (
+      {found === undefined || !isFinal ? (
         <p className={styles.say} data-testid="parting">
-          {known ? strings.allEventsAreTheSame : strings.computingBothRuns}
+          {isFinal ? sameSentence(left, right) : strings.computingBothRuns}
         </p>
       ) : (
         <>
@@ -63,7 +62,7 @@ export function ComparedTexts({ store }: { readonly store: SideBySideStore }) {
   const [texts, rows] = useMemo(() => {
     const { left: one, right: other } = store.getState();
     const printed = { left: printText(left, one.protocol), right: printText(right, other.protocol) };
-    return [printed, diffLines(lines(printed.left), lines(printed.right))] as const;
+    return [printed, shortened(diffLines(lines(printed.left), lines(printed.right)))] as const;
   }, [store, left, right]);
   const [editing, setEditing] = useState<SideName>();
   return (

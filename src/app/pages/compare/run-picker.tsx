@@ -22,7 +22,7 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
   const verdicts = useSides(store, (state) => state[side].verdicts);
   const protocols = useContents()?.protocols ?? [];
   const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
-  const address = useMemo(() => addressOf(link, protocol), [link, protocol]);
+  const address = useMemo(() => addressOf(link, scenario.title, protocol), [link, scenario.title, protocol]);
   const { choose, missing } = useChoice(store, side);
   const broken = verdicts.filter(({ holds }) => holds === false).length;
   const openLong = (event: MouseEvent) => {
@@ -72,8 +72,10 @@ function useChoice(store: SideBySideStore, side: SideName) {
 }
 
 /** The address of the run of the gallery that has this link; undefined: it was edited. */
-function addressOf(link: string, protocol: ProtocolDefinition): string | undefined {
-  const same = protocol.gallery.find(({ path }) => {
+function addressOf(link: string, title: string, protocol: ProtocolDefinition): string | undefined {
+  const same = protocol.gallery.find(({ path, text }) => {
+    // To read them all would hold the page.
+    if (!text.includes(`title ${JSON.stringify(title)}`)) return false;
     const run = openGalleryRun(protocol.id, path);
     return run !== undefined && encodeLink(run.scenario, protocol) === link;
   });

@@ -1,0 +1,56 @@
+/** Files of the whole run, which may be hundreds of megabytes: computed and written in pieces. */
+import * as strings from '#strings/export.ts';
+import type { Pieces } from '../../base/pieces.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { toEnd } from '../../store/to-end.ts';
+import { copyText } from '../shell/clipboard.ts';
+import { gently } from '../shell/gently.ts';
+import { session } from '../shell/session.ts';
+
+/** A text, part by part. */
+export type Write = (run: Simulation) => Iterable<string>;
+
+/** Characters that are encoded at once. */
+const CHUNK = 100_000;
+/** What takes longer is told of, real ms. */
+const QUIET_MS = 400;
+
+/** What its files are called by: `old-leader-comes-back`. */
+export function nameOfRun(): string {
+  const { scenario, protocol } = session.getState().simulation;
+  const plain = (scenario.title === '' ? protocol.id : scenario.title).toLowerCase().replace(/[^a-z0-9]+/g, '-');
+  return plain.replace(/^-+|-+$/g, '').slice(0, 60) || 'run';
+}
+
+export async function fileOfRun(write: Write, type: string): Promise<Blob> {
+  const telling = setTimeout(() => session.tell(strings.writingTheFile), QUIET_MS);
+  try {
+    return new Blob(await gently(chunksOf(session.getState().simulation, write)), { type });
+  } finally {
+    clearTimeout(telling);
+  }
+}
+
+function* chunksOf(simulation: Simulation, write: Write): Pieces<Blob[]> {
+  const chunks: Blob[] = [];
+  let text = '';
+  for (const part of write(yield* toEnd(simulation))) {
+    text += part;
+    if (text.length >= CHUNK) {
+      chunks.push(new Blob([text]));
+      text = '';
+    }
+    yield;
+  }
+  return [...chunks, new Blob([text])];
+}
+
+/** The clipboard is asked for now, while the press still counts, and gets the text when it is there; false: it may not. */
+export async function copyLater(text: Promise<Blob>): Promise<boolean> {
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': text })]);
+    return true;
+  } catch {
+    return copyText(await (await text).text());
+  }
+}

@@ -1,0 +1,33 @@
+/** Where two runs part, found without holding up the page. */
+import { useMemo } from 'react';
+import type { Pieces } from '../../base/pieces.ts';
+import { type Divergence, divergenceOf, findDivergence } from '../../sim/divergence.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { usePieces } from '../../views/ui/use-pieces.ts';
+
+/** Runs of up to so many events are compared at once, with every frame; longer ones in pieces, when they are whole. */
+const LIVE_EVENTS = 10_000;
+
+interface Comparison {
+  /** undefined: they are the same as far as they were compared. */
+  readonly found: Divergence | undefined;
+  /** Both are as whole as they get, and have been compared. */
+  readonly isFinal: boolean;
+}
+
+const NOT_YET: Comparison = { found: undefined, isFinal: false };
+
+export function useDivergence(before: Simulation, now: Simulation): Comparison {
+  const wanted = useMemo(() => [before, now] as const, [before, now]);
+  const made = usePieces(wanted, compare);
+  // It names events by their ids, which mean something else in another run.
+  return made?.input === wanted ? made.value : NOT_YET;
+}
+
+function* compare([before, now]: readonly [Simulation, Simulation]): Pieces<Comparison> {
+  const isFinal = before.status !== 'running' && now.status !== 'running';
+  if (before.scenario === now.scenario) return { found: undefined, isFinal };
+  if (Math.max(before.trace.length, now.trace.length) <= LIVE_EVENTS)
+    return { found: divergenceOf(before, now), isFinal };
+  return isFinal ? { found: yield* findDivergence(before, now), isFinal } : NOT_YET;
+}
