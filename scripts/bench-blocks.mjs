@@ -47,7 +47,7 @@ function printedBy(entry) {
   return JSON.parse(execFileSync('node', ['scripts/run.mjs', entry], { encoding: 'utf8' }));
 }
 
-/** Each is applied as text while the first run plays, sent to its end, seen whole, edited and brought back. */
+/** Each is applied as text while the first run plays, sent to its end, seen whole, edited, brought back, and seen in every tab. */
 async function blocksOf(texts, browser, home, say) {
   for (const [name, text] of Object.entries(texts)) {
     const page = await watched(browser, home);
@@ -58,6 +58,10 @@ async function blocksOf(texts, browser, home, say) {
     for (const button of ['Apply', 'To the end', ...Array(ZOOMS).fill('Zoom out'), 'Another seed', 'Undo']) {
       if (!(await press(page, button))) throw new Error(`${name}: no button "${button}"`);
       await page.waitForTimeout(button === 'Zoom out' ? 150 : 2500);
+    }
+    for (const tab of await page.evaluate(tabNames)) {
+      await press(page, tab);
+      await page.waitForTimeout(700);
     }
     sayBlocks(say, name, await blocks(page));
     await page.close();
@@ -160,6 +164,11 @@ export function press(page, name) {
       }),
     );
   }, name);
+}
+
+/** In the page. */
+function tabNames() {
+  return [...document.querySelectorAll('[role="tab"]')].map((tab) => tab.ariaLabel ?? tab.textContent);
 }
 
 /** In the page. */

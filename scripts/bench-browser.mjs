@@ -15,7 +15,7 @@ const PORT = 4318;
 const HOME = `http://localhost:${PORT}/`;
 const MEASURED_MS = 4000;
 
-/** Those that are named on the command line, else all but `undo` and `long`, which take ten minutes and more. */
+/** Those that are named on the command line, else all but `undo`, `long` and `tools`, which take ten minutes and more. */
 const PARTS = new Map([
   ['load', firstLoad],
   ['link', sharedLink],
@@ -35,7 +35,7 @@ const PARTS = new Map([
 const asked =
   process.argv.length > 2
     ? process.argv.slice(2)
-    : [...PARTS.keys()].filter((name) => name !== 'undo' && name !== 'long');
+    : [...PARTS.keys()].filter((name) => !['undo', 'long', 'tools'].includes(name));
 if (!asked.every((name) => PARTS.has(name))) {
   process.stderr.write(`The parts of the benchmark are: ${[...PARTS.keys()].join(', ')}.\n`);
   process.exit(2);

@@ -1,7 +1,7 @@
 // Every tool of the page, used on a long run that is all in view: the longest task of each.
 import { blocks, framesUntilKnown, press, sayBlocks, watched, ZOOMS } from './bench-blocks.mjs';
 
-/** 400,000 events. */
+/** 1,200,000 events. */
 export const LONG_RUN =
   '#v1/raft_processes=9_clients=2_duration=600s;network_loss=1%25;@100ms..600s_every=100ms_C1_write_x;@150ms..600s_every=100ms_C2_read_x;@300s..302s_crash_S1';
 /** For what a press sets going, ms. */
@@ -35,9 +35,18 @@ const clocks = (kind) => (page) =>
 /** In this order: each begins where the one before has left the page. */
 export const TOOLS = [
   ['the whole run in view', known, key('End'), zoomOut],
-  ...['State', 'Claims', 'Events', 'Logs', 'Statechart', 'Cluster'].map((tab) => [`the tab ${tab}`, button(tab)]),
+  ...['State', 'Claims', 'Events', 'Logs', 'Reads', 'History', 'Statechart', 'Cluster'].map((tab) => [
+    `the tab ${tab}`,
+    button(tab),
+  ]),
   ['the middle of the run', (page) => page.mouse.click(760, 512)],
-  ['an event and its light cone', button('Events'), key('ArrowRight'), rest(500), key('ArrowRight')],
+  [
+    'an event and its light cone',
+    button('Events'),
+    rest(500),
+    (page) => page.mouse.click(1100, 300),
+    key('ArrowRight'),
+  ],
   ['vector clocks', clocks('vector'), rest(REST_MS), clocks('none')],
   ['Lamport clocks', clocks('lamport'), rest(REST_MS), clocks('none')],
   ['playing', button('Play'), rest(REST_MS), button('Pause')],
@@ -54,7 +63,11 @@ export const TOOLS = [
   ['zooming in it', key('w'), rest(500), key('w'), rest(500), key('s'), rest(500), button('Keep the new run')],
   ['Your runs', command('Your runs'), rest(REST_MS), (page) => page.goBack(), known],
   ['its history', command('Check a history'), rest(5000), (page) => page.goBack(), known],
-  ['Compare', button('Compare'), rest(20_000)],
+  [
+    'Compare',
+    button('Compare'),
+    (page) => page.getByText(/^The runs (differ|are the same)/).waitFor({ timeout: 300_000 }),
+  ],
 ];
 
 export async function toolBlocks(browser, home, say) {

@@ -1,5 +1,6 @@
 /** Clients' operations, put together from the events of a trace. */
 
+import type { Pieces } from '../base/pieces.ts';
 import type { ProcessId, TrueTime } from './scenario.ts';
 import type { EventId, EventKind, Operation, OperationInput } from './trace-event.ts';
 
@@ -7,8 +8,8 @@ import type { EventId, EventKind, Operation, OperationInput } from './trace-even
 interface Calls {
   readonly length: number;
   readonly lanes: readonly ProcessId[];
-  /** Events of `invoke` and `respond`, from `first` on. */
-  calls(first?: EventId): readonly EventId[];
+  /** Events of `invoke` and `respond`, in [first, end). */
+  calls(first?: EventId, end?: EventId): readonly EventId[];
   at(id: EventId): TrueTime;
   kind(id: EventId): EventKind;
   lane(id: EventId): number;
@@ -18,6 +19,9 @@ interface Calls {
 
 type Answer = Pick<Operation, 'result' | 'status'>;
 
+/** Events whose operations are read in one piece. */
+const PIECE = 8192;
+
 /** The operations of a trace that grows: read on from where they stood. */
 export class GrowingOperations {
   private readonly operations: Operation[] = [];
@@ -26,9 +30,21 @@ export class GrowingOperations {
   /** In order of invocation. */
   of(trace: Calls): readonly Operation[] {
     if (trace.length < this.read) return new GrowingOperations().of(trace);
-    for (const id of trace.calls(this.read)) readCall(trace, id, this.operations);
-    this.read = trace.length;
+    this.readTo(trace, trace.length);
     return this.operations.slice();
+  }
+
+  /** Reads all but the last piece of what is new. */
+  *catchUp(trace: Calls): Pieces {
+    while (this.read + PIECE < trace.length) {
+      this.readTo(trace, this.read + PIECE);
+      yield;
+    }
+  }
+
+  private readTo(trace: Calls, end: EventId): void {
+    for (const id of trace.calls(this.read, end)) readCall(trace, id, this.operations);
+    this.read = end;
   }
 }
 

@@ -60,18 +60,24 @@ export function* hashSteps(trace: Trace): Generator<undefined, string> {
 
 /** JSON with sorted keys, in ASCII. */
 export function canonical(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
-  if (typeof value === 'string') return quoted(value);
-  if (value === null || typeof value !== 'object') return JSON.stringify(value);
-  const fields = Object.entries(value)
-    .filter(([, inner]) => inner !== undefined)
-    .sort(([a], [b]) => (a < b ? -1 : 1));
-  return `{${fields.map(([key, inner]) => `${quoted(key)}:${canonical(inner)}`).join(',')}}`;
-}
-
-function quoted(text: string): string {
-  return JSON.stringify(text).replace(
+  return sorted(value).replace(
     /[\u007f-\uffff]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
+}
+
+/** Most are names, which are quicker to quote by hand. */
+const PLAIN = /^[\w .-]*$/;
+
+function sorted(value: unknown): string {
+  if (typeof value === 'string' && PLAIN.test(value)) return `"${value}"`;
+  if (typeof value === 'number' && Number.isFinite(value)) return `${value}`;
+  if (value === null || typeof value !== 'object') return JSON.stringify(value) ?? '';
+  if (Array.isArray(value)) return `[${value.map(sorted).join(',')}]`;
+  let text = '';
+  for (const key of Object.keys(value).sort()) {
+    const inner: unknown = Reflect.get(value, key);
+    if (inner !== undefined) text += `${text === '' ? '' : ','}${sorted(key)}:${sorted(inner)}`;
+  }
+  return `{${text}}`;
 }

@@ -3,6 +3,7 @@
  * A `Trace` is an immutable handle on an append-only store; handles of edited runs share the chunks of their common past.
  */
 import { assert } from '../base/assert.ts';
+import type { Pieces } from '../base/pieces.ts';
 import {
   CHUNK_BITS,
   type Chunk,
@@ -334,6 +335,12 @@ export class Trace {
     return this.operationsOnce;
   }
 
+  /** The same in pieces, for who may be the first to ask in a long run. */
+  *readOperations(): Pieces<readonly Operation[]> {
+    yield* this.store.operations.catchUp(this);
+    return this.operations;
+  }
+
   /** What operation `index` asked for; it must have been invoked. */
   asked(index: number): Pick<Operation, 'client' | 'op' | 'key' | 'value' | 'expected'> {
     const id = this.store.invocations.get(index);
@@ -358,9 +365,7 @@ export class Trace {
 
   event(id: EventId): TraceEvent {
     assert(id >= 0 && id < this.length, `event ${id} of ${this.length}`);
-    const lane = this.lane(id);
-    const cause = this.cause(id);
-    const clock = this.clock(id);
+    const [lane, cause, clock] = [this.lane(id), this.cause(id), this.clock(id)];
     const stamps =
       lane < 0
         ? {}

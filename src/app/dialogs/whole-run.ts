@@ -12,8 +12,11 @@ export type Write = (run: Simulation) => Iterable<string>;
 
 /** Characters that are encoded at once. */
 const CHUNK = 100_000;
-/** What takes longer is told of, real ms. */
-const QUIET_MS = 400;
+/** Chunks that are joined at once: to join thousands holds the page. */
+const BUNDLE = 50;
+/** What takes longer is told of, and how often again, real ms. */
+const QUIET_MS = 1000;
+const AGAIN_MS = 3000;
 
 /** What its files are called by: `old-leader-comes-back`. */
 export function nameOfRun(): string {
@@ -23,26 +26,32 @@ export function nameOfRun(): string {
 }
 
 export async function fileOfRun(write: Write, type: string): Promise<Blob> {
-  const telling = setTimeout(() => session.tell(strings.writingTheFile), QUIET_MS);
+  const chunks: Blob[] = [];
+  let telling = setTimeout(function tell() {
+    session.tell(strings.writingTheFile(Math.round(chunks.reduce((bytes, { size }) => bytes + size, 0) / 1e6)));
+    telling = setTimeout(tell, AGAIN_MS);
+  }, QUIET_MS);
   try {
-    return new Blob(await gently(chunksOf(session.getState().simulation, write)), { type });
+    await gently(writing(session.getState().simulation, write, chunks));
+    return new Blob(chunks, { type });
   } finally {
     clearTimeout(telling);
   }
 }
 
-function* chunksOf(simulation: Simulation, write: Write): Pieces<Blob[]> {
-  const chunks: Blob[] = [];
+function* writing(simulation: Simulation, write: Write, chunks: Blob[]): Pieces {
   let text = '';
+  let count = 0;
   for (const part of write(yield* toEnd(simulation))) {
     text += part;
     if (text.length >= CHUNK) {
       chunks.push(new Blob([text]));
       text = '';
+      if (++count % BUNDLE === 0) chunks.push(new Blob(chunks.splice(-BUNDLE)));
     }
     yield;
   }
-  return [...chunks, new Blob([text])];
+  chunks.push(new Blob([text]));
 }
 
 /** The clipboard is asked for now, while the press still counts, and gets the text when it is there; false: it may not. */

@@ -35,7 +35,8 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
   const veiled = useUi(({ asking }) => asking !== undefined && asking !== 'event');
   return (
     <Timeline
-      {...(name === undefined ? {} : { name })}
+      // Its name stands where the choice of clocks would.
+      {...(name === undefined ? { onClocks: chooseClocks } : { name })}
       change={change}
       trace={trace}
       firstRoles={firstRolesOf(simulation)}
@@ -53,7 +54,6 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
       theme={theme}
       segments={segments}
       clocks={clocks}
-      onClocks={chooseClocks}
       laneNote={(process) => noteOf(describe(simulation, cursor, process))}
       laneRole={(process) => describe(simulation, cursor, process)?.role}
       onSelect={session.select}

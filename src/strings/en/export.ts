@@ -32,7 +32,7 @@ export const htmlCodeThatEmbedsThis = 'HTML code that embeds this run';
 export const thereIsNoEvent = 'There is no event to export yet';
 export const thereIsNoPictureOnTheStage = 'there is no picture on the stage';
 export const thisBrowserDrawsNoPictures = 'this browser cannot draw pictures';
-export const writingTheFile = 'The run is long: writing the file…';
+export const writingTheFile = (megabytes: number) => `Writing the file: ${megabytes} MB so far`;
 export const saved = (title: string) => `${title}: saved`;
 export const computing = 'Computing…';
 export const asSvg = (title: string) => `${title} as SVG`;

@@ -6,6 +6,7 @@ import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
 import type { World } from '../../sim/world.ts';
 import controls from '../ui/controls.module.css';
+import { usePieces } from '../ui/use-pieces.ts';
 import { LONG, PAGE } from './checked-page.ts';
 import { HistoryPicture } from './history-picture.tsx';
 import { OperationTable } from './operation-table.tsx';
@@ -18,8 +19,12 @@ export interface RunHistoryProps {
   readonly onSeek: (at: TrueTime) => void;
 }
 
-export function RunHistory({ world, trace, onSeek }: RunHistoryProps) {
-  const all = trace.operations;
+export function RunHistory({ trace, ...props }: RunHistoryProps) {
+  const all = usePieces(trace, (one) => one.readOperations())?.value;
+  return all === undefined ? null : <History {...props} all={all} />;
+}
+
+function History({ world, all, onSeek }: Omit<RunHistoryProps, 'trace'> & { readonly all: Trace['operations'] }) {
   const { first, verdict, places, excerpt } = useCheckedPage(all, world.at);
   const operations = useMemo(() => (all.length > LONG ? all.slice(first, first + PAGE) : all), [all, first]);
   if (operations.length === 0) return <p className={controls.hint}>{strings.noOperations}</p>;

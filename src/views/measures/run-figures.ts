@@ -27,6 +27,7 @@ export interface Latencies {
 const SAMPLE = 200;
 
 export function* runFigures(trace: Trace): Pieces<RunFigures> {
+  yield* trace.readOperations();
   let [messages, lost] = [0, 0];
   yield* walk(0, trace.length, (id) => {
     if (trace.kind(id) === 'send') messages += 1;

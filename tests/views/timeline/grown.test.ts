@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { advance, begin } from '../../../src/sim/simulation.ts';
+import { advance, begin, runToEnd } from '../../../src/sim/simulation.ts';
 import { grownSpans, type KnownSpans, laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
 import { callsOf, intervalsIn, type KnownCalls, partToRead } from '../../../src/views/timeline/operations.ts';
 
@@ -39,6 +39,13 @@ describe('a timeline of a run that grows', () => {
       ).toEqual(trace.operations);
     }
     expect(kept).toBeGreaterThan(3);
+  });
+
+  it('has the operations of a long run in pieces as at once', () => {
+    const long = () => runToEnd({ ...scenario, duration: 40_000_000 }, protocol).trace;
+    const trace = long();
+    expect([...trace.readOperations()].length).toBeGreaterThan(1);
+    expect(trace.operations).toEqual(long().operations);
   });
 
   it('reads thousands of operations that come all at once in several goes, to the same end', () => {
