@@ -4,7 +4,6 @@ import { type ReactNode, useRef, useState } from 'react';
 import * as strings from '#strings/export.ts';
 import { toMermaid } from '../../interop/to-mermaid.ts';
 import { toPerfetto } from '../../interop/to-perfetto.ts';
-import { runTitle } from '../../model/title.ts';
 import { fitsInLink } from '../../scenario/link.ts';
 import { printText } from '../../scenario/print.ts';
 import { toJson } from '../../scenario/to-json.ts';
@@ -23,7 +22,7 @@ import { firstRolesOf } from '../workbench/first-roles.ts';
 import styles from './export-dialog.module.css';
 import { type FilmFormat, filmFormat, filmStage } from './stage-video.ts';
 import { coloursOf, pngOf, save, stageSvg } from './svg-images.ts';
-import { copyLater, fileOfRun, nameOfRun, type Write } from './whole-run.ts';
+import { copyLater, fileOfRun, isWriting, nameOfRun, type Write, WritingProgress } from './whole-run.tsx';
 
 /** Width of an exported timeline, px. */
 const WIDTH = 1280;
@@ -196,7 +195,7 @@ const FILES: readonly (readonly [title: string, file: string, type: string, cont
     'application/json',
     {
       write: ({ trace, protocol, scenario }) =>
-        toPerfetto(trace, protocol, runTitle(scenario, protocol), scenario.duration),
+        toPerfetto(trace, protocol, scenario.title || protocol.title, scenario.duration),
     },
   ],
 ];
@@ -210,12 +209,14 @@ function mermaidOf({ trace, protocol }: Simulation): string {
 
 function Data({ attempt }: { readonly attempt: Attempt }) {
   const saveFile = async ([title, file, type, content]: (typeof FILES)[number]) => {
+    if ('write' in content && isWriting()) return;
     const name = nameOf(file);
     const { simulation } = session.getState();
     save(name, 'make' in content ? content.make(simulation) : await fileOfRun(content.write, type), type);
     session.tell(strings.saved(title));
   };
   const copy = async (title: string, content: Content) => {
+    if ('write' in content && isWriting()) return;
     const { simulation } = session.getState();
     const copying =
       'make' in content ? copyText(content.make(simulation)) : copyLater(fileOfRun(content.write, 'text/plain'));
@@ -238,6 +239,7 @@ function Data({ attempt }: { readonly attempt: Attempt }) {
           </div>
         );
       })}
+      <WritingProgress />
     </Part>
   );
 }

@@ -18,6 +18,7 @@ import { openDialog } from '../shell/ui.ts';
 import { saveScenario } from './save-scenario.ts';
 import { saveShivizLog } from './shiviz-export.ts';
 import { TraceDigest } from './trace-digest.tsx';
+import { WritingProgress } from './whole-run.tsx';
 
 export function ShareDialog() {
   // What was typed last may come while the dialog is open.
@@ -60,6 +61,7 @@ export function ShareDialog() {
               <button type="button" className={styles.button} onClick={saveShivizLog}>
                 {strings.exportAShivizLog}
               </button>
+              <WritingProgress />
               <button type="button" className={styles.button} onClick={() => openDialog('export')}>
                 {strings.exportPicturesDataFilm}
               </button>

@@ -4,9 +4,10 @@ import { toShiviz } from '../../interop/to-shiviz.ts';
 import { eventSentence } from '../../views/inspector/event-sentence.ts';
 import { session } from '../shell/session.ts';
 import { save } from './svg-images.ts';
-import { fileOfRun, nameOfRun } from './whole-run.ts';
+import { fileOfRun, isWriting, nameOfRun } from './whole-run.tsx';
 
 export async function saveShivizLog(): Promise<void> {
+  if (isWriting()) return;
   const name = nameOfRun();
   const file = await fileOfRun(
     ({ trace, protocol, scenario }) => toShiviz(trace, (event) => eventSentence(trace, event, protocol, scenario)),

@@ -35,8 +35,7 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
   const veiled = useUi(({ asking }) => asking !== undefined && asking !== 'event');
   return (
     <Timeline
-      // Its name stands where the choice of clocks would.
-      {...(name === undefined ? { onClocks: chooseClocks } : { name })}
+      {...(name === undefined ? {} : { name })}
       change={change}
       trace={trace}
       firstRoles={firstRolesOf(simulation)}
@@ -54,6 +53,7 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
       theme={theme}
       segments={segments}
       clocks={clocks}
+      onClocks={chooseClocks}
       laneNote={(process) => noteOf(describe(simulation, cursor, process))}
       laneRole={(process) => describe(simulation, cursor, process)?.role}
       onSelect={session.select}

@@ -6,7 +6,7 @@ import type { Simulation } from '../../sim/simulation.ts';
 import { usePieces } from '../../views/ui/use-pieces.ts';
 
 /** Runs of up to so many events are compared at once, with every frame; longer ones in pieces, when they are whole. */
-const LIVE_EVENTS = 10_000;
+const LIVE_EVENTS = 20_000;
 
 interface Comparison {
   /** undefined: they are the same as far as they were compared. */
@@ -27,7 +27,8 @@ export function useDivergence(before: Simulation, now: Simulation): Comparison {
 function* compare([before, now]: readonly [Simulation, Simulation]): Pieces<Comparison> {
   const isFinal = before.status !== 'running' && now.status !== 'running';
   if (before.scenario === now.scenario) return { found: undefined, isFinal };
-  if (Math.max(before.trace.length, now.trace.length) <= LIVE_EVENTS)
+  const until = Math.min(before.reached, now.reached);
+  if (Math.max(before.trace.countAt(until), now.trace.countAt(until)) <= LIVE_EVENTS)
     return { found: divergenceOf(before, now), isFinal };
   return isFinal ? { found: yield* findDivergence(before, now), isFinal } : NOT_YET;
 }

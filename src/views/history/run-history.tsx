@@ -20,8 +20,10 @@ export interface RunHistoryProps {
 }
 
 export function RunHistory({ trace, ...props }: RunHistoryProps) {
-  const all = usePieces(trace, (one) => one.readOperations())?.value;
-  return all === undefined ? null : <History {...props} all={all} />;
+  const made = usePieces(trace, (one) => one.readOperations());
+  // The verdict of another run may not stand for this one.
+  const isThis = made !== undefined && (made.input === trace || trace.continues(made.input));
+  return isThis ? <History {...props} all={made.value} /> : null;
 }
 
 function History({ world, all, onSeek }: Omit<RunHistoryProps, 'trace'> & { readonly all: Trace['operations'] }) {

@@ -20,8 +20,9 @@ const NO_MARKS: ChangeMarks = { lines: [], heads: [], dots: [], losses: [] };
 export const ChangeLayer = memo(function ChangeLayer({ trace, rows, scale, reached, change }: ChangeLayerProps) {
   const wanted = useMemo(() => ({ trace, rows, scale, reached, change }), [trace, rows, scale, reached, change]);
   const made = usePieces(wanted, (input) => changeMarks(input, input.change));
-  // Those of the run before may stand for a moment, but not at the wrong place.
-  const shape = made?.input.scale === scale && made.input.rows === rows ? made.value : NO_MARKS;
+  // Those from before stand for a moment where their moments now are, unless they would have to be stretched.
+  const fits = made?.input.scale.rate === scale.rate && made.input.rows === rows;
+  const [shape, shift] = fits ? [made.value, scale.origin - made.input.scale.origin] : [NO_MARKS, 0];
   const region = regionOf(wanted, change);
   return (
     <svg
@@ -33,10 +34,12 @@ export const ChangeLayer = memo(function ChangeLayer({ trace, rows, scale, reach
       data-differing={shape.dots.length / 2}
     >
       {region !== '' && <polygon className={marks.region} points={region} />}
-      <path className={marks.line} d={linePath(shape.lines)} />
-      <path className={marks.head} d={headPath(shape.heads, true)} />
-      <path className={styles.dots} d={pointPath(shape.dots)} />
-      <path className={styles.cross} d={crossPath(shape.losses, 4)} />
+      <g transform={`translate(${shift})`}>
+        <path className={marks.line} d={linePath(shape.lines)} />
+        <path className={marks.head} d={headPath(shape.heads, true)} />
+        <path className={styles.dots} d={pointPath(shape.dots)} />
+        <path className={styles.cross} d={crossPath(shape.losses, 4)} />
+      </g>
     </svg>
   );
 });

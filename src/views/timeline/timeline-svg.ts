@@ -6,7 +6,7 @@ import { runTitle } from '../../model/title.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { Scenario, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
-import { shown, type TimeScale, ticksOf, timeScale, xOf } from '../ui/scale.ts';
+import { middleOf, shown, type TimeScale, ticksOf, timeScale, xOf } from '../ui/scale.ts';
 import { type Tones, tonesOf } from '../ui/tones.ts';
 import { bandLabels } from './band-labels.ts';
 import { firstFrom } from './endings.ts';
@@ -39,7 +39,7 @@ const AXIS = 26;
 const TRACK_ROW = 20;
 const LANE = 46;
 const MARGIN = 8;
-/** Operations with words in one lane. */
+/** From so many operations in one lane on, those are left out that another would cover. */
 const MOST_OPERATIONS = 200;
 /** More events than these are summed up as on the page: one by one they are a wall, and a file that no program opens. */
 const MOST_EVENTS = 5000;
@@ -67,9 +67,10 @@ export function* timelineSvg(input: TimelineSvgInput): Pieces<string> {
   const words = (x: number, y: number, text: string, fill: string, more = '') =>
     `<text x="${px(x)}" y="${px(y)}" fill="${fill}" ${more}>${escaped(text)}</text>`;
   const ticks = ticksOf(scale, scenario.duration)
+    .map((tick) => ({ ...tick, middle: middleOf(tick, scale.width) }))
     .map(
-      ({ x, text }) =>
-        `<line x1="${px(x)}" x2="${px(x)}" y1="${AXIS}" y2="${px(height - MARGIN)}" stroke="${colour('line')}"/>${words(x, 16, text, colour('muted'), 'text-anchor="middle"')}`,
+      ({ x, middle, text }) =>
+        `<line x1="${px(x)}" x2="${px(x)}" y1="${AXIS}" y2="${px(height - MARGIN)}" stroke="${colour('line')}"/>${words(middle, 16, text, colour('muted'), 'text-anchor="middle"')}`,
     )
     .join('');
   const faults = clips
@@ -165,7 +166,9 @@ function operations(
       const own = calls[row.lane];
       if (own === undefined) return [];
       const height = Math.floor(Math.min(18, (row.height - 4) / own.rows)) - 1;
-      return intervalsIn(own, view.from, Math.min(view.to, reached), MOST_OPERATIONS).map((interval) => {
+      const until = Math.min(view.to, reached);
+      const isFew = intervalsIn(own, view.from, until, MOST_OPERATIONS).length < MOST_OPERATIONS;
+      return intervalsIn(own, view.from, until, Infinity, isFew ? -Infinity : 2 / scale.rate).map((interval) => {
         const { operation } = interval;
         const x = Math.max(xOf(scale, interval.from), -4);
         const end = Math.min(xOf(scale, Math.min(interval.to, reached)), scale.width + 4);

@@ -29,14 +29,18 @@ export function usePieces<Input, Value>(
   const finish = useCallback(
     (onMade: () => void) => {
       let timer = setTimeout(function piece() {
-        if (goOn(work).made === undefined) timer = setTimeout(piece);
+        if (goOn(work).made === undefined && work.failure === undefined) timer = setTimeout(piece);
         else onMade();
       });
       return () => clearTimeout(timer);
     },
     [work],
   );
-  const made = () => work.made ?? work.earlier;
+  const made = () => {
+    // Thrown where a boundary can tell of it, not in a timer.
+    if (work.failure !== undefined) throw work.failure;
+    return work.made ?? work.earlier;
+  };
   // Not a state: React would put that off, and draw it in the task of the run's next slice.
   return useSyncExternalStore(finish, made, made);
 }
@@ -46,13 +50,18 @@ interface Work<Input, Value> {
   readonly pieces: Pieces<Value>;
   readonly earlier: Made<Input, Value> | undefined;
   made: Made<Input, Value> | undefined;
+  failure?: unknown;
 }
 
 function goOn<Input, Value>(work: Work<Input, Value>): Work<Input, Value> {
   const end = performance.now() + PIECE_MS;
-  while (work.made === undefined && performance.now() < end) {
-    const { done, value } = work.pieces.next();
-    if (done) work.made = { input: work.input, value };
+  try {
+    while (work.made === undefined && performance.now() < end) {
+      const { done, value } = work.pieces.next();
+      if (done) work.made = { input: work.input, value };
+    }
+  } catch (error) {
+    work.failure = error;
   }
   return work;
 }

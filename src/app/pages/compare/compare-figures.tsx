@@ -38,7 +38,7 @@ export function ComparedFigures({ store }: { readonly store: SideBySideStore }) 
   const { simulation: right } = useStill(store, 'right');
   const wanted = useMemo(() => [left, right] as const, [left, right]);
   const made = usePieces(wanted, measure, haveOnlyGrown);
-  if (made === undefined) return null;
+  if (made === undefined || !haveOnlyGrown(made.input, wanted)) return null;
   const { figures, answers, flow, slowest } = made.value;
   const duration = durationOf({ left, right });
   if (figures.every(({ writes, reads }) => writes.asked + reads.asked === 0))

@@ -1,4 +1,5 @@
 /** Files of the whole run, which may be hundreds of megabytes: computed and written in pieces. */
+import { create } from 'zustand';
 import * as strings from '#strings/export.ts';
 import type { Pieces } from '../../base/pieces.ts';
 import type { Simulation } from '../../sim/simulation.ts';
@@ -15,7 +16,7 @@ const CHUNK = 100_000;
 /** Chunks that are joined at once: to join thousands holds the page. */
 const BUNDLE = 50;
 /** What takes longer is told of, and how often again, real ms. */
-const QUIET_MS = 1000;
+const QUIET_MS = 500;
 const AGAIN_MS = 3000;
 
 /** What its files are called by: `old-leader-comes-back`. */
@@ -25,10 +26,26 @@ export function nameOfRun(): string {
   return plain.replace(/^-+|-+$/g, '').slice(0, 60) || 'run';
 }
 
+/** `progress`: how far the file is, as a sentence, once it takes long. */
+const useWriting = create<{ readonly progress: string | undefined }>(() => ({ progress: undefined }));
+
+/** Whether a long file is being written: a second press would begin it a second time. */
+export function isWriting(): boolean {
+  return useWriting.getState().progress !== undefined;
+}
+
+/** For dialogs, which cover the notice that says the same. */
+export function WritingProgress() {
+  const { progress } = useWriting();
+  return progress === undefined ? null : <p>{progress}</p>;
+}
+
 export async function fileOfRun(write: Write, type: string): Promise<Blob> {
   const chunks: Blob[] = [];
   let telling = setTimeout(function tell() {
-    session.tell(strings.writingTheFile(Math.round(chunks.reduce((bytes, { size }) => bytes + size, 0) / 1e6)));
+    const progress = strings.writingTheFile(Math.round(chunks.reduce((bytes, { size }) => bytes + size, 0) / 1e6));
+    useWriting.setState({ progress });
+    session.tell(progress);
     telling = setTimeout(tell, AGAIN_MS);
   }, QUIET_MS);
   try {
@@ -36,6 +53,7 @@ export async function fileOfRun(write: Write, type: string): Promise<Blob> {
     return new Blob(chunks, { type });
   } finally {
     clearTimeout(telling);
+    useWriting.setState({ progress: undefined });
   }
 }
 
