@@ -67,7 +67,7 @@ export function* timelineSvg(input: TimelineSvgInput): Pieces<string> {
   const words = (x: number, y: number, text: string, fill: string, more = '') =>
     `<text x="${px(x)}" y="${px(y)}" fill="${fill}" ${more}>${escaped(text)}</text>`;
   const ticks = ticksOf(scale, scenario.duration)
-    .map((tick) => ({ ...tick, middle: middleOf(tick, scale.width) }))
+    .map((tick) => ({ ...tick, middle: Math.max(middleOf(tick, scale.width), (tick.text.length * LETTER) / 2) }))
     .map(
       ({ x, middle, text }) =>
         `<line x1="${px(x)}" x2="${px(x)}" y1="${AXIS}" y2="${px(height - MARGIN)}" stroke="${colour('line')}"/>${words(middle, 16, text, colour('muted'), 'text-anchor="middle"')}`,
@@ -97,9 +97,10 @@ export function* timelineSvg(input: TimelineSvgInput): Pieces<string> {
       ),
     )
     .join('');
+  const halo = dense ? `stroke="${colour('surface')}" stroke-width="3" paint-order="stroke"` : '';
   const roles = bandLabels(spans, rows, scale, tones, reached)
     .map(({ x, y, text, tone }) =>
-      words(x, y - 3, text, colour(tone === 'outage' || tone === 'neutral' ? 'muted' : `role-${tone}`)),
+      words(x, y - 3, text, colour(tone === 'outage' || tone === 'neutral' ? 'muted' : `role-${tone}`), halo),
     )
     .join('');
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${px(height)}" viewBox="0 0 ${width} ${px(height)}" font-family="ui-monospace, 'JetBrains Mono', Menlo, Consolas, monospace" font-size="11">
