@@ -1,6 +1,7 @@
 /** The operations of a client who has too many in view for boxes with words. */
+import type { Box } from '../stage/geometry.ts';
 import styles from './operations.module.css';
-import type { Box, Interval } from './operations.ts';
+import type { Interval } from './operations.ts';
 import type { Row } from './rows.ts';
 
 /** Bars that are closer than this are one: the browser takes its time for each part of a path, px. */

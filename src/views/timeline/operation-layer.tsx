@@ -3,6 +3,7 @@
 import { memo } from 'react';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace.ts';
+import type { Box } from '../stage/geometry.ts';
 import { classes } from '../ui/classes.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { shown, type TimeScale, xOf } from '../ui/scale.ts';
@@ -12,7 +13,6 @@ import { useGrown } from '../ui/use-grown.ts';
 
 import styles from './operations.module.css';
 import {
-  type Box,
   type Calls,
   callsOf,
   type Interval,

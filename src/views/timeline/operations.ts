@@ -17,13 +17,6 @@ export interface Interval {
   readonly row: number;
 }
 
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-
 /** One client's operations in order of invocation, as columns: only those in view become intervals. */
 interface Columns {
   readonly invokes: EventId[];
