@@ -20,7 +20,7 @@ describe('a what-if in words', () => {
   it('does not call two runs the same beyond a limit that stopped one', () => {
     const run = runText(PAIRS);
     expect(sameSentence(run, run)).toBe('All events are the same.');
-    expect(sameSentence(run, { ...run, status: 'exhausted' })).toMatch(/as far as both .* The run stops at 2 s/);
+    expect(sameSentence(run, { ...run, status: 'exhausted' })).toMatch(/^The run stops at 2 s.* Until then, all/);
   });
 
   it('says where nothing but the change itself differs', () => {

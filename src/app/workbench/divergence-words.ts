@@ -28,7 +28,7 @@ export function divergenceSentence({ at, places, counts, first }: Divergence): s
 /** Of two whole runs that do not part. What comes after a limit nobody has compared. */
 export function sameSentence(before: Simulation, now: Simulation): string {
   const limit = limitMet(before) ?? limitMet(now);
-  return limit === undefined ? strings.allEventsAreTheSame : `${strings.sameAsFarAsComputed} ${limit}.`;
+  return limit === undefined ? strings.allEventsAreTheSame : `${limit}. ${strings.sameUntilThen}`;
 }
 
 interface FirstWords {
