@@ -28,6 +28,8 @@ describe('the search', () => {
     ['vector clock', 'Protocol vector'],
     ['distributed lock', 'Protocol lease'],
     ['svg', 'export'],
+    ['pictures', 'export'],
+    ['perfetto', 'export'],
     ['dark mode', 'theme'],
     ['shortcuts', 'keys'],
   ])('%s', (typed, wanted) => {

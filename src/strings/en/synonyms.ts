@@ -30,7 +30,7 @@ export const COMMAND_WORDS: Readonly<Record<string, string>> = {
   'new-algorithm': 'write code program own protocol editor JavaScript custom template implement',
   share: 'link URL QR code send copy hash',
   'export-shiviz': 'ShiViz GoVector log download save',
-  export: 'SVG PNG picture image film video movie JSON data download save print embed iframe',
+  export: 'SVG PNG pictures images film video movie JSON data trace Perfetto Mermaid download save print embed iframe',
   'copy-link': 'URL clipboard',
   explore:
     'search bug counterexample violation fuzz chaos test verify verification model checking model checker every order exhaustive state space TLA+',
