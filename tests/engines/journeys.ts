@@ -197,6 +197,25 @@ describe.each(chosen)('%s', (_, start) => {
     expect(fault).toMatch(/S1: Send to S3/);
   });
 
+  it('writes a trace to a file while it plays, and finds where a what-if of a long run parts', async () => {
+    await open(linkOf(['raft seed=7 duration=45s'], 0).slice(2));
+    await play();
+    // The file is read here and not saved: no engine's dialog is in the way.
+    await engine.evaluate(
+      `void (URL.createObjectURL = (file) => (file.text().then((text) => (window.file = JSON.parse(text))), 'blob:'), HTMLAnchorElement.prototype.click = () => {})`,
+    );
+    const { digest } = await share();
+    await hand.press('button', /^Share$/);
+    await hand.press('button', /^Export pictures/);
+    await hand.press('[aria-label="Trace as JSON: save"]');
+    expect(await hand.until('the file', 'window.file?.hash')).toBe(digest);
+    await hand.key('Escape');
+    await hand.gone('[role="dialog"]');
+    await hand.key('v');
+    await hand.press('[aria-label="Another seed"]');
+    expect(await hand.text('[data-testid="first-difference"]')).toMatch(/^Then: /);
+  });
+
   it('was refused nothing by its own security policy', async () => {
     expect(await engine.evaluate('window.refused')).toEqual([]);
   });
