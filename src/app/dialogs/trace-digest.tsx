@@ -4,6 +4,7 @@ import type { Pieces } from '../../base/pieces.ts';
 import type { Trace } from '../../sim/trace.ts';
 import { hashSteps } from '../../sim/trace-json.ts';
 import styles from '../../views/ui/controls.module.css';
+import { usePainted } from '../../views/ui/use-painted.ts';
 import { usePieces } from '../../views/ui/use-pieces.ts';
 import { useSimulation } from '../shell/session.ts';
 
@@ -13,7 +14,9 @@ function* digestOf(whole: Trace | undefined): Pieces<string | undefined> {
 
 export function TraceDigest() {
   const { trace, status } = useSimulation();
-  const made = usePieces(status === 'running' ? undefined : trace, digestOf);
+  // The link comes first.
+  const painted = usePainted();
+  const made = usePieces(painted && status !== 'running' ? trace : undefined, digestOf);
   const digest = made?.input === trace ? made.value : undefined;
   return (
     <span className={styles.value} data-testid="hash">
