@@ -25,6 +25,12 @@ const command = (words) => async (page) => {
 const saved = (name) => (page) =>
   Promise.all([page.waitForEvent('download', { timeout: 300_000 }), button(name)(page)]);
 const known = (page) => page.evaluate(framesUntilKnown);
+// Not by the driver's search for text: that is a long task of its own.
+const compared = (page) =>
+  page.waitForFunction(() => /The runs (differ|are the same)/.test(document.body.textContent), undefined, {
+    polling: 1000,
+    timeout: 300_000,
+  });
 const clocks = (kind) => (page) =>
   page.evaluate((kind) => {
     const choice = document.querySelector(`option[value="${kind}"]`).parentElement;
@@ -63,11 +69,7 @@ export const TOOLS = [
   ['zooming in it', key('w'), rest(500), key('w'), rest(500), key('s'), rest(500), button('Keep the new run')],
   ['Your runs', command('Your runs'), rest(REST_MS), (page) => page.goBack(), known],
   ['its history', command('Check a history'), rest(5000), (page) => page.goBack(), known],
-  [
-    'Compare',
-    button('Compare'),
-    (page) => page.getByText(/^The runs (differ|are the same)/).waitFor({ timeout: 300_000 }),
-  ],
+  ['Compare', button('Compare'), compared],
 ];
 
 export async function toolBlocks(browser, home, say) {

@@ -26,19 +26,36 @@ export interface Chunk {
   readonly extra: unknown[];
 }
 
+/** Bytes of an event in the columns, without its vector clock. */
+const EVENT_BYTES = 38;
+
+/**
+ * All columns lie in one buffer, the widest first. While Chromium collects garbage, each buffer that is made has to help
+ * for some milliseconds: eleven at once held the page.
+ */
 export function newChunk(lanes: number): Chunk {
+  const buffer = new ArrayBuffer(CHUNK * (EVENT_BYTES + 4 * lanes));
+  let used = 0;
+  const column = <Column extends ArrayBufferView>(
+    Numbers: new (buffer: ArrayBuffer, offset: number, length: number) => Column,
+    width = 1,
+  ) => {
+    const made = new Numbers(buffer, used, CHUNK * width);
+    used += made.byteLength;
+    return made;
+  };
   return {
-    at: new Float64Array(CHUNK),
-    kind: new Uint8Array(CHUNK),
-    lane: new Int16Array(CHUNK),
-    cause: new Int32Array(CHUNK),
-    lamport: new Int32Array(CHUNK),
-    clock: new Float64Array(CHUNK),
-    vector: new Int32Array(CHUNK * lanes),
-    subject: new Int32Array(CHUNK),
-    number: new Int32Array(CHUNK),
-    copy: new Uint8Array(CHUNK),
-    word: new Uint16Array(CHUNK),
+    at: column(Float64Array),
+    clock: column(Float64Array),
+    cause: column(Int32Array),
+    lamport: column(Int32Array),
+    vector: column(Int32Array, lanes),
+    subject: column(Int32Array),
+    number: column(Int32Array),
+    lane: column(Int16Array),
+    word: column(Uint16Array),
+    kind: column(Uint8Array),
+    copy: column(Uint8Array),
     words: new Words(),
     extra: new Array(CHUNK),
   };

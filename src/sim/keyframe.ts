@@ -1,6 +1,6 @@
 /** The state of a run as it stood at one moment: what amending and seeking go on from. */
 import { EventQueue } from './event-queue.ts';
-import type { MessageInFlight } from './message.ts';
+import { type KeptFlights, keepFlights } from './kept-flights.ts';
 import type { ProcessRecord } from './process-record.ts';
 import type { Progress, SimulationState } from './simulation-state.ts';
 import type { TraceWriter } from './trace.ts';
@@ -10,7 +10,7 @@ export interface Keyframe {
   readonly records: readonly Readonly<ProcessRecord>[];
   readonly sent: Int32Array;
   readonly promised: Float64Array;
-  readonly inFlight: readonly MessageInFlight[];
+  readonly inFlight: KeptFlights;
 }
 
 export function freeze(state: SimulationState): Keyframe {
@@ -33,7 +33,7 @@ export function freeze(state: SimulationState): Keyframe {
     records: state.records.map(copyRecord),
     sent: state.sent.slice(),
     promised: state.promised.slice(),
-    inFlight: state.inFlight.copy(),
+    inFlight: keepFlights(state.inFlight.copy()),
   };
 }
 
@@ -53,7 +53,7 @@ export function thaw(
     records: keyframe.records.map(copyRecord),
     sent: keyframe.sent.slice(),
     promised: keyframe.promised.slice(),
-    inFlight: new EventQueue(keyframe.inFlight),
+    inFlight: new EventQueue(keyframe.inFlight.all()),
     lamports: new Int32Array(base.lanes.length),
     vectors: base.lanes.map(() => new Int32Array(base.lanes.length)),
     said: new Map(),

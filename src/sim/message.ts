@@ -23,6 +23,15 @@ export interface MessageInFlight {
   readonly claims: number;
   /** What the transport put around it; undefined: a plain datagram. */
   readonly segment: Segment | undefined;
+  /** Where keyframes keep it (`kept-flights.ts`); undefined: nowhere yet. No step reads these two. */
+  shelf: Shelf | undefined;
+  row: number;
+}
+
+/** The messages that were new at one keyframe, a row each. */
+export interface Shelf {
+  readonly numbers: Float64Array;
+  readonly others: unknown[];
 }
 
 /** What a datagram carries for the transport. */

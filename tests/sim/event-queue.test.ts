@@ -5,7 +5,16 @@ import type { MessageInFlight } from '../../src/sim/message.ts';
 
 const errand = (at: number, sequence: number): MessageInFlight => ({
   ...{ at, sequence, from: sequence % 3, to: 0, number: 1, copy: 1, type: 'Ping', payload: null },
-  ...{ send: 0, sentAt: 0, arrivesAt: at, dropReason: undefined, claims: 0, segment: undefined },
+  ...{
+    send: 0,
+    sentAt: 0,
+    arrivesAt: at,
+    dropReason: undefined,
+    claims: 0,
+    segment: undefined,
+    shelf: undefined,
+    row: 0,
+  },
 });
 
 const errands = fc.array(fc.nat(8), { maxLength: 60 }).map((times) => times.map(errand));

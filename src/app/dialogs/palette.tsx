@@ -6,8 +6,9 @@ import { COMMAND_WORDS } from '#strings/synonyms.ts';
 import controls from '../../views/ui/controls.module.css';
 import { fetchOnce } from '../../views/ui/lazy.tsx';
 import { usePainted } from '../../views/ui/use-painted.ts';
+import { allCommands } from '../shell/all-commands.ts';
 import { titleOf } from '../shell/command-names.ts';
-import { commands, isAvailable, showKey } from '../shell/commands.ts';
+import { isAvailable, showKey } from '../shell/commands.ts';
 import { openDialog, useUi } from '../shell/ui.ts';
 import styles from './palette.module.css';
 import { type Entry, entriesOf, searched } from './search-entries.ts';
@@ -77,7 +78,7 @@ export function Palette() {
 }
 
 function actions(): readonly Entry[] {
-  return commands
+  return allCommands
     .filter((command) => command.id !== 'palette' && isAvailable(command))
     .map(({ id }) => ({
       kind: strings.action,
@@ -90,14 +91,14 @@ function actions(): readonly Entry[] {
 }
 
 function Aside({ entry: { id, kind, of } }: { readonly entry: Entry }) {
-  const key = kind === strings.action ? commands.find((command) => command.id === id)?.keys[0] : undefined;
+  const key = kind === strings.action ? allCommands.find((command) => command.id === id)?.keys[0] : undefined;
   if (key !== undefined) return <kbd>{showKey(key)}</kbd>;
   return <span className={styles.protocol}>{of === '' ? kind : `${kind} · ${of}`}</span>;
 }
 
 function open({ kind, id, address, open: openIt }: Entry): void {
   if (openIt !== undefined) return openIt();
-  if (address === undefined) return commands.find((command) => command.id === id)?.run();
+  if (address === undefined) return allCommands.find((command) => command.id === id)?.run();
   if (kind === strings.claim) useUi.setState({ tab: 'claims', pane: 'inspector' });
   location.assign(address);
 }

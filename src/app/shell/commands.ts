@@ -1,20 +1,15 @@
-/** Everything a person can do without pointing at a place: one list feeds keys, palette and the sheet of keys. */
+/** What a person can do by a key or a button of the header. `all-commands.ts` adds what only menus lead to. */
 import * as strings from '#strings/commands.ts';
 import { pageNotLoaded } from '#strings/shell.ts';
 import { own } from '../../base/own.ts';
 import { pan, fit as whole, zoom } from '../../model/time-span.ts';
-import { fitsInLink } from '../../scenario/link.ts';
 import { stepBy, stepCausal, stepEvent, stepMoment } from '../../store/stepping.ts';
 import { actOn, selectedProcess } from '../popover/fault-actions.ts';
 import { present } from '../presenter/presenting.ts';
-import { backToWork } from './address.ts';
-import { copyText } from './clipboard.ts';
-import { currentLink } from './in-hand.ts';
 import { currentPage } from './page.ts';
-import { pageAddress } from './page-address.ts';
 import { session } from './session.ts';
 import { applyTheme, nextTheme } from './theme.ts';
-import { openDialog, setLetterKeys, useUi } from './ui.ts';
+import { openDialog, useUi } from './ui.ts';
 
 export type Group = 'playback' | 'timeline' | 'faults' | 'edit' | 'tools' | 'view';
 
@@ -158,37 +153,7 @@ export const commands: readonly Command[] = [
     run: () => openDialog('explore'),
   },
   { id: 'present', group: 'tools', keys: ['l'], run: present },
-  { id: 'new-algorithm', group: 'tools', keys: [], run: newAlgorithm },
-  {
-    id: 'write-lesson',
-    group: 'tools',
-    keys: [],
-    run: () => location.assign('#/write'),
-  },
   { id: 'share', group: 'tools', keys: [], run: () => openDialog('share') },
-  { id: 'export', group: 'tools', keys: [], run: () => openDialog('export') },
-  { id: 'import', group: 'tools', keys: [], run: () => openDialog('import') },
-  { id: 'yours', group: 'tools', keys: [], run: () => location.assign('#/yours') },
-  {
-    id: 'history',
-    group: 'tools',
-    keys: [],
-    run: () => location.assign('#/history'),
-  },
-  {
-    id: 'keep-new',
-    group: 'edit',
-    keys: [],
-    run: () => session.keepNew(),
-  },
-  {
-    id: 'back-to-old',
-    group: 'edit',
-    keys: [],
-    run: () => session.backToOld(),
-  },
-  { id: 'export-shiviz', group: 'edit', keys: [], run: saveShiviz },
-  { id: 'copy-link', group: 'edit', keys: [], run: copyLink },
   {
     id: 'palette',
     group: 'view',
@@ -197,14 +162,6 @@ export const commands: readonly Command[] = [
   },
   { id: 'keys', group: 'view', keys: ['?'], run: () => openDialog('keys') },
   { id: 'theme', group: 'view', keys: [], run: switchTheme },
-  { id: 'gallery', group: 'view', keys: [], run: () => location.assign('#/gallery') },
-  { id: 'work', group: 'view', keys: [], run: backToWork },
-  {
-    id: 'letters',
-    group: 'view',
-    keys: [],
-    run: () => setLetterKeys(!useUi.getState().letterKeys),
-  },
 ];
 
 /** What can be done on the page as it is: beside an imported log the session stays untouched. */
@@ -223,20 +180,6 @@ function sideBySide(): void {
   import('./compare-in-hand.ts').then(
     ({ compareInHand }) => compareInHand(),
     () => session.tell(pageNotLoaded),
-  );
-}
-
-export function newAlgorithm(): void {
-  import('../code/open-text.ts').then(
-    ({ openOurs }) => openOurs(),
-    () => session.tell(strings.editorNotLoaded),
-  );
-}
-
-function saveShiviz(): void {
-  import('../dialogs/shiviz-export.ts').then(
-    ({ saveShivizLog }) => saveShivizLog(),
-    () => session.tell(strings.exportNotLoaded),
   );
 }
 
@@ -262,13 +205,6 @@ function cut(): void {
   if (selection?.kind === 'link') actOn(selection, 'cut');
   else if (process !== undefined) actOn(process, 'isolate');
   else session.tell(strings.selectALink);
-}
-
-async function copyLink(): Promise<void> {
-  const link = currentLink();
-  // What is too long for a link is offered as a file there.
-  if (fitsInLink(link) && (await copyText(pageAddress(link)))) session.tell(strings.linkCopied);
-  else openDialog('share');
 }
 
 export function switchTheme(): void {

@@ -1,5 +1,7 @@
 /** Fetches what is opened most while the page has nothing better to do, so that it opens at once. */
+
 import { loadTables } from '../../sim/actor.ts';
+import { number } from '../../strings/language.ts';
 
 /** In the order in which newcomers open them. */
 const PARTS: readonly (() => Promise<unknown>)[] = [
@@ -33,6 +35,8 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
   () => import('../dialogs/explore-dialog.tsx'),
   () => import('../dialogs/export-dialog.tsx'),
   () => import('../../protocols/contents.ts'),
+  // The first number that is written makes the browser read how its language writes them: that takes two frames.
+  async () => number(0),
 ];
 
 /** A page that plays is never quite idle: after so long a part is fetched all the same, ms. */

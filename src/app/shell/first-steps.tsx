@@ -5,8 +5,8 @@ import type { ProcessId } from '../../sim/scenario.ts';
 import { worldAt } from '../../sim/simulation.ts';
 import controls from '../../views/ui/controls.module.css';
 import { add, now } from '../popover/fault-actions.ts';
+import { newAlgorithm } from './all-commands.ts';
 import styles from './banner.module.css';
-import { newAlgorithm } from './commands.ts';
 import { session } from './session.ts';
 import { useUi } from './ui.ts';
 

@@ -5,8 +5,9 @@ import { own } from '../../base/own.ts';
 import styles from '../controls/menu.module.css';
 import { Menu } from '../controls/menu.tsx';
 import type { MenuProps } from '../controls/menu-button.tsx';
+import { allCommands } from './all-commands.ts';
 import { titleOf } from './command-names.ts';
-import { commands, showKey } from './commands.ts';
+import { showKey } from './commands.ts';
 import { LanguageChoices } from './language-choices.tsx';
 import { languages } from './languages.ts';
 
@@ -27,7 +28,7 @@ const HINTS: Readonly<Record<string, string>> = {
 export function Tools(props: MenuProps) {
   return (
     <Menu name={strings.tools} side="bottom" {...props}>
-      {commands
+      {allCommands
         .filter(({ id }) => Object.hasOwn(HINTS, id))
         .map(({ id, keys: [key], run }) => (
           // After the menu has closed and given the focus back, so that a dialog can take it.

@@ -12,6 +12,7 @@ import { Tabs } from '../../views/ui/tabs.tsx';
 import { session, useCursor, useSession, useSimulation } from '../shell/session.ts';
 import { usePageTheme, useUi } from '../shell/ui.ts';
 import { divergenceSentence, firstWords, flagWords, sameSentence } from './divergence-words.ts';
+import { Later } from './later.tsx';
 import { RunTimeline } from './run-timeline.tsx';
 import { StillTimeline } from './still-timeline.tsx';
 import { useDivergence } from './use-divergence.ts';
@@ -41,7 +42,9 @@ function Both({ before }: { readonly before: Simulation }) {
       <Tabs name={strings.whichRunIsShown} choices={SIDES} value={side} onChoose={setSide} className={styles.sides} />
       <div className={`${styles.run} ${styles.before}`}>
         <h3 className={styles.name}>{strings.oldRun}</h3>
-        <OldRun simulation={before} change={old} />
+        <Later>
+          <OldRun simulation={before} change={old} />
+        </Later>
       </div>
       <div className={`${styles.run} ${styles.now}`}>
         <h3 className={styles.name}>{strings.newRun}</h3>

@@ -44,7 +44,7 @@ export interface KnownCalls {
 const MOST_ROWS = 3;
 
 /** Invocations and responses that are read in one go. */
-const MOST_CALLS = 8000;
+const MOST_CALLS = 4000;
 
 /** As much of `trace` as can be read in one go after `before`. */
 export function partToRead(trace: Trace, before: KnownCalls | undefined): Trace {

@@ -11,6 +11,7 @@ import { TimeText } from '../../controls/time-text.tsx';
 import { backToWork } from '../../shell/address.ts';
 import { FailureBoundary } from '../../shell/failure-boundary.tsx';
 import { Brand } from '../../shell/header.tsx';
+import { Later } from '../../workbench/later.tsx';
 import { RUN_NAMES, useCompared, useSides, useStill } from './compare.ts';
 import { ComparedFigures } from './compare-figures.tsx';
 import styles from './compare-page.module.css';
@@ -42,9 +43,13 @@ function Both({ store }: { readonly store: SideBySideStore }) {
           ))}
         </div>
         <div className={styles.facts}>
-          <ComparedFigures store={store} />
-          <Parting store={store} />
-          <ComparedTexts store={store} />
+          <Later>
+            <ComparedFigures store={store} />
+            <Parting store={store} />
+          </Later>
+          <Later>
+            <ComparedTexts store={store} />
+          </Later>
         </div>
       </div>
       <Transport store={store} />

@@ -11,6 +11,7 @@ import { Stage } from '../../../views/stage/stage.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { usePageTheme } from '../../shell/ui.ts';
 import { usePrefersReducedMotion } from '../../shell/use-reduced-motion.ts';
+import { Later } from '../../workbench/later.tsx';
 import { StillTimeline } from '../../workbench/still-timeline.tsx';
 import { RUN_NAMES, useSides, useStill } from './compare.ts';
 import styles from './compare-page.module.css';
@@ -44,28 +45,32 @@ export function ComparedRun({ store, side }: ComparedRunProps) {
       <RunPicker store={store} side={side} />
       <div className={styles.pictures}>
         <div className={styles.stage}>
-          <Stage
-            name={strings.stageOfTheRun(RUN_NAMES[side])}
-            world={worldAt(simulation, Math.min(cursor, scenario.duration))}
-            trace={trace}
-            protocol={protocol}
-            scenario={scenario}
-            selection={selection}
-            arrangement="ring"
-            reducedMotion={reducedMotion}
-            playhead={playhead}
-            onSelect={select}
-            onOpen={nothing}
-            onCutAcross={nothing}
-          />
+          <Later>
+            <Stage
+              name={strings.stageOfTheRun(RUN_NAMES[side])}
+              world={worldAt(simulation, Math.min(cursor, scenario.duration))}
+              trace={trace}
+              protocol={protocol}
+              scenario={scenario}
+              selection={selection}
+              arrangement="ring"
+              reducedMotion={reducedMotion}
+              playhead={playhead}
+              onSelect={select}
+              onOpen={nothing}
+              onCutAcross={nothing}
+            />
+          </Later>
         </div>
         <div className={styles.timeline}>
-          <StillTimeline
-            name={strings.timelineOfTheRun(RUN_NAMES[side])}
-            {...{ simulation, window, cursor, playhead, selection, hover, theme, onSeek, onWindow }}
-            onSelect={select}
-            onHover={setHover}
-          />
+          <Later>
+            <StillTimeline
+              name={strings.timelineOfTheRun(RUN_NAMES[side])}
+              {...{ simulation, window, cursor, playhead, selection, hover, theme, onSeek, onWindow }}
+              onSelect={select}
+              onHover={setHover}
+            />
+          </Later>
         </div>
       </div>
     </section>

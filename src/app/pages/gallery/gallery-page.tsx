@@ -8,7 +8,7 @@ import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
 import { MenuButton } from '../../controls/menu-button.tsx';
 import { backToWork } from '../../shell/address.ts';
-import { newAlgorithm } from '../../shell/commands.ts';
+import { newAlgorithm } from '../../shell/all-commands.ts';
 import { useContents } from '../../shell/contents.ts';
 import { Brand } from '../../shell/header.tsx';
 import { languages } from '../../shell/languages.ts';

@@ -1,0 +1,52 @@
+/** For menus and the palette: the commands that the page begins with, and those that only a menu leads to. */
+import * as strings from '#strings/commands.ts';
+import { fitsInLink } from '../../scenario/link.ts';
+import { backToWork } from './address.ts';
+import { copyText } from './clipboard.ts';
+import { GROUPS } from './command-names.ts';
+import { type Command, commands } from './commands.ts';
+import { currentLink } from './in-hand.ts';
+import { pageAddress } from './page-address.ts';
+import { session } from './session.ts';
+import { openDialog, setLetterKeys, useUi } from './ui.ts';
+
+const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
+  { id: 'new-algorithm', group: 'tools', run: newAlgorithm },
+  { id: 'write-lesson', group: 'tools', run: () => location.assign('#/write') },
+  { id: 'export', group: 'tools', run: () => openDialog('export') },
+  { id: 'import', group: 'tools', run: () => openDialog('import') },
+  { id: 'yours', group: 'tools', run: () => location.assign('#/yours') },
+  { id: 'history', group: 'tools', run: () => location.assign('#/history') },
+  { id: 'keep-new', group: 'edit', run: () => session.keepNew() },
+  { id: 'back-to-old', group: 'edit', run: () => session.backToOld() },
+  { id: 'export-shiviz', group: 'edit', run: saveShiviz },
+  { id: 'copy-link', group: 'edit', run: copyLink },
+  { id: 'gallery', group: 'view', run: () => location.assign('#/gallery') },
+  { id: 'work', group: 'view', run: backToWork },
+  { id: 'letters', group: 'view', run: () => setLetterKeys(!useUi.getState().letterKeys) },
+];
+
+export const allCommands: readonly Command[] = GROUPS.flatMap(([group]) =>
+  [...commands, ...IN_MENUS.map((command) => ({ ...command, keys: [] }))].filter((command) => command.group === group),
+);
+
+export function newAlgorithm(): void {
+  import('../code/open-text.ts').then(
+    ({ openOurs }) => openOurs(),
+    () => session.tell(strings.editorNotLoaded),
+  );
+}
+
+function saveShiviz(): void {
+  import('../dialogs/shiviz-export.ts').then(
+    ({ saveShivizLog }) => saveShivizLog(),
+    () => session.tell(strings.exportNotLoaded),
+  );
+}
+
+async function copyLink(): Promise<void> {
+  const link = currentLink();
+  // What is too long for a link is offered as a file there.
+  if (fitsInLink(link) && (await copyText(pageAddress(link)))) session.tell(strings.linkCopied);
+  else openDialog('share');
+}
