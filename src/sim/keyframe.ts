@@ -2,13 +2,14 @@
 import { EventQueue } from './event-queue.ts';
 import { type KeptFlights, keepFlights } from './kept-flights.ts';
 import type { ProcessRecord } from './process-record.ts';
-import type { Progress, SimulationState } from './simulation-state.ts';
+import { newVectors, type Progress, type SimulationState } from './simulation-state.ts';
 import type { TraceWriter } from './trace.ts';
 
 export interface Keyframe {
   readonly progress: Readonly<Progress>;
   readonly records: readonly Readonly<ProcessRecord>[];
   readonly sent: Int32Array;
+  /** Only links that keep order write here: else the keyframes of a run share it. */
   readonly promised: Float64Array;
   readonly inFlight: KeptFlights;
 }
@@ -32,7 +33,7 @@ export function freeze(state: SimulationState): Keyframe {
     },
     records: state.records.map(copyRecord),
     sent: state.sent.slice(),
-    promised: state.promised.slice(),
+    promised: state.scenario.network.fifo ? state.promised.slice() : state.promised,
     inFlight: keepFlights(state.inFlight.copy()),
   };
 }
@@ -55,7 +56,7 @@ export function thaw(
     promised: keyframe.promised.slice(),
     inFlight: new EventQueue(keyframe.inFlight.all()),
     lamports: new Int32Array(base.lanes.length),
-    vectors: base.lanes.map(() => new Int32Array(base.lanes.length)),
+    vectors: newVectors(base.lanes.length),
     said: new Map(),
     told: new Map(),
     writer,

@@ -81,11 +81,17 @@ export function newState(scenario: Scenario, protocol: ProtocolDefinition, write
     promised: new Float64Array(lanes.length ** 2),
     inFlight: new EventQueue(),
     lamports: new Int32Array(lanes.length),
-    vectors: lanes.map(() => new Int32Array(lanes.length)),
+    vectors: newVectors(lanes.length),
     said: new Map(),
     told: new Map(),
     writer,
   };
+}
+
+/** A vector clock for each lane, all in one buffer (`columns.ts` says why). */
+export function newVectors(lanes: number): Int32Array[] {
+  const all = new Int32Array(lanes * lanes);
+  return Array.from({ length: lanes }, (_, lane) => all.subarray(lane * lanes, (lane + 1) * lanes));
 }
 
 /** A state that has moved on, as it stood. */

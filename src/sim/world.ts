@@ -67,6 +67,8 @@ export interface Flight {
   readonly superfluous?: true;
   /** Of reliable links: it is not on the wire but waits, at its sender to be sent (again), at its receiver for its turn. */
   readonly waitsAt?: 'sender' | 'receiver';
+  /** Of reliable links: it is the first for which the window has no room, and stands for so many more. */
+  readonly behind?: number;
 }
 
 /** A segment without data between its sending and its end. */

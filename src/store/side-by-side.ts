@@ -24,8 +24,8 @@ export type SideBySideStore = StoreApi<SideBySide>;
 
 /** What is in view at first at most, µs. */
 const FIRST_VIEW = 2_000_000;
-/** Real ms a frame may spend on computing both. */
-const FRAME_BUDGET_MS = 5;
+/** Real ms a frame may spend on computing both: more where nothing moves. */
+const FRAME_BUDGET_MS = { playing: 5, paused: 12 } as const;
 const LONGEST_FRAME_MS = 100;
 
 export interface Subject {
@@ -104,7 +104,8 @@ export function runSideBySide(store: SideBySideStore): () => void {
     const elapsed = last === undefined ? 0 : Math.min(now - last, LONGEST_FRAME_MS);
     last = now;
     const start = performance.now();
-    while (performance.now() - start < FRAME_BUDGET_MS && computeSlice(store, FRAME_BUDGET_MS / 2));
+    const budget = FRAME_BUDGET_MS[store.getState().playing ? 'playing' : 'paused'];
+    while (performance.now() - start < budget && computeSlice(store, budget / 2));
     moveOn(store, elapsed);
     frame = 0;
     wake();

@@ -70,3 +70,21 @@ test('a what-if shows the old run beside the new one, where they part; it leads 
   await page.getByRole('button', { name: 'Undo' }).first().click();
   await expect(kept).toHaveCount(1);
 });
+
+test('on a small projector the processes stay in sight above both runs', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await open(page, CLUSTER);
+  await tool(page, 'What if…');
+  await expect(page.getByLabel('Timeline of the old run')).toBeVisible();
+  await choose(page, 'S1');
+});
+
+test('while a lesson asks, a what-if does not tell how the runs differ', async ({ page }) => {
+  await page.goto('./#/lesson/raft/electing-a-leader/3');
+  const lesson = page.getByRole('complementary', { name: /^Lesson/ });
+  await expect(lesson).toContainText('Press a process');
+  await tool(page, 'What if…');
+  await page.getByRole('button', { name: 'Another seed' }).click();
+  await expect(page.getByTestId('what-if')).toHaveText(/^Answer the question first/);
+  await expect(page.getByTestId('first-difference')).toHaveCount(0);
+});

@@ -29,7 +29,8 @@ export function QrCode({ text }: { readonly text: string }) {
 const NOTHING = { size: 1, dark: '' };
 
 function drawingOf(text: string): typeof NOTHING {
-  const { size, data } = encode(text, { border: 2 });
+  // Readers take each of the eight masks; to try them all for the best is most of the work.
+  const { size, data } = encode(text, { border: 2, maskPattern: 0 });
   const squares = data.flatMap((row, y) => row.flatMap((on, x) => (on ? [`M${x} ${y}h1v1h-1z`] : [])));
   return { size, dark: squares.join('') };
 }

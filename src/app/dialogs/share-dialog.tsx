@@ -28,8 +28,8 @@ export function ShareDialog() {
   const fits = fitsInLink(hash);
   const [inThisLanguage, setInThisLanguage] = useState(false);
   const link = pageAddress(inThisLanguage ? `?lang=${LANGUAGE}${hash}` : hash);
-  const text = printText(scenario, protocol);
-  const json = JSON.stringify(toJson(scenario, protocol), null, 2);
+  const text = () => printText(scenario, protocol);
+  const json = () => JSON.stringify(toJson(scenario, protocol), null, 2);
   return (
     <Dialog.Root open onOpenChange={(open) => !open && openDialog(undefined)}>
       <Dialog.Portal>
@@ -100,7 +100,7 @@ function Link({ text, length, inThisLanguage, onChange }: LinkProps) {
           value={text}
           onFocus={(event) => event.target.select()}
         />
-        <Copy what={strings.linkItself} text={text} primary />
+        <Copy what={strings.linkItself} text={() => text} primary />
       </div>
       <p className={styles.hint}>{strings.charactersAfterTheAddress(length)}</p>
       {languages.length > 1 && (
@@ -119,11 +119,12 @@ function Copy({
   primary = false,
 }: {
   readonly what: string;
-  readonly text: string;
+  /** Written when it is asked for: a scenario may be long. */
+  readonly text: () => string;
   readonly primary?: boolean;
 }) {
   const [copied, setCopied] = useState<boolean>();
-  const copy = async () => setCopied(await copyText(text));
+  const copy = async () => setCopied(await copyText(text()));
   return (
     <button type="button" className={`${styles.button} ${primary ? styles.primary : ''}`} onClick={copy}>
       {copied === undefined ? strings.copy(what) : copied ? strings.copied : strings.copyingIsBlockedSelect}

@@ -38,6 +38,11 @@ export function LongTextField({ text, problems, focused, ...props }: TextFieldPr
   return <div ref={parent} className={`${styles.editor} ${styles.long}`} />;
 }
 
+/** An editor that nobody sees: the first one takes twice as long to make as any other. */
+export function rehearse(): void {
+  new EditorView({ doc: 'raft\n', extensions: extensionsOf({ onChange() {}, onApply() {} }) }).destroy();
+}
+
 function extensionsOf({ onChange, onApply }: Pick<TextFieldProps, 'onChange' | 'onApply'>) {
   const apply = () => {
     onApply();

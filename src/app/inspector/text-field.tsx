@@ -8,7 +8,9 @@ import { attributesOf, type TextFieldProps } from './text-field-props.ts';
 
 const LongTextField = lazy(async () => {
   const module = await import('./long-text-field.tsx');
-  await nextTask(); // reading the editor's code and making it are two long things
+  await nextTask(); // reading the editor's code, running it for the first time and making the editor are three long things
+  module.rehearse();
+  await nextTask();
   return module.LongTextField;
 });
 

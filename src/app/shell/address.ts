@@ -87,13 +87,15 @@ interface Rest {
   readonly openLesson?: () => string | undefined;
   /** The address has done its part, and another page goes on from there. */
   readonly instead?: string;
-  readonly compare?: typeof import('../pages/compare/compare.ts');
+  /** The same for two runs side by side. */
+  readonly openCompared?: () => readonly Problem[];
 }
 
 async function restFor(hash: string): Promise<Rest> {
   const problems: readonly Problem[] = [];
   try {
-    if (hash.startsWith('#/compare/')) return { problems, compare: await import('../pages/compare/compare.ts') };
+    if (hash.startsWith('#/compare/'))
+      return { problems, openCompared: await (await import('../pages/compare/compare.ts')).readCompared(hash) };
     if (!/^#\/(?:lesson\/|write)/.test(hash)) return { problems };
     return await (await import('../lessons/lesson-address.ts')).lessonAt(hash);
   } catch {
@@ -101,13 +103,13 @@ async function restFor(hash: string): Promise<Rest> {
   }
 }
 
-function openHash(hash: string, start: boolean, earlier: boolean, { openLesson, compare }: Rest): void {
+function openHash(hash: string, start: boolean, earlier: boolean, { openLesson, openCompared }: Rest): void {
   leaveLesson();
   const kind = kindOfLink(hash);
   if (kind.kind === 'empty') return openFirst();
   const plain = kind.kind === 'path' ? PLAIN_PAGES.find((page) => page === kind.path) : undefined;
   if (plain !== undefined) return show({ kind: plain });
-  if (kind.kind === 'path' && compare !== undefined) return openSideBySide(kind.path, hash, compare);
+  if (openCompared !== undefined) return showCompared(hash, openCompared());
   if (openLesson !== undefined) {
     begun = true;
     const wrong = openLesson();
@@ -151,12 +153,7 @@ function openPath(path: string, hash: string): void {
   show({ ...WORKBENCH, welcome: opened.run, protocol: opened.protocol.id });
 }
 
-function openSideBySide(
-  path: string,
-  hash: string,
-  { openCompared }: typeof import('../pages/compare/compare.ts'),
-): void {
-  const problems = openCompared(path);
+function showCompared(hash: string, problems: readonly Problem[]): void {
   if (problems.length > 0) return showBroken(hash, problems);
   session.play(false);
   show({ kind: 'compare' });

@@ -1,7 +1,7 @@
 /** Fetches what is opened most while the page has nothing better to do, so that it opens at once. */
 
+import { number } from '#language';
 import { loadTables } from '../../sim/actor.ts';
-import { number } from '../../strings/language.ts';
 
 /** In the order in which newcomers open them. */
 const PARTS: readonly (() => Promise<unknown>)[] = [

@@ -5,9 +5,6 @@ import { type Divergence, divergenceOf, findDivergence } from '../../sim/diverge
 import type { Simulation } from '../../sim/simulation.ts';
 import { usePieces } from '../../views/ui/use-pieces.ts';
 
-/** Runs of up to so many events are compared at once, with every frame; longer ones in pieces, when they are whole. */
-const LIVE_EVENTS = 20_000;
-
 interface Comparison {
   /** undefined: they are the same as far as they were compared. */
   readonly found: Divergence | undefined;
@@ -17,18 +14,19 @@ interface Comparison {
 
 const NOT_YET: Comparison = { found: undefined, isFinal: false };
 
-export function useDivergence(before: Simulation, now: Simulation): Comparison {
-  const wanted = useMemo(() => [before, now] as const, [before, now]);
+/** Runs of up to `liveEvents` are compared at once, with every frame; longer ones in pieces, when they are whole. */
+export function useDivergence(before: Simulation, now: Simulation, liveEvents = 0): Comparison {
+  const wanted = useMemo(() => [before, now, liveEvents] as const, [before, now, liveEvents]);
   const made = usePieces(wanted, compare);
   // It names events by their ids, which mean something else in another run.
   return made?.input === wanted ? made.value : NOT_YET;
 }
 
-function* compare([before, now]: readonly [Simulation, Simulation]): Pieces<Comparison> {
+function* compare([before, now, liveEvents]: readonly [Simulation, Simulation, number]): Pieces<Comparison> {
   const isFinal = before.status !== 'running' && now.status !== 'running';
   if (before.scenario === now.scenario) return { found: undefined, isFinal };
   const until = Math.min(before.reached, now.reached);
-  if (Math.max(before.trace.countAt(until), now.trace.countAt(until)) <= LIVE_EVENTS)
+  if (Math.max(before.trace.countAt(until), now.trace.countAt(until)) <= liveEvents)
     return { found: divergenceOf(before, now), isFinal };
   return isFinal ? { found: yield* findDivergence(before, now), isFinal } : NOT_YET;
 }

@@ -23,6 +23,9 @@ const SIDES = [
   { id: 'now', title: strings.newRun },
 ] as const;
 
+/** So far the marks follow a hand that drags. */
+const LIVE_EVENTS = 20_000;
+
 export function WhatIf() {
   const before = useSession((state) => state.reference?.simulation);
   return before === undefined ? null : <Both before={before} />;
@@ -31,7 +34,7 @@ export function WhatIf() {
 function Both({ before }: { readonly before: Simulation }) {
   const now = useSimulation();
   const [side, setSide] = useState<keyof Pair>('now');
-  const { found, isFinal } = useDivergence(before, now);
+  const { found, isFinal } = useDivergence(before, now, LIVE_EVENTS);
   const [old, young] = useMemo(
     () => [changeOf(found, 'before', before), changeOf(found, 'now', now)],
     [found, before, now],
@@ -76,15 +79,10 @@ interface BarProps {
 function Bar({ before, now, found, isFinal }: BarProps) {
   const dragging = useSession((state) => state.held !== undefined);
   const settled = !dragging && isFinal;
-  const first = found && firstWords(found, before, now);
-  const sentence =
-    found !== undefined
-      ? divergenceSentence(found)
-      : before.scenario === now.scenario
-        ? strings.theOldRunIsKept
-        : settled
-          ? sameSentence(before, now)
-          : strings.computingTheNewRun;
+  // How the runs differ would give the answer away.
+  const asking = useUi((state) => state.asking !== undefined);
+  const first = found && !asking ? firstWords(found, before, now) : undefined;
+  const sentence = asking ? strings.answerFirst : sentenceOf(before, now, found, settled);
   return (
     <div className={styles.bar}>
       <div className={styles.words}>
@@ -113,6 +111,12 @@ function Bar({ before, now, found, isFinal }: BarProps) {
       </div>
     </div>
   );
+}
+
+function sentenceOf(before: Simulation, now: Simulation, found: Divergence | undefined, settled: boolean): string {
+  if (found !== undefined) return divergenceSentence(found);
+  if (before.scenario === now.scenario) return strings.theOldRunIsKept;
+  return settled ? sameSentence(before, now) : strings.computingTheNewRun;
 }
 
 interface OldRunProps {

@@ -54,7 +54,9 @@ export function standingMessages(state: PastState): readonly Flight[] {
         if (place === 'process' || (place === undefined && wire.has(key(record.lane, to, entry.number)))) return [];
         return [standing(state, record, to, entry, place ?? 'sender')];
       });
-      return [...unacknowledged, ...[...waiting].map((entry) => standing(state, record, to, entry, 'sender'))];
+      const { first, length } = waiting;
+      if (first === undefined) return unacknowledged;
+      return [...unacknowledged, { ...standing(state, record, to, first, 'sender'), behind: length - 1 }];
     }),
   );
 }

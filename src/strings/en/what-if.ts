@@ -6,6 +6,7 @@ export const oldRun = 'Old run';
 export const newRun = 'New run';
 export const whatIf = 'What if';
 export const theOldRunIsKept = 'The old run is kept. Change something to see both runs.';
+export const answerFirst = 'Answer the question first. Then you can read here how the runs differ.';
 export const allEventsAreTheSame = 'All events are the same.';
 export const sameUntilThen = 'Until then, all events are the same.';
 export const computingTheNewRun = 'Computing the new run…';

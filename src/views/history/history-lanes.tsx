@@ -359,11 +359,20 @@ function Axis({ x, from, to, count, height, timeText }: AxisProps) {
   return ticks.map((at) => (
     <g key={at} className={styles.axis} transform={`translate(${x(at)},0)`}>
       <line y1={18} y2={height} />
-      <text y={13} textAnchor={x(at) < 24 ? 'start' : x(at) > width - 30 ? 'end' : 'middle'}>
+      <text y={13} textAnchor={anchorOf(timeText(at), x(at), width)}>
         {timeText(at)}
       </text>
     </g>
   ));
+}
+
+/** Half the width of a sign of the axis, px. */
+const HALF_SIGN = 4;
+
+/** A label stands over its line, unless an end of the axis would cut it. */
+function anchorOf(label: string, at: number, width: number) {
+  const half = label.length * HALF_SIGN;
+  return at < half ? 'start' : at > width - half ? 'end' : 'middle';
 }
 
 function labelOf(operations: readonly Operation[], verdict: HistoryVerdict | undefined): string {

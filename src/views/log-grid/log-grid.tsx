@@ -112,7 +112,12 @@ function useEnd(count: number, room: number) {
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || !following || room <= 0) return;
-    element.scrollLeft = end;
+    // To scroll now would lay the cells out in this task: the observer is called when the frame has done so.
+    const observer = new ResizeObserver(() => {
+      element.scrollLeft = end;
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
   }, [following, end, room]);
 
   const onScroll = () => {

@@ -29,8 +29,8 @@ function queues(standing: readonly Flight[]): readonly Shown[] {
   const heads = new Map<string, Shown>();
   for (const flight of standing) {
     const place = `${flight.from} ${flight.to} ${flight.waitsAt}`;
-    const known = heads.get(place);
-    heads.set(place, known === undefined ? { flight, behind: 0 } : { ...known, behind: known.behind + 1 });
+    const known = heads.get(place) ?? { flight, behind: -1 };
+    heads.set(place, { flight: known.flight, behind: known.behind + 1 + (flight.behind ?? 0) });
   }
   return [...heads.values()].slice(0, MOST_QUEUES);
 }

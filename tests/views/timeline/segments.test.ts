@@ -137,6 +137,19 @@ describe('segments folded away', () => {
     }
     expect(stood).toBeGreaterThan(10);
   });
+
+  it('of thousands that wait for room in the window the stage knows how many, without a description of each', () => {
+    const { scenario, protocol } = scenarioOf(
+      'udp-game processes=2 duration=3s\nnetwork loss=100% transport=reliable\nset tick=1ms',
+    );
+    const simulation = runToEnd(scenario, protocol);
+    const { trace } = simulation;
+    const world = worldAt(simulation, 2_500_000);
+    const sends = ids(trace).filter((id) => trace.kind(id) === 'send' && id < world.events);
+    expect(sends.length).toBeGreaterThan(2000);
+    expect(world.undelivered.length).toBeLessThan(100);
+    expect(foldedFlights(world).reduce((sum, { behind }) => sum + 1 + behind, 0)).toBe(sends.length);
+  });
 });
 
 function ids({ length }: { readonly length: number }): number[] {

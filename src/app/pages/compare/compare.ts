@@ -3,7 +3,7 @@
 import { create, useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import type { Problem } from '../../../base/result.ts';
-import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { loaded, loadFor, protocolOf } from '../../../protocols/loading.ts';
 import { decodeLongLink, encodeLink, kindOfLink } from '../../../scenario/link.ts';
 import type { TrueTime } from '../../../sim/scenario.ts';
 import {
@@ -16,6 +16,7 @@ import {
 } from '../../../store/side-by-side.ts';
 import type { Still } from '../../../store/throttle.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
+import { nextTask } from '../../shell/gently.ts';
 import { replaceAddress } from '../../shell/replace-address.ts';
 import { stillsOf } from '../../shell/stills.ts';
 import { compareAddress } from './compare-address.ts';
@@ -32,23 +33,31 @@ export const RUN_NAMES = { left: strings.first, right: strings.second } as const
 
 export const useCompared = create<Compared>(() => ({ store: undefined, number: 0 }));
 
-/** Opens the sides that a path names; what cannot be opened comes back as problems, and nothing is changed. */
-export function openCompared(path: string): readonly Problem[] {
-  const [, ...parts] = path.split('/');
-  const [left, right, ...rest] = parts.map(sideOf);
-  if (left === undefined || right === undefined || rest.length > 0)
-    return [{ path: '', message: strings.addressNeedsTwoRuns }];
-  if ('problems' in left) return left.problems;
-  if ('problems' in right) return right.problems;
-  const at = Math.min(left.at, right.at);
-  useCompared.setState(({ number }) => ({ store: createSideBySide(left, right, at), number: number + 1 }));
-  return [];
+/** Reads the sides that an address names, each in a task of its own. The function opens them; what cannot be opened comes back as problems. */
+export async function readCompared(hash: string): Promise<() => readonly Problem[]> {
+  const kind = kindOfLink(hash);
+  const parts = kind.kind === 'path' ? kind.path.split('/').slice(1) : [];
+  const [first, second, ...rest] = parts;
+  if (first === undefined || second === undefined || rest.length > 0)
+    return () => [{ path: '', message: strings.addressNeedsTwoRuns }];
+  const missing = await loadFor(hash);
+  if (missing.length > 0) return () => missing;
+  const left = sideOf(first, strings.firstRun);
+  await nextTask();
+  const right = sideOf(second, strings.secondRun);
+  await nextTask();
+  return () => {
+    if ('problems' in left) return left.problems;
+    if ('problems' in right) return right.problems;
+    const at = Math.min(left.at, right.at);
+    useCompared.setState(({ number }) => ({ store: createSideBySide(left, right, at), number: number + 1 }));
+    return [];
+  };
 }
 
 type Side = (Subject & { readonly at: TrueTime }) | { readonly problems: readonly Problem[] };
 
-function sideOf(part: string, index: number): Side {
-  const place = index === 0 ? strings.firstRun : strings.secondRun;
+function sideOf(part: string, place: string): Side {
   const problems = (messages: readonly Problem[]): Side => ({
     problems: messages.map((problem) => ({ ...problem, message: `${place} ${problem.message}` })),
   });

@@ -1,6 +1,6 @@
 /** The head of a run that stands beside another: which one it is, whether its claims hold, and the way into the lab. */
 import { ExternalLink } from 'lucide-react';
-import { type MouseEvent, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, memo, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/compare.ts';
 import { runTitle } from '../../../model/title.ts';
 import type { ProtocolContents } from '../../../protocols/contents.ts';
@@ -20,7 +20,7 @@ import styles from './compare-page.module.css';
 export function RunPicker({ store, side }: { readonly store: SideBySideStore; readonly side: SideName }) {
   const { scenario, protocol } = useSides(store, (state) => state[side]);
   const verdicts = useSides(store, (state) => state[side].verdicts);
-  const protocols = useContents()?.protocols ?? [];
+  const protocols = useContents()?.protocols;
   const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
   const address = useMemo(() => addressOf(link, scenario.title, protocol), [link, scenario.title, protocol]);
   const { choose, missing } = useChoice(store, side);
@@ -41,7 +41,7 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
         onChange={({ target }) => void choose(target.value)}
       >
         {address === undefined && <option value="">{strings.edited(runTitle(scenario, protocol))}</option>}
-        <Options protocols={protocols} />
+        {protocols !== undefined && <Options protocols={protocols} />}
       </select>
       <span className={styles.claims} data-broken={broken > 0}>
         {broken > 0 ? strings.broken(broken) : strings.hold(verdicts.filter(({ holds }) => holds === true).length)}
@@ -82,7 +82,8 @@ function addressOf(link: string, title: string, protocol: ProtocolDefinition): s
   return same && `${protocol.id}/${same.path}`;
 }
 
-function Options({ protocols }: { readonly protocols: readonly ProtocolContents[] }) {
+/** Hundreds, and the same for every slice of the run that is computed. */
+const Options = memo(function Options({ protocols }: { readonly protocols: readonly ProtocolContents[] }) {
   const runs = protocols.flatMap((protocol) => protocol.runs.map((run) => ({ ...run, protocol })));
   return bySection(runs, { protocolOf: ({ protocol }) => protocol, partOf: ({ section }) => section }).flatMap(
     ({ title, groups }) =>
@@ -96,4 +97,4 @@ function Options({ protocols }: { readonly protocols: readonly ProtocolContents[
         </optgroup>
       )),
   );
-}
+});
