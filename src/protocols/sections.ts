@@ -30,10 +30,14 @@ export function bySection<Run>(runs: readonly Run[], { protocolOf, partOf }: Gro
     if (group === undefined) groups.set(key, { protocol, part, runs: [run] });
     else group.runs.push(run);
   }
-  const all = [...groups.values()];
+  const inSection = new Map<string, Group<Run>[]>();
+  for (const group of groups.values()) {
+    const title = sectionOf(group.protocol.id, group.part);
+    inSection.set(title, [...(inSection.get(title) ?? []), group]);
+  }
   return [...sections, rest]
     .map(({ title, members }) => {
-      const own = all.filter(({ protocol, part }) => sectionOf(protocol.id, part) === title);
+      const own = inSection.get(title) ?? [];
       const place = ({ protocol, part }: Group<Run>) => members.indexOf(memberOf(protocol.id, part));
       return { title, groups: own.sort((a, b) => place(a) - place(b)) };
     })

@@ -93,7 +93,7 @@ function Link({ text, length, inThisLanguage, onChange }: LinkProps) {
       <div className={styles.row} style={{ flexWrap: 'nowrap', margin: '12px 0 4px' }}>
         <input
           className={styles.field}
-          style={{ flex: 1 }}
+          style={{ flex: 1, fontKerning: 'none' }} // it may have 16,000 signs
           readOnly
           aria-label={strings.link}
           data-testid="link"
