@@ -3,27 +3,23 @@
  * Read from the trace, not from the scenario, so that a run counts by what happened in it.
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
 import type { Address, EventId, Micros, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
 
 /** One way between two processes, as addresses name it: `S1-S2`. */
 type Link = string;
 
-/** The messages of one link by their numbers, which are counted from 1. */
-interface Sent {
-  /** When each was sent; undefined: it has ended. */
-  readonly times: PersistentVector<TrueTime | undefined>;
-  /** How many of the first have all ended. */
-  readonly ended: number;
+/** What is known of one link's messages: as little as can be, for each keyframe keeps it. */
+interface Traffic {
+  /** Those that have not ended, oldest first. */
+  readonly open: readonly { readonly number: number; readonly at: TrueTime }[];
+  /** What took how long and ended when. One that a later one outlasts says nothing more, so they are few. */
+  readonly trouble: readonly { readonly at: TrueTime; readonly took: Micros }[];
 }
 
-const NONE_SENT: Sent = { times: PersistentVector.empty(), ended: 0 };
+const QUIET: Traffic = { open: [], trouble: [] };
 
 export interface Premises {
-  /** Where links are cut or slow, thousands are under way. */
-  readonly sent: PersistentMap<Sent>;
-  /** By link: what took how long and ended when. One that a later one outlasts says nothing more, so they are few. */
-  readonly trouble: PersistentMap<readonly { readonly at: TrueTime; readonly took: Micros }[]>;
+  readonly links: PersistentMap<Traffic>;
   /** When a process last started, stopped or stood still. */
   readonly interrupted: Readonly<Record<ProcessId, TrueTime>>;
   /** Clocks that have run at another rate than true time. */
@@ -34,8 +30,7 @@ export interface Premises {
 }
 
 export const noPremises: Premises = {
-  sent: PersistentMap.empty(),
-  trouble: PersistentMap.empty(),
+  links: PersistentMap.empty(),
   interrupted: {},
   drifted: [],
   fault: -1,
@@ -62,24 +57,22 @@ const MEMORY = 600_000_000;
 export function premisesAfter(premises: Premises, event: TraceEvent): Premises {
   switch (event.kind) {
     case 'send': {
-      const [link] = linkAndNumber(event.message);
-      const { times, ended } = premises.sent.get(link) ?? NONE_SENT;
-      return { ...premises, sent: premises.sent.set(link, { times: times.push(event.at), ended }) };
+      const [link, number] = linkAndNumber(event.message);
+      const { open, trouble } = premises.links.get(link) ?? QUIET;
+      return { ...premises, links: premises.links.set(link, { open: open.concat({ number, at: event.at }), trouble }) };
     }
     case 'receive':
     case 'lost': {
       const [link, number] = linkAndNumber(event.message);
-      const before = premises.sent.get(link) ?? NONE_SENT;
-      const sentAt = before.times.get(number - 1);
+      const { open, trouble } = premises.links.get(link) ?? QUIET;
+      const place = open.findIndex((one) => one.number === number);
+      const sentAt = open[place]?.at;
       // Another copy of one that has ended.
       if (sentAt === undefined) return premises;
       const took = event.kind === 'lost' ? MEMORY : event.at - sentAt;
-      const slower = (premises.trouble.get(link) ?? []).filter((earlier) => earlier.took > took);
-      return {
-        ...premises,
-        sent: premises.sent.set(link, withoutOne(before, number)),
-        trouble: premises.trouble.set(link, [...slower, { at: event.at, took }]),
-      };
+      const slower = trouble.filter((earlier) => earlier.took > took);
+      const traffic = { open: open.toSpliced(place, 1), trouble: slower.concat({ at: event.at, took }) };
+      return { ...premises, links: premises.links.set(link, traffic) };
     }
     case 'crash':
     case 'restart':
@@ -108,16 +101,9 @@ function linkAndNumber(message: Address): readonly [Link, number: number] {
   return [message.slice(0, point), Number(message.slice(point + 1))];
 }
 
-function withoutOne({ times, ended }: Sent, number: number): Sent {
-  const left = times.set(number - 1, undefined);
-  let first = ended;
-  while (first < left.length && left.get(first) === undefined) first += 1;
-  return { times: left, ended: first };
-}
-
 /** Between the two: every message of the last `back` µs took less than `bound`, both ran on, and their clocks are right. */
 export function keptBetween(
-  { sent, trouble, interrupted, drifted }: Premises,
+  { links, interrupted, drifted }: Premises,
   [a, b]: readonly [ProcessId, ProcessId],
   now: TrueTime,
   bound: Micros,
@@ -128,9 +114,9 @@ export function keptBetween(
   );
   if (stopped) return false;
   return [`${a}-${b}`, `${b}-${a}`].every((link) => {
-    const slow = trouble.get(link)?.some(({ at, took }) => took >= bound && now - at <= back) === true;
-    const { times, ended } = sent.get(link) ?? NONE_SENT;
-    const oldest = times.get(ended);
+    const { open, trouble } = links.get(link) ?? QUIET;
+    const slow = trouble.some(({ at, took }) => took >= bound && now - at <= back);
+    const oldest = open[0]?.at;
     return !slow && (oldest === undefined || now - oldest < bound);
   });
 }

@@ -13,7 +13,7 @@ export interface Waiting extends Request {
 export function queueOf(world: World): readonly Waiting[] {
   const queue = statesIn(port, world).flatMap((state) => state.queue);
   return queue.map((one) => {
-    const open = stateIn(sender, world, one.from)?.open[one.request];
+    const open = stateIn(sender, world, one.from)?.open.find(({ request }) => request === one.request);
     return { ...one, wanted: open?.attempt === one.attempt && !open.resting };
   });
 }

@@ -8,6 +8,7 @@ import { type Of, send, step } from './messages.ts';
 import { isPort, type StormInput } from './options.ts';
 
 interface Open {
+  readonly request: number;
   readonly attempt: number;
   /** Between two tries: no reply is waited for, and none would be read. */
   readonly resting: boolean;
@@ -23,7 +24,7 @@ export interface Sender extends Pick<StormInput, 'id' | 'seed' | 'options'> {
   readonly held: number;
   /** Number of the last request begun. */
   readonly request: number;
-  readonly open: Readonly<Record<string, Open>>;
+  readonly open: readonly Open[];
   readonly answered: number;
   readonly givenUp: number;
   readonly retries: number;
@@ -45,7 +46,7 @@ function create({ id, processes, seed, options, flaws, incarnation }: StormInput
     held: 0,
     // Requests of different lives are different requests.
     request: incarnation * 1_000_000,
-    open: {},
+    open: [],
     answered: 0,
     givenUp: 0,
     retries: 0,
@@ -69,9 +70,9 @@ function arrive(state: Sender, { reading }: Interval): Next {
 
 /** Begins a request that waits, where one may be open still. */
 function beginHeld(state: Sender): Next {
-  if (state.held === 0 || Object.keys(state.open).length >= state.options.limit) return [state, []];
+  if (state.held === 0 || state.open.length >= state.options.limit) return [state, []];
   const request = state.request + 1;
-  const open = { ...state.open, [request]: { attempt: 1, resting: false } };
+  const open = state.open.concat({ request, attempt: 1, resting: false });
   const next = { ...state, held: state.held - 1, request, open };
   return [next, [step('begin', { request }), ...sendTry(next, request, 1)]];
 }
@@ -85,17 +86,28 @@ function sendTry({ port, options }: Sender, request: number, attempt: number): r
 }
 
 /** No answer in time: this try is given up, and what the port still does for it is done for nothing. */
+function openOf({ open }: Sender, request: number): Open | undefined {
+  return open.find((one) => one.request === request);
+}
+
+function without({ open }: Sender, one: Open): readonly Open[] {
+  return open.toSpliced(open.indexOf(one), 1);
+}
+
+function changed({ open }: Sender, one: Open, change: Partial<Open>): readonly Open[] {
+  return open.with(open.indexOf(one), { ...one, ...change });
+}
+
 function handleTimeout(state: Sender, { request, attempt }: Timeout): Next {
-  const open = state.open[request];
+  const open = openOf(state, request);
   if (open === undefined || open.attempt !== attempt) return [state, []];
-  const { [request]: _, ...others } = state.open;
   if (attempt >= state.options.maxTries) {
-    const [next, effects] = beginHeld({ ...state, open: others, givenUp: state.givenUp + 1 });
+    const [next, effects] = beginHeld({ ...state, open: without(state, open), givenUp: state.givenUp + 1 });
     return [next, [step('give-up', { request }), ...effects]];
   }
   if (state.options.retry === 'at-once') return retry(state, { type: 'backOff', request });
   const wait = backOffOf(state, request, attempt);
-  const waiting = { ...state, open: { ...state.open, [request]: { attempt, resting: true } } };
+  const waiting = { ...state, open: changed(state, open, { resting: true }) };
   return [waiting, [step('wait', { request, wait }), startTimer('backOff', wait, { request }, String(request))]];
 }
 
@@ -109,23 +121,23 @@ function backOffOf({ id, seed, options }: Sender, request: number, attempt: numb
 }
 
 function retry(state: Sender, { request }: BackOff): Next {
-  const open = state.open[request];
+  const open = openOf(state, request);
   if (open === undefined) return [state, []];
   const attempt = open.attempt + 1;
   const next = {
     ...state,
     retries: state.retries + 1,
-    open: { ...state.open, [request]: { attempt, resting: false } },
+    open: changed(state, open, { attempt, resting: false }),
   };
   return [next, [step('retry', { request, attempt }), ...sendTry(next, request, attempt)]];
 }
 
 /** Only the answer to the try that is waited for counts. */
 function handleReply(state: Sender, { payload: { request, attempt } }: Of<'Reply'>): Next {
-  const { [request]: open, ...others } = state.open;
+  const open = openOf(state, request);
   if (open === undefined || open.resting || open.attempt !== attempt)
     return [state, [step('late', { request, attempt })]];
-  const [next, effects] = beginHeld({ ...state, open: others, answered: state.answered + 1 });
+  const [next, effects] = beginHeld({ ...state, open: without(state, open), answered: state.answered + 1 });
   return [next, [cancelTimer('requestTimeout', String(request)), step('done', { request, attempt }), ...effects]];
 }
 
