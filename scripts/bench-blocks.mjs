@@ -47,7 +47,7 @@ function printedBy(entry) {
   return JSON.parse(execFileSync('node', ['scripts/run.mjs', entry], { encoding: 'utf8' }));
 }
 
-/** Each is applied as text while the first run plays, sent to its end, seen whole, edited, brought back, and seen in every tab. */
+/** Each is applied as text while the first run plays, sent to its end, seen whole, edited, brought back, seen in every tab, shared and compared. */
 async function blocksOf(texts, browser, home, say) {
   for (const [name, text] of Object.entries(texts)) {
     const page = await watched(browser, home);
@@ -62,6 +62,10 @@ async function blocksOf(texts, browser, home, say) {
     for (const tab of await page.evaluate(tabNames)) {
       await press(page, tab);
       await page.waitForTimeout(700);
+    }
+    for (const button of ['Share', 'Close', 'Compare']) {
+      if (!(await press(page, button))) throw new Error(`${name}: no button "${button}"`);
+      await page.waitForTimeout(button === 'Compare' ? 2500 : 700);
     }
     sayBlocks(say, name, await blocks(page));
     await page.close();

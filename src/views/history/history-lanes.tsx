@@ -9,7 +9,7 @@ import controls from '../ui/controls.module.css';
 import { useBatches } from '../ui/use-batches.ts';
 import styles from './history-lanes.module.css';
 import { orderOf, type PartVerdict } from './history-part.ts';
-import { type Box, boxesIn, type HistoryLayout, layoutOf, type Tick, ticksOf } from './layout.ts';
+import { type Box, boxesIn, type HistoryLayout, layoutOf, nearView, type Tick, ticksOf } from './layout.ts';
 import { type OperationWords, shortened, wordsFor } from './operation-words.ts';
 
 const ROW = 44;
@@ -237,8 +237,8 @@ interface OperationBoxProps extends Drawing {
 function OperationBox({ box, onSelect, ...draw }: OperationBoxProps) {
   const { conflict, x, tops, words, view } = draw;
   const { operation, index } = box;
-  const left = x(box.from);
-  const width = Math.max(3, x(box.to) - left);
+  const [left, right] = nearView(x(box.from), x(box.to), view);
+  const width = Math.max(3, right - left);
   const y = yOf(box, tops);
   const text = words(operation);
   const isOpen = operation.return === null;

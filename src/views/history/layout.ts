@@ -110,6 +110,22 @@ export function boxesIn(
   return boxes.filter(({ index }) => index % every === 0 || kept.has(index));
 }
 
+/** A length after which every pattern of dashes begins anew, px. */
+const DASHES = 35;
+
+/**
+ * A box without what lies far outside the view, px. An operation without an answer reaches to the end, and a browser
+ * works out every dash of its outline: of hundreds of them that took seconds. Whole patterns go, so no dash moves.
+ */
+export function nearView(
+  left: number,
+  right: number,
+  view: { readonly left: number; readonly width: number },
+): readonly [left: number, right: number] {
+  const cut = (beyond: number) => Math.max(0, Math.floor((beyond - view.width / 2) / DASHES)) * DASHES;
+  return [left + cut(view.left - left), right - cut(right - view.left - view.width)];
+}
+
 /** `C2` before `C10`. Without a collator: making the first one holds the page for 20 ms. */
 function byName(a: string, b: string): number {
   const padded = (name: string) => name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(20, '0'));

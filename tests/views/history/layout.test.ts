@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../src/check/check-history.ts';
 import type { Operation } from '../../../src/sim/trace-event.ts';
-import { boxesIn, layoutOf, ticksOf } from '../../../src/views/history/layout.ts';
+import { boxesIn, layoutOf, nearView, ticksOf } from '../../../src/views/history/layout.ts';
 import { historyArbitrary } from '../../support/history-arbitrary.ts';
 
 describe('the lanes of a history', () => {
@@ -49,5 +49,23 @@ describe('the lanes of a history', () => {
     const layout = layoutOf([at(0), at(10), at(20), at(30)]);
     expect(boxesIn(layout, 12, 22, 10, new Set()).map(({ index }) => index)).toEqual([1, 2]);
     expect(layoutOf([]).boxes).toEqual([]);
+  });
+});
+
+describe('a box that reaches far out of the view', () => {
+  const view = { left: 20_000, width: 800 };
+
+  it('is drawn only near it, with its dashes where they were', () => {
+    const [left, right] = nearView(3, 42_003, view);
+    expect(left).toBeLessThan(view.left - 300);
+    expect(right).toBeGreaterThan(view.left + view.width + 300);
+    expect(right - left).toBeLessThan(3 * view.width);
+    // Patterns are 7 and 5 px long.
+    expect([(left - 3) % 35, (42_003 - right) % 35]).toEqual([0, 0]);
+  });
+
+  it('keeps an end that is in sight', () => {
+    expect(nearView(20_100, 20_130, view)).toEqual([20_100, 20_130]);
+    expect(nearView(20_100, 90_000, view)[0]).toBe(20_100);
   });
 });

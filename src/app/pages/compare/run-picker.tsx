@@ -24,6 +24,9 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
   const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
   const address = useMemo(() => addressOf(link, scenario.title, protocol), [link, scenario.title, protocol]);
   const { choose, missing } = useChoice(store, side);
+  // The choices are thousands of elements, which few visits need.
+  const [reached, setReached] = useState(false);
+  const reach = () => setReached(true);
   const broken = verdicts.filter(({ holds }) => holds === false).length;
   const openLong = (event: MouseEvent) => {
     if (fitsInLink(link)) return;
@@ -38,10 +41,16 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
         aria-label={strings.theRunOf(RUN_NAMES[side])}
         className={`${controls.field} ${styles.picker}`}
         value={address ?? ''}
+        onPointerEnter={reach}
+        onFocus={reach}
         onChange={({ target }) => void choose(target.value)}
       >
         {address === undefined && <option value="">{strings.edited(runTitle(scenario, protocol))}</option>}
-        {protocols !== undefined && <Options protocols={protocols} />}
+        {reached && protocols !== undefined ? (
+          <Options protocols={protocols} />
+        ) : (
+          address !== undefined && <option value={address}>{runTitle(scenario, protocol)}</option>
+        )}
       </select>
       <span className={styles.claims} data-broken={broken > 0}>
         {broken > 0 ? strings.broken(broken) : strings.hold(verdicts.filter(({ holds }) => holds === true).length)}
