@@ -6,7 +6,7 @@
 import type { MessageInFlight, Shelf } from './message.ts';
 
 /** Fewer are kept as they are; places of more do not fit 16 bits. */
-const FEWEST = 256;
+export const FEWEST = 256;
 const MOST = 0xffff;
 
 const NUMBERS = 10;

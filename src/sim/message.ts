@@ -2,7 +2,7 @@
 import type { Json, Micros, TrueTime } from './scenario.ts';
 import type { EventId, LossReason } from './trace-event.ts';
 
-/** One copy of a message on its way; immutable. */
+/** One copy of a message on its way; immutable but for where it is kept. */
 export interface MessageInFlight {
   /** When it arrives or is lost, µs. */
   readonly at: TrueTime;

@@ -98,7 +98,7 @@ export interface World {
   readonly drawnFlights: readonly Flight[];
   /** Of so many messages one is drawn: `isDrawn` says which. */
   readonly drawnOneIn: number;
-  /** Of reliable links: messages that no process has yet and of which no copy is on the wire. */
+  /** Of reliable links: messages that no process has yet and of which no copy is on the wire; of those behind a window, the first. */
   readonly undelivered: readonly Flight[];
   /** Of reliable links: what acknowledges, on the wire. */
   readonly acknowledgements: readonly Acknowledgement[];

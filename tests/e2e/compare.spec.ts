@@ -64,7 +64,6 @@ test('from the desk by the palette, and back to it with nothing lost', async ({ 
   await page.getByRole('dialog').getByRole('combobox').fill('side by side');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Compare' })).toBeVisible();
-  await page.getByRole('combobox', { name: 'The second run' }).focus();
   await page.getByRole('combobox', { name: 'The second run' }).selectOption('raft/leader-crashes');
   await expect(page.getByRole('region', { name: /^The second run: / })).toBeVisible();
   await page.getByRole('button', { name: 'Back to the workbench' }).click();

@@ -86,5 +86,7 @@ test('while a lesson asks, a what-if does not tell how the runs differ', async (
   await tool(page, 'What if…');
   await page.getByRole('button', { name: 'Another seed' }).click();
   await expect(page.getByTestId('what-if')).toHaveText(/^Answer the question first/);
+  await known(page);
   await expect(page.getByTestId('first-difference')).toHaveCount(0);
+  await expect(page.locator('[data-parting]')).toHaveCount(0);
 });

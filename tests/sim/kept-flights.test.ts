@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keepFlights } from '../../src/sim/kept-flights.ts';
+import { FEWEST, keepFlights } from '../../src/sim/kept-flights.ts';
 import type { MessageInFlight } from '../../src/sim/message.ts';
 import { advance, amend, begin, runToEnd, worldAt } from '../../src/sim/simulation.ts';
 import { traceHash } from '../../src/sim/trace-json.ts';
@@ -50,7 +50,7 @@ network delay=1ms..5s loss=5% duplicate=5% transport=${transport}
     const whole = runToEnd(scenario, protocol);
     for (const at of [7_500_000, 5_200_000, 4_000_000]) {
       const { flights: live } = worldAt(advance(begin(scenario, protocol), at), at);
-      expect(live.length).toBeGreaterThan(300);
+      expect(live.length).toBeGreaterThan(1.2 * FEWEST);
       expect(worldAt(whole, at).flights).toEqual(live);
     }
   });

@@ -87,7 +87,7 @@ interface Rest {
   readonly openLesson?: () => string | undefined;
   /** The address has done its part, and another page goes on from there. */
   readonly instead?: string;
-  /** The same for two runs side by side. */
+  /** Opens the two runs that the address names; what comes back says why it cannot. */
   readonly openCompared?: () => readonly Problem[];
 }
 

@@ -3,7 +3,6 @@ import * as strings from '#strings/commands.ts';
 import { fitsInLink } from '../../scenario/link.ts';
 import { backToWork } from './address.ts';
 import { copyText } from './clipboard.ts';
-import { GROUPS } from './command-names.ts';
 import { type Command, commands } from './commands.ts';
 import { currentLink } from './in-hand.ts';
 import { pageAddress } from './page-address.ts';
@@ -26,9 +25,7 @@ const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'letters', group: 'view', run: () => setLetterKeys(!useUi.getState().letterKeys) },
 ];
 
-export const allCommands: readonly Command[] = GROUPS.flatMap(([group]) =>
-  [...commands, ...IN_MENUS.map((command) => ({ ...command, keys: [] }))].filter((command) => command.group === group),
-);
+export const allCommands: readonly Command[] = [...commands, ...IN_MENUS.map((command) => ({ ...command, keys: [] }))];
 
 export function newAlgorithm(): void {
   import('../code/open-text.ts').then(

@@ -35,13 +35,16 @@ function Both({ before }: { readonly before: Simulation }) {
   const now = useSimulation();
   const [side, setSide] = useState<keyof Pair>('now');
   const { found, isFinal } = useDivergence(before, now, LIVE_EVENTS);
+  // How the runs differ would give the answer away.
+  const asking = useUi((state) => state.asking !== undefined);
+  const told = asking ? undefined : found;
   const [old, young] = useMemo(
-    () => [changeOf(found, 'before', before), changeOf(found, 'now', now)],
-    [found, before, now],
+    () => [changeOf(told, 'before', before), changeOf(told, 'now', now)],
+    [told, before, now],
   );
   return (
     <section className={`${controls.column} ${styles.whatIf}`} aria-label={strings.whatIf} data-side={side}>
-      <Bar before={before} now={now} found={found} isFinal={isFinal} />
+      <Bar before={before} now={now} found={told} isFinal={isFinal} asking={asking} />
       <Tabs name={strings.whichRunIsShown} choices={SIDES} value={side} onChoose={setSide} className={styles.sides} />
       <div className={`${styles.run} ${styles.before}`}>
         <h3 className={styles.name}>{strings.oldRun}</h3>
@@ -74,14 +77,14 @@ interface BarProps {
   readonly now: Simulation;
   readonly found: Divergence | undefined;
   readonly isFinal: boolean;
+  /** A lesson waits for an answer. */
+  readonly asking: boolean;
 }
 
-function Bar({ before, now, found, isFinal }: BarProps) {
+function Bar({ before, now, found, isFinal, asking }: BarProps) {
   const dragging = useSession((state) => state.held !== undefined);
   const settled = !dragging && isFinal;
-  // How the runs differ would give the answer away.
-  const asking = useUi((state) => state.asking !== undefined);
-  const first = found && !asking ? firstWords(found, before, now) : undefined;
+  const first = found && firstWords(found, before, now);
   const sentence = asking ? strings.answerFirst : sentenceOf(before, now, found, settled);
   return (
     <div className={styles.bar}>

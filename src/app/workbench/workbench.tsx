@@ -21,7 +21,7 @@ const PANES: readonly Choice<Pane>[] = [
 ];
 
 /** What the stage needs to show anything, and what of the page's height is not the desk's, px. */
-const STAGE_NEEDS = 205;
+const STAGE_NEEDS = 208;
 const OFF_DESK = 140;
 
 /** A timeline: its axis and fault track, then a lane for each process that reads well, or is just whole, px. */
@@ -66,6 +66,7 @@ export function Workbench({ guide }: WorkbenchProps) {
       ref={desk}
       className={styles.desk}
       data-pane={pane}
+      data-forked={forked}
       style={{ '--across': across, '--down': down } as React.CSSProperties}
     >
       <Tabs

@@ -3,6 +3,7 @@
  * Read from the trace, not from the scenario, so that a run counts by what happened in it.
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
+import { PersistentVector } from '../../base/persistent-vector.ts';
 import type { Address, EventId, Micros, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
 
 /** One way between two processes, as addresses name it: `S1-S2`. */
@@ -10,13 +11,15 @@ type Link = string;
 
 /** What is known of one link's messages: as little as can be, for each keyframe keeps it. */
 interface Traffic {
-  /** Those that have not ended, oldest first. */
-  readonly open: readonly { readonly number: number; readonly at: TrueTime }[];
+  /** When each was sent, by its number from 1; undefined: it has ended out of turn. Where links are cut or slow, thousands are under way. */
+  readonly times: PersistentVector<TrueTime | undefined>;
+  /** How many of the first have all ended. */
+  readonly ended: number;
   /** What took how long and ended when. One that a later one outlasts says nothing more, so they are few. */
   readonly trouble: readonly { readonly at: TrueTime; readonly took: Micros }[];
 }
 
-const QUIET: Traffic = { open: [], trouble: [] };
+const QUIET: Traffic = { times: PersistentVector.empty(), ended: 0, trouble: [] };
 
 export interface Premises {
   readonly links: PersistentMap<Traffic>;
@@ -57,22 +60,20 @@ const MEMORY = 600_000_000;
 export function premisesAfter(premises: Premises, event: TraceEvent): Premises {
   switch (event.kind) {
     case 'send': {
-      const [link, number] = linkAndNumber(event.message);
-      const { open, trouble } = premises.links.get(link) ?? QUIET;
-      return { ...premises, links: premises.links.set(link, { open: open.concat({ number, at: event.at }), trouble }) };
+      const [link] = linkAndNumber(event.message);
+      const { times, ended, trouble } = premises.links.get(link) ?? QUIET;
+      return { ...premises, links: premises.links.set(link, { times: times.push(event.at), ended, trouble }) };
     }
     case 'receive':
     case 'lost': {
       const [link, number] = linkAndNumber(event.message);
-      const { open, trouble } = premises.links.get(link) ?? QUIET;
-      const place = open.findIndex((one) => one.number === number);
-      const sentAt = open[place]?.at;
+      const before = premises.links.get(link) ?? QUIET;
+      const sentAt = number > before.ended ? before.times.get(number - 1) : undefined;
       // Another copy of one that has ended.
       if (sentAt === undefined) return premises;
       const took = event.kind === 'lost' ? MEMORY : event.at - sentAt;
-      const slower = trouble.filter((earlier) => earlier.took > took);
-      const traffic = { open: open.toSpliced(place, 1), trouble: slower.concat({ at: event.at, took }) };
-      return { ...premises, links: premises.links.set(link, traffic) };
+      const trouble = before.trouble.filter((earlier) => earlier.took > took).concat({ at: event.at, took });
+      return { ...premises, links: premises.links.set(link, withoutOne(before, number, trouble)) };
     }
     case 'crash':
     case 'restart':
@@ -101,6 +102,14 @@ function linkAndNumber(message: Address): readonly [Link, number: number] {
   return [message.slice(0, point), Number(message.slice(point + 1))];
 }
 
+function withoutOne({ times, ended }: Traffic, number: number, trouble: Traffic['trouble']): Traffic {
+  if (number > ended + 1) return { times: times.set(number - 1, undefined), ended, trouble };
+  // Most end in turn, and for those nothing is copied.
+  let first = number;
+  while (first < times.length && times.get(first) === undefined) first += 1;
+  return { times, ended: first, trouble };
+}
+
 /** Between the two: every message of the last `back` µs took less than `bound`, both ran on, and their clocks are right. */
 export function keptBetween(
   { links, interrupted, drifted }: Premises,
@@ -114,9 +123,9 @@ export function keptBetween(
   );
   if (stopped) return false;
   return [`${a}-${b}`, `${b}-${a}`].every((link) => {
-    const { open, trouble } = links.get(link) ?? QUIET;
+    const { times, ended, trouble } = links.get(link) ?? QUIET;
     const slow = trouble.some(({ at, took }) => took >= bound && now - at <= back);
-    const oldest = open[0]?.at;
+    const oldest = times.get(ended);
     return !slow && (oldest === undefined || now - oldest < bound);
   });
 }

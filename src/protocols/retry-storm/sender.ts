@@ -85,7 +85,6 @@ function sendTry({ port, options }: Sender, request: number, attempt: number): r
   ];
 }
 
-/** No answer in time: this try is given up, and what the port still does for it is done for nothing. */
 function openOf({ open }: Sender, request: number): Open | undefined {
   return open.find((one) => one.request === request);
 }
@@ -98,6 +97,7 @@ function changed({ open }: Sender, one: Open, change: Partial<Open>): readonly O
   return open.with(open.indexOf(one), { ...one, ...change });
 }
 
+/** No answer in time: this try is given up, and what the port still does for it is done for nothing. */
 function handleTimeout(state: Sender, { request, attempt }: Timeout): Next {
   const open = openOf(state, request);
   if (open === undefined || open.attempt !== attempt) return [state, []];

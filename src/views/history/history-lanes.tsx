@@ -265,7 +265,7 @@ function OperationBox({ box, onSelect, ...draw }: OperationBoxProps) {
         left={seen}
         width={Math.min(left + width, view.left + view.width) - seen}
         y={y + BOX / 2 + 4}
-        room={x(box.next) - left - width}
+        room={x(box.next) - Math.max(x(box.to), left + width)}
       />
     </g>
   );

@@ -107,6 +107,8 @@ function useEnd(count: number, room: number) {
   const scroller = useRef<HTMLDivElement>(null);
   const [scroll, setScroll] = useState(0);
   const [following, setFollowing] = useState(true);
+  /** Where the grid has scrolled itself: it may have grown again before it hears of that. */
+  const own = useRef(0);
   // A whole number of columns, so that none is cut in half at the names.
   const end = Math.floor(Math.max(0, count * CELL - room) / CELL) * CELL;
   useLayoutEffect(() => {
@@ -115,6 +117,7 @@ function useEnd(count: number, room: number) {
     // To scroll now would lay the cells out in this task: the observer is called when the frame has done so.
     const observer = new ResizeObserver(() => {
       element.scrollLeft = end;
+      own.current = element.scrollLeft;
     });
     observer.observe(element);
     return () => observer.disconnect();
@@ -124,6 +127,7 @@ function useEnd(count: number, room: number) {
     const element = scroller.current;
     if (element === null) return;
     setScroll(element.scrollLeft);
+    if (following && element.scrollLeft === own.current) return;
     setFollowing(element.scrollLeft + element.clientWidth >= element.scrollWidth - CELL);
   };
   return { scroller, scroll: following ? end : scroll, following, setFollowing, onScroll };

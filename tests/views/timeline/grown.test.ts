@@ -58,7 +58,7 @@ describe('a timeline of a run that grows', () => {
       calls = callsOf(partToRead(trace, calls), calls);
       counts.push(calls.places.length);
     }
-    expect(counts).toEqual([4000, 8000, 9000]);
+    expect(counts).toEqual([2000, 4000, 6000, 8000, 9000]);
     expect(calls.byLane).toEqual(callsOf(trace).byLane);
   });
 });

@@ -1,6 +1,6 @@
 /** The head of a run that stands beside another: which one it is, whether its claims hold, and the way into the lab. */
 import { ExternalLink } from 'lucide-react';
-import { type MouseEvent, memo, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/compare.ts';
 import { runTitle } from '../../../model/title.ts';
 import type { ProtocolContents } from '../../../protocols/contents.ts';
@@ -24,9 +24,7 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
   const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
   const address = useMemo(() => addressOf(link, scenario.title, protocol), [link, scenario.title, protocol]);
   const { choose, missing } = useChoice(store, side);
-  // The choices are thousands of elements, which few visits need.
-  const [reached, setReached] = useState(false);
-  const reach = () => setReached(true);
+  const [listed, list] = useListed(side);
   const broken = verdicts.filter(({ holds }) => holds === false).length;
   const openLong = (event: MouseEvent) => {
     if (fitsInLink(link)) return;
@@ -41,12 +39,12 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
         aria-label={strings.theRunOf(RUN_NAMES[side])}
         className={`${controls.field} ${styles.picker}`}
         value={address ?? ''}
-        onPointerEnter={reach}
-        onFocus={reach}
+        onPointerDown={list}
+        onFocus={list}
         onChange={({ target }) => void choose(target.value)}
       >
         {address === undefined && <option value="">{strings.edited(runTitle(scenario, protocol))}</option>}
-        {reached && protocols !== undefined ? (
+        {listed && protocols !== undefined ? (
           <Options protocols={protocols} />
         ) : (
           address !== undefined && <option value={address}>{runTitle(scenario, protocol)}</option>
@@ -62,6 +60,19 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
       {missing !== undefined && <p role="alert">{missing}</p>}
     </div>
   );
+}
+
+/** Real ms until the choices of a side are there unasked. */
+const LISTED_AFTER_MS = { left: 1500, right: 2000 } as const;
+
+/** The choices are thousands of elements: they come when the list is opened, or else one list at a time, after the pictures. */
+function useListed(side: SideName) {
+  const [listed, setListed] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(setListed, LISTED_AFTER_MS[side], true);
+    return () => clearTimeout(timer);
+  }, [side]);
+  return [listed, () => setListed(true)] as const;
 }
 
 /** Puts a run of the gallery on this side as soon as its protocol is there; of several the last one counts. */
