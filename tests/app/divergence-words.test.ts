@@ -17,6 +17,16 @@ describe('a what-if in words', () => {
     expect(firstWords(found, before, now)?.now).toBe('S2 crashes (1.000 s)');
   });
 
+  it('tells apart two events that are less than a millisecond apart', () => {
+    const crashAt = (at: string) => runText(`${PAIRS}\n@${at} crash S2`);
+    const [before, now] = [crashAt('1000.1ms'), crashAt('1000.2ms')];
+    const found = divergenceOf(before, now);
+    expect(found && firstWords(found, before, now)).toEqual({
+      before: 'S2 crashes (1.000100 s)',
+      now: 'S2 crashes (1.000200 s)',
+    });
+  });
+
   it('does not call two runs the same beyond a limit that stopped one', () => {
     const run = runText(PAIRS);
     expect(sameSentence(run, run)).toBe('All events are the same.');

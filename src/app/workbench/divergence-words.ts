@@ -38,9 +38,14 @@ interface FirstWords {
 
 /** What the first process that differs did then, and what it does now, each with its time. */
 export function firstWords({ first }: Divergence, before: Simulation, now: Simulation): FirstWords | undefined {
-  return first === undefined
-    ? undefined
-    : { before: eventWords(before, first.before, first.process), now: eventWords(now, first.now, first.process) };
+  if (first === undefined) return undefined;
+  const inWords = (decimals: number) => ({
+    before: eventWords(before, first.before, first.process, decimals),
+    now: eventWords(now, first.now, first.process, decimals),
+  });
+  const words = inWords(3);
+  // They may be less than a millisecond apart.
+  return words.before === words.now ? inWords(6) : words;
 }
 
 /** The same without times, for a flag that stands at its time. */
@@ -49,10 +54,10 @@ export function flagWords({ first }: Divergence, side: keyof Pair, simulation: S
   return event < 0 ? '' : sentenceOf(simulation, event);
 }
 
-function eventWords(simulation: Simulation, event: EventId, process: string): string {
+function eventWords(simulation: Simulation, event: EventId, process: string, decimals: number): string {
   if (!simulation.trace.lanes.includes(process)) return strings.thereIsNo(process);
   if (event < 0) return strings.nothingMoreOf(process);
-  return `${sentenceOf(simulation, event)} (${timeText(simulation.trace.at(event))})`;
+  return `${sentenceOf(simulation, event)} (${timeText(simulation.trace.at(event), decimals)})`;
 }
 
 function sentenceOf({ trace, protocol, scenario }: Simulation, event: EventId): string {
