@@ -1,6 +1,7 @@
 // What holds up the page in a real browser, drawing included: long tasks, frames while a long run is computed, memory of undo.
 import { execFileSync } from 'node:child_process';
 import { runnerImport } from 'vite';
+import { longTasks, sayTasks } from './bench-tasks.mjs';
 
 const TEN_MINUTES = '#v1/raft_processes=9_duration=600s;@100ms..600s_every=100ms_C1_write_x';
 const ONE_MINUTE = '#v1/raft_duration=60s;@100ms..60s_every=100ms_C1_write_x;@30s..30.5s_partition_S1,S2/S3,S4,S5';
@@ -13,24 +14,26 @@ const TWO_FRAMES_MS = 34;
 /** Every run of the gallery is opened and played, one after the other. */
 export async function galleryBlocks(browser, home, say) {
   const protocols = printedBy('src/cli/list.ts');
-  const page = await watched(browser, home);
-  await page.waitForTimeout(3000);
-  sayBlocks(say, 'first visit', await blocks(page));
-  await page.goto(`${home}#/gallery`);
-  await page.waitForTimeout(3000);
-  sayBlocks(say, 'opening the gallery', await blocks(page));
+  const page = await pageAt(browser, 'about:blank');
+  const visit = (address) => async () => {
+    await page.goto(address);
+    await page.waitForTimeout(3000);
+  };
+  sayTasks(say, 'first visit', await longTasks(page, visit(home)));
+  sayTasks(say, 'opening the gallery', await longTasks(page, visit(`${home}#/gallery`)));
   const paths = protocols.flatMap(({ id, runs }) => runs.map((run) => `${id}/${run}`));
   const all = [];
   for (const path of paths) {
-    await page.goto(`${home}#/${path}`);
-    await page.waitForTimeout(500);
-    await press(page, 'Play');
-    await page.waitForTimeout(700);
-    const found = await blocks(page);
-    if (found.length > 0) sayBlocks(say, path, found);
+    const found = await longTasks(page, async () => {
+      await page.goto(`${home}#/${path}`);
+      await page.waitForTimeout(500);
+      await press(page, 'Play');
+      await page.waitForTimeout(700);
+    });
+    if (found.length > 0) sayTasks(say, path, found);
     all.push(...found);
   }
-  sayBlocks(say, `all ${paths.length} runs of the gallery`, all);
+  sayTasks(say, `all ${paths.length} runs of the gallery`, all);
   await page.close();
 }
 
@@ -50,30 +53,32 @@ function printedBy(entry) {
 /** Each is applied as text while the first run plays, sent to its end, seen whole, edited, brought back, seen in every tab, shared and compared. */
 async function blocksOf(texts, browser, home, say) {
   for (const [name, text] of Object.entries(texts)) {
-    const page = await watched(browser, home);
+    const page = await pageAt(browser, home);
     await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
     await page.getByLabel('Scenario as text').evaluate(paste, text);
     await page.waitForTimeout(1000);
-    await blocks(page);
-    for (const button of ['Apply', 'To the end', ...Array(ZOOMS).fill('Zoom out'), 'Another seed', 'Undo']) {
-      if (!(await press(page, button))) throw new Error(`${name}: no button "${button}"`);
-      await page.waitForTimeout(button === 'Zoom out' ? 150 : 2500);
-    }
-    for (const tab of await page.evaluate(tabNames)) {
-      await press(page, tab);
-      await page.waitForTimeout(700);
-    }
-    for (const button of ['Share', 'Close', 'Compare']) {
-      if (!(await press(page, button))) throw new Error(`${name}: no button "${button}"`);
-      await page.waitForTimeout(button === 'Compare' ? 2500 : 700);
-    }
-    sayBlocks(say, name, await blocks(page));
+    sayTasks(say, name, await longTasks(page, () => useAll(page)));
     await page.close();
   }
 }
 
+async function useAll(page) {
+  for (const button of ['Apply', 'To the end', ...Array(ZOOMS).fill('Zoom out'), 'Another seed', 'Undo']) {
+    if (!(await press(page, button))) throw new Error(`no button "${button}"`);
+    await page.waitForTimeout(button === 'Zoom out' ? 150 : 2500);
+  }
+  for (const tab of await page.evaluate(tabNames)) {
+    await press(page, tab);
+    await page.waitForTimeout(700);
+  }
+  for (const button of ['Share', 'Close', 'Compare']) {
+    if (!(await press(page, button))) throw new Error(`no button "${button}"`);
+    await page.waitForTimeout(button === 'Compare' ? 2500 : 700);
+  }
+}
+
 export async function whileComputing(browser, home, say) {
-  const page = await watched(browser, home + TEN_MINUTES);
+  const page = await pageAt(browser, home + TEN_MINUTES);
   await page.getByTestId('time').waitFor();
   await page.waitForTimeout(500);
   const times = await page.evaluate(framesUntilKnown);
@@ -84,7 +89,7 @@ export async function whileComputing(browser, home, say) {
 }
 
 export async function undoMemory(browser, home, say) {
-  const page = await watched(browser, home + TEN_MINUTES);
+  const page = await pageAt(browser, home + TEN_MINUTES);
   await page.getByTestId('time').waitFor();
   await press(page, 'To the end');
   for (let edit = 0; edit < EDITS; edit += 1) {
@@ -108,7 +113,7 @@ export async function whileDragging(browser, home, say) {
 }
 
 async function movesOfAFault(browser, home, zooms) {
-  const page = await watched(browser, `${home}${ONE_MINUTE}~t=30200`);
+  const page = await pageAt(browser, `${home}${ONE_MINUTE}~t=30200`);
   const clip = page.locator('[data-fault="0"]');
   await clip.waitFor();
   await page.evaluate(framesUntilKnown);
@@ -134,26 +139,10 @@ async function movesOfAFault(browser, home, zooms) {
   return { median: times[times.length / 2].toFixed(1), p95: times[times.length * 0.95].toFixed(1) };
 }
 
-/** A page that notes its tasks of more than 50 ms: of shorter ones the browser does not tell. */
-export async function watched(browser, address) {
+export async function pageAt(browser, address) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
-  await page.addInitScript(() => {
-    window.blocks = [];
-    new PerformanceObserver((list) => {
-      for (const { duration } of list.getEntries()) window.blocks.push(duration);
-    }).observe({ type: 'longtask' });
-  });
   await page.goto(address);
   return page;
-}
-
-/** Those since it was last asked, ms. */
-export function blocks(page) {
-  return page.evaluate(() => window.blocks.splice(0));
-}
-
-export function sayBlocks(say, what, found) {
-  say(`long tasks, ${what}`, found.length, found.length === 0 ? '0' : `0; the longest ${Math.max(...found)} ms`);
 }
 
 /** Whether there was such a button. Found by the page itself: the driver's search by role is a long task of its own. */

@@ -1,5 +1,6 @@
 // Every tool of the page, used on a long run that is all in view: the longest task of each.
-import { blocks, framesUntilKnown, press, sayBlocks, watched, ZOOMS } from './bench-blocks.mjs';
+import { framesUntilKnown, pageAt, press, ZOOMS } from './bench-blocks.mjs';
+import { longTasks, sayTasks } from './bench-tasks.mjs';
 
 /** 1,200,000 events. */
 export const LONG_RUN =
@@ -73,13 +74,14 @@ export const TOOLS = [
 ];
 
 export async function toolBlocks(browser, home, say) {
-  const page = await watched(browser, home + LONG_RUN);
+  const page = await pageAt(browser, home + LONG_RUN);
   await page.getByTestId('time').waitFor();
-  await blocks(page);
   for (const [name, ...steps] of TOOLS) {
-    for (const step of steps) await step(page);
-    await page.waitForTimeout(REST_MS);
-    sayBlocks(say, name, await blocks(page));
+    const found = await longTasks(page, async () => {
+      for (const step of steps) await step(page);
+      await page.waitForTimeout(REST_MS);
+    });
+    sayTasks(say, name, found);
   }
   await page.close();
 }
