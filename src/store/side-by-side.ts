@@ -25,7 +25,7 @@ export type SideBySideStore = StoreApi<SideBySide>;
 /** What is in view at first at most, µs. */
 const FIRST_VIEW = 2_000_000;
 /** Real ms a frame may spend on computing both: more where nothing moves. */
-const FRAME_BUDGET_MS = { playing: 5, paused: 12 } as const;
+const FRAME_BUDGET_MS = { playing: 5, paused: 8 } as const;
 const LONGEST_FRAME_MS = 100;
 
 export interface Subject {
