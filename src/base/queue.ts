@@ -38,6 +38,11 @@ export class Queue<Item> {
     return new Queue(this.length + 1, this.front, { item, next: this.back });
   }
 
+  /** With `item` before all others. */
+  unshift(item: Item): Queue<Item> {
+    return new Queue(this.length + 1, { item, next: this.front }, this.back);
+  }
+
   /** Without the first. */
   rest(): Queue<Item> {
     if (this.length <= 1) return Queue.empty();

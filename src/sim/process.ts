@@ -36,7 +36,7 @@ export function resume(state: SimulationState, record: ProcessRecord): void {
   record.requests = Queue.empty();
   for (const message of inbox) state.inFlight.push(message);
   refreshNext(record);
-  for (const index of asks) state.handovers = state.handovers.push({ what: 'ask', to: record.lane, index });
+  if (asks.length > 0) state.handovers = state.handovers.push({ what: 'asks', to: record.lane, indices: asks });
 }
 
 /** A client is asked for the operation with this index in the script. */

@@ -9,10 +9,10 @@ import type { Json, ProcessId, Scenario, TrueTime } from './scenario.ts';
 import { type Script, writeScript } from './script.ts';
 import type { TraceWriter } from './trace.ts';
 
-/** What a process is to be given before anything else happens: a message it has in order, or a request by its index. */
+/** What a process is to be given before anything else happens: a message it has in order, or requests by their indices, one a step. */
 export type Handover =
   | { readonly what: 'message'; readonly to: number; readonly message: MessageInFlight }
-  | { readonly what: 'ask'; readonly to: number; readonly index: number };
+  | { readonly what: 'asks'; readonly to: number; readonly indices: Queue<number> };
 
 /** Where things stand: what a keyframe holds. */
 export interface Progress {

@@ -27,8 +27,11 @@ const STEPS_BETWEEN_COUNTS = 256;
 /** Work between keyframes: doing it again is what a seek costs at most. */
 const KEYFRAME_WORK = 384;
 
-/** Of a long run keyframes would fill the memory: each stands this part of the way further on. */
+/** Of a long run keyframes would fill the memory: they stand this part of its whole work apart, as far as that can be foreseen… */
 const KEYFRAMES_OF_LONG = 256;
+
+/** …from the work so far, but not from less time than this, µs. */
+const FORESEEN_AFTER = 2_000_000;
 
 /** …but no further than this much work, which a seek still does again within a frame. */
 const MOST_KEYFRAME_WORK = 3072;
@@ -128,11 +131,11 @@ export function advance(simulation: Simulation, until: TrueTime, budget = Number
   const findings = copyFindings(engine.findings);
   let seen = state.events;
   let due = nextAt(state);
-  let nextMark = markDue(marks, spacing);
+  let nextMark = markDue(marks, spacing, duration);
   while (due <= stop && workOf(state) < limit && !isFull(state)) {
     if (workOf(state) >= nextMark) {
       marks.push({ keyframe: freeze(state), findings: copyFindings(findings) });
-      nextMark = markDue(marks, spacing);
+      nextMark = markDue(marks, spacing, duration);
     }
     step(state);
     if (state.events > seen) {
@@ -241,12 +244,13 @@ function workOf({ events, steps, effort }: Readonly<Progress>): number {
 }
 
 /** The work after which the next keyframe is taken. */
-function markDue(marks: readonly Mark[], spacing: number): number {
+function markDue(marks: readonly Mark[], spacing: number, duration: TrueTime): number {
   const { keyframe, tookMs = 0 } = marks[marks.length - 1] as Mark; // there is always one
   if (tookMs > MOST_KEYFRAME_MS) return 0;
   const { progress, inFlight } = keyframe;
   const done = workOf(progress);
-  const ofLong = Math.min(done / KEYFRAMES_OF_LONG, MOST_KEYFRAME_WORK);
+  const whole = done * Math.max(duration / Math.max(progress.now, FORESEEN_AFTER), 1);
+  const ofLong = Math.min(whole / KEYFRAMES_OF_LONG, MOST_KEYFRAME_WORK);
   return done + Math.floor(Math.max(spacing, inFlight.length / FLIGHTS_A_WORK, ofLong));
 }
 

@@ -97,6 +97,8 @@ function handOver(state: SimulationState): void {
   const given = present(state.handovers.first, 'what is given');
   state.handovers = state.handovers.rest();
   const record = present(state.records[given.to], 'process that is given it');
-  if (given.what === 'ask') request(state, record, given.index);
-  else receive(state, record, given.message);
+  if (given.what === 'message') return receive(state, record, given.message);
+  const { indices } = given;
+  if (indices.length > 1) state.handovers = state.handovers.unshift({ ...given, indices: indices.rest() });
+  request(state, record, present(indices.first, 'request'));
 }

@@ -12,7 +12,9 @@ describe('a queue', () => {
           versions.push(
             act === null
               ? { queue: queue.rest(), items: items.slice(1) }
-              : { queue: queue.push(act), items: [...items, act] },
+              : act % 3 === 0
+                ? { queue: queue.unshift(act), items: [act, ...items] }
+                : { queue: queue.push(act), items: [...items, act] },
           );
         }
         for (const { queue, items } of versions) {
