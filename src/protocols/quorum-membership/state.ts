@@ -75,7 +75,7 @@ export function heartbeat(before: MemberState, { reading }: WithReading): Next {
     const { at, epoch } = own(heard, process) ?? { at: now, epoch: 0 };
     return now - at < timeout || includes(before.votes, process, epoch) ? [] : [{ process, epoch }];
   });
-  const [state, declared] = countVotes({ ...before, heard, votes: silent.reduce(withMember, before.votes) });
+  const [state, declared] = countVotes({ ...before, heard, votes: silent.reduce(withMember, before.votes) }, silent);
   const round = state.round + 1;
   const { epoch, votes, dead } = state;
   return [
@@ -106,7 +106,11 @@ export function handleHeartbeat(before: MemberState, { from, payload, reading }:
   const isOld = epoch < (own(before.heard, from)?.epoch ?? 0);
   const isShunned = isOld || includes(before.votes, from, epoch) || includes(dead, from, epoch);
   const heard = isShunned ? before.heard : { ...before.heard, [from]: { at: reading.monotonic, epoch } };
-  const [state, declared] = countVotes({ ...before, heard, dead, votesOf: { ...before.votesOf, [from]: votes } });
+  const fresh = votes.filter((one) => !includes(own(before.votesOf, from) ?? [], one.process, one.epoch));
+  const [state, declared] = countVotes(
+    { ...before, heard, dead, votesOf: { ...before.votesOf, [from]: votes } },
+    fresh,
+  );
   const learnt = dead.filter((one) => !includes(before.dead, one.process, one.epoch));
   return [
     state,
@@ -118,14 +122,16 @@ export function handleHeartbeat(before: MemberState, { from, payload, reading }:
   ];
 }
 
-/** Whom a majority has voted dead is dead, whatever it thinks itself. */
-function countVotes(state: MemberState): Next {
+/** Whom a majority has voted dead is dead, whatever it thinks itself. Only `fresh` votes can make a new majority. */
+function countVotes(state: MemberState, fresh: readonly Member[]): Next {
+  if (fresh.length === 0) return [state, []];
   const { id, peers, votes, votesOf, needed, declaresAlone } = state;
   const effects: Effect[] = [];
   let { dead } = state;
   // Most votes are against the same few.
   const counted: Member[] = [];
   for (const one of [...votes, ...peers.flatMap((peer) => own(votesOf, peer) ?? [])]) {
+    if (!fresh.some(({ process }) => process === one.process)) continue;
     if (counted.some(({ process, epoch }) => process === one.process && epoch === one.epoch)) continue;
     counted.push(one);
     if (includes(dead, one.process, one.epoch)) continue;
