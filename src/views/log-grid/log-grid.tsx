@@ -5,7 +5,9 @@ import * as strings from '#strings/log-grid.ts';
 import { LogCell } from '../../marks/log-cell.tsx';
 import { toneClass } from '../../marks/tone.ts';
 import controls from '../ui/controls.module.css';
+import { whenLaidOut } from '../ui/laid-out.ts';
 import { Legend } from '../ui/legend.tsx';
+import { useBatches } from '../ui/use-batches.ts';
 import { useSize } from '../ui/use-size.ts';
 import styles from './log-grid.module.css';
 import { type Columns, columnsInView, type FollowerMark, type LogRow } from './log-row.ts';
@@ -28,6 +30,8 @@ const FOOT = 30;
 const ROW = { least: 26, low: 42, most: 58 };
 /** Empty columns after the last entry, so that the end can be seen to be the end. */
 const AFTER = 2;
+/** More new cells than these hold the page while they are laid out and painted. */
+const CELLS_AT_ONCE = 80;
 
 export function LogGrid(props: LogGridProps) {
   if (props.rows.every(({ length }) => length === 0)) {
@@ -49,6 +53,8 @@ function Grid({ rows, label = strings.logs, termName = 'term' }: LogGridProps) {
   const { scroller, scroll, following, setFollowing, onScroll } = useEnd(count, room);
   const columns = columnsInView(scroll, room, CELL, count, following ? 1 : undefined);
   const changed = useChanged(rows, columns);
+  // The newest first: there things happen.
+  const drawn = useBatches(indices(columns).toReversed(), Number, CELLS_AT_ONCE / rows.length).toReversed();
   const share = ((size?.height ?? 0) - HEADER - FOOT) / rows.length;
   const height = Math.max(ROW.least, Math.min(ROW.most, share));
   const marks = marksByProcess(rows);
@@ -81,7 +87,7 @@ function Grid({ rows, label = strings.logs, termName = 'term' }: LogGridProps) {
                 row={row}
                 height={height}
                 place={index + 2}
-                columns={columns}
+                drawn={drawn}
                 changed={changed}
                 marks={marks.get(row.process)}
                 termName={termName}
@@ -114,13 +120,10 @@ function useEnd(count: number, room: number) {
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || !following || room <= 0) return;
-    // To scroll now would lay the cells out in this task: the observer is called when the frame has done so.
-    const observer = new ResizeObserver(() => {
+    return whenLaidOut(element, () => {
       element.scrollLeft = end;
       own.current = element.scrollLeft;
     });
-    observer.observe(element);
-    return () => observer.disconnect();
   }, [following, end, room]);
 
   const onScroll = () => {
@@ -135,7 +138,7 @@ function useEnd(count: number, room: number) {
 
 /** Arrows scroll the grid while it has the focus; elsewhere they step through the run. */
 function keepArrows(event: KeyboardEvent): void {
-  if (['ArrowLeft', 'ArrowRight', 'Home', 'End'].includes(event.key)) event.stopPropagation();
+  if (['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'Home', 'End'].includes(event.key)) event.stopPropagation();
 }
 
 function Header({ columns }: { columns: Columns }) {
@@ -169,7 +172,8 @@ interface RowProps {
   readonly row: LogRow;
   readonly height: number;
   readonly place: number;
-  readonly columns: Columns;
+  /** Indices of the entries that are drawn. */
+  readonly drawn: readonly number[];
   readonly changed: ReadonlySet<string>;
   readonly marks: FollowerMark | undefined;
   readonly termName: string;
@@ -177,7 +181,7 @@ interface RowProps {
   readonly hidden: number;
 }
 
-function Row({ row, height, place, hidden, columns, changed, marks, termName }: RowProps) {
+function Row({ row, height, place, hidden, drawn, changed, marks, termName }: RowProps) {
   const first = row.first ?? 1;
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of a grid of which only some columns are there
@@ -195,7 +199,7 @@ function Row({ row, height, place, hidden, columns, changed, marks, termName }: 
         <span className={`${controls.dot} ${row.tone === 'leading' ? styles.full : ''}`} />
       </div>
       {first > 1 && <Compacted first={first} />}
-      {indices(columns).map((index) => {
+      {drawn.map((index) => {
         const entry = row.entry(index);
         if (entry === undefined) return null;
         const name = strings.entryAt(index, entry.label, termName, entry.term, stateOf(entry));

@@ -8,10 +8,14 @@ const BATCH = 40;
 const REST_MS = 16;
 
 /** Those of `items` that are drawn already and a batch of the others; it draws again until all are there. */
-export function useBatches<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] {
+export function useBatches<Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => unknown,
+  batch = BATCH,
+): readonly Item[] {
   const drawn = useRef(new Set<unknown>());
   let added = 0;
-  const shown = items.filter((item) => drawn.current.has(keyOf(item)) || added++ < BATCH);
+  const shown = items.filter((item) => drawn.current.has(keyOf(item)) || added++ < batch);
   useEffect(() => {
     drawn.current = new Set(shown.map(keyOf));
   });
