@@ -50,11 +50,16 @@ export interface Tick {
   readonly major: boolean;
 }
 
-/** Ticks about `spacing` pixels apart, at round times within the run. The last one has no text where there is no room for it. */
+/** Between the texts of two ticks, px. */
+const AIR = 6;
+
+/** Ticks about `spacing` pixels apart, or as far as their texts need, at round times within the run. The last one has no text where there is no room for it. */
 export function ticksOf(scale: TimeScale, duration: Micros, spacing = 92): readonly Tick[] {
   const found = roundTicks(scale, duration, spacing);
   const [before, last] = found.slice(-2);
   if (before === undefined || last === undefined) return found;
+  const isCrowded = last.x - before.x < 2 * halfWidth(last) + AIR;
+  if (isCrowded && spacing < scale.width / 2) return ticksOf(scale, duration, spacing * 1.5);
   const gap = middleOf(last, scale.width) - halfWidth(last) - before.x - halfWidth(before);
   return gap >= 0 ? found : [...found.slice(0, -1), { ...last, text: '' }];
 }

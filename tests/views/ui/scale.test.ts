@@ -8,6 +8,10 @@ describe('the time scale', () => {
   it('turns times into pixels and back', () => {
     expect(timeAt(scale, xOf(scale, 2_345_678))).toBeCloseTo(2_345_678, 6);
   });
+  it('leaves room between the long times of a long run', () => {
+    const [first, second] = ticksOf(timeScale({ from: 599_600_000, to: 600_000_000 }, 1_300), 600_000_000);
+    expect([first?.text, second?.text]).toEqual(['599.60 s', '599.65 s']);
+  });
   it('puts ticks at round times inside the run, whole seconds strongest', () => {
     const ticks = ticksOf(scale, 10_000_000);
     expect(ticks.filter((tick) => tick.major).map((tick) => tick.text)).toEqual(['1.0 s', '2.0 s', '3.0 s', '4.0 s']);
