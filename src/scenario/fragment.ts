@@ -1,7 +1,7 @@
 /** A scenario's text in the part of an address after `#`: line breaks as `;`, spaces as `_`, the rest percent-encoded where it must be. */
 
-/** Survive every browser, chat program and mail program as they are. */
-const SAFE = /^[A-Za-z0-9.,/:@=*+-]$/;
+/** All but what survives every browser, chat program and mail program as it is; line breaks and spaces have their own signs. */
+const UNSAFE = /[^A-Za-z0-9.,/:@=*+\n -]/gu;
 const ESCAPES = /(?:%[0-9A-Fa-f]{2})+/g;
 
 export interface DecodedFragment {
@@ -11,7 +11,7 @@ export interface DecodedFragment {
 }
 
 export function encodeFragment(text: string): string {
-  return Array.from(text, encodeCharacter).join('');
+  return text.replace(UNSAFE, encodeCharacter).replaceAll('\n', ';').replaceAll(' ', '_');
 }
 
 export function decodeFragment(fragment: string): DecodedFragment {
@@ -31,9 +31,6 @@ export function decodeFragment(fragment: string): DecodedFragment {
 }
 
 function encodeCharacter(character: string): string {
-  if (SAFE.test(character)) return character;
-  if (character === '\n') return ';';
-  if (character === ' ') return '_';
   // Half a character cannot be encoded; U+FFFD stands for what cannot be shown.
   if (/\p{Surrogate}/u.test(character)) return '%EF%BF%BD';
   const code = character.charCodeAt(0);

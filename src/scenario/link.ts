@@ -1,4 +1,7 @@
 /** Scenarios as links: the part of an address after `#`, read and written. */
+
+import { atOnce } from '../base/at-once.ts';
+import type { Pieces } from '../base/pieces.ts';
 import { fail, ok, type Problem, type Result } from '../base/result.ts';
 import type { Catalog, ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario, TrueTime } from '../sim/scenario.ts';
@@ -9,7 +12,7 @@ import { MAX_DURATION, MAX_JSON_BYTES, MAX_LINK_BYTES } from './limits.ts';
 import { packCode, unpackCode } from './packing.ts';
 import { printSettings } from './print.ts';
 import { quote } from './sentences.ts';
-import { parseText } from './text.ts';
+import { readingText } from './text.ts';
 import { UPGRADES, type Upgrade, upgradeText } from './upgrades.ts';
 import { isLongerThan } from './utf8.ts';
 
@@ -77,15 +80,15 @@ export function decodeLink(
   upgrades: readonly Upgrade[] = UPGRADES,
 ): Result<OpenedLink, LinkFailure> {
   if (!fitsInLink(link)) return failWith(`the link is longer than ${MAX_LINK_BYTES / 1024} KiB`, textOfLink(link));
-  return decodeLongLink(link, catalog, upgrades);
+  return atOnce(readingLongLink(link, catalog, upgrades));
 }
 
-/** The same for a link that need not be one that can be sent: only the limit of a scenario's text holds. */
-export function decodeLongLink(
+/** The same in pieces, for a link that need not be one that can be sent: only the limit of a scenario's text holds. */
+export function* readingLongLink(
   link: string,
   catalog: Catalog,
   upgrades: readonly Upgrade[] = UPGRADES,
-): Result<OpenedLink, LinkFailure> {
+): Pieces<Result<OpenedLink, LinkFailure>> {
   const [, version, fragment = '', viewText = ''] = SCENARIO.exec(fragmentOf(link)) ?? [];
   if (version === undefined) return failWith(`this link holds no scenario: it does not begin with #v${VERSION}/`);
   const view = decodeView(viewText);
@@ -95,7 +98,7 @@ export function decodeLongLink(
   if (decoded.malformed !== undefined) {
     return failWith(`the link is damaged: ${quote(decoded.malformed)} encodes no character`, text.value, view);
   }
-  const scenario = parseText(text.value, catalog);
+  const scenario = yield* readingText(text.value, catalog);
   if (!scenario.ok) return fail({ problems: scenario.error, text: text.value, view });
   return ok({ scenario: scenario.value, view });
 }

@@ -95,17 +95,23 @@ export function computeSlice(store: SideBySideStore, ms: number): boolean {
 /** Computes both runs a slice a frame and moves the playhead, as long as there is anything to do; the returned function stops it. */
 export function runSideBySide(store: SideBySideStore): () => void {
   let frame = 0;
+  let slice: ReturnType<typeof setTimeout> | undefined;
   let last: number | undefined;
   const wanted = () => {
     const { playing, left, right } = store.getState();
     return playing || left.status === 'running' || right.status === 'running';
   };
-  const tick = (now: number) => {
-    const elapsed = last === undefined ? 0 : Math.min(now - last, LONGEST_FRAME_MS);
-    last = now;
+  const compute = () => {
+    slice = undefined;
     const start = performance.now();
     const budget = FRAME_BUDGET_MS[store.getState().playing ? 'playing' : 'paused'];
     while (performance.now() - start < budget && computeSlice(store, budget / 2));
+  };
+  const tick = (now: number) => {
+    const elapsed = last === undefined ? 0 : Math.min(now - last, LONGEST_FRAME_MS);
+    last = now;
+    // In a task of its own: in this one the frame is still to be laid out and painted.
+    slice ??= setTimeout(compute);
     moveOn(store, elapsed);
     frame = 0;
     wake();
@@ -119,6 +125,7 @@ export function runSideBySide(store: SideBySideStore): () => void {
   return () => {
     unsubscribe();
     cancelAnimationFrame(frame);
+    clearTimeout(slice);
   };
 }
 

@@ -4,7 +4,7 @@ import type { Problem } from '../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
 import { CODE_MARK, normalCode } from '../../scenario/code.ts';
 import { printSettings } from '../../scenario/print.ts';
-import { parseText } from '../../scenario/text.ts';
+import { readingText } from '../../scenario/text.ts';
 import type { Verdict } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { beginning } from '../../sim/simulation.ts';
@@ -46,7 +46,7 @@ export async function takeCode(code: string, anyway = false): Promise<Taken> {
   const text = `${printSettings(before.scenario, before.protocol)}\n${CODE_MARK}\n${code}`;
   const missing = await loadFor(text);
   if (missing.length > 0) return { kind: 'wrong', problems: missing };
-  const parsed = parseText(text, loaded);
+  const parsed = await gently(readingText(text, loaded));
   if (!parsed.ok) return { kind: 'wrong', problems: parsed.error };
   const protocol = protocolOf(parsed.value);
   if (protocol === undefined) return { kind: 'shown' };

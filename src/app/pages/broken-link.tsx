@@ -5,9 +5,10 @@ import type { Problem } from '../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
 import type { LinkFailure } from '../../scenario/link.ts';
 import { formatProblem } from '../../scenario/problems.ts';
-import { parseScenario } from '../../scenario/text-or-json.ts';
+import { readingScenario } from '../../scenario/text-or-json.ts';
 import controls from '../../views/ui/controls.module.css';
 import { addressOpened, backToWork } from '../shell/address.ts';
+import { gently } from '../shell/gently.ts';
 import { Brand } from '../shell/header.tsx';
 import { session } from '../shell/session.ts';
 import styles from './broken-link.module.css';
@@ -18,7 +19,7 @@ export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; r
   const open = async () => {
     const missing = await loadFor(text);
     if (missing.length > 0) return setProblems(missing);
-    const parsed = parseScenario(text, loaded);
+    const parsed = await gently(readingScenario(text, loaded));
     if (!parsed.ok) return setProblems(parsed.error);
     const protocol = protocolOf(parsed.value);
     if (protocol === undefined) return;

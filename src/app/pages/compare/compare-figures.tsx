@@ -11,7 +11,7 @@ import { type RunFigures, runFigures, throughput } from '../../../views/measures
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
 import { usePieces } from '../../../views/ui/use-pieces.ts';
-import { RUN_NAMES, useStill } from './compare.ts';
+import { RUN_NAMES, useStills } from './compare.ts';
 import styles from './compare-page.module.css';
 
 /** Answers are counted in spans of this length, µs, or in so many longer ones. */
@@ -34,8 +34,7 @@ const ROWS: readonly (readonly [name: string, value: (figures: RunFigures) => st
 ];
 
 export function ComparedFigures({ store }: { readonly store: SideBySideStore }) {
-  const { simulation: left, cursor } = useStill(store, 'left');
-  const { simulation: right } = useStill(store, 'right');
+  const { left, right, cursor } = useStills(store);
   const wanted = useMemo(() => [left, right] as const, [left, right]);
   const made = usePieces(wanted, measure, haveOnlyGrown);
   if (made === undefined || !haveOnlyGrown(made.input, wanted)) return null;

@@ -12,7 +12,7 @@ import { backToWork } from '../../shell/address.ts';
 import { FailureBoundary } from '../../shell/failure-boundary.tsx';
 import { Brand } from '../../shell/header.tsx';
 import { Later } from '../../workbench/later.tsx';
-import { RUN_NAMES, useCompared, useSides, useStill } from './compare.ts';
+import { RUN_NAMES, useCompared, useCursor, useSides } from './compare.ts';
 import { ComparedFigures } from './compare-figures.tsx';
 import styles from './compare-page.module.css';
 import { ComparedRun } from './compare-run.tsx';
@@ -45,6 +45,8 @@ function Both({ store }: { readonly store: SideBySideStore }) {
         <div className={styles.facts}>
           <Later>
             <ComparedFigures store={store} />
+          </Later>
+          <Later>
             <Parting store={store} />
           </Later>
           <Later>
@@ -59,7 +61,7 @@ function Both({ store }: { readonly store: SideBySideStore }) {
 
 function Transport({ store }: { readonly store: SideBySideStore }) {
   const playing = useSides(store, (state) => state.playing);
-  const cursor = useStill(store, 'left').cursor;
+  const cursor = useCursor(store);
   const duration = useSides(store, durationOf);
   const playhead = useMemo(() => playheadOf(store), [store]);
   const speed = useSides(store, (state) => state.speed);

@@ -13,7 +13,7 @@ import { usePageTheme } from '../../shell/ui.ts';
 import { usePrefersReducedMotion } from '../../shell/use-reduced-motion.ts';
 import { Later } from '../../workbench/later.tsx';
 import { StillTimeline } from '../../workbench/still-timeline.tsx';
-import { RUN_NAMES, useSides, useStill } from './compare.ts';
+import { RUN_NAMES, useSides, useStills } from './compare.ts';
 import styles from './compare-page.module.css';
 import { RunPicker } from './run-picker.tsx';
 
@@ -23,7 +23,7 @@ interface ComparedRunProps {
 }
 
 export function ComparedRun({ store, side }: ComparedRunProps) {
-  const { simulation, cursor } = useStill(store, side);
+  const { [side]: simulation, cursor } = useStills(store);
   const window = useSides(store, (state) => state.window);
   const theme = usePageTheme();
   const reducedMotion = usePrefersReducedMotion();

@@ -8,19 +8,19 @@ import { timeText } from '../../../base/words.ts';
 import { loaded, loadFor, protocolOf } from '../../../protocols/loading.ts';
 import { printText } from '../../../scenario/print.ts';
 import { formatProblem } from '../../../scenario/problems.ts';
-import { parseScenario } from '../../../scenario/text-or-json.ts';
+import { readingScenario } from '../../../scenario/text-or-json.ts';
 import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
+import { gently } from '../../shell/gently.ts';
 import { firstWords, sameSentence } from '../../workbench/divergence-words.ts';
 import { useDivergence } from '../../workbench/use-divergence.ts';
-import { putOn, RUN_NAMES, useSides, useStill } from './compare.ts';
+import { putOn, RUN_NAMES, useSides, useStills } from './compare.ts';
 import styles from './compare-page.module.css';
 
 /** The first moment at which one does what the other does not, and the way there. */
 export function Parting({ store }: { readonly store: SideBySideStore }) {
-  const { simulation: left } = useStill(store, 'left');
-  const { simulation: right } = useStill(store, 'right');
+  const { left, right } = useStills(store);
   const { found, isFinal } = useDivergence(left, right);
   const words = found && firstWords(found, left, right);
   return (
@@ -119,7 +119,7 @@ function TextEditor({ store, side, text, onClose }: TextEditorProps) {
   const run = async () => {
     const missing = await loadFor(draft);
     if (missing.length > 0) return setProblems(missing);
-    const parsed = parseScenario(draft, loaded);
+    const parsed = await gently(readingScenario(draft, loaded));
     if (!parsed.ok) return setProblems(parsed.error);
     const protocol = protocolOf(parsed.value);
     if (protocol === undefined) return;

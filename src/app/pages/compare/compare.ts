@@ -1,10 +1,13 @@
 /** The two runs that stand side by side, and the address that brings them back. */
 
-import { create, useStore } from 'zustand';
+import { useEffect, useState } from 'react';
+import { create, createStore, useStore } from 'zustand';
+import { shallow } from 'zustand/shallow';
 import * as strings from '#strings/compare.ts';
+import type { Pieces } from '../../../base/pieces.ts';
 import type { Problem } from '../../../base/result.ts';
 import { loaded, loadFor, protocolOf } from '../../../protocols/loading.ts';
-import { decodeLongLink, encodeLink, kindOfLink } from '../../../scenario/link.ts';
+import { encodeLink, kindOfLink, readingLongLink } from '../../../scenario/link.ts';
 import type { TrueTime } from '../../../sim/scenario.ts';
 import {
   createSideBySide,
@@ -14,11 +17,10 @@ import {
   type SideName,
   type Subject,
 } from '../../../store/side-by-side.ts';
-import type { Still } from '../../../store/throttle.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
-import { nextTask } from '../../shell/gently.ts';
+import { gently, nextTask } from '../../shell/gently.ts';
 import { replaceAddress } from '../../shell/replace-address.ts';
-import { stillsOf } from '../../shell/stills.ts';
+import { stillsOf, turns } from '../../shell/stills.ts';
 import { compareAddress } from './compare-address.ts';
 
 interface Compared {
@@ -33,7 +35,7 @@ export const RUN_NAMES = { left: strings.first, right: strings.second } as const
 
 export const useCompared = create<Compared>(() => ({ store: undefined, number: 0 }));
 
-/** Reads the sides that an address names, each in a task of its own. The function opens them; what cannot be opened comes back as problems. */
+/** Reads the sides that an address names, in pieces. The function opens them; what cannot be opened comes back as problems. */
 export async function readCompared(hash: string): Promise<() => readonly Problem[]> {
   const kind = kindOfLink(hash);
   const parts = kind.kind === 'path' ? kind.path.split('/').slice(1) : [];
@@ -42,9 +44,9 @@ export async function readCompared(hash: string): Promise<() => readonly Problem
     return () => [{ path: '', message: strings.addressNeedsTwoRuns }];
   const missing = await loadFor(hash);
   if (missing.length > 0) return () => missing;
-  const left = sideOf(first, strings.firstRun);
+  const left = await gently(sideOf(first, strings.firstRun));
   await nextTask();
-  const right = sideOf(second, strings.secondRun);
+  const right = await gently(sideOf(second, strings.secondRun));
   await nextTask();
   return () => {
     if ('problems' in left) return left.problems;
@@ -57,7 +59,7 @@ export async function readCompared(hash: string): Promise<() => readonly Problem
 
 type Side = (Subject & { readonly at: TrueTime }) | { readonly problems: readonly Problem[] };
 
-function sideOf(part: string, place: string): Side {
+function* sideOf(part: string, place: string): Pieces<Side> {
   const problems = (messages: readonly Problem[]): Side => ({
     problems: messages.map((problem) => ({ ...problem, message: `${place} ${problem.message}` })),
   });
@@ -65,7 +67,7 @@ function sideOf(part: string, place: string): Side {
   if (text === undefined) return problems([{ path: '', message: strings.theAddressIsDamaged }]);
   if (kindOfLink(text).kind === 'scenario') {
     // The page writes this address itself, from runs of any length.
-    const opened = decodeLongLink(`#${text}`, loaded);
+    const opened = yield* readingLongLink(`#${text}`, loaded);
     if (!opened.ok) return problems(opened.error.problems);
     const { scenario, view } = opened.value;
     const protocol = protocolOf(scenario);
@@ -98,14 +100,38 @@ function linkOf({ scenario, protocol }: Subject): string {
   return encodeLink(scenario, protocol).slice(1);
 }
 
-/** One of the runs and the playhead as they are drawn: while they play or grow, in steps that leave time for everything else. */
-export function useStill(store: SideBySideStore, side: SideName): Still {
+/** Both runs and their one playhead as they are drawn. */
+type Stills = Pick<SideBySide, SideName | 'cursor'>;
+
+/** While the runs play or grow they come in steps, and each part of the page takes a step in its turn (docs/adr/0027). */
+export function useStills(store: SideBySideStore): Stills {
+  const [seen] = useState(() => createStore(() => stillsNow(store)));
+  useEffect(() => {
+    const show = () => seen.setState(stillsNow(store));
+    const follow = () => {
+      if (!shallow(stillsNow(store), seen.getState())) turns.ask(show);
+    };
+    follow();
+    const stop = store.subscribe(follow);
+    return () => {
+      stop();
+      turns.drop(show);
+    };
+  }, [store, seen]);
+  return useStore(seen);
+}
+
+/** For the slider, which follows the hand at once. */
+export function useCursor(store: SideBySideStore): TrueTime {
+  return useStore(store, () => stillsNow(store).cursor);
+}
+
+function stillsNow(store: SideBySideStore): Stills {
   const both = stills.get(store) ?? { left: stillsOf(store), right: stillsOf(store) };
   stills.set(store, both);
-  const still = (state: SideBySide, name: SideName) => both[name]({ ...state, simulation: state[name] });
-  // One playhead: both runs are drawn at the same moment, however long each takes to draw.
-  const cursor = useStore(store, (state) => still(state, 'left').cursor);
-  return { cursor, simulation: useStore(store, (state) => still(state, side).simulation) };
+  const state = store.getState();
+  const { cursor, simulation: left } = both.left({ ...state, simulation: state.left });
+  return { cursor, left, right: both.right({ ...state, simulation: state.right }).simulation };
 }
 
 const stills = new WeakMap<SideBySideStore, Record<SideName, ReturnType<typeof stillsOf>>>();

@@ -18,7 +18,8 @@ import { putOn, RUN_NAMES, useSides } from './compare.ts';
 import styles from './compare-page.module.css';
 
 export function RunPicker({ store, side }: { readonly store: SideBySideStore; readonly side: SideName }) {
-  const { scenario, protocol } = useSides(store, (state) => state[side]);
+  const scenario = useSides(store, (state) => state[side].scenario);
+  const protocol = useSides(store, (state) => state[side].protocol);
   const verdicts = useSides(store, (state) => state[side].verdicts);
   const protocols = useContents()?.protocols;
   const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
