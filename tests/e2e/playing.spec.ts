@@ -51,6 +51,8 @@ test('everything opens, and every tab, while the run plays on a slow laptop', as
     await test.step(name, async () => {
       await press(page);
       await expect(shown(page)).toBeVisible(PATIENT);
+      if (await page.getByRole('dialog').count())
+        await expect(page.locator('[role="dialog"]:focus-within')).toHaveCount(1, PATIENT);
       await page.keyboard.press('Escape');
       await expect(shown(page)).toBeHidden(PATIENT);
     });

@@ -31,6 +31,11 @@ const NOTHING = { size: 1, dark: '' };
 function drawingOf(text: string): typeof NOTHING {
   // Readers take each of the eight masks; to try them all for the best is most of the work.
   const { size, data } = encode(text, { border: 2, maskPattern: 0 });
-  const squares = data.flatMap((row, y) => row.flatMap((on, x) => (on ? [`M${x} ${y}h1v1h-1z`] : [])));
-  return { size, dark: squares.join('') };
+  return { size, dark: data.map(barsOf).join('') };
+}
+
+/** Dark modules side by side are one bar. */
+function barsOf(row: readonly boolean[], y: number): string {
+  const bars = [...row.map(Number).join('').matchAll(/1+/g)];
+  return bars.map(({ index, 0: { length } }) => `M${index} ${y}h${length}v1h-${length}z`).join('');
 }

@@ -17,6 +17,7 @@ import { EveryOrder } from './every-order.tsx';
 import styles from './explore-dialog.module.css';
 import { ExploreResultView } from './explore-result.tsx';
 import { cancelExplore, startExplore, useExplore } from './explore-run.ts';
+import { Modal } from './modal.tsx';
 import { RuleField } from './rule-field.tsx';
 import { SecondsField } from './seconds-field.tsx';
 import { cancelVerify } from './verify-run.ts';
@@ -47,29 +48,25 @@ export function ExploreDialog() {
     setWay(next);
   };
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && close()}>
-      <Dialog.Portal>
-        <Dialog.Overlay className={controls.dialogShade} />
-        <Dialog.Content className={`${controls.dialog} ${styles.dialog}`} aria-describedby="explore-says">
-          <Dialog.Title className={controls.dialogTitle}>{strings.findAFailure}</Dialog.Title>
-          <p id="explore-says" className={controls.hint}>
-            {way === 'chance' ? strings.runsThisScenarioWithOther : strings.triesEveryOrderInWhich}
-          </p>
-          <Tabs name={strings.howToSearch} choices={WAYS} value={way} onChoose={choose} className={styles.ways} />
-          {way === 'chance' ? (
-            <>
-              <Form />
-              <Answer />
-            </>
-          ) : (
-            <EveryOrder onOpen={close} />
-          )}
-          <div className={controls.row} style={{ justifyContent: 'flex-end', marginTop: 14 }}>
-            <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Modal
+      title={strings.findAFailure}
+      says={way === 'chance' ? strings.runsThisScenarioWithOther : strings.triesEveryOrderInWhich}
+      className={styles.dialog}
+      onClose={close}
+    >
+      <Tabs name={strings.howToSearch} choices={WAYS} value={way} onChoose={choose} className={styles.ways} />
+      {way === 'chance' ? (
+        <>
+          <Form />
+          <Answer />
+        </>
+      ) : (
+        <EveryOrder onOpen={close} />
+      )}
+      <div className={controls.row} style={{ justifyContent: 'flex-end', marginTop: 14 }}>
+        <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>
+      </div>
+    </Modal>
   );
 }
 

@@ -20,9 +20,10 @@ import { type ShownTheme, shownTheme } from '../shell/theme.ts';
 import { openDialog, useUi } from '../shell/ui.ts';
 import { firstRolesOf } from '../workbench/first-roles.ts';
 import styles from './export-dialog.module.css';
+import { Modal } from './modal.tsx';
 import { type FilmFormat, filmFormat, filmStage } from './stage-video.ts';
 import { coloursOf, pngOf, save, stageSvg } from './svg-images.ts';
-import { copyLater, fileOfRun, isWriting, nameOfRun, type Write, WritingProgress } from './whole-run.tsx';
+import { Cancelled, copyLater, fileOfRun, isWriting, nameOfRun, type Write, WritingProgress } from './whole-run.tsx';
 
 /** Width of an exported timeline, px. */
 const WIDTH = 1280;
@@ -35,32 +36,24 @@ export function ExportDialog() {
     try {
       await act();
     } catch (error) {
+      if (error instanceof Cancelled) return;
       setProblem(error instanceof Error ? error.message : String(error));
     }
   };
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && openDialog(undefined)}>
-      <Dialog.Portal>
-        <Dialog.Overlay className={controls.dialogShade} />
-        <Dialog.Content className={controls.dialog} aria-describedby="export-says">
-          <Dialog.Title className={controls.dialogTitle}>{strings.exportTitle}</Dialog.Title>
-          <p id="export-says" className={controls.hint}>
-            {strings.allFilesAreMade}
-          </p>
-          <Pictures attempt={attempt} />
-          <Data attempt={attempt} />
-          <Embed />
-          {problem !== '' && (
-            <p key={problem} ref={bringIntoView} role="alert" className={controls.error}>
-              {problem}
-            </p>
-          )}
-          <div className={controls.row} style={{ justifyContent: 'flex-end', marginTop: 14 }}>
-            <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Modal title={strings.exportTitle} says={strings.allFilesAreMade} onClose={() => openDialog(undefined)}>
+      <Pictures attempt={attempt} />
+      <Data attempt={attempt} />
+      <Embed />
+      {problem !== '' && (
+        <p key={problem} ref={bringIntoView} role="alert" className={controls.error}>
+          {problem}
+        </p>
+      )}
+      <div className={controls.row} style={{ justifyContent: 'flex-end', marginTop: 14 }}>
+        <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>
+      </div>
+    </Modal>
   );
 }
 

@@ -11,6 +11,7 @@ import { logStore } from '../pages/log/log-in-hand.ts';
 import { openLogPage } from '../shell/address.ts';
 import { openDialog, useUi } from '../shell/ui.ts';
 import styles from './import-dialog.module.css';
+import { Modal } from './modal.tsx';
 
 type Source =
   | { readonly kind: 'text'; readonly text: string }
@@ -52,53 +53,44 @@ export function ImportDialog() {
   const reading = progress !== undefined;
   const empty = source.kind === 'text' && source.text.trim() === '';
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && openDialog(undefined)}>
-      <Dialog.Portal>
-        <Dialog.Overlay className={controls.dialogShade} />
-        <Dialog.Content className={controls.dialog} aria-describedby="import-says">
-          <Dialog.Title className={controls.dialogTitle}>{strings.importALog}</Dialog.Title>
-          <p id="import-says" className={controls.hint}>
-            {strings.openALogWithVector}
-          </p>
-          <SourceField source={source} disabled={reading} onChange={change} />
-          <FormatFields
-            expression={expression}
-            delimiter={delimiter}
-            disabled={reading}
-            onExpression={setExpression}
-            onDelimiter={setDelimiter}
-          />
-          {problems.length > 0 && (
-            <p role="alert" className={styles.problem} data-testid="import-problem">
-              {problems.map(sentenceOf).join(' ')}
-            </p>
-          )}
-          <div className={`${controls.row} ${styles.end}`}>
-            {reading ? (
-              <>
-                <progress className={styles.progress} aria-label={strings.readingTheLog} max={1} value={progress} />
-                <span className={controls.hint}>{Math.floor(progress * 100)} %</span>
-                <button type="button" className={controls.button} onClick={cancel}>
-                  {strings.cancel}
-                </button>
-              </>
-            ) : (
-              <>
-                <button
-                  type="button"
-                  className={`${controls.button} ${controls.primary}`}
-                  disabled={empty}
-                  onClick={() => read(source, { expression, delimiter })}
-                >
-                  {strings.openTheLog}
-                </button>
-                <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>
-              </>
-            )}
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Modal title={strings.importALog} says={strings.openALogWithVector} onClose={() => openDialog(undefined)}>
+      <SourceField source={source} disabled={reading} onChange={change} />
+      <FormatFields
+        expression={expression}
+        delimiter={delimiter}
+        disabled={reading}
+        onExpression={setExpression}
+        onDelimiter={setDelimiter}
+      />
+      {problems.length > 0 && (
+        <p role="alert" className={styles.problem} data-testid="import-problem">
+          {problems.map(sentenceOf).join(' ')}
+        </p>
+      )}
+      <div className={`${controls.row} ${styles.end}`}>
+        {reading ? (
+          <>
+            <progress className={styles.progress} aria-label={strings.readingTheLog} max={1} value={progress} />
+            <span className={controls.hint}>{Math.floor(progress * 100)} %</span>
+            <button type="button" className={controls.button} onClick={cancel}>
+              {strings.cancel}
+            </button>
+          </>
+        ) : (
+          <>
+            <button
+              type="button"
+              className={`${controls.button} ${controls.primary}`}
+              disabled={empty}
+              onClick={() => read(source, { expression, delimiter })}
+            >
+              {strings.openTheLog}
+            </button>
+            <Dialog.Close className={controls.button}>{strings.close}</Dialog.Close>
+          </>
+        )}
+      </div>
+    </Modal>
   );
 }
 

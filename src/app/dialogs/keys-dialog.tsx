@@ -5,50 +5,41 @@ import styles from '../../views/ui/controls.module.css';
 import { GROUPS, titleOf } from '../shell/command-names.ts';
 import { commands, showKey } from '../shell/commands.ts';
 import { openDialog, setLetterKeys, useUi } from '../shell/ui.ts';
+import { Modal } from './modal.tsx';
 
 export function KeysDialog() {
   const letterKeys = useUi((state) => state.letterKeys);
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && openDialog(undefined)}>
-      <Dialog.Portal>
-        <Dialog.Overlay className={styles.dialogShade} />
-        <Dialog.Content className={styles.dialog} aria-describedby={undefined}>
-          <Dialog.Title className={styles.dialogTitle}>{strings.keys}</Dialog.Title>
-          <div style={{ columns: '240px 2', columnGap: 28 }}>
-            {GROUPS.map(([group, title]) => (
-              <section key={group} style={{ breakInside: 'avoid', marginBottom: 14 }}>
-                <h3 className={styles.label}>{title}</h3>
-                {commands
-                  .filter((command) => command.group === group && command.keys.length > 0)
-                  .map(({ id, keys }) => (
-                    <div
-                      key={id}
-                      className={styles.row}
-                      style={{ justifyContent: 'space-between', flexWrap: 'nowrap' }}
-                    >
-                      <span>{titleOf(id)}</span>
-                      <kbd className={styles.value}>{keys.map(showKey).join(strings.or)}</kbd>
-                    </div>
-                  ))}
-              </section>
-            ))}
-          </div>
-          <div className={styles.row} style={{ marginTop: 6 }}>
-            <Switch.Root
-              id="letters"
-              className={`${styles.switch} ${styles.harmless}`}
-              checked={letterKeys}
-              onCheckedChange={setLetterKeys}
-            >
-              <Switch.Thumb className={styles.switchThumb} />
-            </Switch.Root>
-            <label htmlFor="letters">{strings.singleLetterKeys}</label>
-            <Dialog.Close className={styles.button} style={{ marginLeft: 'auto' }}>
-              {strings.close}
-            </Dialog.Close>
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Modal title={strings.keys} onClose={() => openDialog(undefined)}>
+      <div style={{ columns: '240px 2', columnGap: 28 }}>
+        {GROUPS.map(([group, title]) => (
+          <section key={group} style={{ breakInside: 'avoid', marginBottom: 14 }}>
+            <h3 className={styles.label}>{title}</h3>
+            {commands
+              .filter((command) => command.group === group && command.keys.length > 0)
+              .map(({ id, keys }) => (
+                <div key={id} className={styles.row} style={{ justifyContent: 'space-between', flexWrap: 'nowrap' }}>
+                  <span>{titleOf(id)}</span>
+                  <kbd className={styles.value}>{keys.map(showKey).join(strings.or)}</kbd>
+                </div>
+              ))}
+          </section>
+        ))}
+      </div>
+      <div className={styles.row} style={{ marginTop: 6 }}>
+        <Switch.Root
+          id="letters"
+          className={`${styles.switch} ${styles.harmless}`}
+          checked={letterKeys}
+          onCheckedChange={setLetterKeys}
+        >
+          <Switch.Thumb className={styles.switchThumb} />
+        </Switch.Root>
+        <label htmlFor="letters">{strings.singleLetterKeys}</label>
+        <Dialog.Close className={styles.button} style={{ marginLeft: 'auto' }}>
+          {strings.close}
+        </Dialog.Close>
+      </div>
+    </Modal>
   );
 }

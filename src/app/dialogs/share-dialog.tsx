@@ -15,6 +15,7 @@ import { languages } from '../shell/languages.ts';
 import { pageAddress } from '../shell/page-address.ts';
 import { session, useSession } from '../shell/session.ts';
 import { openDialog } from '../shell/ui.ts';
+import { Modal } from './modal.tsx';
 import { saveScenario } from './save-scenario.ts';
 import { saveShivizLog } from './shiviz-export.ts';
 import { TraceDigest } from './trace-digest.tsx';
@@ -31,51 +32,48 @@ export function ShareDialog() {
   const text = () => printText(scenario, protocol);
   const json = () => JSON.stringify(toJson(scenario, protocol), null, 2);
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && openDialog(undefined)}>
-      <Dialog.Portal>
-        <Dialog.Overlay className={styles.dialogShade} />
-        <Dialog.Content className={styles.dialog} aria-describedby="share-says">
-          <Dialog.Title className={styles.dialogTitle}>{strings.shareThisRun}</Dialog.Title>
-          <p id="share-says" className={styles.hint}>
-            {fits
-              ? strings.linkOpensThisRun((session.getState().cursor / 1_000_000).toFixed(3))
-              : strings.tooLongForALink(hash.length, MAX_LINK_BYTES)}
+    <Modal
+      title={strings.shareThisRun}
+      says={
+        fits
+          ? strings.linkOpensThisRun((session.getState().cursor / 1_000_000).toFixed(3))
+          : strings.tooLongForALink(hash.length, MAX_LINK_BYTES)
+      }
+      onClose={() => openDialog(undefined)}
+    >
+      {fits ? (
+        <Link text={link} length={hash.length} inThisLanguage={inThisLanguage} onChange={setInThisLanguage} />
+      ) : (
+        <button
+          type="button"
+          className={`${styles.button} ${styles.primary}`}
+          style={{ marginTop: 12 }}
+          onClick={saveScenario}
+        >
+          {strings.saveScenarioFile}
+        </button>
+      )}
+      <div className={styles.row} style={{ marginTop: 12, alignItems: 'flex-start' }}>
+        {link.length <= MAX_QR_CHARACTERS && <QrCode text={link} />}
+        <div style={{ display: 'grid', gap: 8 }}>
+          <Copy what={strings.scenarioText} text={text} />
+          <Copy what={strings.scenarioJson} text={json} />
+          <button type="button" className={styles.button} onClick={saveShivizLog}>
+            {strings.exportAShivizLog}
+          </button>
+          <WritingProgress />
+          <button type="button" className={styles.button} onClick={() => openDialog('export')}>
+            {strings.exportPicturesDataFilm}
+          </button>
+          <p className={styles.hint}>
+            {strings.hashOfTheTrace}
+            <br />
+            <TraceDigest />
           </p>
-          {fits ? (
-            <Link text={link} length={hash.length} inThisLanguage={inThisLanguage} onChange={setInThisLanguage} />
-          ) : (
-            <button
-              type="button"
-              className={`${styles.button} ${styles.primary}`}
-              style={{ marginTop: 12 }}
-              onClick={saveScenario}
-            >
-              {strings.saveScenarioFile}
-            </button>
-          )}
-          <div className={styles.row} style={{ marginTop: 12, alignItems: 'flex-start' }}>
-            {link.length <= MAX_QR_CHARACTERS && <QrCode text={link} />}
-            <div style={{ display: 'grid', gap: 8 }}>
-              <Copy what={strings.scenarioText} text={text} />
-              <Copy what={strings.scenarioJson} text={json} />
-              <button type="button" className={styles.button} onClick={saveShivizLog}>
-                {strings.exportAShivizLog}
-              </button>
-              <WritingProgress />
-              <button type="button" className={styles.button} onClick={() => openDialog('export')}>
-                {strings.exportPicturesDataFilm}
-              </button>
-              <p className={styles.hint}>
-                {strings.hashOfTheTrace}
-                <br />
-                <TraceDigest />
-              </p>
-              <Dialog.Close className={styles.button}>{strings.close}</Dialog.Close>
-            </div>
-          </div>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+          <Dialog.Close className={styles.button}>{strings.close}</Dialog.Close>
+        </div>
+      </div>
+    </Modal>
   );
 }
 

@@ -4,7 +4,7 @@ import { toShiviz } from '../../interop/to-shiviz.ts';
 import { eventSentence } from '../../views/inspector/event-sentence.ts';
 import { session } from '../shell/session.ts';
 import { save } from './svg-images.ts';
-import { fileOfRun, isWriting, nameOfRun } from './whole-run.tsx';
+import { Cancelled, fileOfRun, isWriting, nameOfRun } from './whole-run.tsx';
 
 export async function saveShivizLog(): Promise<void> {
   if (isWriting()) return;
@@ -12,7 +12,10 @@ export async function saveShivizLog(): Promise<void> {
   const file = await fileOfRun(
     ({ trace, protocol, scenario }) => toShiviz(trace, (event) => eventSentence(trace, event, protocol, scenario)),
     'text/plain;charset=utf-8',
-  );
+  ).catch((error: unknown) => {
+    if (!(error instanceof Cancelled)) throw error;
+  });
+  if (file === undefined) return;
   if (file.size === 0) return session.tell(strings.thereIsNoEvent);
   save(`${name}.log`, file, file.type);
   session.tell(strings.savedAsLogPaste(name));

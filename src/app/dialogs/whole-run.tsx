@@ -4,6 +4,7 @@ import * as strings from '#strings/export.ts';
 import type { Pieces } from '../../base/pieces.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { toEnd } from '../../store/to-end.ts';
+import controls from '../../views/ui/controls.module.css';
 import { copyText } from '../shell/clipboard.ts';
 import { gently } from '../shell/gently.ts';
 import { session } from '../shell/session.ts';
@@ -27,7 +28,7 @@ export function nameOfRun(): string {
 }
 
 /** `progress`: how far the file is, as a sentence, once it takes long. */
-const useWriting = create<{ readonly progress: string | undefined }>(() => ({ progress: undefined }));
+const useWriting = create<{ readonly progress?: string; readonly isCancelled?: true }>(() => ({}));
 
 /** Whether a long file is being written: a second press would begin it a second time. */
 export function isWriting(): boolean {
@@ -37,9 +38,25 @@ export function isWriting(): boolean {
 /** For dialogs, which cover the notice that says the same. */
 export function WritingProgress() {
   const { progress } = useWriting();
-  return progress === undefined ? null : <p>{progress}</p>;
+  if (progress === undefined) return null;
+  return (
+    <p className={controls.row}>
+      {progress}
+      <button type="button" className={controls.button} onClick={cancelWriting}>
+        {strings.cancel}
+      </button>
+    </p>
+  );
 }
 
+export function cancelWriting(): void {
+  useWriting.setState({ isCancelled: true });
+}
+
+/** Why there is no file; it has been told already. */
+export class Cancelled extends Error {}
+
+/** Throws `Cancelled`. */
 export async function fileOfRun(write: Write, type: string): Promise<Blob> {
   const chunks: Blob[] = [];
   let telling = setTimeout(function tell() {
@@ -49,11 +66,21 @@ export async function fileOfRun(write: Write, type: string): Promise<Blob> {
     telling = setTimeout(tell, AGAIN_MS);
   }, QUIET_MS);
   try {
-    await gently(writing(session.getState().simulation, write, chunks));
+    await gently(untilCancelled(writing(session.getState().simulation, write, chunks)));
     return new Blob(chunks, { type });
   } finally {
     clearTimeout(telling);
-    useWriting.setState({ progress: undefined });
+    useWriting.setState({}, true);
+  }
+}
+
+function* untilCancelled(work: Pieces): Pieces {
+  for (const _ of work) {
+    if (useWriting.getState().isCancelled) {
+      session.tell(strings.exportCancelled);
+      throw new Cancelled();
+    }
+    yield;
   }
 }
 

@@ -43,3 +43,5 @@ export const saveOf = (title: string) => `${title}: save`;
 export const copyOf = (title: string) => `${title}: copy`;
 export const copied = (title: string) => `${title}: copied`;
 export const savedAsLogPaste = (name: string) => `Saved as ${name}.log. Paste its text into ShiViz.`;
+export const cancel = 'Cancel';
+export const exportCancelled = 'The export was cancelled.';
