@@ -1,11 +1,11 @@
 /** Fetches what is opened most while the page has nothing better to do, so that it opens at once. */
 
-import { number } from '#language';
 import { loadTables } from '../../sim/actor.ts';
 
 /** In the order in which newcomers open them. */
 const PARTS: readonly (() => Promise<unknown>)[] = [
   loadTables,
+  async () => new Worker(new URL('./locale-worker.ts', import.meta.url), { type: 'module' }),
   () => import('./first-steps.tsx'),
   () => import('../dialogs/share-dialog.tsx'),
   () => import('../dialogs/palette.tsx'),
@@ -35,8 +35,6 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
   () => import('../dialogs/explore-dialog.tsx'),
   () => import('../dialogs/export-dialog.tsx'),
   () => import('../../protocols/contents.ts'),
-  // The first number that is written makes the browser read how its language writes them: that takes two frames.
-  async () => number(0),
 ];
 
 /** A page that plays is never quite idle: after so long a part is fetched all the same, ms. */
