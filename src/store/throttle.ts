@@ -60,7 +60,8 @@ export function throttle(draw: () => void, laterMs = () => 0): (state: Moving) =
     if (still !== undefined && still.cursor === cursor && still.simulation === simulation) return still;
     const before = last !== undefined && goesOnFrom(last, state) ? still : undefined;
     if (before !== undefined && !isDue) {
-      const wait = Math.min(Math.max(THROTTLE_MS, drawingMs * SHARE, frame.ms * FRAMES_A_STEP), SLOWEST_MS);
+      const slowest = isBehind(state) ? GROWTH_MS : SLOWEST_MS;
+      const wait = Math.min(Math.max(THROTTLE_MS, drawingMs * SHARE, frame.ms * FRAMES_A_STEP), slowest);
       timer ??= setTimeout(step, since + wait - performance.now());
       return before;
     }
@@ -79,13 +80,20 @@ export function throttle(draw: () => void, laterMs = () => 0): (state: Moving) =
   };
 }
 
+/** The run has yet to come to the playhead: what is drawn meanwhile is all new each time, and nobody asked for it. */
+function isBehind({ cursor, simulation }: Still): boolean {
+  return simulation.reached < cursor;
+}
+
 /** Also what arrives later: an arrow that leaves the view points to where it will end. */
 function hasAllInView({ simulation: { reached, trace } }: Still, { cursor, window }: Moving): boolean {
   return reached >= Math.max(window.to + 2 * trace.longestFlight, cursor);
 }
 
 /** Nothing but time has passed: the playhead has moved on by itself, or more of the same run is known. */
-function goesOnFrom(last: Moving, { cursor, simulation, playing, window, held }: Moving): boolean {
+function goesOnFrom(last: Moving, now: Moving): boolean {
+  const { cursor, simulation, playing, window, held } = now;
+  if (isBehind(last) && !isBehind(now)) return false;
   const moves = playing ? cursor >= last.cursor : cursor === last.cursor;
   const grows = simulation === last.simulation || (simulation.status === 'running' && held === undefined);
   return moves && grows && window === last.window && simulation.scenario === last.simulation.scenario;

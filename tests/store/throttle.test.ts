@@ -64,6 +64,16 @@ describe('what is drawn of a run', () => {
     expect(at(32, 10, false).simulation).toBe(old);
   });
 
+  it('is drawn seldom on its way to the playhead where that is costly, and at once when it is there', () => {
+    const at = clocked(100);
+    const upTo = (reached: number) => ({ simulation: { ...young, reached } });
+    at(0, 500, false, upTo(1));
+    at(10, 500, false, upTo(2));
+    expect(at(200, 500, false, upTo(3)).simulation.reached).toBe(2);
+    expect(at(900, 500, false, upTo(4)).simulation.reached).toBe(2);
+    expect(at(901, 500, false, upTo(500)).simulation.reached).toBe(500);
+  });
+
   it('is another run at once', () => {
     const at = clocked();
     at(0, 10, true, { simulation: young });

@@ -6,6 +6,7 @@ import * as strings from '#strings/history.ts';
 import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { Operation } from '../../sim/trace-event.ts';
 import controls from '../ui/controls.module.css';
+import { whenLaidOut } from '../ui/laid-out.ts';
 import { useBatches } from '../ui/use-batches.ts';
 import styles from './history-lanes.module.css';
 import { orderOf, type PartVerdict } from './history-part.ts';
@@ -180,9 +181,7 @@ function useView(
     if (element === null) return;
     const look = () => setView({ left: element.scrollLeft, width: element.clientWidth });
     look();
-    const observer = new ResizeObserver(look);
-    observer.observe(element);
-    return () => observer.disconnect();
+    return whenLaidOut(element, look);
   }, []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another history is shown anew
   useLayoutEffect(() => setZoom(atFirst), [operations]);

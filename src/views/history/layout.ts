@@ -97,7 +97,7 @@ export function ticksOf(order: readonly Point[], operations: readonly Operation[
   }));
 }
 
-/** The boxes that touch [from, to]; of more than `most`, an even share and those in `kept`. */
+/** The boxes that can be seen in [from, to]; of more than `most`, an even share and those in `kept`. */
 export function boxesIn(
   layout: HistoryLayout,
   from: number,
@@ -105,9 +105,23 @@ export function boxesIn(
   most: number,
   kept: ReadonlySet<number>,
 ): readonly Box[] {
-  const boxes = layout.boxes.filter((box) => box.to >= from && box.from <= to);
+  const touching = layout.boxes.filter((box) => box.to >= from && box.from <= to);
+  const covered = coveredBefore(touching, from);
+  const boxes = touching.filter((box) => !covered.has(box) || kept.has(box.index));
   const every = Math.ceil(boxes.length / most);
   return boxes.filter(({ index }) => index % every === 0 || kept.has(index));
+}
+
+/** Those that lie under a later one of their row from `at` on: unanswered operations pile up in their hundreds. */
+function coveredBefore(boxes: readonly Box[], at: number): ReadonlySet<Box> {
+  const covered = new Set<Box>();
+  const reach = new Map<number, number>();
+  for (const box of boxes.filter(({ from }) => from <= at).reverse()) {
+    const row = box.lane * MOST_ROWS + box.row;
+    if (box.to <= (reach.get(row) ?? Number.NEGATIVE_INFINITY)) covered.add(box);
+    else reach.set(row, box.to);
+  }
+  return covered;
 }
 
 /** A length after which every pattern of dashes begins anew, px. */

@@ -130,11 +130,11 @@ function useFollowing(
     if (list.current === null) return;
     list.current.scrollTop = position;
     ours.current = list.current.scrollTop;
-    setScroll(ours.current);
   };
   const stayAt = (row: number) => {
     setFollowing(false);
     moveTo(scrollNear(geometry, row, list.current?.scrollTop ?? 0));
+    setScroll(ours.current);
   };
   const target = scrollTo(geometry, happened - 1, PLAYHEAD);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `moveTo` is made anew each time and does the same
@@ -152,7 +152,7 @@ function useFollowing(
     // Our own scrolling comes back as an event too: only another position is the reader's.
     if (Math.abs(position - ours.current) > 2) setFollowing(false);
   };
-  return { list, geometry, scroll, following, setFollowing, stayAt, onScroll };
+  return { list, geometry, scroll: following ? target : scroll, following, setFollowing, stayAt, onScroll };
 }
 
 /** With Shift an event is compared with the one that was chosen before. */

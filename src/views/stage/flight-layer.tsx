@@ -5,6 +5,7 @@ import { MessagePill } from '../../marks/message-pill.tsx';
 import { toneClass } from '../../marks/tone.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import { useMotion } from '../ui/motion.ts';
+import { useBatches } from '../ui/use-batches.ts';
 import type { Caption } from './captions.ts';
 import type { Box } from './geometry.ts';
 import { Item } from './item.tsx';
@@ -25,7 +26,7 @@ const SMALL_DOT = 5.5;
 const ARM = 6;
 
 export function FlightLayer({ views, captions, ...layer }: FlightLayerProps) {
-  return views.map((view) => {
+  return useBatches(views, ({ key }) => key).map((view) => {
     const [from, to] = endsOf(view.flight, layer.layout);
     if (from === undefined || to === undefined) return null;
     return <Message key={view.key} {...layer} view={view} caption={captions.get(view.key)} from={from} to={to} />;
@@ -63,7 +64,7 @@ function Message({ view, caption, from, to, ...layer }: MessageProps) {
       y={y}
     >
       <circle r={13} className={styles.hit} />
-      <circle r={radius + 4} className={styles.focusRing} />
+      {active === view.key && <circle r={radius + 4} className={styles.focusRing} />}
       {(chosen || hovered === view.key) && (
         <circle r={radius + 4} className={chosen ? styles.chosenRing : styles.hoverRing} />
       )}

@@ -17,7 +17,12 @@ export interface Box {
 }
 
 export function distance(a: Point, b: Point): number {
-  return Math.hypot(b.x - a.x, b.y - a.y);
+  return lengthOf(b.x - a.x, b.y - a.y);
+}
+
+/** Not `Math.hypot`: it takes ten times as long, and a ring of many is laid out with 100,000 of these. */
+function lengthOf(x: number, y: number): number {
+  return Math.sqrt(x * x + y * y);
 }
 
 export function between(a: Point, b: Point, share: number): Point {
@@ -26,10 +31,11 @@ export function between(a: Point, b: Point, share: number): Point {
 
 /** How near `point` comes to the segment from `a` to `b`. */
 export function distanceToSegment(point: Point, a: Point, b: Point): number {
-  const along = (point.x - a.x) * (b.x - a.x) + (point.y - a.y) * (b.y - a.y);
-  const length = (b.x - a.x) ** 2 + (b.y - a.y) ** 2;
-  const share = length === 0 ? 0 : Math.max(0, Math.min(1, along / length));
-  return distance(point, between(a, b, share));
+  const x = b.x - a.x;
+  const y = b.y - a.y;
+  const along = (point.x - a.x) * x + (point.y - a.y) * y;
+  const share = along <= 0 ? 0 : Math.min(1, along / (x * x + y * y));
+  return lengthOf(a.x + x * share - point.x, a.y + y * share - point.y);
 }
 
 /** Whether the segments a–b and c–d cross; a point on a line counts to one side of it, so that a path crosses once. */
@@ -51,7 +57,7 @@ export function crosses({ x, y, width, height }: Box, a: Point, b: Point): boole
 export function distanceToBox(point: Point, box: Box): number {
   const dx = Math.max(box.x - point.x, 0, point.x - box.x - box.width);
   const dy = Math.max(box.y - point.y, 0, point.y - box.y - box.height);
-  return Math.hypot(dx, dy);
+  return lengthOf(dx, dy);
 }
 
 /** Positive: c lies to one side of a→b; negative: to the other. */

@@ -134,17 +134,18 @@ function placeClients(
   radius: number,
   size: Size,
 ): readonly Place[] | undefined {
+  if (clients.length === 0) return [];
   const taken: Place[] = [];
   const own = Math.max(13, radius * 0.5);
-  const candidates = outsidePoints(servers, centre, own, size).map((point) => ({
-    ...point,
+  let free = outsidePoints(servers, centre, own, size).map((point) => ({
+    point,
     worth: worthOf(point, servers, centre),
   }));
   for (const _ of clients) {
-    const free = candidates.filter((point) => taken.every((other) => distance(point, other) > 3.2 * own));
-    const best = bestOf(free, (point) => point.worth - 0.05 * distanceToNearest(point, taken));
+    const best = bestOf(free, ({ point, worth }) => worth - 0.05 * distanceToNearest(point, taken))?.point;
     if (best === undefined) return undefined;
     taken.push({ ...best, radius: own, client: true });
+    free = free.filter(({ point }) => distance(point, best) > 3.2 * own);
   }
   // Top to bottom, so that C1 stands above C2.
   return taken.sort((a, b) => a.x - b.x || a.y - b.y);

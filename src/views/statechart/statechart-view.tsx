@@ -10,6 +10,7 @@ import { activeStates, type Statechart, statechartOf } from '../../sim/statechar
 import type { Trace } from '../../sim/trace.ts';
 import { transitionsTaken } from '../../sim/transitions-taken.ts';
 import type { ProcessState, World } from '../../sim/world.ts';
+import { whenLaidOut } from '../ui/laid-out.ts';
 import { Tabs } from '../ui/tabs.tsx';
 import { FONT, HANDLED_LINE, LINE, type PlacedArrow, type StateBox } from './chart-layout.ts';
 import { type Arrow, triggerText, wayOf, waysOf } from './edges.ts';
@@ -155,7 +156,10 @@ function useInView(box: StateBox | undefined, scale: number) {
   const [x, y] = [(box?.x ?? 0) * scale, (box?.y ?? 0) * scale];
   useEffect(() => {
     const place = scroller.current;
-    if (place !== null) place.scrollTo({ left: x - place.clientWidth / 2, top: y - place.clientHeight / 2 });
+    if (place === null) return;
+    return whenLaidOut(place, () =>
+      place.scrollTo({ left: x - place.clientWidth / 2, top: y - place.clientHeight / 2 }),
+    );
   }, [x, y]);
   return scroller;
 }

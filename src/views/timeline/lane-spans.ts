@@ -55,7 +55,7 @@ export function laneSpansOf(trace: Trace, first: FirstRoles = []): LaneSpans {
 
 /** The same for a trace that has grown since: only what is new is read, and where none of it belongs to them they stay the very same. */
 export function grownSpans(trace: Trace, first: FirstRoles | undefined, before: KnownSpans | undefined): KnownSpans {
-  const known = before !== undefined && before.first === first && trace.continues(before.trace) ? before : undefined;
+  const known = grownFrom(before, trace, first);
   const news = trace.landmarks(known?.trace.length).filter((id) => !BESIDE.has(trace.kind(id)));
   if (known !== undefined && news.length === 0) return { ...known, trace };
   const drafts = trace.lanes.map((_, lane): Draft => {
@@ -69,6 +69,24 @@ export function grownSpans(trace: Trace, first: FirstRoles | undefined, before: 
     else if (draft !== undefined) note(draft, trace, id);
   }
   return { trace, first, drafts, spans: { lanes: drafts.map((draft, lane) => finish(draft, first?.[lane])), moot } };
+}
+
+/** Landmarks that are read in one go. */
+const MOST_LANDMARKS = 8000;
+
+/** As much of `trace` as can be read in one go after `before`. */
+export function partForSpans(trace: Trace, first: FirstRoles | undefined, before: KnownSpans | undefined): Trace {
+  const from = grownFrom(before, trace, first)?.trace.length ?? 0;
+  // Not asked for all at once: a long run has a million.
+  for (let end = from, count = 0; end < trace.length; end += MOST_LANDMARKS) {
+    if (count >= MOST_LANDMARKS) return trace.prefix(end);
+    count += trace.landmarks(end, end + MOST_LANDMARKS).length;
+  }
+  return trace;
+}
+
+function grownFrom(before: KnownSpans | undefined, trace: Trace, first: FirstRoles | undefined) {
+  return before !== undefined && before.first === first && trace.continues(before.trace) ? before : undefined;
 }
 
 export interface KnownSpans {

@@ -13,13 +13,14 @@ import type { Anchor } from '../intents.ts';
 import type { Playhead as Motion } from '../ui/motion.ts';
 import { ticksOf, timeScale } from '../ui/scale.ts';
 import { tonesOf } from '../ui/tones.ts';
+import { useDrawAgain } from '../ui/use-draw-again.ts';
 import { useGrown } from '../ui/use-grown.ts';
 import { type Size, useSize } from '../ui/use-size.ts';
 import type { Change } from './change.ts';
 import type { PromptTitle } from './fault-label.ts';
 import { trackHeight } from './fault-track.tsx';
 import { useGestures } from './gestures.ts';
-import { type FirstRoles, grownSpans, type KnownSpans } from './lane-spans.ts';
+import { type FirstRoles, grownSpans, type KnownSpans, type LaneSpans, partForSpans } from './lane-spans.ts';
 import { layoutRows } from './rows.ts';
 import { useDrawing } from './use-drawing.ts';
 import { type UsedIntents, useIntents } from './use-intents.ts';
@@ -91,7 +92,7 @@ export function useDiagram(props: TimelineProps) {
   const { rows, scale } = geometry;
   const tones = useMemo(() => tonesOf(protocol), [protocol]);
   const promptTitle = useMemo(() => promptTitles(protocol, processes), [protocol, processes]);
-  const { spans } = useGrown((before: KnownSpans | undefined) => grownSpans(trace, props.firstRoles, before));
+  const spans = useSpans(trace, props.firstRoles);
   const ticks = useMemo(() => ticksOf(scale, duration), [scale, duration]);
   const intents = useIntents(props);
   const targets = useTargets({ trace, rows, scale, reached, plot, body, selection, hover, segments, intents });
@@ -121,6 +122,13 @@ export function useDiagram(props: TimelineProps) {
     gestures,
     clock,
   };
+}
+
+/** A long run that comes all at once is read in several goes; until then its lanes have what is read of it. */
+function useSpans(trace: Trace, first: FirstRoles | undefined): LaneSpans {
+  const read = useGrown((before?: KnownSpans) => grownSpans(partForSpans(trace, first, before), first, before));
+  useDrawAgain(read.trace !== trace);
+  return read.spans;
 }
 
 /** Where everything goes in `size`. */

@@ -29,8 +29,10 @@ export function usePieces<Input, Value>(
   const finish = useCallback(
     (onMade: () => void) => {
       let timer = setTimeout(function piece() {
-        if (goOn(work).made === undefined && work.failure === undefined) timer = setTimeout(piece);
-        else onMade();
+        // The last piece and the drawing of what it made do not share a task either.
+        if (work.made !== undefined || work.failure !== undefined) return onMade();
+        goOn(work);
+        timer = setTimeout(piece);
       });
       return () => clearTimeout(timer);
     },

@@ -50,6 +50,15 @@ describe('the lanes of a history', () => {
     expect(boxesIn(layout, 12, 22, 10, new Set()).map(({ index }) => index)).toEqual([1, 2]);
     expect(layoutOf([]).boxes).toEqual([]);
   });
+
+  it('leave out unanswered operations that lie under another, unless they are of the conflict', () => {
+    const open = (invoke: number): Operation => ({
+      ...{ client: 'C1', op: 'read', key: 'x', invoke, return: null, result: null, status: 'unknown' },
+    });
+    const layout = layoutOf(Array.from({ length: 100 }, (_, index) => open(index)));
+    const seen = boxesIn(layout, 90.5, 92.5, 500, new Set([7])).map(({ index }) => index);
+    expect(seen).toEqual([0, 1, 2, 7, 90, 91, 92]);
+  });
 });
 
 describe('a box that reaches far out of the view', () => {

@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { epochOf, laneSpansOf, spansIn } from '../../../src/views/timeline/lane-spans.ts';
+import {
+  epochOf,
+  grownSpans,
+  type KnownSpans,
+  laneSpansOf,
+  partForSpans,
+  spansIn,
+} from '../../../src/views/timeline/lane-spans.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 
 describe('the span of a lane', () => {
@@ -60,4 +67,15 @@ describe('spans of a least length', () => {
         spans.filter((span) => span.to > 100 && span.from <= 1500 && span.to - span.from >= least),
       );
   });
+});
+
+it('a long run is read in several goes, to the same spans', () => {
+  const run = new HandTrace(['S1']);
+  for (let term = 1; term <= 20_000; term += 1) run.step(term, 'S1', 'role', { role: 'candidate', term });
+  const trace = run.done();
+  let known: KnownSpans | undefined;
+  let goes = 0;
+  for (; known?.trace !== trace; goes += 1) known = grownSpans(partForSpans(trace, undefined, known), undefined, known);
+  expect(goes).toBe(3);
+  expect(known.spans).toEqual(laneSpansOf(trace));
 });
