@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { galleryBlocks, hardBlocks, longBlocks, undoMemory, whileComputing, whileDragging } from './bench-blocks.mjs';
-import { whilePlaying } from './bench-playing.mjs';
+import { whileBusy, whilePlaying } from './bench-playing.mjs';
 import { toolBlocks } from './bench-tools.mjs';
 import { whileTyping } from './bench-typing.mjs';
 
@@ -21,6 +21,7 @@ const PARTS = new Map([
   ['link', sharedLink],
   ['frames', usualFrames],
   ['playing', whilePlaying],
+  ['busy', whileBusy],
   ['typing', whileTyping],
   ['edit', amend],
   ['drag', whileDragging],

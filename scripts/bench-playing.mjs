@@ -16,8 +16,19 @@ const PARTS = [
   ['the logs', { tab: 'Logs' }, '#figure :is([role="grid"], [data-testid="no-logs"])'],
   ['the scenario', { tab: 'Scenario' }, '[role="tabpanel"] textarea'],
   ['the statechart', { tab: 'Statechart' }, '[aria-label^="Statechart of"]'],
+  ['the history', { tab: 'History' }, '#figure :is([data-verdict], p[class*="hint"])'],
   ['the tools', { button: 'Tools' }, '[role="menu"]'],
+  ['the presenter', { button: 'Present' }, '[data-enlarged] [data-key="S1"]'],
+  ['Compare', { button: 'Compare' }, '[aria-label^="Stage of the second"] [data-key="S1"]'],
 ];
+
+/** Two clients for a minute: it is still being computed while it plays. */
+const BUSY =
+  '#v1/raft_clients=2_duration=60s;network_loss=1%25;@100ms..60s_every=50ms_C1_write_x;@125ms..60s_every=50ms_C2_read_x;@30s..31s_crash_S1~t=5000';
+
+export function whileBusy(browser, home, say) {
+  return whilePlaying(browser, home + BUSY, (what, ...rest) => say(`a busy run: ${what}`, ...rest));
+}
 
 export async function whilePlaying(browser, home, say) {
   for (const [what, by, until] of PARTS) {
@@ -58,6 +69,8 @@ async function playing(browser, home) {
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
   await page.goto(home);
+  // A link stands still until it is asked to play.
+  if (home.includes('#')) await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
   await page.waitForTimeout(1500);
   return page;
@@ -78,7 +91,6 @@ async function pressAndWait([by, until, longest]) {
   if (typeof by === 'string') press(document.querySelector(by));
   else if (by.button !== undefined) press(named('button', by.button));
   else if (by.tab !== undefined) press(named('tab', by.tab));
-  else if (by.radio !== undefined) press(named('radio', by.radio));
   else {
     const item = document.querySelector(`[data-key="${by.stage}"]`);
     item.dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 0 }));
