@@ -58,13 +58,16 @@ export function App() {
   const page = usePage();
   const notKept = useUi((state) => state.notKept);
   const presenting = usePresenting((state) => state.on) && page.kind === 'workbench';
+  // Two runs are enough to compute: behind them the one on the desk waits.
+  const isComparing = page.kind === 'compare';
+  useEffect(() => (isComparing ? undefined : runPlayback(session)), [isComparing]);
   useEffect(() => {
     if (!EMBEDDED)
       whenIdle(() => import('./shell/fetch-ahead.ts').then(({ fetchAhead }) => fetchAhead()).catch(() => {}));
     // Inside another page the lab touches neither that page's address nor the work kept in this browser.
     const stops = EMBEDDED
-      ? [runPlayback(session), followSystemTheme()]
-      : [runPlayback(session), followSystemTheme(), keepAddress(), showComparisons(), listenForFileDrops()];
+      ? [followSystemTheme()]
+      : [followSystemTheme(), keepAddress(), showComparisons(), listenForFileDrops()];
     return () => {
       for (const stop of stops) stop();
     };

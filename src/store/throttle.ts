@@ -82,7 +82,7 @@ export function throttle(draw: () => void, laterMs = () => 0): (state: Moving) =
 
 /** The run has yet to come to the playhead: what is drawn meanwhile is all new each time, and nobody asked for it. */
 function isBehind({ cursor, simulation }: Still): boolean {
-  return simulation.reached < cursor;
+  return simulation.status === 'running' && simulation.reached < cursor;
 }
 
 /** Also what arrives later: an arrow that leaves the view points to where it will end. */

@@ -28,11 +28,13 @@ export function nameOfRun(): string {
 }
 
 /** `progress`: how far the file is, as a sentence, once it takes long. */
-const useWriting = create<{ readonly progress?: string; readonly isCancelled?: true }>(() => ({}));
+const useWriting = create<{ readonly isBegun?: true; readonly progress?: string; readonly isCancelled?: true }>(
+  () => ({}),
+);
 
-/** Whether a long file is being written: a second press would begin it a second time. */
+/** Whether a file is being written: a second press would begin it a second time. */
 export function isWriting(): boolean {
-  return useWriting.getState().progress !== undefined;
+  return useWriting.getState().isBegun === true;
 }
 
 /** For dialogs, which cover the notice that says the same. */
@@ -58,6 +60,7 @@ export class Cancelled extends Error {}
 
 /** Throws `Cancelled`. */
 export async function fileOfRun(write: Write, type: string): Promise<Blob> {
+  useWriting.setState({ isBegun: true });
   const chunks: Blob[] = [];
   let telling = setTimeout(function tell() {
     const progress = strings.writingTheFile(Math.round(chunks.reduce((bytes, { size }) => bytes + size, 0) / 1e6));

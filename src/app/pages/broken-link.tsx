@@ -17,9 +17,11 @@ export function BrokenLink({ failure, hash }: { readonly failure: LinkFailure; r
   const [text, setText] = useState(failure.text);
   const [problems, setProblems] = useState<readonly Problem[]>(failure.problems);
   const open = async () => {
+    const address = location.hash;
     const missing = await loadFor(text);
     if (missing.length > 0) return setProblems(missing);
     const parsed = await gently(readingScenario(text, loaded));
+    if (location.hash !== address) return; // left meanwhile
     if (!parsed.ok) return setProblems(parsed.error);
     const protocol = protocolOf(parsed.value);
     if (protocol === undefined) return;

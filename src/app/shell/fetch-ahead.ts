@@ -31,6 +31,8 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
   () => import('../inspector/scenario-panel.tsx'),
   () => import('../workbench/what-if.tsx'),
   () => import('../../views/statechart/statechart-view.tsx'),
+  () => import('../../views/history/run-history.tsx'),
+  () => import('../pages/compare/compare-page.tsx'),
   () => import('../dialogs/keys-dialog.tsx'),
   () => import('../dialogs/explore-dialog.tsx'),
   () => import('../dialogs/export-dialog.tsx'),

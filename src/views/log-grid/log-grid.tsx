@@ -67,6 +67,7 @@ function Grid({ rows, label = strings.logs, termName = 'term' }: LogGridProps) {
         tabIndex={0}
         aria-label={strings.scrolls(label)}
         className={styles.scroller}
+        data-crowded={share < ROW.least}
         onScroll={onScroll}
         onKeyDown={keepArrows}
       >

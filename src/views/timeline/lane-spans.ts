@@ -33,6 +33,8 @@ export interface LaneSpans {
   readonly lanes: readonly LaneSpan[];
   /** Indices of faults that found nothing to act on. */
   readonly moot: ReadonlySet<number>;
+  /** Not all of the trace is read yet: the spans end where the reading does. */
+  readonly isPart?: boolean;
 }
 
 /** By lane, the role that each process has when the run begins; undefined: not known, or without one. */
@@ -50,53 +52,97 @@ interface Draft {
 
 /** The spans of every lane of `trace`, in the order of its lanes. A process that never says what it is stays what it was at `first`. */
 export function laneSpansOf(trace: Trace, first: FirstRoles = []): LaneSpans {
-  return grownSpans(trace, first, undefined).spans;
-}
-
-/** The same for a trace that has grown since: only what is new is read, and where none of it belongs to them they stay the very same. */
-export function grownSpans(trace: Trace, first: FirstRoles | undefined, before: KnownSpans | undefined): KnownSpans {
-  const known = grownFrom(before, trace, first);
-  const news = trace.landmarks(known?.trace.length).filter((id) => !BESIDE.has(trace.kind(id)));
-  if (known !== undefined && news.length === 0) return { ...known, trace };
-  const drafts = trace.lanes.map((_, lane): Draft => {
-    const draft = known?.drafts[lane] ?? BLANK;
-    return { ...draft, roles: [...draft.roles], outages: [...draft.outages], clocks: [...draft.clocks] };
-  });
-  const moot = new Set(known?.spans.moot);
-  for (const id of news) {
-    const draft = drafts[trace.lane(id)];
-    if (trace.kind(id) === 'moot') moot.add(trace.subject(id));
-    else if (draft !== undefined) note(draft, trace, id);
-  }
-  return { trace, first, drafts, spans: { lanes: drafts.map((draft, lane) => finish(draft, first?.[lane])), moot } };
+  return grownSpans(trace, first, undefined, Infinity).spans;
 }
 
 /** Landmarks that are read in one go. */
 const MOST_LANDMARKS = 8000;
 
-/** As much of `trace` as can be read in one go after `before`. */
-export function partForSpans(trace: Trace, first: FirstRoles | undefined, before: KnownSpans | undefined): Trace {
-  const from = grownFrom(before, trace, first)?.trace.length ?? 0;
-  // Not asked for all at once: a long run has a million.
-  for (let end = from, count = 0; end < trace.length; end += MOST_LANDMARKS) {
-    if (count >= MOST_LANDMARKS) return trace.prefix(end);
-    count += trace.landmarks(end, end + MOST_LANDMARKS).length;
+/**
+ * The same for a trace that has grown or changed since: only what is new is read, and of that about `most` landmarks.
+ * Where none of it belongs to them the spans stay the very same.
+ */
+export function grownSpans(
+  trace: Trace,
+  first: FirstRoles | undefined,
+  before: KnownSpans | undefined,
+  most = MOST_LANDMARKS,
+): KnownSpans {
+  const stop = lastStop(trace, before);
+  const { news, end } = readOn(trace, stop?.end ?? 0, most);
+  const isPart = end < trace.length;
+  const isSame = before?.stop === stop && before?.first === first && !before?.spans.isPart && !isPart;
+  if (before !== undefined && stop !== undefined && isSame && news.length === 0)
+    return { ...before, trace, stop: end === stop.end ? stop : { ...stop, end, earlier: stop } };
+  const drafts = trace.lanes.map((_, lane) =>
+    draftAt(before?.drafts[lane] ?? BLANK, stop?.lanes[lane] ?? NOTHING_READ),
+  );
+  const moot = new Set(stop?.moot);
+  for (const id of news) {
+    const draft = drafts[trace.lane(id)];
+    if (trace.kind(id) === 'moot') moot.add(trace.subject(id));
+    else if (draft !== undefined) note(draft, trace, id);
   }
-  return trace;
-}
-
-function grownFrom(before: KnownSpans | undefined, trace: Trace, first: FirstRoles | undefined) {
-  return before !== undefined && before.first === first && trace.continues(before.trace) ? before : undefined;
+  const until = isPart ? trace.at(end) : Infinity;
+  const lanes = drafts.map((draft, lane) => finish(draft, first?.[lane], until));
+  const next = { end, lanes: drafts.map(placeIn), moot, earlier: stop };
+  return { trace, first, drafts, stop: next, spans: { lanes, moot, isPart } };
 }
 
 export interface KnownSpans {
   readonly trace: Trace;
   readonly first: FirstRoles | undefined;
   readonly drafts: readonly Draft[];
+  readonly stop: Stop;
   readonly spans: LaneSpans;
 }
 
+/** Where a reading stood after the events before `end`: an edited run is read on from the last one that it shares. */
+interface Stop {
+  readonly end: EventId;
+  readonly lanes: readonly Place[];
+  readonly moot: ReadonlySet<number>;
+  readonly earlier: Stop | undefined;
+}
+
+/** A draft with the lengths of its lists, which only grow. */
+type Place = Omit<Draft, keyof LaneSpan> & Readonly<Record<keyof LaneSpan, number>>;
+
+function placeIn(draft: Draft): Place {
+  return { ...draft, roles: draft.roles.length, outages: draft.outages.length, clocks: draft.clocks.length };
+}
+
+function draftAt({ roles, outages, clocks }: Draft, place: Place): Draft {
+  return {
+    ...place,
+    roles: roles.slice(0, place.roles),
+    outages: outages.slice(0, place.outages),
+    clocks: clocks.slice(0, place.clocks),
+  };
+}
+
+function lastStop(trace: Trace, before: KnownSpans | undefined): Stop | undefined {
+  const shared = before?.trace.lanes === trace.lanes ? trace.sharedWith(before.trace) : -1;
+  let stop = before?.stop;
+  while (stop !== undefined && stop.end > shared) stop = stop.earlier;
+  return stop;
+}
+
+/** The landmarks of spans from `from` on, until about `most` are seen. */
+function readOn(trace: Trace, from: EventId, most: number) {
+  const found: EventId[][] = [];
+  let end = from;
+  for (let count = 0; end < trace.length && count < most; ) {
+    const some = trace.landmarks(end, end + MOST_LANDMARKS);
+    found.push(some.filter((id) => !BESIDE.has(trace.kind(id))));
+    count += some.length;
+    end = Math.min(end + MOST_LANDMARKS, trace.length);
+  }
+  return { news: found.flat(), end };
+}
+
 const BLANK: Draft = { roles: [], outages: [], clocks: [], role: roleless(0), outage: undefined, says: false };
+const NOTHING_READ: Place = { ...BLANK, roles: 0, outages: 0, clocks: 0 };
 
 /** Landmarks that no span tells of. */
 const BESIDE: ReadonlySet<EventKind> = new Set(['invoke', 'respond', 'lost', 'fault']);
@@ -170,11 +216,11 @@ function endOutage(draft: Draft, at: TrueTime): void {
   draft.outage = undefined;
 }
 
-function finish(draft: Draft, first: string | undefined): LaneSpan {
-  const roles = draft.role === undefined ? draft.roles : [...draft.roles, draft.role];
+function finish(draft: Draft, first: string | undefined, to: TrueTime): LaneSpan {
+  const roles = draft.role === undefined ? draft.roles : [...draft.roles, { ...draft.role, to }];
   return {
     roles: draft.says || first === undefined ? roles : roles.map((span) => ({ ...span, role: first })),
-    outages: draft.outage === undefined ? draft.outages : [...draft.outages, draft.outage],
+    outages: draft.outage === undefined ? draft.outages : [...draft.outages, { ...draft.outage, to }],
     clocks: draft.clocks,
   };
 }

@@ -104,6 +104,7 @@ function useDrawn(run: DrawnRun, window: TimeSpan): DrawnRun {
   const isSame =
     (drawn.trace === trace && drawn.spans === spans && drawn.reached === reached) ||
     (drawn.reached === Infinity &&
+      !drawn.spans.isPart &&
       reached === Infinity &&
       drawn.longest === longest &&
       trace.sharedWith(drawn.trace) >= trace.countAt(window.to + longest));

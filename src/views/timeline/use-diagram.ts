@@ -20,7 +20,7 @@ import type { Change } from './change.ts';
 import type { PromptTitle } from './fault-label.ts';
 import { trackHeight } from './fault-track.tsx';
 import { useGestures } from './gestures.ts';
-import { type FirstRoles, grownSpans, type KnownSpans, type LaneSpans, partForSpans } from './lane-spans.ts';
+import { type FirstRoles, grownSpans, type KnownSpans, type LaneSpans } from './lane-spans.ts';
 import { layoutRows } from './rows.ts';
 import { useDrawing } from './use-drawing.ts';
 import { type UsedIntents, useIntents } from './use-intents.ts';
@@ -126,9 +126,9 @@ export function useDiagram(props: TimelineProps) {
 
 /** A long run that comes all at once is read in several goes; until then its lanes have what is read of it. */
 function useSpans(trace: Trace, first: FirstRoles | undefined): LaneSpans {
-  const read = useGrown((before?: KnownSpans) => grownSpans(partForSpans(trace, first, before), first, before));
-  useDrawAgain(read.trace !== trace);
-  return read.spans;
+  const { spans } = useGrown((before?: KnownSpans) => grownSpans(trace, first, before));
+  useDrawAgain(spans.isPart === true);
+  return spans;
 }
 
 /** Where everything goes in `size`. */

@@ -1,12 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import {
-  epochOf,
-  grownSpans,
-  type KnownSpans,
-  laneSpansOf,
-  partForSpans,
-  spansIn,
-} from '../../../src/views/timeline/lane-spans.ts';
+import { advance, amend, begin } from '../../../src/sim/simulation.ts';
+import { epochOf, grownSpans, type KnownSpans, laneSpansOf, spansIn } from '../../../src/views/timeline/lane-spans.ts';
+import { scenarioOf } from '../../laws/run.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 
 describe('the span of a lane', () => {
@@ -69,13 +64,27 @@ describe('spans of a least length', () => {
   });
 });
 
-it('a long run is read in several goes, to the same spans', () => {
+it('a long run is read in several goes, and meanwhile no span goes beyond what is read', () => {
   const run = new HandTrace(['S1']);
   for (let term = 1; term <= 20_000; term += 1) run.step(term, 'S1', 'role', { role: 'candidate', term });
   const trace = run.done();
+  const first = grownSpans(trace, undefined, undefined);
+  expect([first.spans.isPart, first.spans.lanes[0]?.roles.at(-1)?.to]).toEqual([true, 8_001_000]);
+  expect(grownSpans(trace, undefined, grownSpans(trace, undefined, first)).spans).toEqual(laneSpansOf(trace));
+});
+
+it('an edited run is read on from what it shares with the one before', () => {
+  const text = 'raft duration=20s\n@2s..3s crash S1\n@6s..9s pause S2\n@12s..14s crash S3\n@15s..16s crash S4';
+  const { scenario, protocol } = scenarioOf(text);
+  let run = begin(scenario, protocol);
   let known: KnownSpans | undefined;
-  let goes = 0;
-  for (; known?.trace !== trace; goes += 1) known = grownSpans(partForSpans(trace, undefined, known), undefined, known);
-  expect(goes).toBe(3);
-  expect(known.spans).toEqual(laneSpansOf(trace));
+  for (let second = 1; second <= 20; second += 1) {
+    run = advance(run, second * 1_000_000);
+    known = grownSpans(run.trace, undefined, known);
+  }
+  const edited = scenarioOf(text.replace('@12s..14s crash S3', '@11s..17s crash S5')).scenario;
+  const { trace } = advance(amend(run, edited), edited.duration);
+  const { spans, stop } = grownSpans(trace, undefined, known);
+  expect(spans).toEqual(laneSpansOf(trace));
+  expect(stop.earlier?.end).toBeGreaterThan(trace.countAt(3_000_000));
 });

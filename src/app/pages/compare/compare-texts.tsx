@@ -1,6 +1,6 @@
 /** Where two runs part, and how their scenarios differ line by line; either text can be changed. */
 
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/compare.ts';
 import { diffLines, shortened } from '../../../base/line-diff.ts';
 import type { Problem } from '../../../base/result.ts';
@@ -116,10 +116,12 @@ interface TextEditorProps {
 function TextEditor({ store, side, text, onClose }: TextEditorProps) {
   const [draft, setDraft] = useState(text);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
+  const editor = useRef<HTMLDivElement>(null);
   const run = async () => {
     const missing = await loadFor(draft);
     if (missing.length > 0) return setProblems(missing);
     const parsed = await gently(readingScenario(draft, loaded));
+    if (editor.current === null) return; // closed meanwhile
     if (!parsed.ok) return setProblems(parsed.error);
     const protocol = protocolOf(parsed.value);
     if (protocol === undefined) return;
@@ -127,7 +129,7 @@ function TextEditor({ store, side, text, onClose }: TextEditorProps) {
     onClose();
   };
   return (
-    <div className={styles.editor}>
+    <div ref={editor} className={styles.editor}>
       <textarea
         className={controls.field}
         aria-label={strings.textOfTheRun(RUN_NAMES[side])}

@@ -18,7 +18,7 @@ import {
   type Subject,
 } from '../../../store/side-by-side.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
-import { gently, nextTask } from '../../shell/gently.ts';
+import { gently } from '../../shell/gently.ts';
 import { replaceAddress } from '../../shell/replace-address.ts';
 import { stillsOf, turns } from '../../shell/stills.ts';
 import { compareAddress } from './compare-address.ts';
@@ -45,9 +45,7 @@ export async function readCompared(hash: string): Promise<() => readonly Problem
   const missing = await loadFor(hash);
   if (missing.length > 0) return () => missing;
   const left = await gently(sideOf(first, strings.firstRun));
-  await nextTask();
   const right = await gently(sideOf(second, strings.secondRun));
-  await nextTask();
   return () => {
     if ('problems' in left) return left.problems;
     if ('problems' in right) return right.problems;
