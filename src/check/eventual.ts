@@ -7,9 +7,10 @@
  * effect, so that different last reads decide nothing.
  */
 import type { Operation } from '../sim/trace-event.ts';
-import { type CheckedOperation, isKnown, operationsToCheck, partition } from './history.ts';
+import { type CheckedOperation, isKnown } from './history.ts';
 import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { onlyObserves } from './register.ts';
+import { operationsToCheck, partition } from './to-check.ts';
 import type { Check, HistoryVerdict } from './verdict.ts';
 
 export class EventualCheck implements Check {

@@ -3,8 +3,9 @@
  * each other, as `ab` and `ba` where each was appended once.
  */
 import { clustersOf } from './clusters.ts';
-import { type CheckedOperation, isKnown, partition } from './history.ts';
+import { type CheckedOperation, isKnown } from './history.ts';
 import { onlyObserves } from './register.ts';
+import { partition } from './to-check.ts';
 
 export interface Exclusion {
   readonly read: CheckedOperation;

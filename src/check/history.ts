@@ -1,7 +1,7 @@
 /** A history as checkers read it: what certainly did not happen left out, keys apart, order made explicit. */
 
 import type { Json, ProcessId } from '../sim/scenario.ts';
-import type { Operation, OperationInput } from '../sim/trace-event.ts';
+import type { OperationInput } from '../sim/trace-event.ts';
 import { onlyObserves } from './register.ts';
 
 /** One operation that may have taken effect. */
@@ -17,39 +17,6 @@ export interface CheckedOperation extends OperationInput {
 
 export function isKnown(operation: CheckedOperation): boolean {
   return operation.return !== Number.POSITIVE_INFINITY;
-}
-
-/** In order of invocation. `fail` did not happen; a read without an answer tells nothing and changes nothing. */
-export function operationsToCheck(operations: readonly Operation[]): CheckedOperation[] {
-  const checked: CheckedOperation[] = [];
-  operations.forEach(({ client, op, key, value = '', expected = null, invoke, return: end, result, status }, index) => {
-    const known = status === 'ok' && end !== null;
-    // All of one shape: that makes every checker several times as fast.
-    if (status !== 'fail' && (known || op !== 'read'))
-      checked.push({
-        client,
-        op,
-        key,
-        value,
-        expected,
-        invoke,
-        index,
-        return: known ? end : Number.POSITIVE_INFINITY,
-        result: known ? result : null,
-      });
-  });
-  return checked.sort((a, b) => a.invoke - b.invoke);
-}
-
-/** By key, keys in order of their first invocation; each part keeps the order of `operations`. */
-export function partition(operations: readonly CheckedOperation[]): ReadonlyMap<string, readonly CheckedOperation[]> {
-  const parts = new Map<string, CheckedOperation[]>();
-  for (const operation of operations) {
-    const part = parts.get(operation.key);
-    if (part === undefined) parts.set(operation.key, [operation]);
-    else part.push(operation);
-  }
-  return parts;
 }
 
 /**

@@ -5,8 +5,9 @@
 import { present } from '../base/assert.ts';
 import type { Operation } from '../sim/trace-event.ts';
 import { conflictOf } from './conflict.ts';
-import { type CheckedOperation, operationsToCheck, partition, withoutUnobserved } from './history.ts';
+import { type CheckedOperation, withoutUnobserved } from './history.ts';
 import { KeyCheck } from './key-check.ts';
+import { operationsToCheck, partition } from './to-check.ts';
 import type { Check, HistoryVerdict, Point } from './verdict.ts';
 
 /** Steps of each key in the first round; each round has twice as many as the last. */

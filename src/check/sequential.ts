@@ -7,10 +7,11 @@ import { present } from '../base/assert.ts';
 import type { Operation } from '../sim/trace-event.ts';
 import { type Exclusion, exclusionOf } from './exclusion.ts';
 import { type Forced, forcedOrder } from './forced-order.ts';
-import { type CheckedOperation, isKnown, operationsToCheck } from './history.ts';
+import { type CheckedOperation, isKnown } from './history.ts';
 import { LinearizableCheck } from './linearizable.ts';
 import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { effectOn, explains, type State } from './register.ts';
+import { operationsToCheck } from './to-check.ts';
 import type { Check, HistoryVerdict, Point } from './verdict.ts';
 
 /** Steps for the shortcut: a search that needs more is not short. */

@@ -8,9 +8,10 @@
  * to a version that is certainly older.
  */
 import type { Operation } from '../sim/trace-event.ts';
-import { type CheckedOperation, isKnown, operationsToCheck, partition } from './history.ts';
+import { type CheckedOperation, isKnown } from './history.ts';
 import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { onlyObserves, type State } from './register.ts';
+import { operationsToCheck, partition } from './to-check.ts';
 
 const GUARANTEES = ['read your writes', 'monotonic reads', 'monotonic writes', 'writes follow reads'] as const;
 export type Guarantee = (typeof GUARANTEES)[number];

@@ -1,5 +1,5 @@
 /** Edits of a scenario: a scenario in, a scenario out. */
-import type { Fault, ProcessId, Scenario, SystemModel } from '../sim/scenario.ts';
+import type { Fault, Scenario, SystemModel } from '../sim/scenario.ts';
 
 export type Edit = (scenario: Scenario) => Scenario;
 
@@ -25,22 +25,4 @@ export function setTitle(title: string): Edit {
 
 export function setModel(change: Partial<SystemModel>): Edit {
   return (scenario) => ({ ...scenario, model: { ...scenario.model, ...change } });
-}
-
-/** The fault that holds a process or link in some state at `at`, if one does: what "resume" and "restart" end. */
-export function lastingFault(
-  { faults }: Scenario,
-  kind: Fault['kind'],
-  process: ProcessId,
-  at: number,
-): number | undefined {
-  const index = faults.findLastIndex(
-    (fault) =>
-      fault.kind === kind &&
-      'process' in fault &&
-      fault.process === process &&
-      fault.at <= at &&
-      (!('until' in fault) || fault.until === undefined || fault.until > at),
-  );
-  return index < 0 ? undefined : index;
 }

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { firstRefuted } from '../../src/check/first-refuted.ts';
-import { operationsToCheck } from '../../src/check/history.ts';
 import { effectOn, explains, type State } from '../../src/check/register.ts';
+import { operationsToCheck } from '../../src/check/to-check.ts';
 import { orderByZones } from '../../src/check/zones.ts';
 import type { Operation } from '../../src/sim/trace-event.ts';
 import { realTime, someOrderExplains } from '../support/brute-force.ts';

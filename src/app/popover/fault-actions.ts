@@ -1,10 +1,10 @@
 /** Acts on processes, links and messages at the playhead: each adds a fault, or ends the one that lasts. */
 import * as strings from '#strings/faults.ts';
 import { describeFault } from '../../scenario/describe.ts';
-import type { Fault, ProcessId, TrueTime } from '../../sim/scenario.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
 import { worldAt } from '../../sim/simulation.ts';
 import { editMoment } from '../../store/edit-moment.ts';
-import { addFault, changeFault, type Edit, lastingFault, removeFault } from '../../store/edits.ts';
+import { addFault, changeFault, type Edit, removeFault, setModel } from '../../store/edits.ts';
 import { session } from '../shell/session.ts';
 
 type ProcessAct = 'pause' | 'crash' | 'restart' | 'isolate';
@@ -63,6 +63,24 @@ function isPaused(process: ProcessId): boolean {
   return worldAt(simulation, cursor).processes.find(({ id }) => id === process)?.status === 'paused';
 }
 
+/** The fault that holds a process or link in some state at `at`, if one does: what "resume" and "restart" end. */
+export function lastingFault(
+  { faults }: Scenario,
+  kind: Fault['kind'],
+  process: ProcessId,
+  at: number,
+): number | undefined {
+  const index = faults.findLastIndex(
+    (fault) =>
+      fault.kind === kind &&
+      'process' in fault &&
+      fault.process === process &&
+      fault.at <= at &&
+      (!('until' in fault) || fault.until === undefined || fault.until > at),
+  );
+  return index < 0 ? undefined : index;
+}
+
 function lasting(kind: Fault['kind'], process: ProcessId): number | undefined {
   const { simulation, cursor } = session.getState();
   return lastingFault(simulation.scenario, kind, process, cursor);
@@ -99,4 +117,19 @@ function toggleCut(link: LinkTarget): void {
   const index = cutFault(link);
   if (index === undefined) add({ kind: 'cut', from: link.from, to: link.to, bothWays: true, at: now() });
   else endFaultNow(index);
+}
+
+export function moveFault(index: number, fault: Fault, settled: boolean): void {
+  session.edit(changeFault(index, fault), strings.move(describeFault(fault)), settled);
+}
+
+export function moveGst(at: number, settled: boolean): void {
+  session.edit(setModel({ gst: at }), strings.gstAt((at / 1_000_000).toFixed(3)), settled);
+}
+
+export function dropFault(index: number): void {
+  const fault = session.getState().simulation.scenario.faults[index];
+  if (fault === undefined) return;
+  session.select(undefined);
+  session.edit(removeFault(index), strings.remove(describeFault(fault)));
 }

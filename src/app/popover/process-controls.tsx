@@ -7,14 +7,14 @@ import { parseScenario } from '../../scenario/text-or-json.ts';
 import { promptsOf } from '../../sim/protocol.ts';
 import type { ProcessId, Request } from '../../sim/scenario.ts';
 import { worldAt } from '../../sim/simulation.ts';
-import { addFault, lastingFault } from '../../store/edits.ts';
+import { addFault } from '../../store/edits.ts';
 import { addRequest } from '../../store/setting-edits.ts';
 import styles from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { Slider } from '../controls/slider.tsx';
 import { session, useSimulation } from '../shell/session.ts';
 import { closePopover, useUi } from '../shell/ui.ts';
-import { actOn, add, editAt, now, prompt } from './fault-actions.ts';
+import { actOn, add, editAt, lastingFault, now, prompt } from './fault-actions.ts';
 
 const MAX_SKEW_MS = 500;
 const MAX_DRIFT_PPM = 500_000;

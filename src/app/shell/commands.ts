@@ -4,12 +4,12 @@ import { pageNotLoaded } from '#strings/shell.ts';
 import { own } from '../../base/own.ts';
 import { pan, fit as whole, zoom } from '../../model/time-span.ts';
 import { stepBy, stepCausal, stepEvent, stepMoment } from '../../store/stepping.ts';
-import { actOn, selectedProcess } from '../popover/fault-actions.ts';
 import { present } from '../presenter/presenting.ts';
 import { currentPage } from './page.ts';
 import { session } from './session.ts';
 import { applyTheme, nextTheme } from './theme.ts';
 import { openDialog, useUi } from './ui.ts';
+import { withFaults } from './with-faults.ts';
 
 export type Group = 'playback' | 'timeline' | 'faults' | 'edit' | 'tools' | 'view';
 
@@ -194,17 +194,21 @@ export function zoomBy(factor: number): void {
 }
 
 function onProcess(kind: 'pause' | 'crash' | 'restart'): void {
-  const process = selectedProcess();
-  if (process === undefined) session.tell(strings.selectAProcess);
-  else actOn(process, kind);
+  withFaults(({ actOn, selectedProcess }) => {
+    const process = selectedProcess();
+    if (process === undefined) session.tell(strings.selectAProcess);
+    else actOn(process, kind);
+  });
 }
 
 function cut(): void {
   const { selection } = session.getState();
-  const process = selectedProcess();
-  if (selection?.kind === 'link') actOn(selection, 'cut');
-  else if (process !== undefined) actOn(process, 'isolate');
-  else session.tell(strings.selectALink);
+  withFaults(({ actOn, selectedProcess }) => {
+    const process = selectedProcess();
+    if (selection?.kind === 'link') actOn(selection, 'cut');
+    else if (process !== undefined) actOn(process, 'isolate');
+    else session.tell(strings.selectALink);
+  });
 }
 
 export function switchTheme(): void {

@@ -1,18 +1,14 @@
 /** The timeline with the fault track, wired to the session. */
-import * as strings from '#strings/workbench.ts';
-import { describeFault } from '../../scenario/describe.ts';
 import type { ClockKind } from '../../sim/logical-clock.ts';
 import { type ProcessDescription, promptsOf } from '../../sim/protocol.ts';
-import type { Fault } from '../../sim/scenario.ts';
 import { type Simulation, worldAt } from '../../sim/simulation.ts';
-import { changeFault, removeFault, setModel } from '../../store/edits.ts';
 import { descriptionOf } from '../../views/stage/scene.ts';
 import type { Change } from '../../views/timeline/change.ts';
 import { Timeline } from '../../views/timeline/timeline.tsx';
-import { prompt } from '../popover/fault-actions.ts';
 import { playhead, session, useCursor, useSession, useSimulation } from '../shell/session.ts';
 import { openPopover, usePageTheme, useUi } from '../shell/ui.ts';
 import { useFindings } from '../shell/use-findings.ts';
+import { withFaults } from '../shell/with-faults.ts';
 import { firstRolesOf } from './first-roles.ts';
 
 interface RunTimelineProps {
@@ -61,11 +57,11 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
       onHover={session.hover}
       onSeek={session.seek}
       onWindow={session.setWindow}
-      onChangeFault={moveFault}
-      onRemoveFault={dropFault}
+      onChangeFault={(...move) => withFaults(({ moveFault }) => moveFault(...move))}
+      onRemoveFault={(index) => withFaults(({ dropFault }) => dropFault(index))}
       onAddFaultAt={addAt}
       onDrawMessage={drawMessage}
-      onMoveGst={moveGst}
+      onMoveGst={(...move) => withFaults(({ moveGst }) => moveGst(...move))}
     />
   );
 }
@@ -74,7 +70,7 @@ export function RunTimeline({ name, change }: RunTimelineProps) {
 function drawMessage(from: string, to: string, at: number): void {
   const { protocol, scenario } = session.getState().simulation;
   const found = promptsOf(protocol, from, scenario.processes).find((one) => one.to === to);
-  if (found !== undefined) prompt(from, found.name, at);
+  if (found !== undefined) withFaults(({ prompt }) => prompt(from, found.name, at));
 }
 
 function chooseClocks(clocks: ClockKind | 'none'): void {
@@ -91,21 +87,6 @@ function noteOf(description: ProcessDescription | undefined): string {
 function describe(simulation: Simulation, cursor: number, process: string): ProcessDescription | undefined {
   const state = worldAt(simulation, cursor).processes.find(({ id }) => id === process);
   return state === undefined || state.client ? undefined : descriptionOf(simulation.protocol, state.snapshot);
-}
-
-function moveFault(index: number, fault: Fault, settled: boolean): void {
-  session.edit(changeFault(index, fault), strings.move(describeFault(fault)), settled);
-}
-
-function moveGst(at: number, settled: boolean): void {
-  session.edit(setModel({ gst: at }), strings.gstAt((at / 1_000_000).toFixed(3)), settled);
-}
-
-function dropFault(index: number): void {
-  const fault = session.getState().simulation.scenario.faults[index];
-  if (fault === undefined) return;
-  session.select(undefined);
-  session.edit(removeFault(index), strings.remove(describeFault(fault)));
 }
 
 function addAt(at: number, anchor: Parameters<typeof openPopover>[1]): void {

@@ -13,5 +13,7 @@ export const loss = (loss: string) => `loss ${loss}`;
 export const duplicates = (duplicate: string) => `duplicates ${duplicate}`;
 export const delayBetween = (value: string, value2: string) => `delay ${value} to ${value2}`;
 export const faultTrack = 'Fault track';
+export const move = (fault: string) => `move ${fault}`;
+export const gstAt = (value: string) => `GST at ${value} s`;
 export const remove = (fault: string) => `remove ${fault}`;
 export const end = (fault: string) => `end ${fault}`;

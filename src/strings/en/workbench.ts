@@ -25,9 +25,6 @@ export const inspector = 'Inspector';
 export const stagePart = 'stage';
 export const timelinePart = 'timeline';
 export const systemModel = (value: string) => `System model: ${value}`;
-export const move = (fault: string) => `move ${fault}`;
-export const gstAt = (value: string) => `GST at ${value} s`;
-export const remove = (fault: string) => `remove ${fault}`;
 export const computingOfS = (computed: number, cursor: number) => `computing: ${computed} of ${cursor} s`;
 export const seedNamed = (number: number) => `seed ${number}`;
 export const eventOf = (event: number, all: number, status: string) =>
