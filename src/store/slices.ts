@@ -4,8 +4,8 @@ import { advance, noteTime, type Simulation } from '../sim/simulation.ts';
 
 /** Work of the first slice: little enough for the costliest steps. */
 const FIRST_SLICE = 32;
-/** A slice may take up this share of the time that is left. */
-const SHARE = 0.5;
+/** Real ms of a slice: while garbage is collected the same work may take ten times as long. */
+const SLICE_MS = 1;
 /** A slice does at most so many times the work of the one before. */
 const GROWTH = 4;
 
@@ -28,15 +28,8 @@ export function advanceFor(
     const after = now();
     noteTime(known, further, after - before);
     known = further;
-    const left = ms - (after - start);
-    if (left <= 0) return known;
-    work = nextSlice(work, after - before, left * SHARE);
+    if (after - start >= ms) return known;
+    work = Math.ceil(work * Math.min(SLICE_MS / (after - before), GROWTH));
     before = after;
   }
-}
-
-/** As much work as takes `wantedMs`, going by the `work` that took `tookMs`. */
-function nextSlice(work: number, tookMs: number, wantedMs: number): number {
-  const fitting = tookMs <= 0 ? Number.POSITIVE_INFINITY : (work * wantedMs) / tookMs;
-  return Math.max(1, Math.floor(Math.min(fitting, work * GROWTH)));
 }
