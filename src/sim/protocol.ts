@@ -353,9 +353,9 @@ export interface ProtocolDefinition {
   sentence(event: TraceEvent): string | undefined;
   /**
    * The event as the sentence that stands over the figures until the next one: who does what now, why, with its numbers.
-   * undefined: routine. `world` is the world right after the event. Left out: made of the protocol's steps.
+   * undefined: routine. `world` replays the run to right after the event. Left out: made of the protocol's steps.
    */
-  tell?(event: TraceEvent, world: () => World): string | undefined;
+  tell?(event: TraceEvent, world: () => World, scenario: Scenario): string | undefined;
   describe(snapshot: Snapshot): ProcessDescription;
   /** What an operation brought about, where that it was answered says too little: `red won`. */
   outcomeOf?(operation: Operation): string | undefined;

@@ -42,6 +42,9 @@ const MOST_KEYFRAME_MS = 12;
 /** A keyframe copies the messages in flight: where these are many, one for each so many of them. */
 const FLIGHTS_A_WORK = 8;
 
+/** Steps that are done again as quickly as a keyframe is taken. */
+const FEW_STEPS = 8;
+
 export interface Simulation {
   readonly scenario: Scenario;
   readonly protocol: ProtocolDefinition;
@@ -72,8 +75,8 @@ interface Engine {
   readonly findings: Findings;
   /** The state as it stands at the end of this trace, until a later handle has moved it on. */
   readonly live: { readonly state: SimulationState; readonly steps: number };
-  /** Where the last `worldAt` left its replay, to go on from, and what it showed: one world for all handles of a run. */
-  readonly replay: { state: SimulationState | undefined; shown?: readonly [Simulation, World] };
+  /** Where the last `worldAt` left its replay, the keyframes `near` before that, and what it showed: for all handles of a run. */
+  readonly replay: { state?: SimulationState; near?: readonly Keyframe[]; shown?: readonly [Simulation, World] };
 }
 
 /**
@@ -111,7 +114,7 @@ export function* beginning(
     markCount: 1,
     findings,
     live: { state, steps: state.steps },
-    replay: { state: undefined },
+    replay: {},
   });
 }
 
@@ -180,7 +183,7 @@ export function amend(simulation: Simulation, scenario: Scenario): Simulation {
   const difference = firstDifference(simulation, scenario);
   if (difference === Number.POSITIVE_INFINITY) {
     const live = { state: engine.live.state, steps: -1 };
-    return withEngine({ ...simulation, scenario }, { ...engine, live, replay: { state: undefined } });
+    return withEngine({ ...simulation, scenario }, { ...engine, live, replay: {} });
   }
   const kept = lastMark(engine, ({ now }) => now < difference);
   if (kept < 0) return begin(scenario, simulation.protocol, engine.spacing);
@@ -195,7 +198,7 @@ export function amend(simulation: Simulation, scenario: Scenario): Simulation {
     markCount: kept + 1,
     findings,
     live: { state, steps: state.steps },
-    replay: { state: undefined },
+    replay: {},
   });
   // Nothing differs before the difference, so that much is known again at once.
   return advance(amended, Math.min(difference - 1, simulation.reached));
@@ -207,11 +210,12 @@ export function worldAt(simulation: Simulation, at: TrueTime): World {
   // Many views ask for the moment that is shown.
   const { replay } = engineOf(simulation);
   if (replay.shown?.[0] !== simulation || replay.shown[1].at !== moment)
-    replay.shown = [simulation, worldNow(simulation, moment)];
+    replay.shown = [simulation, passingWorld(simulation, moment)];
   return replay.shown[1];
 }
 
-function worldNow(simulation: Simulation, moment: TrueTime): World {
+/** The same for one look at a moment that is known: the world that is shown stays at hand. */
+export function passingWorld(simulation: Simulation, moment: TrueTime): World {
   // −1 where nothing is known yet: then what happens at 0 is not known either.
   const state = stateAt(simulation, Math.min(moment, simulation.reached));
   // What the end of a run found out is no step of it, and so not replayed.
@@ -229,14 +233,28 @@ function stateAt(simulation: Simulation, known: TrueTime): SimulationState {
     0,
     lastMark(engine, ({ now }) => now <= known),
   );
-  const { keyframe } = engine.marks[mark] as Mark;
-  const last = engine.replay.state;
+  const { keyframe: marked } = engine.marks[mark] as Mark;
+  const { state: last, near = [] } = engine.replay;
+  const left = near.filter(({ progress }) => progress.steps > marked.progress.steps && progress.now <= known);
+  const keyframe = left.at(-1) ?? marked;
   const goesOn = last !== undefined && last.now <= known && last.steps >= keyframe.progress.steps;
   const state = goesOn ? last : thaw(keyframe, { ...engine.live.state, scenario: simulation.scenario }, undefined);
-  while (nextAt(state) <= known) step(state);
+  replayTo(state, known, left);
   // A look at the beginning does not throw away a replay that has come far.
-  if (known > 0 || last === undefined) engine.replay.state = state;
+  if (known > 0 || last === undefined) Object.assign(engine.replay, { state, near: left });
   return state;
+}
+
+/** Leaves a keyframe each time half of the way is done: who goes backwards from `until` replays little at each step. */
+function replayTo(state: SimulationState, until: TrueTime, left: Keyframe[]): void {
+  let { now, steps } = state;
+  while (nextAt(state) <= until) {
+    step(state);
+    const isHalfway = state.now < until && state.now - now >= until - state.now;
+    if (!isHalfway || state.steps - steps < FEW_STEPS + state.inFlight.length / FLIGHTS_A_WORK) continue;
+    left.push(freeze(state));
+    ({ now, steps } = state);
+  }
 }
 
 function workOf({ events, steps, effort }: Readonly<Progress>): number {

@@ -1,4 +1,5 @@
 /** Steps of the playhead and the selection from event to event. */
+import type { Pieces } from '../base/pieces.ts';
 import { momentFrom } from '../model/moment.ts';
 import type { TrueTime } from '../sim/scenario.ts';
 import type { Trace } from '../sim/trace.ts';
@@ -13,10 +14,12 @@ export function stepEvent(session: SessionStore, direction: 1 | -1): void {
 }
 
 /** To the next moment (`1`) or the last one (`-1`) that is worth a sentence. */
-export function stepMoment(session: SessionStore, direction: 1 | -1): void {
+export function* stepMoment(session: SessionStore, direction: 1 | -1): Pieces {
   const { simulation, cursor } = session.getState();
   session.play(false);
-  const moment = momentFrom(simulation, cursor, direction);
+  const moment = yield* momentFrom(simulation, cursor + Math.min(direction, 0), direction);
+  // An earlier press has been answered meanwhile: this one goes on from there.
+  if (session.getState().cursor !== cursor) return yield* stepMoment(session, direction);
   session.seek(moment?.at ?? (direction > 0 ? simulation.scenario.duration : 0));
 }
 

@@ -9,7 +9,7 @@ function told(protocolId: string, path: string): readonly string[] {
   const { scenario, protocol } = scenarioOf(run?.text ?? '');
   const simulation = whole(scenario, protocol);
   return Array.from({ length: simulation.trace.length }, (_, id) => simulation.trace.event(id)).flatMap(
-    (event) => protocol.tell?.(event, () => worldAt(simulation, event.at)) ?? [],
+    (event) => protocol.tell?.(event, () => worldAt(simulation, event.at), simulation.scenario) ?? [],
   );
 }
 

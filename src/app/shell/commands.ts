@@ -5,6 +5,7 @@ import { own } from '../../base/own.ts';
 import { pan, fit as whole, zoom } from '../../model/time-span.ts';
 import { stepBy, stepCausal, stepEvent, stepMoment } from '../../store/stepping.ts';
 import { present } from '../presenter/presenting.ts';
+import { gently } from './gently.ts';
 import { currentPage } from './page.ts';
 import { session } from './session.ts';
 import { applyTheme, nextTheme } from './theme.ts';
@@ -47,13 +48,13 @@ export const commands: readonly Command[] = [
     id: 'next-moment',
     group: 'playback',
     keys: ['PageDown'],
-    run: () => stepMoment(session, 1),
+    run: () => gently(stepMoment(session, 1)),
   },
   {
     id: 'previous-moment',
     group: 'playback',
     keys: ['PageUp'],
-    run: () => stepMoment(session, -1),
+    run: () => gently(stepMoment(session, -1)),
   },
   {
     id: 'later',

@@ -1,15 +1,17 @@
 /** The big place: the drawing that explains the protocol, chosen by tabs, under the sentence of the moment. */
-import type { ComponentType } from 'react';
+import { type ComponentType, useMemo } from 'react';
 import * as strings from '#strings/workbench.ts';
-import { momentAt } from '../../model/moment.ts';
+import { momentFrom } from '../../model/moment.ts';
 import { type FigureTitle, figureTitles } from '../../protocols/figure-titles.ts';
 import { taskOf } from '../../protocols/loading.ts';
 import { worldAt } from '../../sim/simulation.ts';
 import { isHeading } from '../../store/session.ts';
+import type { Still } from '../../store/throttle.ts';
 import type { FigureProps } from '../../views/figure.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { Tabs, tabOf } from '../../views/ui/tabs.tsx';
+import { usePieces } from '../../views/ui/use-pieces.ts';
 import { answersExercise } from '../code/answering.ts';
 import { workOf } from '../shell/edited.ts';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
@@ -104,6 +106,10 @@ function Waiting() {
   return <p className={controls.nothing}>{strings.loading}</p>;
 }
 
+function momentOf({ simulation, cursor }: Still) {
+  return momentFrom(simulation, cursor, -1);
+}
+
 /** Who does what now, and why: pressed, it shows the event that it tells of. Screen readers hear it where the run stands still. */
 function MomentLine() {
   const simulation = useSimulation();
@@ -111,7 +117,9 @@ function MomentLine() {
   const cursor = useCursor();
   const dragged = useSession((state) => state.held !== undefined);
   // On the way to the playhead each sentence would be of another moment, and gone before it is read.
-  const moment = isHeading({ simulation, cursor }) && !dragged ? undefined : momentAt(simulation, cursor);
+  const isOnItsWay = isHeading({ simulation, cursor }) && !dragged;
+  const still = useMemo(() => ({ simulation, cursor: isOnItsWay ? -1 : cursor }), [simulation, cursor, isOnItsWay]);
+  const moment = usePieces(still, momentOf)?.value;
   const text = moment?.text ?? simulation.protocol.summary;
   return (
     <p

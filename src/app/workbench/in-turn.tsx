@@ -5,6 +5,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { createStore } from 'zustand';
+import { worldAt } from '../../sim/simulation.ts';
 import { THROTTLE_MS } from '../../store/throttle.ts';
 import { SeenSession, seenNow, session } from '../shell/session.ts';
 import { turns } from '../shell/stills.ts';
@@ -13,6 +14,12 @@ import { turns } from '../shell/stills.ts';
 let touched: unknown;
 // Heard before any card hears it: a hand that goes to the header or the transport has left them all.
 for (const type of ['pointerdown', 'focusin']) globalThis.addEventListener?.(type, () => (touched = undefined), true);
+
+/** After a leap the run is replayed from a keyframe. Whoever asks first waits for that, so it has the turn before the cards. */
+function replay(): void {
+  const { simulation, cursor } = seenNow().still;
+  worldAt(simulation, cursor);
+}
 
 export function InTurn({ children }: { readonly children: ReactNode }) {
   const [seen] = useState(() => createStore(seenNow));
@@ -29,9 +36,10 @@ export function InTurn({ children }: { readonly children: ReactNode }) {
       const isPrompt = touched === seen || (seenNow().still === before.still && !turns.has(show));
       const isSameRun =
         opening === before.state.opening && simulation.protocol.id === before.state.simulation.protocol.id;
-      if (isPrompt && isSameRun) show();
+      if (isPrompt && isSameRun) return show();
       // A hand that drags is followed in the steps of a run that plays.
-      else turns.ask(show, held && THROTTLE_MS);
+      if (!turns.has(show)) turns.ask(replay, held && THROTTLE_MS);
+      turns.ask(show);
     });
     return () => {
       stop();
