@@ -5,6 +5,7 @@ import { Compartment, Transaction } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { usePainted } from '../../views/ui/use-painted.ts';
 import { theme } from '../code/editor-theme.ts';
 import { linesAtOnce, setCode, showProblems } from '../code/text-editor.ts';
 import styles from './scenario-panel.module.css';
@@ -16,23 +17,28 @@ const attributes = new Compartment();
 export function LongTextField({ text, problems, focused, ...props }: TextFieldProps & { readonly focused: boolean }) {
   const parent = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<EditorView>();
+  const hadProblems = useRef(false);
   const onChange = useEffectEvent(props.onChange);
   const onApply = useEffectEvent(props.onApply);
+  // Not in the task that draws the panel around it.
+  const isDue = usePainted(0);
   // biome-ignore lint/correctness/useExhaustiveDependencies: text and focus are those that it begins with
   useEffect(() => {
+    if (!isDue) return;
     const made = new EditorView({ doc: text, extensions: extensionsOf({ onChange, onApply }) });
     parent.current?.append(made.dom);
     if (focused) made.focus();
     setView(made);
     return () => made.destroy();
-  }, []);
+  }, [isDue]);
   useLayoutEffect(() => {
     if (view !== undefined && view.state.doc.toString() !== text) setCode(view, text);
   }, [view, text]);
   useEffect(() => {
-    if (view === undefined) return;
-    const said = EditorView.contentAttributes.of({ ...attributesOf(problems), tabindex: '0' });
-    view.dispatch({ effects: attributes.reconfigure(said) });
+    // To configure an editor anew takes half as long as to make it.
+    if (view === undefined || (problems.length === 0 && !hadProblems.current)) return;
+    hadProblems.current = problems.length > 0;
+    view.dispatch({ effects: attributes.reconfigure(saying(problems)) });
     showProblems(view, problems, 1);
   }, [view, problems]);
   return <div ref={parent} className={`${styles.editor} ${styles.long}`} />;
@@ -41,6 +47,10 @@ export function LongTextField({ text, problems, focused, ...props }: TextFieldPr
 /** An editor that nobody sees: the first one takes twice as long to make as any other. */
 export function rehearse(): void {
   new EditorView({ doc: 'raft\n', extensions: extensionsOf({ onChange() {}, onApply() {} }) }).destroy();
+}
+
+function saying(problems: TextFieldProps['problems']) {
+  return EditorView.contentAttributes.of({ ...attributesOf(problems), tabindex: '0' });
 }
 
 function extensionsOf({ onChange, onApply }: Pick<TextFieldProps, 'onChange' | 'onApply'>) {
@@ -53,7 +63,7 @@ function extensionsOf({ onChange, onApply }: Pick<TextFieldProps, 'onChange' | '
     history(),
     linesAtOnce,
     theme,
-    attributes.of([]),
+    attributes.of(saying([])),
     keymap.of([{ key: 'Mod-Enter', run: apply }, ...searchKeymap, ...historyKeymap, ...standardKeymap]),
     EditorView.updateListener.of(({ docChanged, transactions, state }) => {
       // At once: a text that came back later would write over the next key.

@@ -6,8 +6,8 @@ import * as strings from '#strings/history.ts';
 import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { Operation } from '../../sim/trace-event.ts';
 import controls from '../ui/controls.module.css';
-import { whenLaidOut } from '../ui/laid-out.ts';
 import { useBatches } from '../ui/use-batches.ts';
+import { useSize } from '../ui/use-size.ts';
 import styles from './history-lanes.module.css';
 import { orderOf, type PartVerdict } from './history-part.ts';
 import { type Box, boxesIn, type HistoryLayout, layoutOf, nearView, type Tick, ticksOf } from './layout.ts';
@@ -48,7 +48,7 @@ export function HistoryLanes(props: HistoryLanesProps) {
   const conflictAt = operations[conflict.at(extent === 'excerpt' ? -1 : 0) ?? -1]?.invoke;
   // Pages follow the playhead.
   const focus = extent === 'page' ? undefined : conflictAt;
-  const { scroller, view, width, x, zoom, setZoom, setView, show } = useView(props, layout, focus);
+  const { scroller, view, isLaidOut, width, x, zoom, setZoom, setLeft, show } = useView(props, layout, focus);
   const showConflict = conflictAt === undefined ? undefined : () => show(conflictAt);
   const from = x.invert(view.left - 40);
   const to = x.invert(view.left + view.width + 40);
@@ -56,7 +56,7 @@ export function HistoryLanes(props: HistoryLanesProps) {
   const height = (tops.at(-1) ?? TOP) + 8;
   const words = useMemo(() => wordsFor(operations), [operations]);
   const draw = { layout, ticks, conflict: new Set(conflict), x, tops, words, view };
-  const shown = useBatches(boxesIn(layout, from, to, MOST_BOXES, draw.conflict), ({ index }) => index);
+  const shown = useBatches(isLaidOut ? boxesIn(layout, from, to, MOST_BOXES, draw.conflict) : [], ({ index }) => index);
   return (
     <div className={styles.place}>
       <Tools zoom={zoom} onZoom={setZoom} extent={extent} onConflict={onSwitch ?? showConflict} />
@@ -68,7 +68,7 @@ export function HistoryLanes(props: HistoryLanesProps) {
           aria-label={strings.historyScrolls}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keys
           tabIndex={0}
-          onScroll={({ currentTarget }) => setView({ ...view, left: currentTarget.scrollLeft })}
+          onScroll={({ currentTarget }) => setLeft(currentTarget.scrollLeft)}
         >
           <svg width={width} height={height} role="img" aria-label={labelOf(operations, verdict)}>
             <Axis
@@ -167,7 +167,9 @@ function useView(
   conflictAt: number | undefined,
 ) {
   const scroller = useRef<HTMLElement>(null);
-  const [view, setView] = useState({ left: 0, width: 800 });
+  const size = useSize(scroller);
+  const [left, setLeft] = useState(0);
+  const view = { left, width: size?.width ?? 800 };
   const fitted = Math.max(view.width, 100);
   const atFirst = Math.max(1, (operations.length * ROOM) / fitted);
   const [zoom, setZoom] = useState(atFirst);
@@ -176,20 +178,14 @@ function useView(
     moments,
     moments.map((_, place) => 8 + ((width - 16) * place) / (moments.length - 1)),
   );
-  useLayoutEffect(() => {
-    const element = scroller.current;
-    if (element === null) return;
-    const look = () => setView({ left: element.scrollLeft, width: element.clientWidth });
-    look();
-    return whenLaidOut(element, look);
-  }, []);
+  const isLaidOut = size !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another history is shown anew
   useLayoutEffect(() => setZoom(atFirst), [operations]);
   const show = (at: number | undefined) => {
-    if (at !== undefined) scroller.current?.scrollTo({ left: x(at) - view.width / 3 });
+    if (at !== undefined && isLaidOut) scroller.current?.scrollTo({ left: x(at) - view.width / 3 });
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for a verdict, and again where the scale changes
-  useLayoutEffect(() => show(conflictAt ?? cursor), [verdict, width]);
+  useLayoutEffect(() => show(conflictAt ?? cursor), [verdict, width, isLaidOut]);
   const followed = useRef(cursor);
   // The playhead that runs out of the view takes the view along; one that was out of it does not.
   // biome-ignore lint/correctness/useExhaustiveDependencies: only where the playhead moves
@@ -199,7 +195,7 @@ function useView(
     followed.current = cursor;
     if (before !== undefined && cursor !== undefined && isInView(before) && !isInView(cursor)) show(cursor);
   }, [cursor]);
-  return { scroller, view, setView, zoom, setZoom, width, x, show };
+  return { scroller, view, isLaidOut, setLeft, zoom, setZoom, width, x, show };
 }
 
 interface Drawing {

@@ -1,15 +1,19 @@
 /** The part of a run's history that is drawn, with its verdict: a short one is checked at once, a long one in a worker. */
 
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import * as strings from '#strings/history.ts';
-import { checkHistory } from '../../check/check-history.ts';
+import type { Pieces } from '../../base/pieces.ts';
+import { beginCheck, outOfBudget } from '../../check/check-history.ts';
+import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Operation } from '../../sim/trace-event.ts';
 import { tellMissing } from '../ui/missing.ts';
+import { usePieces } from '../ui/use-pieces.ts';
 import { type CheckedPage, LONG, PAGE, pageAround } from './checked-page.ts';
 
 /** Steps of the search in the page: it is done again with every change of the run. */
 const STEPS = 60_000;
+const STEPS_A_PIECE = 500;
 /** A history that changes within this time is still growing, or under a hand, real ms. */
 const SETTLED_MS = 300;
 
@@ -19,10 +23,8 @@ export function useCheckedPage(operations: readonly Operation[], at: TrueTime): 
     operations.findLastIndex(({ invoke }) => invoke <= at),
     operations.length,
   );
-  const verdict = useMemo(
-    () => (isLong ? undefined : checkHistory(operations, { model: 'linearizable', budget: STEPS })),
-    [operations, isLong],
-  );
+  const checked = usePieces(operations, checking);
+  const verdict = checked?.input === operations ? checked.value : undefined;
   const [checker, setChecker] = useState<Worker>();
   const [answer, setAnswer] = useState<{ readonly of: typeof operations; readonly page: Partial<CheckedPage> }>();
   useEffect(() => {
@@ -48,6 +50,17 @@ export function useCheckedPage(operations: readonly Operation[], at: TrueTime): 
   }, [operations, isLong]);
   useEffect(() => checker?.postMessage(first), [checker, first]);
   return { first, verdict, ...(answer?.of === operations && answer.page) };
+}
+
+function* checking(operations: readonly Operation[]): Pieces<HistoryVerdict | undefined> {
+  if (operations.length > LONG) return undefined;
+  const check = beginCheck(operations, 'linearizable');
+  while (check.steps < STEPS) {
+    yield;
+    const verdict = check.advance(STEPS_A_PIECE);
+    if (verdict !== undefined) return verdict;
+  }
+  return outOfBudget(check);
 }
 
 function startChecker(hear: (page: Partial<CheckedPage>) => void): Worker {
