@@ -73,9 +73,9 @@ export default defineConfig({
     },
     modulePreload: {
       polyfill: false,
-      // What comes later hangs on little but that one file: only its styles are asked for ahead.
-      resolveDependencies: (_, files, { hostType }) =>
-        hostType === 'html' ? files : files.filter((file) => file.endsWith('.css')),
+      // Files that are found one after the other each wait for a frame. The first load has room for the names of styles only.
+      resolveDependencies: (_, files, { hostId }) =>
+        /\blab-/.test(hostId) ? files.filter((file) => file.endsWith('.css')) : files,
     },
   },
   test: {

@@ -54,13 +54,17 @@ function whenIdle(act: () => void): void {
   else setTimeout(act, LONGEST_WAIT_MS);
 }
 
+let pressedAt = -Infinity;
+for (const type of ['click', 'keydown'])
+  globalThis.addEventListener?.(type, ({ timeStamp }) => (pressedAt = timeStamp), true);
+
 export function App() {
   const page = usePage();
   const notKept = useUi((state) => state.notKept);
   const presenting = usePresenting((state) => state.on) && page.kind === 'workbench';
   // Two runs are enough to compute: behind them the one on the desk waits.
   const isComparing = page.kind === 'compare';
-  useEffect(() => (isComparing ? undefined : runPlayback(session)), [isComparing]);
+  useEffect(() => (isComparing ? undefined : runPlayback(session, () => pressedAt)), [isComparing]);
   useEffect(() => {
     if (!EMBEDDED)
       whenIdle(() => import('./shell/fetch-ahead.ts').then(({ fetchAhead }) => fetchAhead()).catch(() => {}));

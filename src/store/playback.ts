@@ -15,9 +15,11 @@ const SHARE = 1 / 4;
 const LONGEST_FRAME_MS = 100;
 /** A view that is crossed in fewer follows within the frame: else the playhead would hardly be seen. */
 const FEW_FRAMES = 4;
+/** Where frames are rare, what a press has asked for comes before the run beyond the view for so long, real ms. */
+const PRESS_MS = 1000;
 
-/** Starts the loop; the returned function stops it. */
-export function runPlayback(session: SessionStore): () => void {
+/** Starts the loop; the returned function stops it. `pressedAt`: the last press of a button or a key, on the clock of frames. */
+export function runPlayback(session: SessionStore, pressedAt: () => number): () => void {
   let frame = 0;
   let slice: ReturnType<typeof setTimeout> | undefined;
   let last: number | undefined;
@@ -35,7 +37,7 @@ export function runPlayback(session: SessionStore): () => void {
     // In a task of its own: in this one the frame is still to be laid out and painted.
     slice ??= setTimeout(() => {
       slice = undefined;
-      if (!(playing && turnPage(session))) computeAhead(session, elapsed * SHARE);
+      if (!(playing && turnPage(session))) computeAhead(session, elapsed * SHARE, now - pressedAt() < PRESS_MS);
     });
     if (playing) moveOn(session, elapsed);
     // Only here, at the end: what this frame changes must not ask for a second one.
@@ -58,11 +60,12 @@ export function runPlayback(session: SessionStore): () => void {
 }
 
 /** What is in view comes first, then the rest of the run; not while a hand is dragging. */
-function computeAhead(session: SessionStore, share: number): void {
+function computeAhead(session: SessionStore, share: number, wasPressed: boolean): void {
   const state = session.getState();
   const { simulation, window, held, cursor } = state;
   if (simulation.status !== 'running') return session.computeReference(Math.max(FRAME_BUDGET_MS, share));
-  const end = held === undefined ? simulation.scenario.duration : Math.max(window.to, cursor);
+  const givesWay = held !== undefined || (wasPressed && share > FRAME_BUDGET_MS);
+  const end = givesWay ? Math.max(window.to, cursor) : simulation.scenario.duration;
   session.compute(end, Math.max(isHeading(state) ? HEADING_BUDGET_MS : FRAME_BUDGET_MS, share));
 }
 

@@ -21,7 +21,7 @@ function onScreen() {
 it('computes between frames, more where frames are rare, and never so much that the page stands still', () => {
   const { session, frames } = onScreen();
   const compute = vi.spyOn(session, 'compute').mockReturnValue();
-  const stop = runPlayback(session);
+  const stop = runPlayback(session, () => -Infinity);
   for (const [before, now] of [0, 16, 76, 2000].entries()) {
     frames.shift()?.(now);
     expect(compute).toHaveBeenCalledTimes(before);
@@ -35,7 +35,7 @@ it('lets the view follow the playhead after the frame, also after the last one',
   const { session, frames } = onScreen();
   session.compute(60_000_000, Infinity);
   session.setState({ cursor: 59_999_999, window: { from: 59_000_000, to: 59_999_999 }, playing: true });
-  const stop = runPlayback(session);
+  const stop = runPlayback(session, () => -Infinity);
   frames.shift()?.(0);
   vi.runAllTimers();
   frames.shift()?.(16);
@@ -50,7 +50,7 @@ it('keeps the playhead in a view that it crosses with each frame, and goes on co
   session.compute(1_000_000, Infinity);
   session.setState({ window: { from: 0, to: 1000 }, fitting: false, follows: false, playing: true });
   const compute = vi.spyOn(session, 'compute').mockReturnValue();
-  const stop = runPlayback(session);
+  const stop = runPlayback(session, () => -Infinity);
   for (const now of [0, 16, 32]) {
     frames.shift()?.(now);
     expect(session.getState().cursor).toBeLessThanOrEqual(session.getState().window.to);
@@ -58,4 +58,18 @@ it('keeps the playhead in a view that it crosses with each frame, and goes on co
   }
   stop();
   expect(compute).toHaveBeenCalledTimes(3);
+});
+
+it('computes only what is in view for a second after a press, and only where frames are rare', () => {
+  const { session, frames } = onScreen();
+  const compute = vi.spyOn(session, 'compute').mockReturnValue();
+  const stop = runPlayback(session, () => 0);
+  for (const now of [0, 16, 76, 1100]) {
+    frames.shift()?.(now);
+    vi.runAllTimers();
+  }
+  stop();
+  const { window } = session.getState();
+  expect(compute.mock.calls.map(([until]) => until)).toEqual([60e6, 60e6, window.to, 60e6]);
+  expect(window.to).toBeLessThan(60e6);
 });

@@ -7,6 +7,7 @@ import { session } from './session.ts';
 
 /** The run on the desk beside what it was before it was changed, the counterpart that the gallery knows, or itself, to be exchanged. */
 export function compareInHand(): void {
+  session.play(false);
   const { reference, past, cursor } = session.getState();
   const here = currentLink().slice(1);
   const before = reference?.simulation ?? past[0];

@@ -1,6 +1,7 @@
 /** Fetches what is opened most while the page has nothing better to do, so that it opens at once. */
 
 import { loadTables } from '../../sim/actor.ts';
+import { LATER_PARTS } from './fetch-later.ts';
 
 /** In the order in which newcomers open them. */
 const PARTS: readonly (() => Promise<unknown>)[] = [
@@ -42,7 +43,7 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
 const LONGEST_WAIT_MS = 200;
 
 export async function fetchAhead(): Promise<void> {
-  for (const fetchPart of PARTS) {
+  for (const fetchPart of [...PARTS, ...LATER_PARTS]) {
     await idle();
     // Without a network it is told of when it is asked for.
     await fetchPart().catch(() => {});

@@ -1,0 +1,18 @@
+/** What is fetched ahead last. It stands apart from `fetch-ahead.ts`, all of whose parts are built into one file. */
+import { figureTitles } from '../../protocols/figure-titles.ts';
+import { loadFigure } from '../../protocols/figures.ts';
+import { session } from './session.ts';
+
+export const LATER_PARTS: readonly (() => Promise<unknown>)[] = [
+  figuresInHand,
+  () => import('../pages/compare/compare.ts'),
+  () => import('../pages/compare/compare-page.tsx'),
+  () => import('../presenter/presenter.tsx'),
+];
+
+/** Those of the run in hand that have files of their own. */
+async function figuresInHand(): Promise<void> {
+  const { protocol } = session.getState().simulation;
+  for (const { id } of figureTitles(protocol))
+    if (id !== 'cluster' && id !== 'statechart') await loadFigure(protocol.id, id);
+}
