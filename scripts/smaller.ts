@@ -5,6 +5,9 @@ import type { Plugin } from 'vite';
 /** Most of its functions run at once: Chromium compiles them all beside the page, not one by one when they are called. */
 const COMPILED_AHEAD = '//# allFunctionsCalledOnLoad\n';
 
+/** What Vite makes of `(await import(…)).Name` to learn that the other exports are unused. Here it has done its work. */
+const PICKED_IMPORT = /async\(\)=>\{let(\{[\w$]+:[\w$]+\})=await (import\([^;]+?\));return\1\}/g;
+
 export function smaller(chunk: string): Plugin {
   return {
     name: 'lightcone-smaller',
@@ -26,7 +29,8 @@ export function smaller(chunk: string): Plugin {
       order: 'post',
       handler(_, bundle) {
         for (const file of Object.values(bundle))
-          if (file.type === 'chunk' && file.name === chunk) file.code = COMPILED_AHEAD + file.code;
+          if (file.type === 'chunk' && file.name === chunk)
+            file.code = COMPILED_AHEAD + file.code.replace(PICKED_IMPORT, '()=>$2');
       },
     },
   };
