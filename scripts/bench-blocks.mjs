@@ -50,7 +50,7 @@ function printedBy(entry) {
   return JSON.parse(execFileSync('node', ['scripts/run.mjs', entry], { encoding: 'utf8' }));
 }
 
-/** Each is applied as text while the first run plays, sent to its end, seen whole, edited, brought back, seen in every tab, shared and compared. */
+/** Each is applied as text while the first run plays, sent to its end, stepped through, seen whole, edited, brought back, seen in every tab, shared, presented and compared. */
 async function blocksOf(texts, browser, home, say) {
   for (const [name, text] of Object.entries(texts)) {
     const page = await pageAt(browser, home);
@@ -62,19 +62,32 @@ async function blocksOf(texts, browser, home, say) {
   }
 }
 
-async function useAll(page) {
-  for (const button of ['Apply', 'To the end', ...Array(ZOOMS).fill('Zoom out'), 'Another seed', 'Undo']) {
-    if (!(await press(page, button))) throw new Error(`no button "${button}"`);
-    await page.waitForTimeout(button === 'Zoom out' ? 150 : 2500);
-  }
-  for (const tab of await page.evaluate(tabNames)) {
-    await press(page, tab);
-    await page.waitForTimeout(700);
-  }
-  for (const button of ['Share', 'Close', 'Compare']) {
-    if (!(await press(page, button))) throw new Error(`no button "${button}"`);
-    await page.waitForTimeout(button === 'Compare' ? 2500 : 700);
-  }
+/** Back and forth by sentences, events and causes, and a moment of playing. */
+const STEPS = ['Shift+ArrowLeft', 'PageUp', 'PageUp', 'ArrowLeft', 'PageDown', '[', ']', 'PageUp', 'k', 'k'];
+
+export async function useAll(page, tell = () => {}) {
+  const buttons = async (names, ms) => {
+    for (const name of names) {
+      await tell(name);
+      if (!(await press(page, name))) throw new Error(`no button "${name}"`);
+      await page.waitForTimeout(ms);
+    }
+  };
+  const keys = async (names, ms) => {
+    await page.evaluate(() => document.activeElement.blur());
+    for (const name of names) {
+      await tell(name);
+      await page.keyboard.press(name);
+      await page.waitForTimeout(ms);
+    }
+  };
+  await buttons(['Apply', 'To the end'], 2500);
+  await keys(STEPS, 150);
+  await buttons(Array(ZOOMS).fill('Zoom out'), 150);
+  await buttons(['Another seed', 'Undo'], 2500);
+  await buttons([...(await page.evaluate(tabNames)), 'Share', 'Close'], 700);
+  await keys(['l', 'Escape'], 700);
+  await buttons(['Compare'], 2500);
 }
 
 export async function whileComputing(browser, home, say) {
