@@ -11,28 +11,37 @@ export function createTurns(draw: (change: () => void) => void) {
   const waiting = new Set<() => void>();
   let timer: ReturnType<typeof setTimeout> | undefined;
   let spentMs = 0;
+  const firsts = new WeakSet<() => void>();
   const drawSome = () => {
     const start = performance.now();
+    let isFirst = false;
     try {
       for (const change of waiting) {
         waiting.delete(change);
+        isFirst = firsts.delete(change);
         draw(change);
-        if (performance.now() - start > TURN_MS) break;
+        if (isFirst || performance.now() - start > TURN_MS) break;
       }
     } finally {
       const tookMs = performance.now() - start;
       spentMs += tookMs;
-      timer = waiting.size > 0 ? setTimeout(drawSome, tookMs > FRAME_MS ? FRAME_MS : 0) : undefined;
+      timer = waiting.size > 0 ? setTimeout(drawSome, isFirst || tookMs > FRAME_MS ? FRAME_MS : 0) : undefined;
     }
+  };
+  /** Whoever asks again before its turn keeps its place. `wait`: real ms before the first turn. */
+  const ask = (change: () => void, wait = 0) => {
+    waiting.add(change);
+    if (timer === undefined) timer = setTimeout(drawSome, wait);
   };
   return {
     /** Real ms of all turns so far. */
     spentMs: () => spentMs,
     has: (change: () => void) => waiting.has(change),
-    /** Whoever asks again before its turn keeps its place. `wait`: real ms before the first turn. */
-    ask(change: () => void, wait = 0): void {
-      waiting.add(change);
-      if (timer === undefined) timer = setTimeout(drawSome, wait);
+    ask,
+    /** A part that is new has a frame to itself: to lay it out takes longer than to build it. */
+    appear(change: () => void): void {
+      firsts.add(change);
+      ask(change, FRAME_MS);
     },
     drop: (change: () => void) => waiting.delete(change),
   };

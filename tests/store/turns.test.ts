@@ -17,3 +17,17 @@ it('draws each part once and later, also after one has thrown', () => {
   vi.runAllTimers();
   expect(part).toHaveBeenCalledOnce();
 });
+
+it('leaves a frame before and after each part that is new', () => {
+  vi.useFakeTimers();
+  const turns = createTurns((change) => change());
+  const start = performance.now();
+  const times: number[] = [];
+  const part = () => () => void times.push(performance.now() - start);
+  turns.appear(part());
+  turns.appear(part());
+  turns.ask(part());
+  turns.ask(part());
+  vi.runAllTimers();
+  expect(times).toEqual([16, 32, 48, 48]);
+});

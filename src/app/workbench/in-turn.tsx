@@ -30,7 +30,7 @@ export function InTurn({ children }: { readonly children: ReactNode }) {
       seen.setState(seenNow(), true);
       setDrawn(true);
     };
-    turns.ask(show);
+    turns.appear(show);
     const stop = session.subscribe(({ opening, held, simulation }) => {
       const before = seen.getState();
       const isPrompt = touched === seen || (seenNow().still === before.still && !turns.has(show));

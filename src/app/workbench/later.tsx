@@ -6,7 +6,7 @@ export function Later({ children }: { readonly children: ReactNode }) {
   const [drawn, setDrawn] = useState(false);
   useEffect(() => {
     const show = () => setDrawn(true);
-    turns.ask(show);
+    turns.appear(show);
     return () => void turns.drop(show);
   }, []);
   return drawn ? children : null;
