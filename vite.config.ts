@@ -7,6 +7,7 @@ import { defineConfig } from 'vitest/config';
 import { contents } from './scripts/contents.ts';
 import { language } from './scripts/languages/plugin.ts';
 import { offline } from './scripts/offline.ts';
+import { preloading } from './scripts/preloading.ts';
 import { contentSecurityPolicy } from './scripts/security.ts';
 import { smaller } from './scripts/smaller.ts';
 
@@ -46,6 +47,7 @@ export default defineConfig({
     offline(LANGUAGE),
     contentSecurityPolicy(),
     smaller('lab'),
+    preloading(),
   ],
   resolve: {
     // Both for the first load: what the libraries bring for this is longer.
