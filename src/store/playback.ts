@@ -15,7 +15,7 @@ const SHARE = 1 / 4;
 const LONGEST_FRAME_MS = 100;
 /** A view that is crossed in fewer follows within the frame: else the playhead would hardly be seen. */
 const FEW_FRAMES = 4;
-/** Where frames are rare, what a press has asked for comes before the run beyond the view for so long, real ms. */
+/** Where frames are rare, what a press has asked for comes before the run beyond the next view for so long, real ms. */
 const PRESS_MS = 1000;
 
 /** Starts the loop; the returned function stops it. `pressedAt`: the last press of a button or a key, on the clock of frames. */
@@ -64,8 +64,10 @@ function computeAhead(session: SessionStore, share: number, wasPressed: boolean)
   const state = session.getState();
   const { simulation, window, held, cursor } = state;
   if (simulation.status !== 'running') return session.computeReference(Math.max(FRAME_BUDGET_MS, share));
-  const givesWay = held !== undefined || (wasPressed && share > FRAME_BUDGET_MS);
-  const end = givesWay ? Math.max(window.to, cursor) : simulation.scenario.duration;
+  const inView = Math.max(window.to, cursor);
+  // The playhead has to leave the view before that follows it.
+  const ahead = wasPressed && share > FRAME_BUDGET_MS ? inView + window.to - window.from : simulation.scenario.duration;
+  const end = held === undefined ? ahead : inView;
   session.compute(end, Math.max(isHeading(state) ? HEADING_BUDGET_MS : FRAME_BUDGET_MS, share));
 }
 

@@ -13,14 +13,23 @@ export function stepEvent(session: SessionStore, direction: 1 | -1): void {
   session.seek(neighbour(simulation.trace, cursor, direction) ?? (direction > 0 ? simulation.scenario.duration : 0));
 }
 
-/** To the next moment (`1`) or the last one (`-1`) that is worth a sentence. */
+/** Where the last step from moment to moment has led. */
+let steppedTo: TrueTime | undefined;
+
+/**
+ * To the next moment (`1`) or the last one (`-1`) that is worth a sentence. Where an earlier step is taken while this one
+ * searches, it goes on from there; whatever else moves the playhead or changes the run ends it.
+ */
 export function* stepMoment(session: SessionStore, direction: 1 | -1): Pieces {
   const { simulation, cursor } = session.getState();
   session.play(false);
   const moment = yield* momentFrom(simulation, cursor + Math.min(direction, 0), direction);
-  // An earlier press has been answered meanwhile: this one goes on from there.
-  if (session.getState().cursor !== cursor) return yield* stepMoment(session, direction);
-  session.seek(moment?.at ?? (direction > 0 ? simulation.scenario.duration : 0));
+  const now = session.getState();
+  if (now.playing || now.simulation.scenario !== simulation.scenario) return;
+  if (now.cursor === cursor) {
+    steppedTo = moment?.at ?? (direction > 0 ? simulation.scenario.duration : 0);
+    session.seek(steppedTo);
+  } else if (now.cursor === steppedTo) yield* stepMoment(session, direction);
 }
 
 export function stepBy(session: SessionStore, micros: number): void {

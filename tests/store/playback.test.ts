@@ -60,7 +60,7 @@ it('keeps the playhead in a view that it crosses with each frame, and goes on co
   expect(compute).toHaveBeenCalledTimes(3);
 });
 
-it('computes only what is in view for a second after a press, and only where frames are rare', () => {
+it('computes no further than the next view for a second after a press, and only where frames are rare', () => {
   const { session, frames } = onScreen();
   const compute = vi.spyOn(session, 'compute').mockReturnValue();
   const stop = runPlayback(session, () => 0);
@@ -70,6 +70,6 @@ it('computes only what is in view for a second after a press, and only where fra
   }
   stop();
   const { window } = session.getState();
-  expect(compute.mock.calls.map(([until]) => until)).toEqual([60e6, 60e6, window.to, 60e6]);
-  expect(window.to).toBeLessThan(60e6);
+  expect(compute.mock.calls.map(([until]) => until)).toEqual([60e6, 60e6, 2 * window.to - window.from, 60e6]);
+  expect(2 * window.to).toBeLessThan(60e6);
 });

@@ -22,3 +22,14 @@ it('goes back from sentence to sentence, and loses no press that comes while the
   atOnce(stepMoment(session, 1));
   expect(session.getState().cursor).toBe(last);
 });
+
+it('leaves the playhead where a hand has put it while the step searched', () => {
+  const run = runText(TEXT);
+  const session = createSession(run.scenario, run.protocol);
+  session.show(run, 1_500_000);
+  const press = stepMoment(session, -1);
+  expect(press.next().done).toBe(false);
+  session.seek(777_000);
+  atOnce(press);
+  expect(session.getState().cursor).toBe(777_000);
+});

@@ -119,7 +119,10 @@ function MomentLine() {
   // On the way to the playhead each sentence would be of another moment, and gone before it is read.
   const isOnItsWay = isHeading({ simulation, cursor }) && !dragged;
   const still = useMemo(() => ({ simulation, cursor: isOnItsWay ? -1 : cursor }), [simulation, cursor, isOnItsWay]);
-  const moment = usePieces(still, momentOf)?.value;
+  const found = usePieces(still, momentOf);
+  const moment = found?.value;
+  // Until the new sentence is found the old one stands, and its event may be of another run.
+  const isOfThisRun = found?.input.simulation.scenario === simulation.scenario;
   const text = moment?.text ?? simulation.protocol.summary;
   return (
     <p
@@ -131,7 +134,7 @@ function MomentLine() {
       {moment === undefined ? (
         text
       ) : (
-        <button type="button" onClick={() => goToEvent(moment.event)} title={strings.showTheEvent}>
+        <button type="button" onClick={() => isOfThisRun && goToEvent(moment.event)} title={strings.showTheEvent}>
           {text}
         </button>
       )}

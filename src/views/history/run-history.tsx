@@ -23,11 +23,11 @@ export function RunHistory({ trace, ...props }: RunHistoryProps) {
   const made = usePieces(trace, (one) => one.readOperations());
   // The verdict of another run may not stand for this one.
   const isThis = made !== undefined && (made.input === trace || trace.continues(made.input));
-  return isThis ? <History {...props} all={made.value} /> : null;
+  return isThis ? <History {...props} latest={made.value} /> : null;
 }
 
-function History({ world, all, onSeek }: Omit<RunHistoryProps, 'trace'> & { readonly all: Trace['operations'] }) {
-  const { first, verdict, places, excerpt } = useCheckedPage(all, world.at);
+function History({ world, latest, onSeek }: Omit<RunHistoryProps, 'trace'> & { readonly latest: Trace['operations'] }) {
+  const { all, first, verdict, places, excerpt } = useCheckedPage(latest, world.at);
   const operations = useMemo(() => (all.length > LONG ? all.slice(first, first + PAGE) : all), [all, first]);
   if (operations.length === 0) return <p className={controls.hint}>{strings.noOperations}</p>;
   const seek = (index: number) => onSeek(all[index]?.invoke ?? 0);

@@ -17,14 +17,17 @@ const STEPS_A_PIECE = 500;
 /** A history that changes within this time is still growing, or under a hand, real ms. */
 const SETTLED_MS = 300;
 
-export function useCheckedPage(operations: readonly Operation[], at: TrueTime): CheckedPage {
+/** `all`: what it is a page of. While a short history is checked the one before stands for it, with its own verdict. */
+export function useCheckedPage(
+  latest: readonly Operation[],
+  at: TrueTime,
+): CheckedPage & { readonly all: typeof latest } {
+  const { input: operations = latest, value: verdict } = usePieces(latest, checking, () => true) ?? {};
   const isLong = operations.length > LONG;
   const first = pageAround(
     operations.findLastIndex(({ invoke }) => invoke <= at),
     operations.length,
   );
-  const checked = usePieces(operations, checking);
-  const verdict = checked?.input === operations ? checked.value : undefined;
   const [checker, setChecker] = useState<Worker>();
   const [answer, setAnswer] = useState<{ readonly of: typeof operations; readonly page: Partial<CheckedPage> }>();
   useEffect(() => {
@@ -49,7 +52,7 @@ export function useCheckedPage(operations: readonly Operation[], at: TrueTime): 
     };
   }, [operations, isLong]);
   useEffect(() => checker?.postMessage(first), [checker, first]);
-  return { first, verdict, ...(answer?.of === operations && answer.page) };
+  return { all: operations, first, verdict, ...(answer?.of === operations && answer.page) };
 }
 
 function* checking(operations: readonly Operation[]): Pieces<HistoryVerdict | undefined> {
