@@ -67,7 +67,9 @@ export function App() {
   useEffect(() => (isComparing ? undefined : runPlayback(session, () => pressedAt)), [isComparing]);
   useEffect(() => {
     if (!EMBEDDED)
-      whenIdle(() => import('./shell/fetch-ahead.ts').then(({ fetchAhead }) => fetchAhead()).catch(() => {}));
+      whenIdle(() =>
+        import('./shell/fetch-ahead.ts').then(({ fetchAhead }) => fetchAhead(() => pressedAt)).catch(() => {}),
+      );
     // Inside another page the lab touches neither that page's address nor the work kept in this browser.
     const stops = EMBEDDED
       ? [followSystemTheme()]

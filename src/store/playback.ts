@@ -16,7 +16,7 @@ const LONGEST_FRAME_MS = 100;
 /** A view that is crossed in fewer follows within the frame: else the playhead would hardly be seen. */
 const FEW_FRAMES = 4;
 /** Where frames are rare, what a press has asked for comes before the run beyond the next view for so long, real ms. */
-const PRESS_MS = 1000;
+export const PRESS_MS = 1000;
 
 /** Starts the loop; the returned function stops it. `pressedAt`: the last press of a button or a key, on the clock of frames. */
 export function runPlayback(session: SessionStore, pressedAt: () => number): () => void {

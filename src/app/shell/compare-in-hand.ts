@@ -1,22 +1,26 @@
 /** What Compare puts side by side. */
 import { encodeLink } from '../../scenario/link.ts';
+import type { Subject } from '../../store/side-by-side.ts';
+import { leaveLesson } from '../lessons/open-lesson.ts';
+import { compare } from '../pages/compare/compare.ts';
 import { compareAddress } from '../pages/compare/compare-address.ts';
-import { currentLink } from './in-hand.ts';
-import { currentPage } from './page.ts';
+import { currentPage, show } from './page.ts';
 import { session } from './session.ts';
 
 /** The run on the desk beside what it was before it was changed, the counterpart that the gallery knows, or itself, to be exchanged. */
 export function compareInHand(): void {
   session.play(false);
-  const { reference, past, cursor } = session.getState();
-  const here = currentLink().slice(1);
+  const { simulation, reference, past, cursor } = session.getState();
+  const at = Math.round(cursor);
+  const linkOf = ({ scenario, protocol }: Subject) => encodeLink(scenario, protocol, { at }).slice(1);
+  const here = linkOf(simulation);
   const before = reference?.simulation ?? past[0];
-  if (before !== undefined) {
-    const { scenario, protocol } = before;
-    const old = encodeLink(scenario, protocol, { at: Math.round(cursor) }).slice(1);
-    return location.assign(compareAddress(old, here));
-  }
   const page = currentPage();
   const beside = page.kind === 'workbench' ? page.welcome?.beside : undefined;
-  location.assign(compareAddress(here, beside ?? here));
+  if (before === undefined && beside !== undefined) return location.assign(compareAddress(here, beside));
+  // Both are at hand: to read them back from the address would keep the desk busy for another half second on a slow machine.
+  history.pushState(null, '', compareAddress(before === undefined ? here : linkOf(before), here));
+  leaveLesson();
+  compare(before ?? simulation, simulation, at);
+  show({ kind: 'compare' });
 }

@@ -1,12 +1,11 @@
 /** Fetches what is opened most while the page has nothing better to do, so that it opens at once. */
 
 import { loadTables } from '../../sim/actor.ts';
+import { PRESS_MS } from '../../store/playback.ts';
 import { LATER_PARTS } from './fetch-later.ts';
 
-/** In the order in which newcomers open them. */
+/** They are built into one file with this one. */
 const PARTS: readonly (() => Promise<unknown>)[] = [
-  loadTables,
-  async () => new Worker(new URL('./locale-worker.ts', import.meta.url), { type: 'module' }),
   () => import('./first-steps.tsx'),
   () => import('../popover/fault-actions.ts'),
   () => import('../dialogs/share-dialog.tsx'),
@@ -39,12 +38,21 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
   () => import('../../protocols/contents.ts'),
 ];
 
+const IN_ORDER = [
+  loadTables,
+  async () => new Worker(new URL('./locale-worker.ts', import.meta.url), { type: 'module' }),
+  () => Promise.all(PARTS.map((fetchPart) => fetchPart())),
+  ...LATER_PARTS,
+];
+
 /** A page that plays is never quite idle: after so long a part is fetched all the same, ms. */
 const LONGEST_WAIT_MS = 200;
 
-export async function fetchAhead(): Promise<void> {
-  for (const fetchPart of [...PARTS, ...LATER_PARTS]) {
-    await idle();
+/** `pressedAt`: the last press of a button or a key. What that has asked for comes first. */
+export async function fetchAhead(pressedAt: () => number): Promise<void> {
+  for (const fetchPart of IN_ORDER) {
+    do await idle();
+    while (performance.now() - pressedAt() < PRESS_MS);
     // Without a network it is told of when it is asked for.
     await fetchPart().catch(() => {});
   }

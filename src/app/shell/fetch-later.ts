@@ -4,9 +4,8 @@ import { loadFigure } from '../../protocols/figures.ts';
 import { session } from './session.ts';
 
 export const LATER_PARTS: readonly (() => Promise<unknown>)[] = [
-  figuresInHand,
-  () => import('../pages/compare/compare.ts'),
   () => import('../pages/compare/compare-page.tsx'),
+  figuresInHand,
   () => import('../presenter/presenter.tsx'),
 ];
 

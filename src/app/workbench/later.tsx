@@ -2,12 +2,17 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { turns } from '../shell/stills.ts';
 
-export function Later({ children }: { readonly children: ReactNode }) {
+/** `behind`: after the others that come with it, wherever they stand. */
+export function Later({ children, behind = false }: { readonly children: ReactNode; readonly behind?: boolean }) {
   const [drawn, setDrawn] = useState(false);
   useEffect(() => {
     const show = () => setDrawn(true);
-    turns.appear(show);
-    return () => void turns.drop(show);
-  }, []);
+    const timer = behind ? setTimeout(turns.appear, 0, show) : undefined;
+    if (!behind) turns.appear(show);
+    return () => {
+      clearTimeout(timer);
+      turns.drop(show);
+    };
+  }, [behind]);
   return drawn ? children : null;
 }

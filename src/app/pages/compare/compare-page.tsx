@@ -43,13 +43,13 @@ function Both({ store }: { readonly store: SideBySideStore }) {
           ))}
         </div>
         <div className={styles.facts}>
-          <Later>
+          <Later behind>
             <ComparedFigures store={store} />
           </Later>
-          <Later>
+          <Later behind>
             <Parting store={store} />
           </Later>
-          <Later>
+          <Later behind>
             <ComparedTexts store={store} />
           </Later>
         </div>

@@ -63,7 +63,7 @@ export function ComparedRun({ store, side }: ComparedRunProps) {
           </Later>
         </div>
         <div className={styles.timeline}>
-          <Later>
+          <Later behind>
             <StillTimeline
               name={strings.timelineOfTheRun(RUN_NAMES[side])}
               {...{ simulation, window, cursor, playhead, selection, hover, theme, onSeek, onWindow }}

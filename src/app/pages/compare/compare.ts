@@ -49,10 +49,13 @@ export async function readCompared(hash: string): Promise<() => readonly Problem
   return () => {
     if ('problems' in left) return left.problems;
     if ('problems' in right) return right.problems;
-    const at = Math.min(left.at, right.at);
-    useCompared.setState(({ number }) => ({ store: createSideBySide(left, right, at), number: number + 1 }));
+    compare(left, right, Math.min(left.at, right.at));
     return [];
   };
+}
+
+export function compare(left: Subject, right: Subject, at: TrueTime): void {
+  useCompared.setState(({ number }) => ({ store: createSideBySide(left, right, at), number: number + 1 }));
 }
 
 type Side = (Subject & { readonly at: TrueTime }) | { readonly problems: readonly Problem[] };
