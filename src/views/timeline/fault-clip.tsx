@@ -32,6 +32,8 @@ interface FaultClipProps {
   readonly room: number;
   readonly moot: boolean;
   readonly selected: boolean;
+  /** Very many are in view. */
+  readonly crowded: boolean;
   readonly scale: TimeScale;
   readonly duration: Micros;
   readonly intents: ClipIntents;
@@ -44,6 +46,9 @@ interface FaultClipProps {
 const NUDGE = 10_000;
 const LARGE_NUDGE = 100_000;
 
+/** As wide as both edges reach into a clip, px. */
+const NARROW = 12;
+
 export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
   const { clip, intents, promptTitle, moot, selected } = props;
   const { fault, index, instant } = clip;
@@ -55,13 +60,16 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
   const { part, handlers } = useClipDrag(element, { ...props, open });
   const keys = useClipKeys(element, props, open);
   const says = announceFault(fault, promptTitle);
+  // Among hundreds the edges of narrow clips would lie over their neighbours.
+  const hasEdges = !instant && (!props.crowded || selected || part !== undefined || props.width > NARROW);
   return (
     <button
       ref={element}
       type="button"
       className={looksOf(props, part !== undefined)}
       style={{
-        transform: `translate(${props.x.toFixed(1)}px, ${props.top}px)`,
+        left: props.x,
+        top: props.top,
         width: props.width,
         height: props.height,
       }}
@@ -75,8 +83,8 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
       onDoubleClick={(event) => event.stopPropagation()}
     >
       <ClipWords fault={fault} instant={instant} promptTitle={promptTitle} room={props.room} height={props.height} />
-      {!instant && <span className={styles.edgeFrom} />}
-      {!instant && <span className={styles.edgeTo} />}
+      {hasEdges && <span className={styles.edgeFrom} />}
+      {hasEdges && <span className={styles.edgeTo} />}
       {part !== undefined && part !== 'to' && <span className={styles.clipTimeFrom}>{timeText(fault.at)}</span>}
       {part !== undefined && part !== 'from' && !instant && (
         <span className={styles.clipTimeTo}>{clip.open ? strings.forGood : timeText(clip.to)}</span>

@@ -53,7 +53,7 @@ export function rowCount(clips: readonly Clip[]): number {
 export const INSTANT = 10;
 
 /** Up to so many clips in view are all drawn, so that keys reach also those that lie under another. */
-const FEW = 60;
+export const FEW = 60;
 
 /** Those in view; of many, not those whose time lies within the least width of the one before them in their row. */
 export function visibleClips(clips: readonly Clip[], scale: TimeScale): readonly Clip[] {

@@ -9,7 +9,7 @@ import { pointIn } from '../ui/on-screen.ts';
 import { type TimeScale, timeAt, xOf } from '../ui/scale.ts';
 import { useBatches } from '../ui/use-batches.ts';
 import type { ClipIntents } from './fault-clip.tsx';
-import { type Clip, clipsOf, extent, INSTANT, rowCount, visibleClips } from './fault-clips.ts';
+import { type Clip, clipsOf, extent, FEW, INSTANT, rowCount, visibleClips } from './fault-clips.ts';
 import type { PromptTitle } from './fault-label.ts';
 import styles from './fault-track.module.css';
 
@@ -94,6 +94,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
             room={clip.instant ? (rooms.get(clip.index) ?? 0) : Math.min(x + width, scale.width) - Math.max(x, 0)}
             moot={moot.has(clip.index)}
             selected={clip.index === chosen}
+            crowded={drawn.length > FEW}
             scale={scale}
             duration={duration}
             intents={intents}

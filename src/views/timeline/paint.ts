@@ -22,12 +22,10 @@ const TOKENS = {
   neutral: '--muted',
 } as const;
 
-/** The theme's colours as the browser resolves them for `element`. */
-export function paletteOf(element: HTMLElement): Palette {
-  const colour = (token: string) => {
-    element.style.color = `var(${token})`;
-    return getComputedStyle(element).color;
-  };
+/** The theme's colours. They are read at the root: to ask the canvas would have all that was just drawn styled at once. */
+export function paletteNow(): Palette {
+  const tokens = getComputedStyle(document.documentElement);
+  const colour = (token: string) => tokens.getPropertyValue(token);
   const tone = { ...TOKENS } as Record<Tone, string>;
   const soft = { ...TOKENS } as Record<Tone, string>;
   for (const name of Object.keys(TOKENS) as Tone[]) {
@@ -43,7 +41,6 @@ export function paletteOf(element: HTMLElement): Palette {
     fault: '--fault',
   };
   const found = Object.fromEntries(Object.entries(rest).map(([name, token]) => [name, colour(token)]));
-  element.style.color = '';
   return { tone, soft, ...(found as Omit<Palette, 'tone' | 'soft'>) };
 }
 

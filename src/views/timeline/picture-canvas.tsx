@@ -2,7 +2,7 @@
 
 import { memo, useLayoutEffect, useRef } from 'react';
 import { atOnce } from '../../base/at-once.ts';
-import { effortOf, type Palette, paint, paletteOf } from './paint.ts';
+import { effortOf, type Palette, paint, paletteNow } from './paint.ts';
 import styles from './picture.module.css';
 import type { Picture, PictureInput } from './picture.ts';
 
@@ -50,8 +50,7 @@ function painterOf(canvas: HTMLCanvasElement) {
     if (isCrowded && timer !== undefined) return;
     clearTimeout(timer);
     timer = undefined;
-    // To ask for them makes the browser style the whole page anew.
-    if (colours?.theme !== theme) colours = { theme, palette: paletteOf(canvas) };
+    if (colours?.theme !== theme) colours = { theme, palette: paletteNow() };
     const sheet = isCrowded ? document.createElement('canvas') : canvas;
     const pen = blank(sheet, picture);
     if (pen === null) return;
