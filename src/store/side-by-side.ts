@@ -31,12 +31,18 @@ const LONGEST_FRAME_MS = 100;
 export interface Subject {
   readonly scenario: Scenario;
   readonly protocol: ProtocolDefinition;
+  /** Its run, as far as that is known already. */
+  readonly simulation?: Simulation | undefined;
+}
+
+function runOf({ simulation, scenario, protocol }: Subject): Simulation {
+  return simulation ?? begin(scenario, protocol);
 }
 
 /** Both runs from `at` on, standing still. */
 export function createSideBySide(left: Subject, right: Subject, at: TrueTime): SideBySideStore {
   return createStore<SideBySide>(() => {
-    const sides = { left: begin(left.scenario, left.protocol), right: begin(right.scenario, right.protocol) };
+    const sides = { left: runOf(left), right: runOf(right) };
     const cursor = Math.min(Math.max(at, 0), durationOf(sides));
     return {
       ...sides,
@@ -54,9 +60,9 @@ export function durationOf({ left, right }: Pick<SideBySide, SideName>): TrueTim
 }
 
 /** Another run takes the place of one; the playhead stays. */
-export function replaceSide(store: SideBySideStore, side: SideName, { scenario, protocol }: Subject): void {
+export function replaceSide(store: SideBySideStore, side: SideName, subject: Subject): void {
   store.setState((state) => {
-    const sides = { left: state.left, right: state.right, [side]: begin(scenario, protocol) };
+    const sides = { left: state.left, right: state.right, [side]: runOf(subject) };
     const duration = durationOf(sides);
     const to = Math.min(state.window.to, duration);
     return {

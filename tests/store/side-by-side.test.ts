@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { parseText } from '../../src/scenario/text.ts';
+import { advance, begin, worldAt } from '../../src/sim/simulation.ts';
 import { traceHash } from '../../src/sim/trace-json.ts';
 import {
   computeSlice,
@@ -34,6 +35,20 @@ describe('two runs under one playhead', () => {
     const { left, right } = whole(createSideBySide(subject(RAFT), subject(CHAIN), 0)).getState();
     expect(traceHash(left.trace)).toBe(traceHash(runText(RAFT).trace));
     expect(traceHash(right.trace)).toBe(traceHash(runText(CHAIN).trace));
+  });
+
+  it('go on from a run that is begun, also from the same one, and leave it as it was', () => {
+    const { scenario, protocol } = subject(RAFT);
+    const simulation = advance(begin(scenario, protocol), 900_000);
+    const store = createSideBySide({ scenario, protocol, simulation }, { scenario, protocol, simulation }, 0);
+    expect(store.getState().left.reached).toBe(900_000);
+    const { left, right } = whole(store).getState();
+    const alone = runText(RAFT);
+    for (const run of [left, right, advance(simulation, scenario.duration)]) {
+      expect(traceHash(run.trace)).toBe(traceHash(alone.trace));
+      expect(run.verdicts).toEqual(alone.verdicts);
+      for (const at of [1_500_000, 1_203_000]) expect(worldAt(run, at).flights).toEqual(worldAt(alone, at).flights);
+    }
   });
 
   it('play on while the longer one lasts, and stop there', () => {

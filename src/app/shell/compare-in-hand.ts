@@ -1,5 +1,6 @@
 /** What Compare puts side by side. */
 import { encodeLink } from '../../scenario/link.ts';
+import type { Simulation } from '../../sim/simulation.ts';
 import type { Subject } from '../../store/side-by-side.ts';
 import { leaveLesson } from '../lessons/open-lesson.ts';
 import { compare } from '../pages/compare/compare.ts';
@@ -14,13 +15,17 @@ export function compareInHand(): void {
   const at = Math.round(cursor);
   const linkOf = ({ scenario, protocol }: Subject) => encodeLink(scenario, protocol, { at }).slice(1);
   const here = linkOf(simulation);
-  const before = reference?.simulation ?? past[0];
+  const before = reference === undefined ? past[0] : subjectOf(reference.simulation);
   const page = currentPage();
   const beside = page.kind === 'workbench' ? page.welcome?.beside : undefined;
   if (before === undefined && beside !== undefined) return location.assign(compareAddress(here, beside));
-  // Both are at hand: to read them back from the address would keep the desk busy for another half second on a slow machine.
+  // Both are at hand: neither is read back from the address, nor computed again.
   history.pushState(null, '', compareAddress(before === undefined ? here : linkOf(before), here));
   leaveLesson();
-  compare(before ?? simulation, simulation, at);
+  compare(before ?? subjectOf(simulation), subjectOf(simulation), at);
   show({ kind: 'compare' });
+}
+
+function subjectOf(simulation: Simulation): Subject {
+  return { scenario: simulation.scenario, protocol: simulation.protocol, simulation };
 }

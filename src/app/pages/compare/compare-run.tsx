@@ -1,5 +1,5 @@
 /** One of two runs that stand side by side: its name, its stage and its timeline, at the playhead of both. */
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { type ComponentProps, useCallback, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/compare.ts';
 import type { Selection } from '../../../model/selection.ts';
 import { runTitle } from '../../../model/title.ts';
@@ -7,6 +7,7 @@ import { worldAt } from '../../../sim/simulation.ts';
 import type { EventId } from '../../../sim/trace-event.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import { type SideBySideStore, type SideName, seek } from '../../../store/side-by-side.ts';
+import type { Still } from '../../../store/throttle.ts';
 import { Stage } from '../../../views/stage/stage.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { usePageTheme } from '../../shell/ui.ts';
@@ -29,7 +30,7 @@ export function ComparedRun({ store, side }: ComparedRunProps) {
   const reducedMotion = usePrefersReducedMotion();
   const [selection, select] = useState<Selection>();
   const [hover, setHover] = useState<EventId>();
-  const { trace, protocol, scenario } = simulation;
+  const { protocol, scenario } = simulation;
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other events
   useEffect(() => {
     select(undefined);
@@ -46,12 +47,10 @@ export function ComparedRun({ store, side }: ComparedRunProps) {
       <div className={styles.pictures}>
         <div className={styles.stage}>
           <Later>
-            <Stage
+            <StageAt
               name={strings.stageOfTheRun(RUN_NAMES[side])}
-              world={worldAt(simulation, Math.min(cursor, scenario.duration))}
-              trace={trace}
-              protocol={protocol}
-              scenario={scenario}
+              simulation={simulation}
+              cursor={cursor}
               selection={selection}
               arrangement="ring"
               reducedMotion={reducedMotion}
@@ -75,6 +74,14 @@ export function ComparedRun({ store, side }: ComparedRunProps) {
       </div>
     </section>
   );
+}
+
+type StageAtProps = Omit<ComponentProps<typeof Stage>, 'world' | 'trace' | 'protocol' | 'scenario'> & Still;
+
+/** Apart, so that the run is replayed in the stage's turn and not with the page. */
+function StageAt({ simulation, cursor, ...props }: StageAtProps) {
+  const { trace, protocol, scenario } = simulation;
+  return <Stage {...props} {...{ trace, protocol, scenario }} world={worldAt(simulation, cursor)} />;
 }
 
 /** The time that both runs share. */
