@@ -29,7 +29,7 @@ export function RunHistory({ trace, ...props }: RunHistoryProps) {
 function History({ world, latest, onSeek }: Omit<RunHistoryProps, 'trace'> & { readonly latest: Trace['operations'] }) {
   const { all, first, verdict, places, excerpt } = useCheckedPage(latest, world.at);
   const operations = useMemo(() => (all.length > LONG ? all.slice(first, first + PAGE) : all), [all, first]);
-  if (operations.length === 0) return <p className={controls.hint}>{strings.noOperations}</p>;
+  if (operations.length === 0) return <p className={`${controls.hint} ${styles.panel}`}>{strings.noOperations}</p>;
   const seek = (index: number) => onSeek(all[index]?.invoke ?? 0);
   return (
     <div className={styles.panel}>
