@@ -1,5 +1,5 @@
 /** What is drawn where messages are too many to draw one by one: columns of two pixels, and no line twice. */
-import type { Arrows } from '../../marks/arrow.ts';
+import { type Arrows, addArrow } from '../../marks/arrow.ts';
 import type { MessageKind, Tone } from '../../sim/protocol.ts';
 import type { Ends } from './arrow-ends.ts';
 import type { Rows } from './rows.ts';
@@ -112,12 +112,7 @@ export function thinned<Batch extends Arrows & { readonly crowded?: boolean }>(
   height: number,
 ): readonly Batch[] {
   let ink = 0;
-  for (const { lines } of batches)
-    for (let at = 0; at < lines.length; at += 4)
-      ink += Math.max(
-        Math.min(lines[at + 2] ?? 0, width) - Math.max(lines[at] ?? 0, 0),
-        Math.abs((lines[at + 3] ?? 0) - (lines[at + 1] ?? 0)) / 2,
-      );
+  for (const { lines } of batches) for (let at = 0; at < lines.length; at += 4) ink += inkOf(lines, at, width);
   const step = Math.ceil(ink / (width * height * MOST_COVER));
   if (step <= 1) return batches;
   return batches.map((batch) => {
@@ -125,6 +120,37 @@ export function thinned<Batch extends Arrows & { readonly crowded?: boolean }>(
     for (let at = 0; at < batch.lines.length; at += 4 * step) lines.push(...batch.lines.slice(at, at + 4));
     return { ...batch, lines, heads: [], crowded: true };
   });
+}
+
+/** Lines are thinned already while they are gathered where they are so many times too many. */
+const MOST_GATHERED = 8;
+
+/** `addArrow` for lines that will be `thinned`: to gather hundreds of thousands first keeps the collector of garbage busy. */
+export function gathering(width: number, height: number): typeof addArrow {
+  const offered = new Map<Arrows, number>();
+  let [step, ink] = [1, 0];
+  return (batch, x1, y1, x2, y2, head) => {
+    const count = offered.get(batch) ?? 0;
+    offered.set(batch, count + 1);
+    if (count % step !== 0) return;
+    addArrow(batch, x1, y1, x2, y2, step === 1 ? head : 0);
+    ink += inkOf(batch.lines, batch.lines.length - 4, width);
+    if (ink < width * height * MOST_COVER * MOST_GATHERED) return;
+    [step, ink] = [step * 2, ink / 2];
+    for (const { lines } of offered.keys()) {
+      let kept = 0;
+      for (let at = 0; at < lines.length; at += 1) if (at % 8 < 4) lines[kept++] = lines[at] ?? 0;
+      lines.length = kept;
+    }
+  };
+}
+
+/** About the pixels that the line at `at` covers. */
+function inkOf(lines: readonly number[], at: number, width: number): number {
+  return Math.max(
+    Math.min(lines[at + 2] ?? 0, width) - Math.max(lines[at] ?? 0, 0),
+    Math.abs((lines[at + 3] ?? 0) - (lines[at + 1] ?? 0)) / 2,
+  );
 }
 
 function isNew(seen: Set<number>, key: number): boolean {

@@ -14,7 +14,7 @@ import type { EventId } from '../../sim/trace-event.ts';
 import { isTransportStep } from '../../sim/transport/steps.ts';
 import type { Tones } from '../ui/tones.ts';
 import { arrowEnds, endsBetween, within } from './arrow-ends.ts';
-import { type Column, Crowd, thinned } from './crowd.ts';
+import { type Column, Crowd, gathering, thinned } from './crowd.ts';
 import { type Ending, firstFrom, type Visit } from './endings.ts';
 import { walkFlights } from './flights.ts';
 import { type LaneSpans, spansIn } from './lane-spans.ts';
@@ -159,6 +159,7 @@ function* drawMessages(input: PictureInput, width: number): Pieces<Messages> {
   const batches: PathBatch[] = [];
   const losses: number[] = [];
   const crowd = dense ? new Crowd(rows, width) : undefined;
+  const add = dense ? gathering(width, rows.height) : addArrow;
   // Where segments are shown messages step back behind them.
   const behind = input.segments === true && trace.streams;
   let arrows = 0;
@@ -178,7 +179,7 @@ function* drawMessages(input: PictureInput, width: number): Pieces<Messages> {
     const quiet = ending !== 'lost' && tones.isRoutine(trace.word(send), payloadOf(trace, send));
     const look = ending === 'flying' || behind ? 'flying' : copy ? 'copy' : quiet ? 'quiet' : 'plain';
     const batch = batchOf(batches, tone, form, look);
-    addArrow(batch, x1, y1, x2, y2, ending === 'lost' || headless ? 0 : copy ? 5.5 : 7.5);
+    add(batch, x1, y1, x2, y2, ending === 'lost' || headless ? 0 : copy ? 5.5 : 7.5);
   };
   yield* walkFlights(
     trace,
@@ -196,7 +197,7 @@ function* drawMessages(input: PictureInput, width: number): Pieces<Messages> {
     const form = kind === 'ack' ? 'reply' : 'request';
     const crossing = { from: course.from, to: course.to, tone, form, lost: course.ending === 'lost' } as const;
     if (crowd?.takes(ends, crossing) === true) return;
-    addArrow(batchOf(batches, tone, form, 'wire'), x1, y1, x2, y2, course.ending === 'arrived' && !headless ? 4.5 : 0);
+    add(batchOf(batches, tone, form, 'wire'), x1, y1, x2, y2, course.ending === 'arrived' && !headless ? 4.5 : 0);
   };
   if (input.segments === true) yield* walkSegments(trace, input.window, input.reached, drawSegment);
   yield;
