@@ -65,10 +65,9 @@ async function blocksOf(texts, browser, home, say) {
 /** Back and forth by sentences, events and causes, and a moment of playing. */
 const STEPS = ['Shift+ArrowLeft', 'PageUp', 'PageUp', 'ArrowLeft', 'PageDown', '[', ']', 'PageUp', 'k', 'k'];
 
-export async function useAll(page, tell = () => {}) {
+async function useAll(page) {
   const buttons = async (names, ms) => {
     for (const name of names) {
-      await tell(name);
       if (!(await press(page, name))) throw new Error(`no button "${name}"`);
       await page.waitForTimeout(ms);
     }
@@ -76,7 +75,6 @@ export async function useAll(page, tell = () => {}) {
   const keys = async (names, ms) => {
     await page.evaluate(() => document.activeElement.blur());
     for (const name of names) {
-      await tell(name);
       await page.keyboard.press(name);
       await page.waitForTimeout(ms);
     }
