@@ -9,8 +9,8 @@ import type { MessageInFlight, Shelf } from './message.ts';
 export const FEWEST = 256;
 const MOST = 0xffff;
 
-const NUMBERS = 10;
-const OTHERS = 4;
+const NUMBERS = 8;
+const OTHERS = 6;
 
 export interface KeptFlights {
   readonly length: number;
@@ -30,11 +30,11 @@ function shelved(flights: readonly MessageInFlight[]): KeptFlights {
   shelve(flights.filter(({ shelf }) => shelf === undefined));
   const numberOf = new Map<Shelf | undefined, number>();
   const places = new Uint16Array(2 * flights.length);
-  for (const [index, { shelf, row }] of flights.entries()) {
+  flights.forEach(({ shelf, row }, index) => {
     if (!numberOf.has(shelf)) numberOf.set(shelf, numberOf.size);
     places[2 * index] = numberOf.get(shelf) as number;
     places[2 * index + 1] = row;
-  }
+  });
   return onShelves([...numberOf.keys()] as Shelf[], places); // each has one now
 }
 
@@ -47,22 +47,37 @@ function onShelves(shelves: readonly Shelf[], places: Uint16Array): KeptFlights 
 }
 
 function shelve(flights: readonly MessageInFlight[]): void {
-  const shelf: Shelf = { numbers: new Float64Array(NUMBERS * flights.length), others: [] };
-  for (const [row, flight] of flights.entries()) {
-    const { at, sequence, from, to, number, copy, send, sentAt, arrivesAt, claims } = flight;
-    shelf.numbers.set([at, sequence, from, to, number, copy, send, sentAt, arrivesAt, claims], NUMBERS * row);
-    shelf.others.push(flight.type, flight.payload, flight.dropReason, flight.segment);
+  const numbers = new Int32Array(NUMBERS * flights.length);
+  const others = new Array<unknown>(OTHERS * flights.length);
+  const shelf = { numbers, others };
+  let [place, other] = [0, 0];
+  flights.forEach((flight, row) => {
+    others[other++] = flight.at;
+    numbers[place++] = flight.sequence;
+    numbers[place++] = flight.from;
+    numbers[place++] = flight.to;
+    numbers[place++] = flight.number;
+    numbers[place++] = flight.copy;
+    others[other++] = flight.type;
+    others[other++] = flight.payload;
+    numbers[place++] = flight.send;
+    numbers[place++] = flight.sentAt;
+    others[other++] = flight.arrivesAt;
+    others[other++] = flight.dropReason;
+    numbers[place++] = flight.claims;
+    others[other++] = flight.segment;
     flight.shelf = shelf;
     flight.row = row;
-  }
+  });
 }
 
 function flightAt(shelf: Shelf, row: number): MessageInFlight {
   const { numbers, others } = shelf;
-  let [place, other] = [NUMBERS * row, OTHERS * row];
+  let place = NUMBERS * row;
+  let other = OTHERS * row;
   // Fields in the order that `transmit` gives them: the engine then takes both for one kind of object.
   return {
-    at: numbers[place++],
+    at: others[other++],
     sequence: numbers[place++],
     from: numbers[place++],
     to: numbers[place++],
@@ -72,7 +87,7 @@ function flightAt(shelf: Shelf, row: number): MessageInFlight {
     payload: others[other++],
     send: numbers[place++],
     sentAt: numbers[place++],
-    arrivesAt: numbers[place++],
+    arrivesAt: others[other++],
     dropReason: others[other++],
     claims: numbers[place],
     segment: others[other],

@@ -28,9 +28,13 @@ export interface MessageInFlight {
   row: number;
 }
 
-/** The messages that were new at one keyframe, a row each. */
+/**
+ * The messages that were new at one keyframe, a row each. No `Float64Array`: V8 boxes what is read from one, and from
+ * then on that field of every message, so that its collector has eleven objects to copy for each.
+ */
 export interface Shelf {
-  readonly numbers: Float64Array;
+  readonly numbers: Int32Array;
+  /** With the two times of arrival, which a delay may put beyond 32 bits. */
   readonly others: unknown[];
 }
 

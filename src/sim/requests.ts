@@ -12,13 +12,15 @@ export interface Ask {
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
+/** Later than any run ends, µs. */
+const NOT_AGAIN = 2 ** 31 - 1;
 
 export class Requests {
   private readonly made: Ask[] = [];
   private readonly workload: readonly Request[];
   private readonly duration: TrueTime;
-  /** By entry of the workload: when it asks next. */
-  private readonly next: Float64Array;
+  /** By entry of the workload: when it asks next. Integers: see `Shelf` for what floats would do to every message. */
+  private readonly next: Int32Array;
   /** Entries that ask again, soonest first; ties in the order of the scenario. */
   private readonly order: number[];
   /** How many values each client was given. */
@@ -29,7 +31,7 @@ export class Requests {
   constructor({ workload, duration }: Pick<Scenario, 'workload' | 'duration'>) {
     this.workload = workload;
     this.duration = duration;
-    this.next = Float64Array.from(workload, ({ when }) => this.within('at' in when ? when.at : when.from, when));
+    this.next = Int32Array.from(workload, ({ when }) => this.within('at' in when ? when.at : when.from, when));
     // The sort is stable.
     this.order = [...workload.keys()].sort((a, b) => (this.next[a] as number) - (this.next[b] as number));
   }
@@ -50,9 +52,9 @@ export class Requests {
   private makeNext(): void {
     const { next } = this;
     const soonest = this.order.shift() ?? -1;
-    const at = next[soonest] ?? NEVER;
+    const at = next[soonest] ?? NOT_AGAIN;
     const request = this.workload[soonest];
-    if (request === undefined || at === NEVER) {
+    if (request === undefined || at === NOT_AGAIN) {
       this.whole = true;
       return;
     }
@@ -76,6 +78,6 @@ export class Requests {
   }
 
   private within(at: TrueTime, when: Request['when']): number {
-    return at <= ('at' in when ? this.duration : Math.min(when.until, this.duration)) ? at : NEVER;
+    return at <= ('at' in when ? this.duration : Math.min(when.until, this.duration)) ? at : NOT_AGAIN;
   }
 }
