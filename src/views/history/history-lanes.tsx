@@ -76,7 +76,7 @@ export function HistoryLanes(props: HistoryLanesProps) {
               from={Math.max(from, layout.start)}
               to={Math.min(to, layout.end)}
               timeText={timeText}
-              count={Math.max(2, Math.floor(view.width / LABEL))}
+              view={view}
               height={height}
             />
             {layout.clients.map((client, lane) => (
@@ -338,23 +338,24 @@ interface AxisProps {
   readonly x: ReturnType<typeof scaleLinear<number, number>>;
   readonly from: number;
   readonly to: number;
-  readonly count: number;
+  readonly view: Drawing['view'];
   readonly height: number;
   readonly timeText: (at: number) => string;
 }
 
-function Axis({ x, from, to, count, height, timeText }: AxisProps) {
+function Axis({ x, from, to, view, height, timeText }: AxisProps) {
   const width = x.range().at(-1) ?? 0;
   const moments = x.domain().slice(0, -1);
   const every = Math.ceil((moments.length * LABEL) / width);
   const ticks =
     moments.length > 1
       ? moments.filter((_, place) => place % every === 0)
-      : scaleLinear([from, to], [0, 1]).ticks(count);
-  return ticks.map((at) => (
+      : scaleLinear([from, to], [0, 1]).ticks(Math.max(2, Math.floor(view.width / LABEL)));
+  const seen = ticks.filter((at) => x(at) >= view.left && x(at) <= view.left + view.width);
+  return seen.map((at) => (
     <g key={at} className={styles.axis} transform={`translate(${x(at)},0)`}>
       <line y1={18} y2={height} />
-      <text y={13} textAnchor={anchorOf(timeText(at), x(at), width)}>
+      <text y={13} textAnchor={anchorOf(timeText(at), x(at) - view.left, view.width)}>
         {timeText(at)}
       </text>
     </g>
@@ -364,7 +365,7 @@ function Axis({ x, from, to, count, height, timeText }: AxisProps) {
 /** Half the width of a sign of the axis, px. */
 const HALF_SIGN = 4;
 
-/** A label stands over its line, unless an end of the axis would cut it. */
+/** A label stands over its line, unless an edge of the view would cut it. */
 function anchorOf(label: string, at: number, width: number) {
   const half = label.length * HALF_SIGN;
   return at < half ? 'start' : at > width - half ? 'end' : 'middle';
