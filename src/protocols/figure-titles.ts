@@ -24,3 +24,8 @@ export function figureTitles({
   const all = figures.includes('cluster') ? own : [...own, SHARED.cluster];
   return isChart(machines.process) || chartOfRoles ? [...all, STATECHART] : all;
 }
+
+/** The stage draws these itself: they have no file of their own. */
+export function isOnStage(figure: string): boolean {
+  return figure === SHARED.cluster.id || figure === STATECHART.id;
+}

@@ -1,5 +1,5 @@
 /** What is fetched ahead last. It stands apart from `fetch-ahead.ts`, all of whose parts are built into one file. */
-import { figureTitles } from '../../protocols/figure-titles.ts';
+import { figureTitles, isOnStage } from '../../protocols/figure-titles.ts';
 import { loadFigure } from '../../protocols/figures.ts';
 import { session } from './session.ts';
 
@@ -12,6 +12,5 @@ export const LATER_PARTS: readonly (() => Promise<unknown>)[] = [
 /** Those of the run in hand that have files of their own. */
 async function figuresInHand(): Promise<void> {
   const { protocol } = session.getState().simulation;
-  for (const { id } of figureTitles(protocol))
-    if (id !== 'cluster' && id !== 'statechart') await loadFigure(protocol.id, id);
+  for (const { id } of figureTitles(protocol)) if (!isOnStage(id)) await loadFigure(protocol.id, id);
 }

@@ -2,7 +2,7 @@
 import { type ComponentType, useMemo } from 'react';
 import * as strings from '#strings/workbench.ts';
 import { momentFrom } from '../../model/moment.ts';
-import { type FigureTitle, figureTitles } from '../../protocols/figure-titles.ts';
+import { type FigureTitle, figureTitles, isOnStage } from '../../protocols/figure-titles.ts';
 import { taskOf } from '../../protocols/loading.ts';
 import { worldAt } from '../../sim/simulation.ts';
 import { isHeading } from '../../store/session.ts';
@@ -62,8 +62,7 @@ export function FigureCard() {
 
 function Drawing({ protocol, figure }: { readonly protocol: string; readonly figure: FigureTitle }) {
   if (figure === CODE) return <CodeCard />;
-  if (figure.id === 'cluster') return <StageCard arrangement="ring" />;
-  if (figure.id === 'statechart') return <StageCard arrangement="statechart" />;
+  if (isOnStage(figure.id)) return <StageCard arrangement={figure.id === 'cluster' ? 'ring' : 'statechart'} />;
   return <OwnFigure protocol={protocol} id={figure.id} />;
 }
 
