@@ -98,8 +98,11 @@ export function computeSlice(store: SideBySideStore, ms: number): boolean {
   return true;
 }
 
-/** Computes both runs a slice a frame and moves the playhead, as long as there is anything to do; the returned function stops it. */
-export function runSideBySide(store: SideBySideStore): () => void {
+/**
+ * Computes both runs a slice a frame and moves the playhead, as long as there is anything to do; the returned function
+ * stops it. While the page `isOpening`, nothing beyond the playhead is computed.
+ */
+export function runSideBySide(store: SideBySideStore, isOpening: () => boolean): () => void {
   let frame = 0;
   let slice: ReturnType<typeof setTimeout> | undefined;
   let last: number | undefined;
@@ -109,8 +112,10 @@ export function runSideBySide(store: SideBySideStore): () => void {
   };
   const compute = () => {
     slice = undefined;
+    const { left, right, cursor, playing } = store.getState();
+    if (isOpening() && Math.min(knownTo(left), knownTo(right)) > cursor) return;
     const start = performance.now();
-    const budget = FRAME_BUDGET_MS[store.getState().playing ? 'playing' : 'paused'];
+    const budget = FRAME_BUDGET_MS[playing ? 'playing' : 'paused'];
     while (performance.now() - start < budget && computeSlice(store, budget / 2));
   };
   const tick = (now: number) => {

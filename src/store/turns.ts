@@ -38,6 +38,8 @@ export function createTurns(draw: (change: () => void) => void) {
     spentMs: () => spentMs,
     has: (change: () => void) => waiting.has(change),
     ask,
+    /** Whether new parts still wait for their turn. */
+    isOpening: () => [...waiting].some((change) => firsts.has(change)),
     /** A part that is new has a frame to itself: to lay it out takes longer than to build it. */
     appear(change: () => void): void {
       firsts.add(change);

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { parseText } from '../../src/scenario/text.ts';
 import { advance, begin, worldAt } from '../../src/sim/simulation.ts';
@@ -10,6 +10,7 @@ import {
   moveOn,
   play,
   replaceSide,
+  runSideBySide,
   type SideBySideStore,
   seek,
 } from '../../src/store/side-by-side.ts';
@@ -30,7 +31,29 @@ function whole(store: SideBySideStore): SideBySideStore {
   return store;
 }
 
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
+
 describe('two runs under one playhead', () => {
+  it('are computed up to the playhead while their page opens, and to their ends after that', () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => setTimeout(frame, 16, 0));
+    vi.stubGlobal('cancelAnimationFrame', clearTimeout);
+    const { scenario, protocol } = subject(RAFT);
+    const begun = { scenario, protocol, simulation: advance(begin(scenario, protocol), 900_000) };
+    const store = createSideBySide(begun, begun, 500_000);
+    let isOpening = true;
+    const stop = runSideBySide(store, () => isOpening);
+    vi.advanceTimersByTime(1000);
+    expect(store.getState().left.reached).toBe(900_000);
+    seek(store, 1_000_000);
+    vi.advanceTimersByTime(60_000);
+    expect(store.getState().left.reached).toBeGreaterThan(1_000_000);
+    isOpening = false;
+    vi.runAllTimers();
+    expect(store.getState()).toMatchObject({ left: { status: 'finished' }, right: { status: 'finished' } });
+    stop();
+  });
+
   it('are each the run of their scenario', () => {
     const { left, right } = whole(createSideBySide(subject(RAFT), subject(CHAIN), 0)).getState();
     expect(traceHash(left.trace)).toBe(traceHash(runText(RAFT).trace));

@@ -31,3 +31,16 @@ it('leaves a frame before and after each part that is new', () => {
   vi.runAllTimers();
   expect(times).toEqual([16, 32, 48, 48]);
 });
+
+it('says that the page is opening until its last new part is there', () => {
+  vi.useFakeTimers();
+  const turns = createTurns((change) => change());
+  turns.ask(() => {});
+  expect(turns.isOpening()).toBe(false);
+  turns.appear(() => {});
+  turns.appear(() => {});
+  vi.advanceTimersToNextTimer();
+  expect(turns.isOpening()).toBe(true);
+  vi.runAllTimers();
+  expect(turns.isOpening()).toBe(false);
+});

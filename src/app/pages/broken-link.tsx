@@ -8,8 +8,8 @@ import { formatProblem } from '../../scenario/problems.ts';
 import { readingScenario } from '../../scenario/text-or-json.ts';
 import controls from '../../views/ui/controls.module.css';
 import { addressOpened, backToWork } from '../shell/address.ts';
+import { Brand } from '../shell/brand.tsx';
 import { gently } from '../shell/gently.ts';
-import { Brand } from '../shell/header.tsx';
 import { session } from '../shell/session.ts';
 import styles from './broken-link.module.css';
 

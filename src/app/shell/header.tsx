@@ -7,6 +7,7 @@ import { shownTitle } from '../../model/title.ts';
 import { setTitle } from '../../store/edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { useLesson } from '../lessons/open-lesson.ts';
+import { Brand } from './brand.tsx';
 import { commands, showKey, switchTheme } from './commands.ts';
 import styles from './header.module.css';
 import { session, useSession } from './session.ts';
@@ -114,18 +115,6 @@ function Step({ name, title, Icon, onClick }: StepProps) {
     >
       <Icon size={17} aria-hidden="true" />
     </button>
-  );
-}
-
-export function Brand() {
-  return (
-    <a className={styles.brand} href="#/gallery" aria-label={strings.lightconeToTheGallery}>
-      <svg width="22" height="22" viewBox="0 0 32 32" aria-hidden="true">
-        <path d="M16 4 28.5 27h-25z" fill="none" stroke="var(--accent)" strokeWidth="2.6" strokeLinejoin="round" />
-        <circle cx="16" cy="19.5" r="3" fill="var(--accent)" />
-      </svg>
-      <span>{strings.lightcone}</span>
-    </a>
   );
 }
 

@@ -4,19 +4,24 @@ import * as strings from '#strings/compare.ts';
 import { playheadOf } from '../../../store/playhead.ts';
 import { durationOf, play, runSideBySide, type SideBySideStore, seek } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { lazy } from '../../../views/ui/lazy.tsx';
 import { PlayButton } from '../../controls/play-button.tsx';
 import { Slider } from '../../controls/slider.tsx';
 import { SpeedSlider, speedText } from '../../controls/speed-slider.tsx';
 import { TimeText } from '../../controls/time-text.tsx';
 import { backToWork } from '../../shell/address.ts';
+import { Brand } from '../../shell/brand.tsx';
 import { FailureBoundary } from '../../shell/failure-boundary.tsx';
-import { Brand } from '../../shell/header.tsx';
+import { turns } from '../../shell/stills.ts';
 import { Later } from '../../workbench/later.tsx';
 import { RUN_NAMES, useCompared, useCursor, useSides } from './compare.ts';
-import { ComparedFigures } from './compare-figures.tsx';
 import styles from './compare-page.module.css';
 import { ComparedRun } from './compare-run.tsx';
-import { ComparedTexts, Parting } from './compare-texts.tsx';
+
+// The runs need not wait for the code of what is said about them.
+const ComparedFigures = lazy(async () => (await import('./compare-figures.tsx')).ComparedFigures);
+const Parting = lazy(async () => (await import('./compare-texts.tsx')).Parting);
+const ComparedTexts = lazy(async () => (await import('./compare-texts.tsx')).ComparedTexts);
 
 export function ComparePage() {
   const { store, number } = useCompared();
@@ -24,7 +29,7 @@ export function ComparePage() {
 }
 
 function Both({ store }: { readonly store: SideBySideStore }) {
-  useEffect(() => runSideBySide(store), [store]);
+  useEffect(() => runSideBySide(store, turns.isOpening), [store]);
   return (
     <main className={controls.column} aria-label={strings.compareTwoRuns}>
       <header className={`${controls.bar} ${styles.head}`}>

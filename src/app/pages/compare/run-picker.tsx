@@ -1,31 +1,27 @@
 /** The head of a run that stands beside another: which one it is, whether its claims hold, and the way into the lab. */
 import { ExternalLink } from 'lucide-react';
-import { type MouseEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/compare.ts';
 import { runTitle } from '../../../model/title.ts';
-import type { ProtocolContents } from '../../../protocols/contents.ts';
 import { loadFor } from '../../../protocols/loading.ts';
-import { bySection } from '../../../protocols/sections.ts';
 import { encodeLink, fitsInLink } from '../../../scenario/link.ts';
 import type { ProtocolDefinition } from '../../../sim/protocol.ts';
 import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { addressOpened } from '../../shell/address.ts';
-import { useContents } from '../../shell/contents.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
 import { session } from '../../shell/session.ts';
 import { putOn, RUN_NAMES, useSides } from './compare.ts';
 import styles from './compare-page.module.css';
+import { RunChoice } from './run-choice.tsx';
 
 export function RunPicker({ store, side }: { readonly store: SideBySideStore; readonly side: SideName }) {
   const scenario = useSides(store, (state) => state[side].scenario);
   const protocol = useSides(store, (state) => state[side].protocol);
   const verdicts = useSides(store, (state) => state[side].verdicts);
-  const protocols = useContents()?.protocols;
   const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
   const address = useMemo(() => addressOf(link, scenario.title, protocol), [link, scenario.title, protocol]);
   const { choose, missing } = useChoice(store, side);
-  const [listed, list] = useListed(side);
   const broken = verdicts.filter(({ holds }) => holds === false).length;
   const openLong = (event: MouseEvent) => {
     if (fitsInLink(link)) return;
@@ -36,21 +32,12 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
   return (
     <div className={styles.runHead}>
       <span className={styles.mark} data-side={side} aria-hidden="true" />
-      <select
-        aria-label={strings.theRunOf(RUN_NAMES[side])}
-        className={`${controls.field} ${styles.picker}`}
-        value={address ?? ''}
-        onPointerDown={list}
-        onFocus={list}
-        onChange={({ target }) => void choose(target.value)}
-      >
-        {address === undefined && <option value="">{strings.edited(runTitle(scenario, protocol))}</option>}
-        {listed && protocols !== undefined ? (
-          <Options protocols={protocols} />
-        ) : (
-          address !== undefined && <option value={address}>{runTitle(scenario, protocol)}</option>
-        )}
-      </select>
+      <RunChoice
+        name={strings.theRunOf(RUN_NAMES[side])}
+        address={address}
+        title={runTitle(scenario, protocol)}
+        onChoose={choose}
+      />
       <span className={styles.claims} data-broken={broken > 0}>
         {broken > 0 ? strings.broken(broken) : strings.hold(verdicts.filter(({ holds }) => holds === true).length)}
       </span>
@@ -61,19 +48,6 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
       {missing !== undefined && <p role="alert">{missing}</p>}
     </div>
   );
-}
-
-/** Real ms until the choices of a side are there unasked. */
-const LISTED_AFTER_MS = { left: 1500, right: 2000 } as const;
-
-/** The choices are thousands of elements: they come when the list is opened, or else one list at a time, after the pictures. */
-function useListed(side: SideName) {
-  const [listed, setListed] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(setListed, LISTED_AFTER_MS[side], true);
-    return () => clearTimeout(timer);
-  }, [side]);
-  return [listed, () => setListed(true)] as const;
 }
 
 /** Puts a run of the gallery on this side as soon as its protocol is there; of several the last one counts. */
@@ -102,20 +76,3 @@ function addressOf(link: string, title: string, protocol: ProtocolDefinition): s
   });
   return same && `${protocol.id}/${same.path}`;
 }
-
-/** Hundreds, and the same for every slice of the run that is computed. */
-const Options = memo(function Options({ protocols }: { readonly protocols: readonly ProtocolContents[] }) {
-  const runs = protocols.flatMap((protocol) => protocol.runs.map((run) => ({ ...run, protocol })));
-  return bySection(runs, { protocolOf: ({ protocol }) => protocol, partOf: ({ section }) => section }).flatMap(
-    ({ title, groups }) =>
-      groups.map(({ protocol, part, runs: some }) => (
-        <optgroup key={`${title} ${protocol.id} ${part}`} label={`${protocol.title} · ${some[0]?.heading ?? part}`}>
-          {some.map((run) => (
-            <option key={run.path} value={`${protocol.id}/${run.path}`}>
-              {run.title}
-            </option>
-          ))}
-        </optgroup>
-      )),
-  );
-});

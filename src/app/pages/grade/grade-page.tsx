@@ -9,7 +9,7 @@ import { Table } from '../../../views/ui/table.tsx';
 import { save } from '../../dialogs/svg-images.ts';
 import { EXERCISES } from '../../exercises/exercises.ts';
 import { addressOpened, backToWork } from '../../shell/address.ts';
-import { Brand } from '../../shell/header.tsx';
+import { Brand } from '../../shell/brand.tsx';
 import { session } from '../../shell/session.ts';
 import { RunThumbnail } from '../gallery/run-thumbnail.tsx';
 import sheet from '../history/history-page.module.css';

@@ -11,7 +11,7 @@ import { OperationTable } from '../../../views/history/operation-table.tsx';
 import controls from '../../../views/ui/controls.module.css';
 import { type Choice, Tabs } from '../../../views/ui/tabs.tsx';
 import { backToWork } from '../../shell/address.ts';
-import { Brand } from '../../shell/header.tsx';
+import { Brand } from '../../shell/brand.tsx';
 import { HISTORY_EXAMPLES } from './history-examples.ts';
 import styles from './history-page.module.css';
 import { cancelCheck, checkFile, checkText, useHistory } from './history-run.ts';

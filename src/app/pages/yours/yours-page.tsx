@@ -10,7 +10,7 @@ import { adoptDrafts } from '../../runs/reopen.ts';
 import { addRuns, allRuns, deleteRun, type KeptRun, MAX_RUNS } from '../../runs/runs-database.ts';
 import { readRunsFile, runsFile } from '../../runs/runs-file.ts';
 import { backToWork } from '../../shell/address.ts';
-import { Brand } from '../../shell/header.tsx';
+import { Brand } from '../../shell/brand.tsx';
 import { useSession } from '../../shell/session.ts';
 import gallery from '../gallery/gallery-page.module.css';
 import { OwnLessonCard } from './own-lesson-card.tsx';
