@@ -171,9 +171,8 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
       return;
     }
     // Beside the old run it can be seen what is replaced.
-    const replaced =
-      reference === undefined && (amended.trace.length < base.trace.length || amended.reached < base.reached);
-    const text = replaced ? `${label}. Run recomputed from ${timeText(differsFrom(base, amended))}` : label;
+    const replaced = reference === undefined && kept.reached < base.reached;
+    const text = replaced ? `${label}. Run recomputed from ${timeText(kept.reached + 1)}` : label;
     const limit = limitMet(amended);
     setState({
       simulation: amended,
@@ -372,19 +371,4 @@ function returned({ simulation, reference, past, cursor, notice }: Session): Par
 function refusalOf([problem]: readonly Problem[]): string {
   if (problem === undefined) return 'That is not possible';
   return problem.path.endsWith('.kind') ? problem.message : formatProblem(problem);
-}
-
-/** When two runs part: the first moment at which their events differ in kind, place or time. */
-function differsFrom({ trace: a }: Simulation, { trace: b }: Simulation): TrueTime {
-  const length = Math.min(a.length, b.length);
-  let low = 0;
-  let high = length;
-  // Up to the difference the runs are equal, so the first unequal event can be searched for.
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (a.at(middle) === b.at(middle) && a.kind(middle) === b.kind(middle) && a.lane(middle) === b.lane(middle))
-      low = middle + 1;
-    else high = middle;
-  }
-  return low < a.length ? a.at(low) : low < b.length ? b.at(low) : 0;
 }

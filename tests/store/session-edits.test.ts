@@ -20,6 +20,19 @@ function edited(...edits: readonly Edit[]) {
 
 describe('an edit', () => {
   it.each<[string, Edit, string]>([
+    ['a fault', addFault({ kind: 'crash', process: 'S1', at: 400_000 }), 'edit. Run recomputed from 0.400 s'],
+    ['a rule never used', (old) => ({ ...old, flaws: ['forget-vote'] }), 'edit. Run recomputed from 0.000 s'],
+    ['a title', setTitle('New'), 'edit'],
+  ])('of %s says from when the run is computed again, however far that has come', (_, edit, sentence) => {
+    const { scenario, protocol } = scenarioOf('raft duration=5s');
+    let ms = 0;
+    const session = createSession(scenario, protocol, () => ms++);
+    session.compute(scenario.duration, Number.POSITIVE_INFINITY);
+    session.edit(edit, 'edit');
+    expect(session.getState().notice?.text).toBe(sentence);
+  });
+
+  it.each<[string, Edit, string]>([
     ['drift in whole ppm', addFault({ kind: 'drift', process: 'S1', ppm: 12.5, at: 1 }), 'drift S1 ppm=13'],
     ['skew in whole µs', addFault({ kind: 'skew', process: 'S1', by: 100_000.4, at: 1 }), 'skew S1 by=100ms'],
     [
