@@ -275,6 +275,25 @@ test('a run is renamed, deleted, brought back, exported, imported and opened, by
   await expect(page.locator('[data-fault]')).toHaveCount(1);
 });
 
+test('an import of more runs than there is room for pushes out none, and says what it has left out', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await crash(page, 'S2');
+  await page.goto('./#/yours');
+  await expect(page.getByRole('button', { name: /^Rename/ })).toBeVisible();
+  const files = Array.from({ length: 102 }, (_, seed) => ({
+    name: `${seed}.scenario`,
+    mimeType: 'text/plain',
+    buffer: Buffer.from(`raft seed=${seed} duration=100ms`),
+  }));
+  await page.getByLabel('Files with runs').setInputFiles(files);
+  await expect(page.getByRole('status')).toContainText('99 runs imported. There is no room for 3 more');
+  const texts = await keptTexts(page);
+  expect(texts).toHaveLength(100);
+  expect(texts.at(-1)).toContain('crash S2');
+});
+
 test('work that an earlier version kept as a link moves along, even where the link cannot be opened', async ({
   page,
 }) => {

@@ -99,19 +99,26 @@ async function put(store: Store, content: Content, seen: number): Promise<KeptRu
   return run;
 }
 
-/** Adds runs as they were, e.g. from a file; how many were not there already. */
-export async function addRuns(runs: readonly KeptRun[]): Promise<number> {
+/**
+ * Adds runs as they were, e.g. from a file, but not those that are there already. Nothing gives way to them: they are
+ * still in their file, and what is here may be nowhere else.
+ */
+export async function addRuns(runs: readonly KeptRun[]): Promise<{ added: number; withoutRoom: number }> {
   const { store, done } = await writing();
-  let added = 0;
+  const room = MAX_RUNS - (await store.count());
+  let [added, withoutRoom] = [0, 0];
   for (const run of runs) {
     const there = await store.get(run.id);
     if (there?.text === run.text) continue;
+    if (added >= room && !isLesson(run.text)) {
+      withoutRoom += 1;
+      continue;
+    }
     await store.put(there === undefined ? run : { ...run, id: newId() });
     added += 1;
   }
-  await dropSurplus(store);
   await done;
-  return added;
+  return { added, withoutRoom };
 }
 
 export async function deleteRun(id: string): Promise<void> {

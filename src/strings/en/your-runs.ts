@@ -31,6 +31,8 @@ export const isDamaged = (name: string, value: string) => `${name} is damaged: $
 export const deleted = (title: string) => `Deleted: ${title}.`;
 export const restored = (title: string) => `Restored: ${title}.`;
 export const imported = (runs: number) => `${runs} ${runs === 1 ? 'run' : 'runs'} imported.`;
+export const noRoomFor = (runs: number, maxRuns: number) =>
+  `There is no room for ${runs} more: this browser keeps ${maxRuns} runs. Delete some and try again.`;
 export const isNoScenario = (file: string) => `${file} is not a scenario`;
 export const isNoScenarioBecause = (file: string, problem: string) => `${file} is not a scenario: ${problem}`;
 export const hasAnError = (file: string, problem: string) => `${file} has an error: ${problem}`;

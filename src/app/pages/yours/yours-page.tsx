@@ -48,7 +48,8 @@ export function YoursPage() {
     });
   const bringBack = (run: KeptRun) =>
     act(async () => {
-      await addRuns([run]);
+      const { withoutRoom } = await addRuns([run]);
+      if (withoutRoom > 0) return { text: strings.noRoomFor(withoutRoom, MAX_RUNS), deleted: run };
       heading.current?.focus();
       return { text: strings.restored(run.title || strings.untitled) };
     });
@@ -149,9 +150,10 @@ async function readAll(): Promise<readonly KeptRun[]> {
 /** What came of it, as a sentence for each file that is none. */
 async function importFiles(files: readonly File[]): Promise<string> {
   const read = await Promise.all(files.map((file) => readRunsFile(file, Date.now())));
-  const added = await addRuns(read.flatMap((result) => (result.ok ? result.value : [])));
+  const { added, withoutRoom } = await addRuns(read.flatMap((result) => (result.ok ? result.value : [])));
   const problems = read.flatMap((result) => (result.ok ? [] : `${result.error}.`));
-  return [strings.imported(added), ...problems].join(' ');
+  const leftOut = withoutRoom > 0 ? [strings.noRoomFor(withoutRoom, MAX_RUNS)] : [];
+  return [strings.imported(added), ...leftOut, ...problems].join(' ');
 }
 
 function FilePicker({ onFiles }: { readonly onFiles: (files: readonly File[]) => void }) {
