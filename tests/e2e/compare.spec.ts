@@ -64,8 +64,12 @@ test('from the desk by the palette, and back to it with nothing lost', async ({ 
   await page.getByRole('dialog').getByRole('combobox').fill('side by side');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Compare' })).toBeVisible();
-  await page.getByRole('combobox', { name: 'The second run' }).selectOption('raft/leader-crashes');
-  await expect(page.getByRole('region', { name: /^The second run: / })).toBeVisible();
+  const choice = page.getByRole('combobox', { name: 'The second run' });
+  await choice.selectOption('raft/leader-crashes');
+  await expect(page).toHaveURL(/crash/);
+  await choice.selectOption({ label: 'Raft (edited)' });
+  await expect(page.getByRole('region', { name: 'The second run: Raft', exact: true })).toBeVisible();
+  await expect(page).not.toHaveURL(/crash/);
   await page.getByRole('button', { name: 'Back to the workbench' }).click();
   await known(page);
   await expect.poll(() => time(page)).toBe(1.5);

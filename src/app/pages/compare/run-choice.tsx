@@ -19,10 +19,12 @@ interface RunChoiceProps {
   /** Of the run in the gallery; undefined: it was edited. */
   readonly address: string | undefined;
   readonly title: string;
-  readonly onChoose: (address: string) => void;
+  /** Of the edited run that is or was chosen. */
+  readonly editedTitle: string | undefined;
+  readonly onChoose: (address: string | undefined) => void;
 }
 
-export function RunChoice({ name, address, title, onChoose }: RunChoiceProps) {
+export function RunChoice({ name, address, title, editedTitle, onChoose }: RunChoiceProps) {
   const protocols = useContents()?.protocols;
   const [isOpened, setOpened] = useState(false);
   const isDue = usePainted(PICTURES_MS) || isOpened;
@@ -36,9 +38,10 @@ export function RunChoice({ name, address, title, onChoose }: RunChoiceProps) {
       value={address ?? ''}
       onPointerDown={() => setOpened(true)}
       onFocus={() => setOpened(true)}
-      onChange={({ target }) => onChoose(target.value)}
+      onChange={({ target }) => onChoose(target.value || undefined)}
     >
-      {!isListed && <option value={address ?? ''}>{address === undefined ? strings.edited(title) : title}</option>}
+      {editedTitle !== undefined && <option value="">{strings.edited(editedTitle)}</option>}
+      {address !== undefined && !isListed && <option value={address}>{title}</option>}
       {shown.map((group) => (
         <Options key={group.runs[0]?.address} {...group} />
       ))}

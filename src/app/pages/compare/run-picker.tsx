@@ -6,8 +6,9 @@ import { runTitle } from '../../../model/title.ts';
 import { loadFor } from '../../../protocols/loading.ts';
 import { encodeLink, fitsInLink } from '../../../scenario/link.ts';
 import type { ProtocolDefinition } from '../../../sim/protocol.ts';
-import type { SideBySideStore, SideName } from '../../../store/side-by-side.ts';
+import type { SideBySideStore, SideName, Subject } from '../../../store/side-by-side.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { useGrown } from '../../../views/ui/use-grown.ts';
 import { addressOpened } from '../../shell/address.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
 import { session } from '../../shell/session.ts';
@@ -21,7 +22,9 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
   const verdicts = useSides(store, (state) => state[side].verdicts);
   const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
   const address = useMemo(() => addressOf(link, scenario.title, protocol), [link, scenario.title, protocol]);
-  const { choose, missing } = useChoice(store, side);
+  // It stays among the choices while a run of the gallery is in its place.
+  const edited = useGrown<Subject | undefined>((before) => (address === undefined ? { scenario, protocol } : before));
+  const { choose, missing } = useChoice(store, side, edited);
   const broken = verdicts.filter(({ holds }) => holds === false).length;
   const openLong = (event: MouseEvent) => {
     if (fitsInLink(link)) return;
@@ -36,6 +39,7 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
         name={strings.theRunOf(RUN_NAMES[side])}
         address={address}
         title={runTitle(scenario, protocol)}
+        editedTitle={edited && runTitle(edited.scenario, edited.protocol)}
         onChoose={choose}
       />
       <span className={styles.claims} data-broken={broken > 0}>
@@ -51,11 +55,12 @@ export function RunPicker({ store, side }: { readonly store: SideBySideStore; re
 }
 
 /** Puts a run of the gallery on this side as soon as its protocol is there; of several the last one counts. */
-function useChoice(store: SideBySideStore, side: SideName) {
-  const latest = useRef('');
+function useChoice(store: SideBySideStore, side: SideName, edited: Subject | undefined) {
+  const latest = useRef<string>(undefined);
   const [missing, setMissing] = useState<string>();
-  const choose = async (address: string) => {
+  const choose = async (address: string | undefined) => {
     latest.current = address;
+    if (address === undefined) return edited && putOn(store, side, edited);
     const [problem] = await loadFor(address);
     if (latest.current !== address) return;
     setMissing(problem?.message);
