@@ -361,12 +361,17 @@ function withoutGlimpse({ glimpses }: Configuration, operation: number): readonl
     : glimpses;
 }
 
+/** Without the order of states and gaps, which decides nothing: else seven writes under way are 5,040 configurations. */
 function keyOf({ state, done, used, glimpses }: Configuration): string {
   return JSON.stringify([
     state,
     done,
     used,
-    glimpses.map(({ operation, states, gaps }) => [operation, [...states].sort(), gaps]),
+    glimpses.map(({ operation, states, gaps }) => [
+      operation,
+      [...states].sort(),
+      gaps.toSorted((a, b) => a.write - b.write),
+    ]),
   ]);
 }
 

@@ -25,3 +25,11 @@ it('still knows which writes a read may find', () => {
   // Long covered, answered last, still under way.
   expect(['3', '19', '22'].map(finds)).toEqual([false, true, true]);
 });
+
+it('decides where eight writes and a read are under way: it tries their sets, not their orders', () => {
+  const read = 1000;
+  const begun = answered(invoked(writing(8, 0), read, { op: 'read', key: 'x' }), 0, true);
+  expect(begun.overflown).toBe(false);
+  const finds = (value: string) => answered(begun, read, value).configurations.length > 0;
+  expect(['0', '7', '8'].map(finds)).toEqual([true, true, false]);
+});
