@@ -47,8 +47,16 @@ export class PersistentMap<Value> {
   }
 
   /** Sorted by key, so that the order does not depend on history. */
-  entries(): (readonly [key: string, value: Value])[] {
-    return entriesOf(this.root).sort(([a], [b]) => (a < b ? -1 : 1));
+  entries(isWanted: (value: Value) => boolean = () => true): (readonly [key: string, value: Value])[] {
+    const found: (readonly [string, Value])[] = [];
+    const gather = ({ keys, values, inner }: Node<Value>) => {
+      inner?.forEach(gather);
+      values.forEach((value, place) => {
+        if (isWanted(value)) found.push([keys[place] as string, value]);
+      });
+    };
+    gather(this.root);
+    return found.sort(([a], [b]) => (a < b ? -1 : 1));
   }
 }
 
@@ -76,10 +84,6 @@ function replaced<Item>(list: readonly Item[], place: number, item: Item): reado
   const copy = list.slice();
   copy[place] = item;
   return copy;
-}
-
-function entriesOf<Value>({ keys, values, inner }: Node<Value>): (readonly [string, Value])[] {
-  return inner === undefined ? keys.map((key, place) => [key, values[place] as Value]) : inner.flatMap(entriesOf);
 }
 
 function placeOf(keys: readonly string[], key: string): number {

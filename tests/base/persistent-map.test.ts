@@ -17,6 +17,7 @@ describe('a persistent map', () => {
           expect(map.size).toBe(plain.size);
           for (const [key] of entries) expect(map.get(key)).toBe(plain.get(key));
           expect(new Map(map.entries())).toEqual(plain);
+          expect(map.entries((value) => value % 2 === 0)).toEqual(map.entries().filter(([, value]) => value % 2 === 0));
         }
       }),
       { numRuns: 60 },

@@ -7,8 +7,9 @@ import { describeCommand } from './messages.ts';
 import { contextOf, electionIn } from './monitors-finding.ts';
 
 interface Acknowledged {
-  /** `C1/7`: the client's seventh request, as entries of the log name it. */
-  readonly request: string;
+  /** With `request`, what entries of the log name it by. */
+  readonly client: string;
+  readonly request: number;
   readonly operation: number;
   readonly event: EventId;
   /** The latest term that had a leader when the answer came. */
@@ -19,7 +20,7 @@ interface Promises {
   /** By client: operations begun. A client numbers its requests as it begins them, restarts included. */
   readonly begun: PersistentMap<number>;
   /** By operation: its request. */
-  readonly requests: PersistentVector<string>;
+  readonly requests: PersistentVector<number>;
   readonly acknowledged: PersistentVector<Acknowledged>;
   /** The latest term that had a leader so far. */
   readonly term: number;
@@ -64,27 +65,32 @@ function begin(promises: Promises, world: LiveWorld, operation: number): Promise
   const number = (promises.begun.get(client) ?? 0) + 1;
   return {
     begun: promises.begun.set(client, number),
-    requests: promises.requests.set(operation, `${client}/${number}`),
+    requests: promises.requests.set(operation, number),
     acknowledged: promises.acknowledged,
     term: promises.term,
   };
 }
 
 function acknowledge(promises: Promises, world: LiveWorld, operation: number, event: EventId): Promises {
-  if (world.asked(operation).op === 'read') return promises;
+  const { op, client } = world.asked(operation);
+  if (op === 'read') return promises;
   const { begun, requests, acknowledged, term } = promises;
-  const request = requests.get(operation) ?? '';
-  return { begun, requests, acknowledged: acknowledged.push({ request, operation, event, term }), term };
+  const request = requests.get(operation) ?? 0;
+  return { begun, requests, acknowledged: acknowledged.push({ client, request, operation, event, term }), term };
 }
 
 /** Looks at the whole log, but only when somebody is elected. */
 function firstLost(
-  { acknowledged }: Promises,
+  { acknowledged, begun }: Promises,
   world: LiveWorld,
   process: string,
   term: number,
 ): Acknowledged | undefined {
   const { log } = contextOf(world, process);
-  const there = new Set(log.slice(0).map(({ command }) => `${command?.client}/${command?.request}`));
-  return acknowledged.slice(0).find((made) => made.term < term && !there.has(made.request));
+  const there = new Map(begun.entries().map(([client, last]) => [client, new Uint8Array(last + 1)]));
+  for (const { command } of log.slice(0)) {
+    const requests = command && there.get(command.client);
+    if (command && requests) requests[command.request] = 1;
+  }
+  return acknowledged.slice(0).find((made) => made.term < term && there.get(made.client)?.[made.request] !== 1);
 }

@@ -43,12 +43,16 @@ function after(debts: Debts, event: TraceEvent, opens: string, closes: readonly 
 
 /** A client that has crashed asks for its payments no longer. What a broker keeps outlives whoever sent it. */
 function forgive(debts: Debts, client: ProcessId): Debts {
-  const mine = debts.owed.entries().filter(([payment, owed]) => owed !== null && payment.startsWith(`${client}/`));
-  return { ...debts, owed: mine.reduce((owed, [payment]) => owed.set(payment, null), debts.owed) };
+  const mine = openOf(debts).filter(({ payment }) => payment.startsWith(`${client}/`));
+  return { ...debts, owed: mine.reduce((owed, { payment }) => owed.set(payment, null), debts.owed) };
+}
+
+function openOf({ owed }: Debts) {
+  return owed.entries((debt) => debt !== null).map(([payment, debt]) => ({ payment, ...(debt as Owed) }));
 }
 
 function judge(debts: Debts, world: LiveWorld, paid: string, late: string): Finding | undefined {
-  const open = debts.owed.entries().flatMap(([payment, owed]) => (owed === null ? [] : [{ payment, ...owed }]));
+  const open = openOf(debts);
   if (open.length === 0) return upheld(paid);
   if (!isWhole(world)) return undefined;
   const overdue = open.find(({ at }) => world.now - Math.max(at, debts.stirred) > longestDebt(world));
