@@ -3,7 +3,7 @@ import { PersistentVector } from '../../base/persistent-vector.ts';
 import { chart, type Effect, type Outcome, type ProcessId } from '../../sim/define.ts';
 import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEvent, send, step } from './messages.ts';
 import type { ReplicaInput } from './options.ts';
-import { applyEntry, digestOf, EMPTY, extended, type State } from './state-machine.ts';
+import { applyEntry, digestAfter, digestOf, EMPTY, extended, type State } from './state-machine.ts';
 
 export interface Replica extends Pick<ReplicaInput, 'id' | 'options' | 'flaws'> {
   /** On disk. The state is not: after a crash it is made again from the log. */
@@ -98,14 +98,16 @@ function applyAll(state: Replica, wall: number, replayed: boolean): Next {
 function applyNext(replica: Replica, wall: number, replayed: boolean): Next {
   const entry = replica.log.get(replica.applied);
   if (entry === undefined) return [replica, []];
-  const time = replica.flaws.includes('operation-reads-local-clock') ? wall : entry.time;
+  const asksClock = replica.flaws.includes('operation-reads-local-clock');
+  const time = asksClock ? wall : entry.time;
   const checksDuplicates = !replica.flaws.includes('skip-duplicate-check');
   const { state, result, effective } = applyEntry(replica.state, entry, time, checksDuplicates);
   const [index, command] = [replica.applied + 1, nameOf(entry)];
   const logDigest = extended(replica.logDigest, entry);
+  const stateDigest = asksClock ? digestOf(state) : digestAfter(entry, logDigest, state);
   const isThis = (one: Command) => nameOf(one) === command;
   const what = commandText(entry);
-  const detail = { index, command, what, effective, replayed, log: logDigest, state: digestOf(state) };
+  const detail = { index, command, what, effective, replayed, log: logDigest, state: stateDigest };
   const replies = replica.waiting
     .filter(isThis)
     .map(({ client, request }) => send(client, 'Reply', { request, result }));

@@ -49,6 +49,25 @@ export function digestOf({ items, sessions }: State): string {
   return hash.digest();
 }
 
+/** Characters of a state from which its digest is worth remembering. */
+const LARGE = 1000;
+
+/** By the last entry of a log; the replicas of one run share their entries. */
+const known = new WeakMap<Entry, { readonly log: string; readonly state: string }>();
+
+/**
+ * `digestOf` a state that follows from its log alone. Appends make a state as long as its log, and a replica that
+ * starts again would read all of it once for each entry.
+ */
+export function digestAfter(last: Entry, logDigest: string, state: State): string {
+  const before = known.get(last);
+  if (before?.log === logDigest) return before.state;
+  const digest = digestOf(state);
+  const size = state.items.entries().reduce((sum, [key, { text }]) => sum + key.length + text.length, 0);
+  if (size >= LARGE) known.set(last, { log: logDigest, state: digest });
+  return digest;
+}
+
 /** The digest of a log that goes on with one more entry. */
 export function extended(digest: string, entry: Entry): string {
   const hash = new Fnv64();
