@@ -32,8 +32,8 @@ export interface Mistake {
   readonly key: string;
   /** The write that is lost, or that is kept though `by` knows it. */
   readonly id: string;
-  /** The write that knows it; undefined: none that is held does. */
-  readonly by: string | undefined;
+  /** Looks for the first write that knows it; undefined: none that is held does. */
+  readonly by: () => string | undefined;
   /** Where `id` was written, and where the mistake was made. */
   readonly events: readonly [EventId, EventId];
 }
@@ -65,16 +65,10 @@ function judgeAnew(history: History, event: TraceEvent): Judged {
     const before = held.get(place) ?? [];
     const ids = now.siblings.map(({ id }) => id);
     const found = [...lostOf(history, scheme, [...before, ...now.arrived], ids), ...falseOf(history, scheme, ids)];
-    for (const one of found) {
-      const written = history.writes.get(one.id)?.event ?? event.id;
-      mistakes.push({
-        ...one,
-        scheme,
-        answers: detail.stamps === scheme,
-        replica,
-        key,
-        events: [written, event.id],
-      });
+    const answers = detail.stamps === scheme;
+    for (const { kind, id, by } of found) {
+      const written = history.writes.get(id)?.event ?? event.id;
+      mistakes.push({ kind, id, by, scheme, answers, replica, key, events: [written, event.id] });
     }
     held = held.set(place, ids);
   }
@@ -98,34 +92,32 @@ function lostOf(history: History, scheme: SchemeId, had: readonly string[], has:
   const gone = [...new Set(had)].filter((id) => !there.has(id));
   if (gone.length === 0) return [];
   const known = knownTo(history, scheme, has, gone);
-  return gone.filter((id) => !known.has(id)).map((id) => ({ kind: 'lost', id, by: undefined }));
+  return gone.filter((id) => !known.has(id)).map((id) => ({ kind: 'lost', id, by: () => undefined }));
 }
 
 /** What is there beside a write whose writer had read it. */
 export function falseOf(history: History, scheme: SchemeId, has: readonly string[]): readonly Found[] {
   const known = knownTo(history, scheme, has, has);
-  return has.flatMap((id) => {
-    const by = known.get(id);
-    return by === undefined ? [] : [{ kind: 'false-sibling' as const, id, by }];
-  });
+  const firstToKnow = (id: string) => has.find((later) => knownTo(history, scheme, [later], [id]).has(id));
+  return has.filter((id) => known.has(id)).map((id) => ({ kind: 'false-sibling', id, by: () => firstToKnow(id) }));
 }
 
-/** By write, back to the oldest of `earlier`: the first of `later` that knows it. */
-function knownTo(history: History, scheme: SchemeId, later: readonly string[], earlier: readonly string[]) {
-  const oldest = Math.min(...earlier.map((id) => history.writes.get(id)?.place ?? -1));
-  const known = new Map<string, string>();
-  for (const id of later) walkBack(history, scheme, id, oldest, known);
-  return known;
-}
-
-/** Adds to `knownTo` what `later` is the first to know: a walk back over what writers had read, not past the place `oldest`. */
-function walkBack({ writes }: History, scheme: SchemeId, later: string, oldest: number, knownTo: Map<string, string>) {
-  const waiting = [later];
-  for (let id = waiting.pop(); id !== undefined; id = waiting.pop()) {
-    for (const basis of writes.get(id)?.basis[scheme] ?? []) {
-      if (knownTo.has(basis)) continue;
-      knownTo.set(basis, later);
-      if ((writes.get(basis)?.place ?? -1) > oldest) waiting.push(basis);
+/**
+ * Has those of `earlier` that one of `later` knows: a walk back over what writers had read. It begins with the newest,
+ * which mostly knows nearly all, and goes no further back than the oldest that is still in question.
+ */
+function knownTo({ writes }: History, scheme: SchemeId, later: readonly string[], earlier: readonly string[]) {
+  const placed = (id: string) => ({ id, place: writes.get(id)?.place ?? -1 });
+  const open = earlier.map(placed).sort((a, b) => b.place - a.place);
+  const waiting = later.map(placed).sort((a, b) => a.place - b.place);
+  const known = new Set<string>();
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    while (open.length > 0 && known.has(open.at(-1)?.id ?? '')) open.pop();
+    if (next.place <= (open.at(-1)?.place ?? Number.POSITIVE_INFINITY)) continue;
+    for (const basis of writes.get(next.id)?.basis[scheme] ?? []) {
+      if (!known.has(basis)) waiting.push(placed(basis));
+      known.add(basis);
     }
   }
+  return known;
 }
