@@ -25,7 +25,7 @@ export function scanEach<Result>(scans: readonly Scan<Result>[]): Scan<readonly 
 }
 
 /** Events between two questions whether there is time for more. */
-const BATCH = 256;
+const BATCH = 32;
 
 /** Keeps a scan at a playhead: it goes on where that has moved on in the same run, and else begins anew. */
 export function followScan<Result>(begin: () => Scan<Result>) {

@@ -3,7 +3,7 @@ import type { TrueTime } from '../sim/scenario.ts';
 import { advance, noteTime, type Simulation } from '../sim/simulation.ts';
 
 /** Work of the first slice: little enough for the costliest steps. */
-const FIRST_SLICE = 32;
+const FIRST_SLICE = 4;
 /** Real ms of a slice: while garbage is collected the same work may take ten times as long. */
 const SLICE_MS = 1;
 /** A slice does at most so many times the work of the one before. */
