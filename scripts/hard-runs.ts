@@ -1,6 +1,13 @@
 /** Scenarios within all limits that are made to hold up the page. */
 
 const pauses = Array.from({ length: 499 }, (_, index) => `@${index * 10}ms..${index * 10 + 10}ms pause S1`);
+/** Eight clients who ask in turn, each about every 50 ms; `asks` go round among them. */
+const crowd = (...asks: readonly string[]) =>
+  Array.from(
+    { length: 8 },
+    (_, index) => `@${index}ms..60s every=48.5ms C${index + 1} ${asks[index % asks.length]}`,
+  ).join('\n');
+
 export const HARD: Readonly<Record<string, string>> = {
   'everybody paused, 100,000 requests': `raft clients=1 duration=600s
 ${['S1', 'S2', 'S3', 'S4', 'S5', 'C1'].map((id) => `@0s pause ${id}`).join('\n')}
@@ -22,6 +29,12 @@ set tick=1ms`,
   '16 processes, delays up to 5 s': `raft processes=16 clients=1 duration=600s
 network delay=1ms..5s
 @0s..600s every=6.001ms C1 write x`,
+  'writes and reads pile up at a broken chain': `chain clients=8 duration=60s
+${crowd('write x', 'read x')}
+@2s..3s crash S1
+@5s..6s crash S3`,
+  'a replica replays 5,000 appends': `smr clients=8 duration=40s\n${crowd('append x')}\n@35s..36s crash S2`,
+  'hundreds of siblings': `dvv clients=8 duration=4s\n${crowd('write x')}`,
   '2,000 rows of requests': `raft clients=8 duration=600s
 ${Array.from({ length: 2000 }, (_, index) => `@${index}ms..600s every=13s C${(index % 8) + 1} write x`).join('\n')}`,
 };
