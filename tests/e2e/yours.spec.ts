@@ -292,6 +292,16 @@ test('an import of more runs than there is room for pushes out none, and says wh
   const texts = await keptTexts(page);
   expect(texts).toHaveLength(100);
   expect(texts.at(-1)).toContain('crash S2');
+
+  // A lesson takes no run's place: the next run that is edited pushes out one, the oldest.
+  await page
+    .getByLabel('Files with runs')
+    .setInputFiles('src/protocols/truetime/lessons/waiting-out-uncertainty.lesson');
+  await expect(page.getByRole('status')).toContainText('1 run imported.');
+  await page.goto(linkOf(['raft seed=500']));
+  await crash(page, 'S3');
+  await expect.poll(async () => (await keptTexts(page))[0]).toContain('crash S3');
+  expect((await keptTexts(page)).slice(2)).toEqual(texts.slice(0, -1));
 });
 
 test('work that an earlier version kept as a link moves along, even where the link cannot be opened', async ({

@@ -85,8 +85,9 @@ export async function findRun(id: string | undefined): Promise<KeptRun | undefin
 /** Keeps what was made of revision `seen` (0: of nothing); where somebody else has written since, as a run of its own. */
 export async function keepRun(content: Content, seen: number): Promise<KeptRun> {
   const { store, done } = await writing();
+  const before = await store.count();
   const run = await put(store, content, seen);
-  await dropSurplus(store);
+  if (before >= MAX_RUNS && (await store.count()) > before) await dropSurplus(store);
   await done;
   return run;
 }
@@ -105,12 +106,12 @@ async function put(store: Store, content: Content, seen: number): Promise<KeptRu
  */
 export async function addRuns(runs: readonly KeptRun[]): Promise<{ added: number; withoutRoom: number }> {
   const { store, done } = await writing();
-  const room = MAX_RUNS - (await store.count());
+  let room = MAX_RUNS - (await countedRuns(store)).length;
   let [added, withoutRoom] = [0, 0];
   for (const run of runs) {
     const there = await store.get(run.id);
     if (there?.text === run.text) continue;
-    if (added >= room && !isLesson(run.text)) {
+    if (!isLesson(run.text) && room-- <= 0) {
       withoutRoom += 1;
       continue;
     }
@@ -138,15 +139,11 @@ function writingTo(runs: IDBPDatabase<Schema>) {
 
 type Store = ReturnType<typeof writingTo>['store'];
 
+/** Oldest first. A lesson is somebody's work of hours: it takes no run's place, and goes only when it is deleted. */
+async function countedRuns(store: Store): Promise<readonly KeptRun[]> {
+  return (await store.index('edited').getAll()).filter(({ text }) => !isLesson(text));
+}
+
 async function dropSurplus(store: Store): Promise<void> {
-  let surplus = (await store.count()) - MAX_RUNS;
-  if (surplus <= 0) return;
-  for (let oldest = await store.index('edited').openCursor(); oldest !== null && surplus > 0; ) {
-    // A lesson is somebody's work of hours: it goes only when it is deleted.
-    if (!isLesson(oldest.value.text)) {
-      await oldest.delete();
-      surplus -= 1;
-    }
-    oldest = await oldest.continue();
-  }
+  await Promise.all((await countedRuns(store)).slice(0, -MAX_RUNS).map(({ id }) => store.delete(id)));
 }

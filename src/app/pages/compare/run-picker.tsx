@@ -60,6 +60,7 @@ function useChoice(store: SideBySideStore, side: SideName, edited: Subject | und
   const [missing, setMissing] = useState<string>();
   const choose = async (address: string | undefined) => {
     latest.current = address;
+    setMissing(undefined);
     if (address === undefined) return edited && putOn(store, side, edited);
     const [problem] = await loadFor(address);
     if (latest.current !== address) return;
