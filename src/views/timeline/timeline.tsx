@@ -7,6 +7,7 @@ import { lazy } from '../ui/lazy.tsx';
 import { type Playhead as Motion, standingAt, useMotion } from '../ui/motion.ts';
 import { type TimeScale, xOf } from '../ui/scale.ts';
 import { Axis } from './axis.tsx';
+import { ClockChoice } from './clock-choice.tsx';
 import { FaultTrack } from './fault-track.tsx';
 import { LaneLabels } from './lane-labels.tsx';
 import { Playhead } from './playhead.tsx';
@@ -20,7 +21,6 @@ import { AXIS, type Diagram, type TimelineProps, useDiagram } from './use-diagra
 const Tip = lazy(async () => (await import('./tip.tsx')).Tip);
 /** Only where clocks are shown. */
 const ClockLayer = lazy(async () => (await import('./clock-layer.tsx')).ClockLayer);
-const ClockChoice = lazy(async () => (await import('./clock-choice.tsx')).ClockChoice);
 /** Only in runs that settle at some moment. */
 const GstMarker = lazy(async () => (await import('./gst-marker.tsx')).GstMarker);
 /** Only beside another run. */
