@@ -8,10 +8,17 @@ const COMPILED_AHEAD = '//# allFunctionsCalledOnLoad\n';
 /** What Vite makes of `(await import(…)).Name` to learn that the other exports are unused. Here it has done its work. */
 const PICKED_IMPORT = /async\(\)=>\{let(\{[\w$]+:[\w$]+\})=await (import\([^;]+?\));return\1\}/g;
 
+/** `preload`, `preconnect` and their kin, for pages that React makes on a server. The bundler keeps all of a CommonJS module. */
+const RESOURCE_HINTS = /^exports\.pre\w+ = function .*?^};$/gms;
+
 export function smaller(chunk: string): Plugin {
   return {
     name: 'lightcone-smaller',
     apply: 'build',
+    transform: {
+      filter: { id: /react-dom\.production\.js$/ },
+      handler: (code) => ({ code: code.replace(RESOURCE_HINTS, ''), map: null }),
+    },
     renderChunk: {
       order: 'post',
       async handler(code, { name }) {
