@@ -2,7 +2,7 @@
 export type Pieces<Value = void> = Generator<undefined, Value>;
 
 /** Steps of one piece. */
-const PIECE = 512;
+export const PIECE = 512;
 
 /** Visits the numbers of [first, end). */
 export function* walk(first: number, end: number, visit: (index: number) => void): Pieces {

@@ -3,12 +3,17 @@
  * starts a cluster: the write, each append and each cas that continued it, and the reads of each. A cluster stands
  * together in every order that explains the answers (Gibbons and Korach 1997, “Testing shared memories”, §4).
  */
+import type { Pieces } from '../base/pieces.ts';
+import { alphabetical } from './alphabetical.ts';
 import { type CheckedOperation, isKnown } from './history.ts';
 import { Origins } from './origins.ts';
 import type { State } from './register.ts';
 
 /** An operation that changed the register; null: nothing had yet. */
 type Change = CheckedOperation | null;
+
+/** Of the values that are taken apart in one piece; a short one counts as so many. */
+const [CHARACTERS_A_PIECE, LEAST_CHARACTERS] = [100_000, 100];
 
 export type Clusters =
   /** Operations in the order that they have inside each cluster; the first cluster is that of the empty register. */
@@ -17,19 +22,23 @@ export type Clusters =
   | { readonly kind: 'contradiction' };
 
 /** undefined: some value can have come about in several ways. `operations` without cas that were refused. */
-export function clustersOf(operations: readonly CheckedOperation[]): Clusters | undefined {
+export function* clustersOf(operations: readonly CheckedOperation[]): Pieces<Clusters | undefined> {
   const origins = new Origins(operations.filter(({ op }) => op !== 'read'));
+  yield;
   const observers = operations.filter((operation) => isKnown(operation) && seenBy(operation) !== undefined);
   const seen = new Set(observers.map(seenBy));
   const makers = new Map<State, Change>([[null, null]]);
   const links = new Links();
-  const open = [...seen].filter((value) => typeof value === 'string');
-  if (origins.hasAppends) open.sort();
+  const texts = [...seen].filter((value) => typeof value === 'string');
+  const open = origins.hasAppends ? yield* alphabetical(texts) : texts;
   // A register holds texts.
   if (open.length + Number(seen.has(null)) < seen.size) return { kind: 'contradiction' };
   const swaps = new Set(observers.filter(({ op }) => op === 'cas'));
+  let characters = 0;
   for (const value of open) {
     if (makers.has(value)) continue;
+    characters += value.length + LEAST_CHARACTERS;
+    if (characters % CHARACTERS_A_PIECE < value.length + LEAST_CHARACTERS) yield;
     const origin = origins.of(value);
     if (origin === 'unclear') return undefined;
     if (origin === 'none') return { kind: 'contradiction' };
@@ -43,7 +52,9 @@ export function clustersOf(operations: readonly CheckedOperation[]): Clusters | 
   }
   for (const swap of swaps) links.add(makers.get(swap.expected ?? null) ?? null, swap);
   if (links.isBroken) return { kind: 'contradiction' };
-  return inOrder(operations, links, readersOf(operations, makers));
+  const readers = readersOf(operations, makers);
+  yield;
+  return inOrder(operations, links, readers);
 }
 
 /** The value that an operation was answered with or must have found; undefined: it tells of none. */

@@ -1,7 +1,9 @@
 /** Of a key's operations that no order explains: the operation that cannot be placed, and the one it cannot be ordered with. */
 import { present } from '../base/assert.ts';
+import type { Pieces } from '../base/pieces.ts';
 import { type CheckedOperation, isKnown, precedes } from './history.ts';
 import { KeyCheck } from './key-check.ts';
+import type { Outcome } from './linearize.ts';
 import { apartFrom, hadSaid, keyText, says, valueText } from './operation-clauses.ts';
 import { Origins } from './origins.ts';
 import { effectOn, explains, onlyObserves } from './register.ts';
@@ -20,14 +22,15 @@ const STEPS = 5_000;
 const MOST_CALLS = 1_000;
 
 /** `stuck`: index into `operations` of the operation that no order gets past. */
-export function conflictOf(operations: readonly CheckedOperation[], stuck: number): Conflict {
+export function* findingConflict(operations: readonly CheckedOperation[], stuck: number): Pieces<Conflict> {
   const culprit = present(operations[stuck], 'operation');
   const until = operations.filter(({ invoke }) => invoke <= culprit.return);
   if (isFromNowhere(until, culprit)) {
     const what = culprit.result === null ? says(culprit) : `${says(culprit)}, which nothing had written by then`;
     return { operations: [culprit.index], message: `${what}.` };
   }
-  const partner = partnerOf(until, culprit);
+  yield;
+  const partner = yield* partnerOf(until, culprit);
   if (partner === undefined)
     return {
       operations: [culprit.index],
@@ -50,7 +53,10 @@ function isFromNowhere(until: readonly CheckedOperation[], culprit: CheckedOpera
 }
 
 /** The operation without whose answer the rest could be ordered; where there is no such single one, the last that contradicts. */
-function partnerOf(until: readonly CheckedOperation[], culprit: CheckedOperation): CheckedOperation | undefined {
+function* partnerOf(
+  until: readonly CheckedOperation[],
+  culprit: CheckedOperation,
+): Pieces<CheckedOperation | undefined> {
   const known = until.filter((operation) => isKnown(operation) && operation !== culprit);
   const earlier = known
     .filter((operation) => precedes(operation, culprit))
@@ -58,24 +64,28 @@ function partnerOf(until: readonly CheckedOperation[], culprit: CheckedOperation
   const beside = known
     .filter((operation) => !precedes(operation, culprit))
     .sort((a, b) => a.return - b.return || a.index - b.index);
-  const asIfPending = until.length > MOST_CALLS ? [] : withLaterPending(until, culprit);
+  const asIfPending = until.length > MOST_CALLS ? [] : yield* withLaterPending(until, culprit);
   const answered = new Set(asIfPending.filter(isKnown));
   const tried = [...earlier, ...beside].filter((operation) => answered.has(operation)).slice(0, MOST_TRIED);
   // What stays without all of their answers stays without any one.
-  const mayHelp = tried.length > 0 && holds(tried.reduce(without, asIfPending));
+  if (tried.length > 0 && (yield* outcomeOf(tried.reduce(without, asIfPending))) === 'holds')
+    for (const operation of tried)
+      if ((yield* outcomeOf(without(asIfPending, operation))) === 'holds') return operation;
   return (
-    tried.find((operation) => mayHelp && holds(without(asIfPending, operation))) ??
     earlier.find((operation) => contradicts(operation, culprit)) ??
     beside.find((operation) => contradicts(operation, culprit))
   );
 }
 
 /** What returns later than the culprit need not be looked at for its answer, as long as the conflict stays without it. */
-function withLaterPending(until: readonly CheckedOperation[], culprit: CheckedOperation): readonly CheckedOperation[] {
+function* withLaterPending(
+  until: readonly CheckedOperation[],
+  culprit: CheckedOperation,
+): Pieces<readonly CheckedOperation[]> {
   const open = until
     .filter((operation) => operation.return > culprit.return && isKnown(operation))
     .reduce(without, until);
-  return open === until || violated(open) ? open : until;
+  return open === until || (yield* outcomeOf(open)) === 'violated' ? open : until;
 }
 
 /** The same operations with one of them without its answer. */
@@ -101,10 +111,6 @@ function heldText(operation: CheckedOperation): string {
     : '';
 }
 
-function holds(operations: readonly CheckedOperation[]): boolean {
-  return new KeyCheck(operations).advance(STEPS) === 'holds';
-}
-
-function violated(operations: readonly CheckedOperation[]): boolean {
-  return new KeyCheck(operations).advance(STEPS) === 'violated';
+function outcomeOf(operations: readonly CheckedOperation[]): Pieces<Outcome | undefined> {
+  return new KeyCheck(operations).advancing(STEPS);
 }

@@ -2,6 +2,7 @@
  * Reads that no order explains, whatever the clocks say: a value that nothing can have made, or two values that exclude
  * each other, as `ab` and `ba` where each was appended once.
  */
+import { atOnce } from '../base/at-once.ts';
 import { clustersOf } from './clusters.ts';
 import { type CheckedOperation, isKnown } from './history.ts';
 import { onlyObserves } from './register.ts';
@@ -22,7 +23,8 @@ export function exclusionOf(operations: readonly CheckedOperation[]): Exclusion 
       (operation) => operation.op !== 'read' && !(isKnown(operation) && onlyObserves(operation, operation.result)),
     );
     const reads = part.filter(({ op }) => op === 'read').sort((a, b) => a.return - b.return || a.index - b.index);
-    const excludes = (some: readonly CheckedOperation[]) => clustersOf([...changes, ...some])?.kind === 'contradiction';
+    const excludes = (some: readonly CheckedOperation[]) =>
+      atOnce(clustersOf([...changes, ...some]))?.kind === 'contradiction';
     if (excludes(reads) && !excludes([])) return firstOf(reads, excludes);
   }
   return undefined;

@@ -1,9 +1,10 @@
 /** Of a key whose operations no order explains: the first answer that none explains, and the longest order before it. */
 import { present } from '../base/assert.ts';
+import type { Pieces } from '../base/pieces.ts';
 import { type CheckedOperation, isKnown, precedes } from './history.ts';
 import { Linearization } from './linearize.ts';
 import { effectOn, explains, onlyObserves, type State } from './register.ts';
-import { orderByZones } from './zones.ts';
+import { orderingByZones } from './zones.ts';
 
 /** Steps of a search for each operation: it only draws a verdict that stands already. */
 const STEPS_EACH = 50;
@@ -16,30 +17,31 @@ export interface Refuted {
 }
 
 /** Asks the same question of ever closer beginnings of the history: a later answer never makes a refuted one good. */
-export function firstRefuted(operations: readonly CheckedOperation[]): Refuted {
+export function* firstRefuted(operations: readonly CheckedOperation[]): Pieces<Refuted> {
   const answers = operations.filter(isKnown).sort(byAnswer);
   let low = 0;
   let high = answers.length - 1;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (orderByZones(until(operations, answers, middle)).kind === 'violated') high = middle;
+    if ((yield* orderingByZones(until(operations, answers, middle))).kind === 'violated') high = middle;
     else low = middle + 1;
   }
-  const { order, earlier } = orderOf(until(operations, answers, low - 1));
+  const { order, earlier } = yield* orderOf(until(operations, answers, low - 1));
   const culprit = earlier ?? present(answers[low], 'answer');
   return { stuck: operations.indexOf(culprit), longest: prolonged(order, operations, culprit) };
 }
 
 /** Where zones find no place for a refused cas, a search finds one, or an `earlier` answer that nothing explains. */
-function orderOf(operations: readonly CheckedOperation[]): {
+function* orderOf(operations: readonly CheckedOperation[]): Pieces<{
   readonly order: readonly CheckedOperation[];
   readonly earlier?: CheckedOperation;
-} {
-  const zones = orderByZones(operations);
+}> {
+  const zones = yield* orderingByZones(operations);
   if (zones.kind !== 'unclear') return { order: zones.kind === 'holds' ? zones.order : [] };
   const search = new Linearization(operations);
   const at = (place: number) => present(operations[place], 'operation');
-  const outcome = search.advance(STEPS_EACH * operations.length);
+  for (let left = operations.length; left > 0 && search.advance(STEPS_EACH) === undefined; left -= 1) yield;
+  const { outcome } = search;
   if (outcome === 'violated') return { order: search.longest.map(at), earlier: at(search.stuck) };
   return { order: outcome === 'holds' ? search.witness.map(at) : zones.order };
 }

@@ -4,8 +4,11 @@
  * Immutable: keyframes of a run keep references to it.
  */
 
+import type { Pieces } from '../base/pieces.ts';
+import { inPieces } from '../sim/in-pieces.ts';
 import type { Json } from '../sim/scenario.ts';
 import type { OperationInput } from '../sim/trace-event.ts';
+import { type Configuration, type Glimpse, isAsGood, keyOf } from './frontier-configuration.ts';
 import { effectOn, explains, onlyObserves, type State } from './register.ts';
 
 /** A call that has no answer yet. */
@@ -14,33 +17,6 @@ interface Pending {
   readonly asked: OperationInput;
   /** Its client went on without an answer: none will come. */
   readonly abandoned: boolean;
-}
-
-/** What a pending read or cas may have found: the states since it was invoked. */
-interface Glimpse {
-  readonly operation: number;
-  readonly states: readonly State[];
-  /** The moments since then right before a blind write, where an abandoned write would have left no other trace. */
-  readonly gaps: readonly Gap[];
-}
-
-interface Gap {
-  /** The write that covers it. */
-  readonly write: number;
-  /** The last call that had been invoked by then. */
-  readonly invoked: number;
-}
-
-/** One way in which things can stand. */
-interface Configuration {
-  readonly state: State;
-  /** Pending calls that took effect already, ascending. */
-  readonly done: readonly number[];
-  /** Pending writes that may have taken effect too, unseen. Only where all under way write. */
-  readonly covered: readonly number[];
-  /** Abandoned calls that took effect, ascending. */
-  readonly used: readonly number[];
-  readonly glimpses: readonly Glimpse[];
 }
 
 export interface Frontier {
@@ -54,12 +30,18 @@ export interface Frontier {
 /** Configurations kept for a key, and tried for an answer: past them a live verdict would slow the run down. */
 const MOST_KEPT = 400;
 const MOST_TRIED = 20_000;
+/** Long values make each of them costly: characters of all that are tried, and of a value that is not the only one possible. */
+const MOST_CHARACTERS = 20_000_000;
+const LONGEST = 50_000;
+const CHARACTERS_A_PIECE = 20_000;
 
 export const newFrontier: Frontier = {
   pending: [],
   configurations: [{ state: null, done: [], covered: [], used: [], glimpses: [] }],
   overflown: false,
 };
+
+const OVERFLOWN: Frontier = { ...newFrontier, overflown: true };
 
 /** A call begins. */
 export function invoked(frontier: Frontier, operation: number, asked: OperationInput): Frontier {
@@ -104,10 +86,11 @@ export function answered(frontier: Frontier, operation: number, result: Json): F
   if (frontier.overflown || call === undefined) return frontier;
   const [only] = frontier.configurations;
   if (only !== undefined && isAlone(frontier)) return answeredAlone(only.state, call.asked, result);
+  if (frontier.configurations.some(({ state }) => (state?.length ?? 0) > LONGEST)) return OVERFLOWN;
   const reached = onlyObserves(call.asked, result)
     ? observe(frontier, call, result)
     : takeEffect(frontier, call, result);
-  return reached === undefined ? { ...newFrontier, overflown: true } : settled(frontier, operation, reached);
+  return reached === undefined ? OVERFLOWN : settled(frontier, operation, reached);
 }
 
 /** One state is possible, and has been since the call began: nobody else was under way who could have changed it. */
@@ -138,20 +121,21 @@ function observe(frontier: Frontier, call: Pending, result: Json): Configuration
     .filter((configuration) => !seen(configuration))
     .flatMap((configuration) => filled(configuration, call, result, pending));
   const goal = call.asked.op === 'read' ? result : null;
-  return reach([...possible, ...inGaps], pending, others, goal, (configuration) =>
-    seen(configuration) ? configuration : undefined,
-  );
+  const arrived = (configuration: Configuration) => (seen(configuration) ? configuration : undefined);
+  return inPieces(reach([...possible, ...inGaps], pending, others, goal, arrived));
 }
 
 function takeEffect(frontier: Frontier, call: Pending, result: Json): Configuration[] | undefined {
   const { pending } = frontier;
   if (pending.every(({ asked }) => asked.op === 'write')) return coverOthers(frontier, call);
   const others = pending.filter((other) => other !== call);
-  return reach(frontier.configurations, pending, others, null, (configuration, isWasted) => {
-    if (configuration.done.includes(call.operation)) return configuration;
-    if (isWasted(call) || !explains(configuration.state, call.asked, result)) return undefined;
-    return after(configuration, call, pending);
-  });
+  return inPieces(
+    reach(frontier.configurations, pending, others, null, (configuration, isWasted) => {
+      if (configuration.done.includes(call.operation)) return configuration;
+      if (isWasted(call) || !explains(configuration.state, call.asked, result)) return undefined;
+      return after(configuration, call, pending);
+    }),
+  );
 }
 
 /**
@@ -218,15 +202,16 @@ type IsWasted = (next: Pending) => boolean;
  * undefined: too many. A way ends where it has arrived unless the answered call itself took effect as its last step,
  * for others might have gone before it. `goal`: what was read.
  */
-function reach(
+function* reach(
   from: readonly Configuration[],
   pending: readonly Pending[],
   others: readonly Pending[],
   goal: Json,
   arrived: (configuration: Configuration, isWasted: IsWasted) => Configuration | undefined,
-): Configuration[] | undefined {
+): Pieces<Configuration[] | undefined> {
   const found = new Map<string, Configuration>();
   const tried = new Set<string>();
+  let characters = 0;
   const open: { readonly here: Configuration; readonly last: Pending | undefined }[] = from.map((here) => ({
     here,
     last: undefined,
@@ -234,6 +219,9 @@ function reach(
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const { here, last } = next;
     const key = `${keyOf(here)}${last?.abandoned === true ? last.asked.op : ''}`;
+    characters += key.length;
+    if (characters > MOST_CHARACTERS) return undefined;
+    if (characters % CHARACTERS_A_PIECE < key.length) yield;
     if (tried.has(key)) continue;
     tried.add(key);
     if (tried.size > MOST_TRIED) return undefined;
@@ -312,36 +300,27 @@ function settled(frontier: Frontier, operation: number, reached: readonly Config
 
 /** Keeps of configurations that differ only in being worse the best ones, and gives up where too many are left. */
 function bounded(frontier: Frontier): Frontier {
+  return inPieces(bounding(frontier));
+}
+
+function* bounding(frontier: Frontier): Pieces<Frontier> {
+  let work = 0;
   const groups = new Map<string, Configuration[]>();
   const isCompact = frontier.configurations.some(({ covered }) => covered.length > 0);
   for (const configuration of frontier.configurations) {
     const { state, done } = configuration;
     const key = JSON.stringify(isCompact ? state : [state, done]);
     const group = groups.get(key) ?? [];
+    work += key.length + 20 * group.length;
+    if (work > CHARACTERS_A_PIECE) {
+      work = 0;
+      yield;
+    }
     if (group.some((other) => isAsGood(other, configuration))) continue;
     groups.set(key, [...group.filter((other) => !isAsGood(configuration, other)), configuration]);
   }
   const configurations = [...groups.values()].flat();
-  return configurations.length > MOST_KEPT ? { ...newFrontier, overflown: true } : { ...frontier, configurations };
-}
-
-/** Whether whatever can follow `b` can follow `a` too: fewer calls used up, and nothing less to be found by reads. */
-function isAsGood(a: Configuration, b: Configuration): boolean {
-  const mayBeDone = (operation: number) => a.done.includes(operation) || a.covered.includes(operation);
-  return (
-    a.done.every((operation) => b.done.includes(operation)) &&
-    b.done.every(mayBeDone) &&
-    b.covered.every(mayBeDone) &&
-    a.used.every((operation) => b.used.includes(operation)) &&
-    b.glimpses.every((glimpse, place) => isWithin(glimpse, a.glimpses[place]))
-  );
-}
-
-function isWithin({ states, gaps }: Glimpse, other: Glimpse | undefined): boolean {
-  return (
-    states.every((state) => other?.states.includes(state)) &&
-    gaps.every(({ write, invoked }) => other?.gaps.some((gap) => gap.write === write && gap.invoked >= invoked))
-  );
+  return configurations.length > MOST_KEPT ? OVERFLOWN : { ...frontier, configurations };
 }
 
 /** It is over, or will have no answer. */
@@ -359,20 +338,6 @@ function withoutGlimpse({ glimpses }: Configuration, operation: number): readonl
   return glimpses.some((glimpse) => glimpse.operation === operation)
     ? glimpses.filter((glimpse) => glimpse.operation !== operation)
     : glimpses;
-}
-
-/** Without the order of states and gaps, which decides nothing: else seven writes under way are 5,040 configurations. */
-function keyOf({ state, done, used, glimpses }: Configuration): string {
-  return JSON.stringify([
-    state,
-    done,
-    used,
-    glimpses.map(({ operation, states, gaps }) => [
-      operation,
-      [...states].sort(),
-      gaps.toSorted((a, b) => a.write - b.write),
-    ]),
-  ]);
 }
 
 function sorted(operations: number[]): readonly number[] {

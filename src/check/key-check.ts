@@ -1,9 +1,12 @@
 /** Linearizability of one key: by what values tell where they tell enough, by a search where not. */
 import { present } from '../base/assert.ts';
+import { atOnce } from '../base/at-once.ts';
+import type { Pieces } from '../base/pieces.ts';
 import { firstRefuted, prolonged, type Refuted } from './first-refuted.ts';
 import type { CheckedOperation } from './history.ts';
 import { Linearization, type Outcome } from './linearize.ts';
-import { orderByZones } from './zones.ts';
+import { valuesSeen } from './sights.ts';
+import { orderingByZones } from './zones.ts';
 
 /** For the picture of a violation every order is tried, within so many steps, where operations or steps were few. */
 const [FEW, STEPS_TO_SHOW] = [100, 5_000];
@@ -39,25 +42,40 @@ export class KeyCheck {
     const first = Math.min(steps, this.toZones);
     this.toZones -= first;
     if (this.toZones > 0) return undefined;
-    if (this.search === undefined) this.askZones();
+    if (this.search === undefined) atOnce(this.askZones());
     if (this.search !== undefined) this.goOn(this.search, steps - first);
     return this.outcome;
   }
 
+  /** The same in pieces, for a check that has not begun. */
+  *advancing(steps: number): Pieces<Outcome | undefined> {
+    if (steps < this.toZones) return undefined;
+    let left = steps - this.toZones;
+    this.toZones = 0;
+    yield* this.askZones();
+    for (; left > 0 && this.outcome === undefined; left -= 1) {
+      // A step may look at every operation, or compare long values.
+      yield;
+      this.advance(1);
+    }
+    return this.outcome;
+  }
+
   /** Only where it is violated: the answer that nothing explains, and the longest order without it. */
-  refuted(): Refuted {
+  *refuting(): Pieces<Refuted> {
     const isCheap = this.operations.length <= FEW || (this.search !== undefined && this.search.steps < STEPS_TO_SHOW);
     const shown = isCheap ? new Linearization(this.operations, { looksAhead: false }) : undefined;
     const search = shown?.advance(STEPS_TO_SHOW) === 'violated' ? shown : this.search;
-    if (search === undefined) return firstRefuted(this.operations);
+    if (search === undefined) return yield* firstRefuted(this.operations);
     const { stuck, longest } = search;
     const order = longest.map((place) => this.operation(place));
     return { stuck, longest: prolonged(order, this.operations, this.operation(stuck)) };
   }
 
-  private askZones(): void {
-    const verdict = orderByZones(this.operations);
-    if (verdict.kind === 'unclear') this.search = new Linearization(this.operations);
+  private *askZones(): Pieces {
+    const verdict = yield* orderingByZones(this.operations);
+    if (verdict.kind === 'unclear')
+      this.search = new Linearization(this.operations, { values: yield* valuesSeen(this.operations) });
     else this.outcome = verdict.kind;
     if (verdict.kind === 'holds') this.order = verdict.order;
   }

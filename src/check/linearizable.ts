@@ -3,8 +3,9 @@
  * takes long waits for the others, so that it never hides what one of them shows at once.
  */
 import { present } from '../base/assert.ts';
+import { atOnce } from '../base/at-once.ts';
 import type { Operation } from '../sim/trace-event.ts';
-import { conflictOf } from './conflict.ts';
+import { findingConflict } from './conflict.ts';
 import { type CheckedOperation, withoutUnobserved } from './history.ts';
 import { KeyCheck } from './key-check.ts';
 import { operationsToCheck, partition } from './to-check.ts';
@@ -68,8 +69,8 @@ export class LinearizableCheck implements Check {
 }
 
 function violated(key: KeyCheck): HistoryVerdict {
-  const { stuck, longest } = key.refuted();
-  const { operations, message } = conflictOf(key.operations, stuck);
+  const { stuck, longest } = atOnce(key.refuting());
+  const { operations, message } = atOnce(findingConflict(key.operations, stuck));
   return {
     verdict: 'violated',
     longest: [pointsOf(longest)],

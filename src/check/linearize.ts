@@ -22,6 +22,13 @@ interface Placed {
 
 export type Outcome = 'holds' | 'violated';
 
+interface Settings {
+  /** Leaves ways early that the next answer refutes; `longest` may then lack operations beside `stuck`. */
+  readonly looksAhead?: boolean;
+  /** `valuesSeen`, where they were sorted before. */
+  readonly values?: readonly string[];
+}
+
 export class Linearization {
   readonly operations: readonly CheckedOperation[];
   outcome: Outcome | undefined;
@@ -45,13 +52,12 @@ export class Linearization {
   private resume = 0;
   private entering = true;
 
-  /** `looksAhead`: leaves ways early that the next answer refutes; `longest` may then lack operations beside `stuck`. */
-  constructor(operations: readonly CheckedOperation[], { looksAhead = true } = {}) {
+  constructor(operations: readonly CheckedOperation[], { looksAhead = true, values }: Settings = {}) {
     this.looksAhead = looksAhead;
     this.operations = operations;
     this.seen = new Configurations(operations);
     this.roster = new Roster(operations);
-    this.sights = new Sights(operations);
+    this.sights = new Sights(operations, values);
     if (this.roster.left === 0) this.outcome = 'holds';
   }
 

@@ -3,6 +3,7 @@
  * of their zones (Gibbons and Korach 1997, “Testing shared memories”, §4) are the one order worth a look. If that one
  * does not keep to real time, none does.
  */
+import type { Pieces } from '../base/pieces.ts';
 import { type Clusters, clustersOf } from './clusters.ts';
 import { type CheckedOperation, isKnown, precedes } from './history.ts';
 import { effectOn, explains, onlyObserves, type State } from './register.ts';
@@ -21,12 +22,16 @@ interface Zone {
 }
 
 /** `operations` in order of invocation. */
-export function orderByZones(operations: readonly CheckedOperation[]): ZoneVerdict {
+export function* orderingByZones(operations: readonly CheckedOperation[]): Pieces<ZoneVerdict> {
   const refused = operations.filter(isRefused);
-  const told = clustersOf(refused.length === 0 ? operations : operations.filter((operation) => !isRefused(operation)));
+  const told = yield* clustersOf(
+    refused.length === 0 ? operations : operations.filter((operation) => !isRefused(operation)),
+  );
   if (told === undefined) return { kind: 'unclear', order: [] };
+  yield;
   const changes = told.kind === 'clusters' ? arranged(told) : undefined;
   if (changes === undefined || !keepsTime(changes)) return { kind: 'violated' };
+  yield;
   const order = refused.length === 0 ? changes : withRefused(changes, refused);
   const isWhole = order.length === changes.length + refused.length && keepsTurns(order);
   return { kind: isWhole ? 'holds' : 'unclear', order };

@@ -6,6 +6,7 @@ import { CUSTOM } from '../scenario/code.ts';
 import { bringsCode } from '../scenario/link.ts';
 import { loadPacking } from '../scenario/packing.ts';
 import { loadTables } from '../sim/actor.ts';
+import { loadShelves } from '../sim/keyframe.ts';
 import type { Catalog, ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import type { TraceEvent } from '../sim/trace-event.ts';
@@ -33,7 +34,13 @@ export function watchCode(time: PageTime): void {
 }
 
 async function loadSandbox(): Promise<void> {
-  const [room] = await Promise.all([import('../sandbox/index.ts'), loadPacking(), loadSearch(), loadTables()]);
+  const [room] = await Promise.all([
+    import('../sandbox/index.ts'),
+    loadPacking(),
+    loadSearch(),
+    loadTables(),
+    loadShelves(),
+  ]);
   await room.loadInterpreter(page);
   sandbox = room;
 }
@@ -71,7 +78,7 @@ export function loadedSandbox(): typeof sandbox {
 export async function load(name: string): Promise<ProtocolDefinition | undefined> {
   const id = currentId(name);
   const protocol = open.get(id) ?? (await fetchProtocol(id));
-  await Promise.all([protocol?.moreRuns?.(), loadSearch(), loadTables()]);
+  await Promise.all([protocol?.moreRuns?.(), loadSearch(), loadTables(), loadShelves()]);
   if (protocol !== undefined) open.set(id, protocol);
   return protocol;
 }

@@ -1,6 +1,10 @@
 /** Claims made of code, as monitors like any other: asked again only when something has changed that they read. */
+
+import type { Pieces } from '../base/pieces.ts';
 import { beginCheck, type HistoryModel } from '../check/check-history.ts';
 import { linearizabilityMonitor } from '../check/monitor.ts';
+import type { Check, HistoryVerdict } from '../check/verdict.ts';
+import { inPieces } from '../sim/in-pieces.ts';
 import type { Finding, LiveWorld, Monitor, Situation } from '../sim/protocol.ts';
 import type { TraceEvent } from '../sim/trace-event.ts';
 import { stateClaim } from './any-order.ts';
@@ -18,6 +22,7 @@ const STATE_EVENTS = ['receive', 'timer', 'restart', 'crash'];
 const PARTS = ['now', 'sent', 'steps', 'inFlight', 'operations'];
 /** Steps of the search that decides at the end of a run whether its history keeps to a weaker model. */
 const SEARCH_STEPS = 300_000;
+const STEPS_A_PIECE = 100;
 
 /** Whoever reads nothing of the run but states need not see every event. */
 function eventsFor({ states }: Sight): readonly string[] {
@@ -253,6 +258,15 @@ export function consistencyMonitor(model: CodeModule['consistency']): readonly M
   return [weaker(model)];
 }
 
+function* checking(check: Check): Pieces<HistoryVerdict | undefined> {
+  for (let left = SEARCH_STEPS; left > 0; left -= STEPS_A_PIECE) {
+    const verdict = check.advance(STEPS_A_PIECE);
+    if (verdict !== undefined) return verdict;
+    yield;
+  }
+  return undefined;
+}
+
 function weaker(model: Exclude<HistoryModel, 'linearizable'>): Monitor<History> {
   const claim =
     model === 'sequential' ? 'One order explains what all clients see' : 'In the end all clients see the same';
@@ -267,7 +281,7 @@ function weaker(model: Exclude<HistoryModel, 'linearizable'>): Monitor<History> 
     },
     observe: (history, world, event) => [withEvent(history, world, event), undefined],
     conclude: ({ operations }) => {
-      const verdict = beginCheck(operations.slice(0), model).advance(SEARCH_STEPS);
+      const verdict = inPieces(checking(beginCheck(operations.slice(0), model)));
       if (verdict === undefined || verdict.verdict === 'undecided')
         return { holds: null, events: [], message: 'The history is too long to be decided.' };
       return {

@@ -1,5 +1,6 @@
 /** The one place where the effects of a process are carried out: what it sends, records, starts and sets. */
 import { present, unreachable } from '../base/assert.ts';
+import { PIECE, type Pieces, walk } from '../base/pieces.ts';
 import type { ProcessEvent } from './actor.ts';
 import { drifting, skewed } from './clock.ts';
 import { lieOf } from './lies.ts';
@@ -38,59 +39,87 @@ export type ProcessEffect =
     }
   /** Something that the process's code wrote on its console: kept beside the event, outside trace and hash. */
   | { readonly type: 'note'; readonly params: { readonly text: string; readonly line: number } }
+  | { readonly type: 'weigh'; readonly params: number }
   | {
       readonly type: 'xstate.raise';
       readonly params: { readonly event: ProcessEvent; readonly id: string; readonly delay?: number };
     }
   | { readonly type: 'xstate.cancel'; readonly params: { readonly sendId: string } };
 
-/** `event`: what the process reacted to; −1: its start. */
+/** `event`: what the process reacted to; −1: its start. Many effects are left to the pieces that it returns. */
 export function carryOut(
   state: SimulationState,
   record: ProcessRecord,
   effects: readonly Effect[],
   event: EventId,
-): void {
-  if (effects.length === 0) return;
+): Pieces | undefined {
+  if (effects.length > PIECE) return carryOutMany(state, record, effects as readonly ProcessEffect[], event);
+  if (effects.length === 0) return undefined;
   let cause = event;
-  for (const effect of effects as readonly ProcessEffect[]) {
-    switch (effect.type) {
-      case 'send':
-        sendMessage(state, record, effect.params, cause);
-        break;
-      case 'step':
-        recordStep(state, record, effect.params, cause);
-        break;
-      case 'stepClock':
-        setClock(state, record, skewed(record.clock, effect.params.by), 'ntp', cause);
-        break;
-      case 'slewClock':
-        slewClock(state, record, effect.params.ppm, cause);
-        break;
-      case 'invoke':
-        cause = invoke(state, record, effect.params, cause);
-        break;
-      case 'respond': {
-        const { number = record.invoked.length, result, status } = effect.params;
-        const subject = present(record.invoked.get(number - 1), 'operation that is answered');
-        recordOn(state, 'respond', record, cause, '', { result, status }, subject);
-        break;
-      }
-      case 'note':
-        state.writer?.notes.add({ ...effect.params, event, process: record.id, at: state.now }, state.writer.length);
-        break;
-      case 'xstate.raise':
-        if (effect.params.delay !== undefined)
-          setTimer(state, record, effect.params.event, effect.params.id, effect.params.delay, cause);
-        break;
-      case 'xstate.cancel':
-        cancelTimer(record, effect.params.sendId);
-        break;
-      default:
-        unreachable(effect);
-    }
-  }
+  for (const effect of effects as readonly ProcessEffect[]) cause = carryOutOne(state, record, effect, event, cause);
   refreshNext(record);
+  return undefined;
+}
+
+function* carryOutMany(
+  state: SimulationState,
+  record: ProcessRecord,
+  effects: readonly ProcessEffect[],
+  event: EventId,
+): Pieces {
+  let cause = event;
+  yield* walk(0, effects.length, (index) => {
+    cause = carryOutOne(state, record, effects[index] as ProcessEffect, event, cause);
+  });
+  refreshNext(record);
+}
+
+/** Gives the cause of what follows. */
+function carryOutOne(
+  state: SimulationState,
+  record: ProcessRecord,
+  effect: ProcessEffect,
+  event: EventId,
+  cause: EventId,
+): EventId {
+  switch (effect.type) {
+    case 'send':
+      sendMessage(state, record, effect.params, cause);
+      break;
+    case 'step':
+      recordStep(state, record, effect.params, cause);
+      break;
+    case 'stepClock':
+      setClock(state, record, skewed(record.clock, effect.params.by), 'ntp', cause);
+      break;
+    case 'slewClock':
+      slewClock(state, record, effect.params.ppm, cause);
+      break;
+    case 'invoke':
+      return invoke(state, record, effect.params, cause);
+    case 'respond': {
+      const { number = record.invoked.length, result, status } = effect.params;
+      const subject = present(record.invoked.get(number - 1), 'operation that is answered');
+      recordOn(state, 'respond', record, cause, '', { result, status }, subject);
+      break;
+    }
+    case 'note':
+      state.writer?.notes.add({ ...effect.params, event, process: record.id, at: state.now }, state.writer.length);
+      break;
+    case 'weigh':
+      state.weight += effect.params;
+      break;
+    case 'xstate.raise':
+      if (effect.params.delay !== undefined)
+        setTimer(state, record, effect.params.event, effect.params.id, effect.params.delay, cause);
+      break;
+    case 'xstate.cancel':
+      cancelTimer(record, effect.params.sendId);
+      break;
+    default:
+      unreachable(effect);
+  }
+  return cause;
 }
 
 type ParamsOf<Type extends ProcessEffect['type']> = Extract<ProcessEffect, { type: Type }>['params'];

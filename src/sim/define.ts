@@ -6,7 +6,7 @@
 export { type Action, action } from './actor.ts';
 export { chart } from './define/chart.ts';
 export { defineProtocol, type ProtocolSpec } from './define/define-protocol.ts';
-export { cancelTimer, invoke, respond, slewClock, startTimer, step, stepClock } from './define/effects.ts';
+export { cancelTimer, invoke, respond, slewClock, startTimer, step, stepClock, weigh } from './define/effects.ts';
 export { broken, undecided, upheld } from './define/finding.ts';
 export { defineFlaw, defineFlaws } from './define/flaws.ts';
 export { type InitialFields, oneOf, readFields, wholeNumber } from './define/initial.ts';
@@ -20,6 +20,7 @@ export { type ClientState, nextServer, retryingClient } from './define/retrying-
 export { readRuns } from './define/runs.ts';
 export { situationAt } from './define/situation-at.ts';
 export { vocabularyOf } from './define/vocabulary.ts';
+export { inPieces } from './in-pieces.ts';
 export type { WithReading } from './machine.ts';
 export { operationText } from './operation-text.ts';
 export type {

@@ -5,7 +5,7 @@ import { drifting, skewed } from './clock.ts';
 import { after } from './lifecycle.ts';
 import { linksCutBy, withCuts, withDegrades } from './links.ts';
 import { recordLoss } from './network.ts';
-import { fireTimer, resume, startProcess } from './process.ts';
+import { ensureBorn, fireTimer, resume, startProcess } from './process.ts';
 import { setClock } from './process-clock.ts';
 import type { ProcessRecord } from './process-record.ts';
 import { promptsOf } from './protocol.ts';
@@ -201,11 +201,6 @@ function endDrift(state: SimulationState, record: ProcessRecord, index: number, 
 function driftOf({ scenario }: SimulationState, { drifting, slew }: ProcessRecord): number {
   const fault = scenario.faults[drifting.at(-1) ?? -1];
   return (fault?.kind === 'drift' ? fault.ppm : 0) + slew;
-}
-
-/** At time 0 faults come before the processes start; one that is to do something has started. */
-function ensureBorn(state: SimulationState, record: ProcessRecord): void {
-  if (record.status === 'up' && !record.born) startProcess(state, record, -1);
 }
 
 function trigger(state: SimulationState, record: ProcessRecord, name: string, cause: EventId): void {

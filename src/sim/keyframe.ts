@@ -1,6 +1,6 @@
 /** The state of a run as it stood at one moment: what amending and seeking go on from. */
 import { EventQueue } from './event-queue.ts';
-import { type KeptFlights, keepFlights } from './kept-flights.ts';
+import type { KeptFlights, keepFlights } from './kept-flights.ts';
 import type { ProcessRecord } from './process-record.ts';
 import { newVectors, type Progress, type SimulationState } from './simulation-state.ts';
 import type { TraceWriter } from './trace.ts';
@@ -14,9 +14,17 @@ export interface Keyframe {
   readonly inFlight: KeptFlights;
 }
 
+/** The first run of the page has no crowd in flight, and begins without what keeps one small (docs/adr/0015). */
+let keep: typeof keepFlights | undefined;
+
+export async function loadShelves(): Promise<void> {
+  keep ??= (await import('./kept-flights.ts')).keepFlights;
+}
+
 export function freeze(state: SimulationState): Keyframe {
   const { now, sequence, events, steps, effort, phases, requests: asks, operations, handovers: given } = state;
-  const { links, found } = state;
+  const { weight, links, found } = state;
+  const flights = state.inFlight.copy();
   return {
     progress: {
       now,
@@ -24,6 +32,7 @@ export function freeze(state: SimulationState): Keyframe {
       events,
       steps,
       effort,
+      weight,
       phases,
       requests: asks,
       operations,
@@ -34,7 +43,7 @@ export function freeze(state: SimulationState): Keyframe {
     records: state.records.map(copyRecord),
     sent: state.sent.slice(),
     promised: state.scenario.network.fifo ? state.promised.slice() : state.promised,
-    inFlight: keepFlights(state.inFlight.copy()),
+    inFlight: keep?.(flights) ?? { length: flights.length, all: () => flights },
   };
 }
 
@@ -60,6 +69,7 @@ export function thaw(
     said: new Map(),
     told: new Map(),
     writer,
+    rest: undefined,
   };
 }
 

@@ -16,12 +16,13 @@ const NEVER = Number.POSITIVE_INFINITY;
 const NOT_AGAIN = 2 ** 31 - 1;
 
 export class Requests {
-  private readonly made: Ask[] = [];
+  /** Three numbers for each that is made: its time, its entry of the workload, the number that it writes or 0. */
+  private readonly made: number[] = [];
   private readonly workload: readonly Request[];
   private readonly duration: TrueTime;
   /** By entry of the workload: when it asks next. Integers: see `Shelf` for what floats would do to every message. */
   private readonly next: Int32Array;
-  /** Entries that ask again, soonest first; ties in the order of the scenario. */
+  /** The entries as a binary heap: soonest first, ties in the order of the scenario. */
   private readonly order: number[];
   /** How many values each client was given. */
   private readonly numbers = new Map<ProcessId, number>();
@@ -32,49 +33,61 @@ export class Requests {
     this.workload = workload;
     this.duration = duration;
     this.next = Int32Array.from(workload, ({ when }) => this.within('at' in when ? when.at : when.from, when));
-    // The sort is stable.
-    this.order = [...workload.keys()].sort((a, b) => (this.next[a] as number) - (this.next[b] as number));
+    this.order = [...workload.keys()].sort((a, b) => this.compare(a, b));
   }
 
   /** undefined beyond the last one. */
   get(index: number): Ask | undefined {
-    while (index >= this.made.length && !this.whole) this.makeNext();
-    return this.made[index];
+    const at = this.at(index);
+    const request = this.workload[this.made[3 * index + 1] ?? -1];
+    if (request === undefined) return undefined;
+    const { when: _, client, op, key, ...rest } = request;
+    const number = this.made[3 * index + 2];
+    return { at, client, op, key, ...rest, ...(number === 0 ? {} : { value: String(number) }) };
   }
 
   /** When it is due; Infinity beyond the last one. */
   at(index: number): number {
-    if (index >= this.made.length && this.whole) return NEVER;
-    return this.get(index)?.at ?? NEVER;
+    while (3 * index >= this.made.length) {
+      if (this.whole) return NEVER;
+      this.makeNext();
+    }
+    return this.made[3 * index] as number;
   }
 
   /** The soonest of all entries, ties in the order of the scenario. */
   private makeNext(): void {
-    const { next } = this;
-    const soonest = this.order.shift() ?? -1;
+    const { next, order } = this;
+    const soonest = order[0] ?? -1;
     const at = next[soonest] ?? NOT_AGAIN;
     const request = this.workload[soonest];
     if (request === undefined || at === NOT_AGAIN) {
       this.whole = true;
       return;
     }
-    const { when, client, op, key, ...rest } = request;
-    this.made.push({ at, client, op, key, ...rest, ...this.valueFor(request) });
-    if ('at' in when) return;
-    const again = this.within(at + when.every, when);
-    next[soonest] = again;
-    // Mostly whoever has just asked is the last to ask again.
-    const before = (entry: number) =>
-      (next[entry] as number) < again || ((next[entry] as number) === again && entry < soonest);
-    this.order.splice(this.order.findLastIndex(before) + 1, 0, soonest);
+    const { when } = request;
+    this.made.push(at, soonest, this.numberFor(request));
+    next[soonest] = 'at' in when ? NOT_AGAIN : this.within(at + when.every, when);
+    let place = 0;
+    for (let below = 1; below < order.length; below = 2 * place + 1) {
+      if (below + 1 < order.length && this.compare(order[below + 1] as number, order[below] as number) < 0) below += 1;
+      if (this.compare(soonest, order[below] as number) < 0) break;
+      order[place] = order[below] as number;
+      place = below;
+    }
+    order[place] = soonest;
+  }
+
+  private compare(one: number, other: number): number {
+    return (this.next[one] as number) - (this.next[other] as number) || one - other;
   }
 
   /** A write that names no value writes its client's next number. */
-  private valueFor({ client, op, value }: Request): { readonly value?: string } {
-    if (value !== undefined || (op !== 'write' && op !== 'append')) return {};
+  private numberFor({ client, op, value }: Request): number {
+    if (value !== undefined || (op !== 'write' && op !== 'append')) return 0;
     const number = (this.numbers.get(client) ?? 0) + 1;
     this.numbers.set(client, number);
-    return { value: String(number) };
+    return number;
   }
 
   private within(at: TrueTime, when: Request['when']): number {

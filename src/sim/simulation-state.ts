@@ -1,4 +1,6 @@
 /** Everything that a run's next step depends on: mutable while `step` works on it, never seen outside the kernel. */
+import { atOnce } from '../base/at-once.ts';
+import type { Pieces } from '../base/pieces.ts';
 import { Queue } from '../base/queue.ts';
 import { EventQueue } from './event-queue.ts';
 import { type Links, newLinks } from './links.ts';
@@ -24,6 +26,8 @@ export interface Progress {
   steps: number;
   /** Work beyond that of events and steps, in the same measure: handlers and claims that took long. */
   effort: number;
+  /** Bytes of what grows with the run, as its processes have told. */
+  weight: number;
   /** How many phases and asks of the script were carried out. */
   phases: number;
   requests: number;
@@ -54,6 +58,14 @@ export interface SimulationState extends Progress {
   readonly told: Map<string, Json>;
   /** undefined while a known past is replayed. */
   writer: TraceWriter | undefined;
+  /** What is left of a long step. Until it is done nothing else happens, and nobody looks. */
+  rest: Pieces | undefined;
+}
+
+/** Does what is left of a step at once. */
+export function finishStep(state: SimulationState): void {
+  if (state.rest !== undefined) atOnce(state.rest);
+  state.rest = undefined;
 }
 
 /** The state before anything has happened: no process has started yet. */
@@ -70,6 +82,7 @@ export function newState(scenario: Scenario, protocol: ProtocolDefinition, write
     events: 0,
     steps: 0,
     effort: 0,
+    weight: 0,
     phases: 0,
     requests: 0,
     operations: 0,
@@ -85,6 +98,7 @@ export function newState(scenario: Scenario, protocol: ProtocolDefinition, write
     said: new Map(),
     told: new Map(),
     writer,
+    rest: undefined,
   };
 }
 

@@ -1,28 +1,21 @@
 /** A run: a pure function of its scenario, computed in slices. */
 import { assert } from '../base/assert.ts';
 import { atOnce } from '../base/at-once.ts';
+import { PIECE, type Pieces } from '../base/pieces.ts';
 import { firstDifference } from './difference.ts';
 import { concludeFaults } from './fault.ts';
 import { freeze, type Keyframe, thaw } from './keyframe.ts';
+import { type Limit, limitOf } from './limits.ts';
 import { liveWorld } from './live-world.ts';
 import type { Match, ProtocolDefinition, Verdict } from './protocol.ts';
 import type { Scenario, TrueTime } from './scenario.ts';
 import { writeScript } from './script.ts';
-import { countWaiting, newState, type Progress, type SimulationState } from './simulation-state.ts';
-import { nextAt, startAll, step } from './step.ts';
+import { newState, type Progress, type SimulationState } from './simulation-state.ts';
+import { beginStep, nextAt, startAll, step } from './step.ts';
 import { Trace, type TraceWriter } from './trace.ts';
 import { conclude, copyFindings, type Findings, noFindings, observe, type Watch, watchOf } from './watch.ts';
 import type { World } from './world.ts';
 import { describeWorld } from './world-view.ts';
-
-/** Events a run may have: what a page can hold in memory and a reader can still want. */
-export const MAX_EVENTS = 2_000_000;
-
-/** Messages that may be on the wire or wait, all processes taken together: each is copied, replayed and drawn again and again. */
-export const MAX_WAITING = 30_000;
-
-/** Steps after which the messages that wait are counted again. */
-const STEPS_BETWEEN_COUNTS = 256;
 
 /** Work between keyframes: doing it again is what a seek costs at most. */
 const KEYFRAME_WORK = 384;
@@ -53,8 +46,10 @@ export interface Simulation {
   readonly matches: readonly Match[];
   /** Everything up to and including this moment is known, µs; −1: nothing yet. */
   readonly reached: TrueTime;
-  /** `finished`: the whole duration is known; `exhausted`: it met a limit (`scenario/limit-met.ts` says which). */
+  /** `finished`: the whole duration is known; `exhausted`: it met a limit. */
   readonly status: 'running' | 'finished' | 'exhausted';
+  /** Where it is exhausted: the one that it met. */
+  readonly limit: Limit | undefined;
 }
 
 /** A keyframe with what the monitors knew then. */
@@ -74,7 +69,12 @@ interface Engine {
   readonly markCount: number;
   readonly findings: Findings;
   /** The state as it stands at the end of this trace, until a later handle has moved it on. */
-  readonly live: { readonly state: SimulationState; readonly steps: number };
+  readonly live: {
+    readonly state: SimulationState;
+    readonly steps: number;
+    /** The slice that has moved it on, and stands in a long step. */
+    readonly slice?: Pieces<Simulation | undefined> | undefined;
+  };
   /** Where the last `worldAt` left its replay, the keyframes `near` before that, and what it showed: for all handles of a run. */
   readonly replay: { state?: SimulationState; near?: readonly Keyframe[]; shown?: readonly [Simulation, World] };
 }
@@ -105,7 +105,7 @@ export function* beginning(
   const watch = watchOf(protocol);
   yield* startAll(state);
   const findings = noFindings(watch);
-  observe(watch, findings, liveWorld(state, writer), writer, 0);
+  yield* observe(watch, findings, liveWorld(state, writer), writer, 0) ?? [];
   const marks = [{ keyframe: freeze(state), findings }];
   return handle(state, writer.done(), -1, 'running', {
     spacing,
@@ -118,51 +118,91 @@ export function* beginning(
   });
 }
 
-/** Runs on until `budget` work is done: every step counts, every event that it writes, and what took the protocol long. */
-export function advance(simulation: Simulation, until: TrueTime, budget = Number.POSITIVE_INFINITY): Simulation {
+/** After how much work a slice ends; or who is asked after every step, and every piece of a long one, whether it does. */
+export type Budget = number | (() => boolean);
+
+/**
+ * Runs on until its budget is spent. Work is every step, every event that it writes, and what took the protocol long.
+ * Where that is inside a long step the run is known no further than before, and the next call goes on in that step.
+ */
+export function advance(
+  simulation: Simulation,
+  until: TrueTime,
+  budget: Budget = Number.POSITIVE_INFINITY,
+): Simulation {
   if (simulation.status !== 'running' || until <= simulation.reached) return simulation;
   const engine = engineOf(simulation);
-  const { watch, spacing } = engine;
-  const state = stateAtEnd(simulation, engine);
+  const { live } = engine;
+  // Another handle may have written on where the slice was about to.
+  const begun = live.state.writer?.length === live.state.events ? live.slice : undefined;
+  const state = begun === undefined ? stateAtEnd(simulation, engine) : live.state;
+  const before = workOf(state);
+  const isSpent = typeof budget === 'number' ? () => workOf(state) - before >= budget : budget;
+  const slice = begun ?? slicing(state, engine, until, isSpent);
+  let piece = slice.next();
+  while (piece.done !== true && !isSpent()) piece = slice.next();
+  const left = piece.done === true ? undefined : slice;
+  // A slice that stands in a step gives nothing; nor does one that somebody else has ended.
+  const known = piece.value ?? withEngine({ ...simulation }, { ...engine, live: { state, steps: -1, slice: left } });
+  return begun === undefined || isSpent() ? known : advance(known, until, budget);
+}
+
+/** One slice. It is in pieces only inside a long step. */
+function* slicing(state: SimulationState, engine: Engine, until: TrueTime, isSpent: () => boolean): Pieces<Simulation> {
+  const { watch, spacing, markCount } = engine;
   const writer = state.writer as TraceWriter; // a live state writes
   const world = liveWorld(state, writer);
-  const marks = engine.marks.length === engine.markCount ? engine.marks : engine.marks.slice(0, engine.markCount);
   const { duration } = state.scenario;
   const stop = Math.min(until, duration);
-  const limit = workOf(state) + budget;
-  const effortBefore = (state.protocol.effort?.() ?? 0) - state.effort;
+  const { steps } = state;
   const findings = copyFindings(engine.findings);
-  let seen = state.events;
+  const taken: Mark[] = [];
+  let effort = state.protocol.effort?.() ?? 0;
+  let nextMark = markDue(engine.marks[markCount - 1] as Mark, spacing, duration); // there is always one
   let due = nextAt(state);
-  let nextMark = markDue(marks, spacing, duration);
-  while (due <= stop && workOf(state) < limit && !isFull(state)) {
+  for (; ; due = nextAt(state)) {
+    // Also where the slice ends: no replay is to go through a long step.
     if (workOf(state) >= nextMark) {
-      marks.push({ keyframe: freeze(state), findings: copyFindings(findings) });
-      nextMark = markDue(marks, spacing, duration);
+      const mark = { keyframe: freeze(state), findings: copyFindings(findings) };
+      taken.push(mark);
+      nextMark = markDue(mark, spacing, duration);
     }
-    step(state);
-    if (state.events > seen) {
-      observe(watch, findings, world, writer, seen);
-      seen = state.events;
-    }
-    if (state.protocol.effort !== undefined) state.effort = state.protocol.effort() - effortBefore;
-    due = nextAt(state);
+    if (due > stop || (state.steps > steps && isSpent()) || limitOf(state) !== undefined) break;
+    const seen = state.events;
+    beginStep(state);
+    if (state.rest !== undefined) yield* counted(state, state.rest);
+    const watching = observe(watch, findings, world, writer, seen);
+    if (watching !== undefined) yield* counted(state, watching);
+    const sofar = state.protocol.effort?.() ?? 0;
+    state.effort += sofar - effort;
+    effort = sofar;
   }
   const finished = due > stop && stop === duration;
   if (finished) {
+    state.steps += 1;
     state.now = duration;
     concludeFaults(state);
-    conclude(watch, findings, world);
+    yield* counted(state, conclude(watch, findings, world));
   }
-  const reached = due > stop ? stop : due - 1;
-  const status = finished ? 'finished' : due <= stop && isFull(state) ? 'exhausted' : 'running';
-  return handle(state, writer.done(), reached, status, {
+  const marks = engine.marks.length === markCount ? engine.marks : engine.marks.slice(0, markCount);
+  for (const mark of taken) marks.push(mark);
+  const status = finished ? 'finished' : due <= stop && limitOf(state) !== undefined ? 'exhausted' : 'running';
+  return handle(state, writer.done(), due > stop ? stop : due - 1, status, {
     ...engine,
     marks,
     markCount: marks.length,
     findings,
     live: { state, steps: state.steps },
   });
+}
+
+/** What is left of a step, each piece counted as work. */
+function* counted(state: SimulationState, rest: Pieces): Pieces {
+  state.rest = undefined;
+  do {
+    state.effort += PIECE;
+    yield;
+  } while (rest.next().done !== true);
 }
 
 /** Tells how long the slice from `before` to `after` took. Like `spacing`, it moves keyframes and changes nothing that can be seen. */
@@ -261,20 +301,14 @@ function workOf({ events, steps, effort }: Readonly<Progress>): number {
   return events + steps + effort;
 }
 
-/** The work after which the next keyframe is taken. */
-function markDue(marks: readonly Mark[], spacing: number, duration: TrueTime): number {
-  const { keyframe, tookMs = 0 } = marks[marks.length - 1] as Mark; // there is always one
+/** The work after which the keyframe after this one is taken. */
+function markDue({ keyframe, tookMs = 0 }: Mark, spacing: number, duration: TrueTime): number {
   if (tookMs > MOST_KEYFRAME_MS) return 0;
   const { progress, inFlight } = keyframe;
   const done = workOf(progress);
   const whole = done * Math.max(duration / Math.max(progress.now, FORESEEN_AFTER), 1);
   const ofLong = Math.min(whole / KEYFRAMES_OF_LONG, MOST_KEYFRAME_WORK);
   return done + Math.floor(Math.max(spacing, inFlight.length / FLIGHTS_A_WORK, ofLong));
-}
-
-/** Decided by where the run stands alone, so that slices and keyframes make no difference. */
-function isFull(state: SimulationState): boolean {
-  return state.events >= MAX_EVENTS || (state.steps % STEPS_BETWEEN_COUNTS === 0 && countWaiting(state) > MAX_WAITING);
 }
 
 function engineOf({ [ENGINE]: engine }: Simulation & { readonly [ENGINE]?: Engine }): Engine {
@@ -291,7 +325,8 @@ function handle(
 ): Simulation {
   const { scenario, protocol } = state;
   const { verdicts, matches } = engine.findings;
-  return withEngine({ scenario, protocol, trace, verdicts, matches, reached, status }, engine);
+  const limit = status === 'exhausted' ? limitOf(state) : undefined;
+  return withEngine({ scenario, protocol, trace, verdicts, matches, reached, status, limit }, engine);
 }
 
 function isLive({ trace, scenario }: Simulation, { state, steps }: Engine['live']): boolean {

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../src/base/at-once.ts';
 import { firstRefuted } from '../../src/check/first-refuted.ts';
 import { effectOn, explains, type State } from '../../src/check/register.ts';
 import { operationsToCheck } from '../../src/check/to-check.ts';
-import { orderByZones } from '../../src/check/zones.ts';
+import { orderingByZones } from '../../src/check/zones.ts';
 import type { Operation } from '../../src/sim/trace-event.ts';
 import { realTime, someOrderExplains } from '../support/brute-force.ts';
 import { historyArbitrary } from '../support/history-arbitrary.ts';
@@ -26,7 +27,7 @@ describe('the order that values tell', () => {
     const seen = { holds: 0, violated: 0, unclear: 0 };
     fc.assert(
       fc.property(tellingHistory, (operations) => {
-        const { kind } = orderByZones(operationsToCheck(operations));
+        const { kind } = atOnce(orderingByZones(operationsToCheck(operations)));
         seen[kind] += 1;
         if (kind !== 'unclear') expect(kind).toBe(someOrderExplains(operations, realTime) ? 'holds' : 'violated');
       }),
@@ -39,7 +40,7 @@ describe('the order that values tell', () => {
   it('is not guessed where values repeat', () => {
     fc.assert(
       fc.property(historyArbitrary({ keys: ['x'], most: 8, values: ['1', '11', '2'] }), (operations) => {
-        const { kind } = orderByZones(operationsToCheck(operations));
+        const { kind } = atOnce(orderingByZones(operationsToCheck(operations)));
         if (kind !== 'unclear') expect(kind).toBe(someOrderExplains(operations, realTime) ? 'holds' : 'violated');
       }),
       { numRuns: 2000 },
@@ -54,8 +55,8 @@ describe('a refuted history', () => {
         // Cas that were refused are looked at last.
         const operations = history.filter(({ result }) => result !== false);
         const calls = operationsToCheck(operations);
-        if (orderByZones(calls).kind !== 'violated') return;
-        const { stuck, longest } = firstRefuted(calls);
+        if (atOnce(orderingByZones(calls)).kind !== 'violated') return;
+        const { stuck, longest } = atOnce(firstRefuted(calls));
         const culprit = operations[calls[stuck]?.index ?? -1];
         const until = (isIn: (end: number) => boolean) =>
           operations.flatMap((operation): readonly Operation[] => {

@@ -1,7 +1,8 @@
 /** No slice is long because nothing is written in it, and no run grows without end. */
 import { describe, expect, it } from 'vitest';
 import { limitMet } from '../../src/scenario/limit-met.ts';
-import { advance, amend, begin, MAX_WAITING, runToEnd, worldAt } from '../../src/sim/simulation.ts';
+import { MAX_WAITING } from '../../src/sim/limits.ts';
+import { advance, amend, begin, runToEnd, worldAt } from '../../src/sim/simulation.ts';
 import { printTrace, traceHash } from '../../src/sim/trace-json.ts';
 import { scenarioOf } from '../laws/run.ts';
 

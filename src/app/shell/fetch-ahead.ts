@@ -1,6 +1,7 @@
 /** Fetches what is opened most while the page has nothing better to do, so that it opens at once. */
 
 import { loadTables } from '../../sim/actor.ts';
+import { loadShelves } from '../../sim/keyframe.ts';
 import { PRESS_MS } from '../../store/playback.ts';
 import { LATER_PARTS } from './fetch-later.ts';
 
@@ -40,6 +41,7 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
 
 const IN_ORDER = [
   loadTables,
+  loadShelves,
   async () => new Worker(new URL('./locale-worker.ts', import.meta.url), { type: 'module' }),
   () => Promise.all(PARTS.map((fetchPart) => fetchPart())),
   ...LATER_PARTS,

@@ -5,7 +5,6 @@ import { stateOf } from '../../sim/define.ts';
 import { type Configuration, chainOf, isController, UNCONFIGURED } from './configuration.ts';
 import { controlPlane } from './control-plane.ts';
 import { describeCommand, messageOf, type Update } from './messages.ts';
-import { objectsOf } from './objects.ts';
 import { serverOf } from './server.ts';
 import type { Stable } from './state.ts';
 
@@ -32,7 +31,8 @@ function serverShown({ id, status, snapshot, stable }: ProcessState, configurati
   const chain = chainOf(configuration);
   const inChain = chain.includes(id);
   const joining = inChain && (state?.synced ?? 0) < configuration.epoch;
-  const objects = [...(state === undefined ? [] : objectsOf(state.history).versions.entries())];
+  // It has them from its history, and had them when it went down.
+  const objects = serverOf(snapshot)?.objects.versions.entries() ?? [];
   return {
     id,
     status,

@@ -1,5 +1,5 @@
 /** Updates go down the chain, acknowledgements come back up (van Renesse, Schneider §3). */
-import type { Effect } from '../../sim/define.ts';
+import { type Effect, weigh } from '../../sim/define.ts';
 import { predecessorOf } from './configuration.ts';
 import { type Of, send, step, type Update } from './messages.ts';
 import { cleanOf, orderCommand, withUpdate } from './objects.ts';
@@ -27,7 +27,8 @@ export function orderWrite(state: ServerState, { payload, reading }: Of<'Request
     return [state, known.request === payload.request && known.seq <= state.acked ? [answer(known)] : []];
   }
   const update = orderCommand(state.history, state.objects, payload);
-  const [next, effects] = take(state, update, reading.monotonic);
+  const [next, taken] = take(state, update, reading.monotonic);
+  const effects = payload.op === 'append' ? [...taken, weigh(update.value?.length ?? 0)] : taken;
   return [next, state.self.flaws.includes('reply-from-head') ? [...effects, answer(update)] : effects];
 }
 

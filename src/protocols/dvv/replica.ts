@@ -1,7 +1,8 @@
 /** A replica: answers reads, carries out writes, and gossips all it holds to one other replica at a time. */
 
+import type { Pieces } from '../../base/pieces.ts';
 import type { Effect, OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
-import { defineOptions, drawWithin, MS, reducer, startTimer } from '../../sim/define.ts';
+import { defineOptions, drawWithin, inPieces, MS, reducer, startTimer, weigh } from '../../sim/define.ts';
 import { type Each, type Get, type KeyState, type Of, type ReplicaEvent, type Seen, send, step } from './messages.ts';
 import { nothing, type Scheme, schemesFor } from './schemes.ts';
 
@@ -39,6 +40,10 @@ export interface Replica extends Pick<Input, 'id' | 'seed' | 'incarnation' | 'op
   readonly done: Readonly<Record<ProcessId, number>>;
 }
 
+/** What stays in memory of a sibling that a step and an answer list, and of a key that a message does. */
+const [SIBLING_BYTES, KEY_BYTES] = [32, 32];
+const KEYS_A_PIECE = 16;
+
 type Next = Outcome<Replica>;
 type Input = ProcessInput<OptionsOf<typeof options>>;
 
@@ -65,7 +70,7 @@ function startGossip({ seed, id, incarnation, rounds, options }: Replica): Effec
 }
 
 function serveGet(context: Replica, { from, payload }: Of<'Get'>): Next {
-  return [context, [stateStep(context, payload.key, 'get', {}), answer(context, from, payload)]];
+  return [context, [...stateSteps(context, payload.key, 'get', {}), answer(context, from, payload)]];
 }
 
 function servePut(context: Replica, { from, payload }: Of<'Put'>): Next {
@@ -85,7 +90,7 @@ function servePut(context: Replica, { from, payload }: Of<'Put'>): Next {
     keys: { ...context.keys, [key]: each },
     done: { ...context.done, [from]: request },
   };
-  return [next, [stateStep(next, key, 'put', arrived), answer(next, from, payload)]];
+  return [next, [...stateSteps(next, key, 'put', arrived), answer(next, from, payload)]];
 }
 
 function answer(context: Replica, to: ProcessId, { key, request }: Get): Effect {
@@ -101,19 +106,24 @@ function answer(context: Replica, to: ProcessId, { key, request }: Get): Effect 
 
 /** Anti-entropy: whatever it holds goes to one peer, drawn by address. */
 function gossip(context: Replica): Next {
-  const { seed, id, incarnation, rounds, peers, keys } = context;
+  const { seed, id, incarnation, rounds, peers } = context;
   const to = peers[drawWithin(seed, `${id}/${incarnation}/gossip/${rounds}/to`, [0, peers.length - 1])];
   const next = { ...context, rounds: rounds + 1 };
-  const sent = to === undefined ? [] : [send(to, 'Sync', { keys, back: false })];
+  const sent = to === undefined ? [] : sync(context, to, false);
   return [next, [...sent, startGossip(next)]];
 }
 
 function merge(context: Replica, { from, payload }: Of<'Sync'>): Next {
-  let next = context;
+  return inPieces(merging(context, from, payload));
+}
+
+function* merging(context: Replica, from: ProcessId, payload: Of<'Sync'>['payload']): Pieces<Next> {
+  const changed: [string, Each<KeyState>][] = [];
   const steps: Effect[] = [];
-  for (const key of Object.keys(payload.keys).sort()) {
+  let differs = false;
+  for (const [place, key] of Object.keys(payload.keys).sort().entries()) {
     const theirs = payload.keys[key] ?? {};
-    const held = next.keys[key] ?? {};
+    const held = context.keys[key] ?? {};
     const each: Each<KeyState> = Object.fromEntries(
       context.schemes.map(({ id, merge }) => [id, merge(held[id] ?? nothing, theirs[id] ?? nothing)]),
     );
@@ -121,32 +131,51 @@ function merge(context: Replica, { from, payload }: Of<'Sync'>): Next {
       context.schemes.map(({ id }) => [id, (theirs[id] ?? nothing).versions.map((version) => version.id)]),
     );
     // What comes and is not kept is an operation too, even where nothing changes.
-    const old = context.schemes.every(({ id }) => (arrived[id] ?? []).every((one) => holds(held[id], one)));
-    if (old && JSON.stringify(each) === JSON.stringify(held)) continue;
-    next = { ...next, keys: { ...next.keys, [key]: each } };
-    steps.push(stateStep(next, key, 'merge', arrived));
+    const old = context.schemes.every(({ id }) => holdsAll(held[id] ?? nothing, arrived[id] ?? []));
+    if (!old || !isSame(each, held)) {
+      changed.push([key, each]);
+      steps.push(...stateSteps({ ...context, keys: { [key]: each } }, key, 'merge', arrived));
+    }
+    differs ||= !isSame(each, theirs);
+    if ((place + 1) % KEYS_A_PIECE === 0) yield;
   }
-  const differs = JSON.stringify(next.keys) !== JSON.stringify(payload.keys);
-  const back = { keys: next.keys, back: true };
-  return [next, payload.back || !differs ? steps : [...steps, send(from, 'Sync', back)]];
+  const keys = { ...context.keys, ...Object.fromEntries(changed) };
+  const merged = changed.length === 0 ? context : { ...context, keys };
+  // The order in which keys came counts too.
+  differs ||= JSON.stringify(Object.keys(keys)) !== JSON.stringify(Object.keys(payload.keys));
+  if (payload.back || !differs) return [merged, steps];
+  return [merged, [...steps, ...sync(merged, from, true)]];
 }
 
-function holds(state: KeyState | undefined, id: string): boolean {
-  return state?.versions.some((version) => version.id === id) === true;
+function sync({ keys }: Replica, to: ProcessId, back: boolean): readonly Effect[] {
+  return [send(to, 'Sync', { keys, back }), weigh(KEY_BYTES * Object.keys(keys).length)];
+}
+
+function isSame(one: Each<KeyState>, other: Each<KeyState>): boolean {
+  return one === other || JSON.stringify(one) === JSON.stringify(other);
+}
+
+function holdsAll({ versions }: KeyState, ids: readonly string[]): boolean {
+  const held = new Set(versions.map(({ id }) => id));
+  return ids.every((id) => held.has(id));
 }
 
 /** What the key holds now, in the encoding that answers; the others beside it. */
-function stateStep(
+function stateSteps(
   { keys, schemes }: Replica,
   key: string,
   because: 'get' | 'put' | 'merge',
   arrived: Each<readonly string[]>,
-): Effect {
+): readonly Effect[] {
   const told = schemes.map((scheme) => {
     const state = keys[key]?.[scheme.id] ?? nothing;
     const siblings = state.versions;
     return [scheme.id, { siblings, context: scheme.context(state), arrived: arrived[scheme.id] ?? [] }] as const;
   });
   const [first = ['dotted', { siblings: [], context: {}, arrived: [] }] as const, ...others] = told;
-  return step('state', { key, because, stamps: first[0], ...first[1], beside: Object.fromEntries(others) });
+  const detail = { key, because, stamps: first[0], ...first[1], beside: Object.fromEntries(others) };
+  return [
+    step('state', detail),
+    weigh(SIBLING_BYTES * told.reduce((sum, [, { siblings }]) => sum + siblings.length, 0)),
+  ];
 }

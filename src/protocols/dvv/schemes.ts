@@ -73,7 +73,7 @@ export const server: Scheme = {
     if (dominates(mine.vector, theirs.vector)) return mine;
     if (dominates(theirs.vector, mine.vector)) return theirs;
     return {
-      versions: unbeaten(mine.versions, theirs.versions, () => false),
+      versions: united([...mine.versions, ...theirs.versions]),
       vector: join(mine.vector, theirs.vector),
     };
   },
@@ -109,17 +109,21 @@ function overwrites(later: Version, earlier: Version): boolean {
   return covers(later.knows, earlier);
 }
 
-/** Versions of either side that no version of the other `beats`, each once, in the order of their ids. */
+/** Versions of either side that no version of the other `beats`. */
 function unbeaten(
   mine: readonly Version[],
   theirs: readonly Version[],
   beats: (later: Version, earlier: Version) => boolean,
 ): readonly Version[] {
-  const kept = [
+  return united([
     ...mine.filter((version) => !theirs.some((other) => beats(other, version))),
     ...theirs.filter((version) => !mine.some((other) => beats(other, version))),
-  ];
-  return [...new Map(kept.map((version) => [version.id, version])).values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+  ]);
+}
+
+/** Each once, in the order of their ids. */
+function united(versions: readonly Version[]): readonly Version[] {
+  return [...new Map(versions.map((version) => [version.id, version])).values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
 /** Those that a run keeps, the one that answers clients first. */

@@ -1,7 +1,7 @@
 /** One replica: it accepts writes, gives them timestamps, and keeps of every key the version with the latest one. */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
-import { defineOptions, MS, reducer, startTimer } from '../../sim/define.ts';
+import type { Effect, OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import { defineOptions, MS, reducer, startTimer, weigh } from '../../sim/define.ts';
 import { isLater, type Of, type ReplicaEvent, type Stamp, send, step, type Version } from './messages.ts';
 
 export const options = defineOptions({
@@ -39,6 +39,9 @@ export interface Replica extends Pick<Input, 'id' | 'options' | 'flaws'> {
   /** Writes that it has discarded, by name: each is told once, though it may come again. */
   readonly discarded: PersistentMap<true>;
 }
+
+/** What a version takes in the list of a message. */
+const LISTED_BYTES = 8;
 
 type Next = Outcome<Replica>;
 type Input = ProcessInput<OptionsOf<typeof options>>;
@@ -92,13 +95,14 @@ function nextStamp({ id, seen, options, flaws }: Replica, wall: number): Stamp {
 }
 
 function merge(state: Replica, { payload }: Of<'Spread'>): Next {
-  return payload.versions.reduce<Next>(
-    ([now, effects], version) => {
-      const [next, more] = keepLater(now, version);
-      return [next, [...effects, ...more]];
-    },
-    [witness(state, payload.seen), []],
-  );
+  let now = witness(state, payload.seen);
+  const effects: Effect[] = [];
+  for (const version of payload.versions) {
+    const [next, more] = keepLater(now, version);
+    now = next;
+    effects.push(...more);
+  }
+  return [now, effects];
 }
 
 /** Last write wins: of two versions of a key the one with the later timestamp stays, the other is discarded. */
@@ -119,7 +123,8 @@ function gossip(state: Replica): Next {
   const { peers, turn, store, seen } = state;
   const peer = peers[turn % Math.max(1, peers.length)];
   const versions = store.entries().map(([, version]) => version);
-  const sent = peer === undefined ? [] : [send(peer, 'Spread', { seen, versions })];
+  const sent =
+    peer === undefined ? [] : [send(peer, 'Spread', { seen, versions }), weigh(LISTED_BYTES * versions.length)];
   return [{ ...state, turn: turn + 1 }, [...sent, startTimer('gossip', state.options.gossip)]];
 }
 

@@ -1,9 +1,10 @@
 /** One replica: it keeps the log on disk and the state in memory, and applies entries in the order of the log. */
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import { chart, type Effect, type Outcome, type ProcessId } from '../../sim/define.ts';
+import type { Pieces } from '../../base/pieces.ts';
+import { chart, type Effect, inPieces, type Outcome, type ProcessId, weigh } from '../../sim/define.ts';
 import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEvent, send, step } from './messages.ts';
 import type { ReplicaInput } from './options.ts';
-import { applyEntry, digestAfter, digestOf, EMPTY, extended, type State } from './state-machine.ts';
+import { applyEntry, digestAfter, digesting, EMPTY, extended, type State } from './state-machine.ts';
 
 export interface Replica extends Pick<ReplicaInput, 'id' | 'options' | 'flaws'> {
   /** On disk. The state is not: after a crash it is made again from the log. */
@@ -64,7 +65,8 @@ function order(state: Replica, { payload, reading }: Of<'Order' | 'Request'>): N
   const after = state.log.length;
   const [next, effects] = applyAll({ ...state, log: state.log.push(entry) }, wall, false);
   const told = state.others.map((other) => send(other, 'Entries', { after, entries: [entry] }));
-  return [next, [step('append', { index: after + 1, command: nameOf(entry) }), ...effects, ...told]];
+  const grown = entry.op === 'append' ? [weigh(next.state.items.get(entry.key)?.text.length ?? 0)] : [];
+  return [next, [step('append', { index: after + 1, command: nameOf(entry) }), ...effects, ...told, ...grown]];
 }
 
 /** Entries that follow what is there are added; where some are missing in between they are asked for, later. */
@@ -84,10 +86,16 @@ function handleFetch(state: Replica, { from, payload: { after } }: Of<'Fetch'>):
 }
 
 function applyAll(state: Replica, wall: number, replayed: boolean): Next {
+  return inPieces(applying(state, wall, replayed));
+}
+
+/** After a restart that is the whole log, and each entry has the whole state read for its digest. */
+function* applying(state: Replica, wall: number, replayed: boolean): Pieces<Next> {
   let now = state;
   const effects: Effect[] = [];
   while (now.applied < now.log.length) {
-    const [next, more] = applyNext(now, wall, replayed);
+    if (now !== state) yield;
+    const [next, more] = yield* applyNext(now, wall, replayed);
     now = next;
     effects.push(...more);
   }
@@ -95,7 +103,7 @@ function applyAll(state: Replica, wall: number, replayed: boolean): Next {
 }
 
 /** The flaw `operation-reads-local-clock` has the operation ask the clock of the machine that it happens to run on. */
-function applyNext(replica: Replica, wall: number, replayed: boolean): Next {
+function* applyNext(replica: Replica, wall: number, replayed: boolean): Pieces<Next> {
   const entry = replica.log.get(replica.applied);
   if (entry === undefined) return [replica, []];
   const asksClock = replica.flaws.includes('operation-reads-local-clock');
@@ -104,7 +112,7 @@ function applyNext(replica: Replica, wall: number, replayed: boolean): Next {
   const { state, result, effective } = applyEntry(replica.state, entry, time, checksDuplicates);
   const [index, command] = [replica.applied + 1, nameOf(entry)];
   const logDigest = extended(replica.logDigest, entry);
-  const stateDigest = asksClock ? digestOf(state) : digestAfter(entry, logDigest, state);
+  const stateDigest = asksClock ? (yield* digesting(state))[0] : yield* digestAfter(entry, logDigest, state);
   const isThis = (one: Command) => nameOf(one) === command;
   const what = commandText(entry);
   const detail = { index, command, what, effective, replayed, log: logDigest, state: stateDigest };

@@ -1,5 +1,7 @@
 /** The state machine that every replica runs: keys with a text and the time of its last change, and what clients were answered. */
 import { PersistentMap } from '../../base/persistent-map.ts';
+import type { Pieces } from '../../base/pieces.ts';
+import { inPieces } from '../../sim/define.ts';
 import { Fnv64 } from '../../sim/fnv.ts';
 import type { Entry } from './messages.ts';
 
@@ -41,12 +43,31 @@ function evaluate(
   return { items: items.set(key, { text: next, changed: time }), result: null };
 }
 
-/** Equal for equal states: 16 hex digits over keys and clients in order. */
-export function digestOf({ items, sessions }: State): string {
-  const sorted = <Value>(map: PersistentMap<Value>) => [...map.entries()].sort(([a], [b]) => (a < b ? -1 : 1));
+/** Characters that are hashed in one piece. */
+const PIECE = 100_000;
+
+/** Equal for equal states: 16 hex digits over keys and clients in order, as JSON. With it, how long that was. */
+export function* digesting({ items, sessions }: State): Pieces<readonly [digest: string, length: number]> {
   const hash = new Fnv64();
-  hash.add(JSON.stringify([sorted(items), sorted(sessions)]));
-  return hash.digest();
+  let length = 0;
+  for (const [opening, map] of [
+    ['[[', items],
+    ['],[', sessions],
+  ] as const) {
+    hash.add(opening);
+    for (const [place, entry] of map.entries().entries()) {
+      const text = JSON.stringify(entry);
+      hash.add(place === 0 ? text : `,${text}`);
+      length += text.length;
+      if (length % PIECE < text.length) yield;
+    }
+  }
+  hash.add(']]');
+  return [hash.digest(), length];
+}
+
+export function digestOf(state: State): string {
+  return inPieces(digesting(state))[0];
 }
 
 /** Characters of a state from which its digest is worth remembering. */
@@ -56,15 +77,14 @@ const LARGE = 1000;
 const known = new WeakMap<Entry, { readonly log: string; readonly state: string }>();
 
 /**
- * `digestOf` a state that follows from its log alone. Appends make a state as long as its log, and a replica that
+ * The digest of a state that follows from its log alone. Appends make a state as long as its log, and a replica that
  * starts again would read all of it once for each entry.
  */
-export function digestAfter(last: Entry, logDigest: string, state: State): string {
+export function* digestAfter(last: Entry, logDigest: string, state: State): Pieces<string> {
   const before = known.get(last);
   if (before?.log === logDigest) return before.state;
-  const digest = digestOf(state);
-  const size = state.items.entries().reduce((sum, [key, { text }]) => sum + key.length + text.length, 0);
-  if (size >= LARGE) known.set(last, { log: logDigest, state: digest });
+  const [digest, length] = yield* digesting(state);
+  if (length >= LARGE) known.set(last, { log: logDigest, state: digest });
   return digest;
 }
 

@@ -45,6 +45,14 @@ export function respond(result: Json, status: 'ok' | 'fail' = 'ok'): Effect {
   return { type: 'respond', params: { result, status } };
 }
 
+/**
+ * The process has made something that grows with the run and stays in memory with it, of about so many bytes: a value
+ * that was appended to, a list of all siblings. Nothing is recorded; a run stops where they come to too much.
+ */
+export function weigh(bytes: number): Effect {
+  return { type: 'weigh', params: bytes };
+}
+
 function timerId(type: string, key: string): string {
   return key === '' ? type : `${type}/${key}`;
 }
