@@ -11,6 +11,12 @@ export function count(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
 
+/** Its beginning and its end where it is longer than `most`: appends make values longer than any page can lay out. */
+export function abridged(text: string, most = 100): string {
+  if (text.length <= most) return text;
+  return `${text.slice(0, most / 2)}…${text.slice(-most / 2)}`.replace(/\p{Surrogate}/gu, '');
+}
+
 /** `12.3 ms` from µs. */
 export function inMs(micros: number, digits = 1): string {
   return `${(micros / 1000).toFixed(digits)} ms`;

@@ -2,8 +2,10 @@
  * The sentence of the moment: who does what now, and why, computed from the run. It follows the playhead; where nothing
  * worth a sentence happens the last one stays.
  */
+
 import { atOnce } from '../base/at-once.ts';
 import type { Pieces } from '../base/pieces.ts';
+import { abridged } from '../base/words.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario, TrueTime } from '../sim/scenario.ts';
 import { passingWorld, type Simulation } from '../sim/simulation.ts';
@@ -57,7 +59,9 @@ function tell(simulation: Simulation, id: EventId): string | undefined {
   if (isTransportStep(trace, id)) return undefined;
   const event = trace.seen(id);
   const world = () => passingWorld(simulation, event.at);
-  return protocol.tell?.(event, world, scenario) ?? tellWorld(event, scenario) ?? step(event, protocol);
+  const told = protocol.tell?.(event, world, scenario) ?? tellWorld(event, scenario) ?? step(event, protocol);
+  // A word may be a value that appends have made long.
+  return told?.replace(/\S{101,}/g, (word) => abridged(word));
 }
 
 /** Protocols without sentences of their own: their steps, but not each change of a role. */

@@ -1,7 +1,7 @@
 /** Saves the whole run as a log that ShiViz reads. */
 import * as strings from '#strings/export.ts';
 import { toShiviz } from '../../interop/to-shiviz.ts';
-import { eventSentence } from '../../views/inspector/event-sentence.ts';
+import { wholeSentence } from '../../views/inspector/event-sentence.ts';
 import { session } from '../shell/session.ts';
 import { save } from './svg-images.ts';
 import { Cancelled, fileOfRun, isWriting, nameOfRun } from './whole-run.tsx';
@@ -10,7 +10,7 @@ export async function saveShivizLog(): Promise<void> {
   if (isWriting()) return;
   const name = nameOfRun();
   const file = await fileOfRun(
-    ({ trace, protocol, scenario }) => toShiviz(trace, (event) => eventSentence(trace, event, protocol, scenario)),
+    ({ trace, protocol, scenario }) => toShiviz(trace, (event) => wholeSentence(trace, event, protocol, scenario)),
     'text/plain;charset=utf-8',
   ).catch((error: unknown) => {
     if (!(error instanceof Cancelled)) throw error;

@@ -1,6 +1,8 @@
 /** What can be done to a link, or to one message, at the playhead. */
+
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
+import { abridged } from '../../base/words.ts';
 import { findSend } from '../../sim/find-send.ts';
 import type { Fault, ProcessId } from '../../sim/scenario.ts';
 import styles from '../../views/ui/controls.module.css';
@@ -97,7 +99,7 @@ export function MessageControls({ message }: { readonly message: string }) {
   return (
     <>
       <h2 className={styles.label}>
-        {message} · {protocol.caption(trace.word(send), payload as never)}
+        {message} · {abridged(protocol.caption(trace.word(send), payload as never))}
       </h2>
       <div className={styles.row}>
         <button type="button" className={styles.button} onClick={() => done({ kind: 'drop', message, at })}>

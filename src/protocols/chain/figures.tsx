@@ -1,5 +1,6 @@
 /** The chain: updates go down, acknowledgements come back up, and each server shows what it has. */
 
+import { abridged } from '../../base/words.ts';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import { fitName } from '../../marks/fit-name.ts';
 import { stateOf, type World } from '../../sim/define.ts';
@@ -254,12 +255,16 @@ function short(text: string): string {
   return text.length > 4 ? `${text.slice(0, 3)}…` : text;
 }
 
+/** Characters on a message. */
+const LONGEST_WORD = 24;
+
 type MessagesProps = Pick<FigureProps, 'world' | 'protocol' | 'onSelect'> & { readonly layout: Layout };
 
 function Messages({ world, protocol, layout, onSelect }: MessagesProps) {
   return world.drawnFlights.map((flight) => {
-    const said = wordOf(flight, protocol.caption);
-    if (said === undefined) return null;
+    const word = wordOf(flight, protocol.caption);
+    if (word === undefined) return null;
+    const said = abridged(word, LONGEST_WORD);
     const { message, copy, from, to, type } = flight;
     const way = layout.way(from, to, type === 'Query' || type === 'Version');
     const length = Math.abs(way[1].x - way[0].x);

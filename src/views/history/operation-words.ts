@@ -1,6 +1,7 @@
 /** Operations in few words: the key is left out where the history has only one. */
 import * as strings from '#strings/history.ts';
 import { unreachable } from '../../base/assert.ts';
+import { abridged } from '../../base/words.ts';
 import type { Operation } from '../../sim/trace-event.ts';
 
 export type OperationWords = (operation: Operation) => string;
@@ -26,7 +27,7 @@ function wordsOf({ op, value = '', expected = null, result, status }: Operation)
   const known = status === 'ok';
   switch (op) {
     case 'read':
-      return known ? strings.read(result === null ? '∅' : String(result)) : 'read';
+      return known ? strings.read(result === null ? '∅' : abridged(String(result))) : 'read';
     case 'write':
       return strings.write(value);
     case 'append':

@@ -13,7 +13,8 @@ import { type CheckedPage, LONG, PAGE, pageAround } from './checked-page.ts';
 
 /** Steps of the search in the page: it is done again with every change of the run. */
 const STEPS = 60_000;
-const STEPS_A_PIECE = 500;
+/** With long values a step takes a fifth of a millisecond. */
+const STEPS_A_PIECE = 20;
 /** A history that changes within this time is still growing, or under a hand, real ms. */
 const SETTLED_MS = 300;
 

@@ -5,7 +5,7 @@ import { type DataTree, isSameData, lineOf, partsOf } from '../../base/data-tree
 import styles from './data-value.module.css';
 
 /** A longer list would hide everything below it. */
-const MOST_SHOWN = 100;
+export const MOST_SHOWN = 100;
 
 interface DataValueProps {
   readonly value: DataTree;

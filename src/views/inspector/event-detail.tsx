@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/event-details.ts';
-import { timeText } from '../../base/words.ts';
+import { abridged, timeText } from '../../base/words.ts';
 import { causalPath } from '../../sim/causal-path.ts';
 import { type ClockKind, clockText, eventsKnown, readClock } from '../../sim/logical-clock.ts';
 import type { Json, Scenario } from '../../sim/scenario.ts';
@@ -178,7 +178,7 @@ function Compared({ trace, protocol, scenario, event, other, onSelectEvent }: Ev
             {path.map(({ send, receive }) => (
               <li key={receive}>
                 <button type="button" className={styles.link} onClick={() => onSelectEvent(receive)}>
-                  {trace.address(receive)} {protocol.caption(trace.word(send), trace.extra(send) as Json)}
+                  {trace.address(receive)} {abridged(protocol.caption(trace.word(send), trace.extra(send) as Json))}
                 </button>{' '}
                 <span className={controls.small}>
                   {placeText(trace, trace.at(send))} → {placeText(trace, trace.at(receive))}

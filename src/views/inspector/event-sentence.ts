@@ -2,7 +2,7 @@
 
 import * as strings from '#strings/events.ts';
 import { unreachable } from '../../base/assert.ts';
-import { lengthText } from '../../base/words.ts';
+import { abridged, lengthText } from '../../base/words.ts';
 import { operationText } from '../../sim/operation-text.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
@@ -17,6 +17,9 @@ export type Speaker = Pick<ProtocolDefinition, 'caption' | 'sentence' | 'timers'
 /** What a list of events asks of a protocol, or of whatever stands in its place. */
 export type Narrator = Speaker & Pick<ProtocolDefinition, 'messages' | 'roles'>;
 
+/** Characters of a sentence. */
+const LONGEST = 400;
+
 const LOSSES: Readonly<Record<LossReason, string>> = {
   loss: strings.onTheWay,
   cut: strings.cutLink,
@@ -25,7 +28,12 @@ const LOSSES: Readonly<Record<LossReason, string>> = {
   refused: strings.refusedByTransport,
 };
 
-export function eventSentence(
+/** As the page shows it. */
+export function eventSentence(...about: Parameters<typeof wholeSentence>): string {
+  return abridged(wholeSentence(...about), LONGEST);
+}
+
+export function wholeSentence(
   trace: Trace,
   id: EventId,
   protocol: Speaker,

@@ -1,4 +1,5 @@
 /** JSON as short lines of path and value. */
+import { abridged } from '../../base/words.ts';
 import type { Json } from '../../sim/scenario.ts';
 
 export interface PayloadRow {
@@ -9,15 +10,22 @@ export interface PayloadRow {
 
 /** More is for a file, not for a panel; what is left out is counted. */
 export const MOST_ROWS = 40;
+const LONGEST_VALUE = 600;
 
 export function payloadRows(json: Json): { readonly rows: readonly PayloadRow[]; readonly leftOut: number } {
-  const rows = [...flatten(json, '')];
-  return { rows: rows.slice(0, MOST_ROWS), leftOut: Math.max(0, rows.length - MOST_ROWS) };
+  const rows: PayloadRow[] = [];
+  for (const row of flatten(json, '')) if (rows.push(row) === MOST_ROWS) break;
+  return { rows, leftOut: countRows(json) - rows.length };
+}
+
+function countRows(json: Json): number {
+  if (json === null || typeof json !== 'object') return 1;
+  return Object.values(json).reduce<number>((sum, value) => sum + countRows(value), 0) || 1;
 }
 
 function* flatten(json: Json, path: string): Generator<PayloadRow> {
   if (json === null || typeof json !== 'object') {
-    yield { path, value: json === null ? '–' : String(json) };
+    yield { path, value: json === null ? '–' : abridged(String(json), LONGEST_VALUE) };
     return;
   }
   const entries: readonly (readonly [string, Json])[] = Array.isArray(json)

@@ -3,7 +3,7 @@
 import { memo, useMemo, useState } from 'react';
 import * as strings from '#strings/event-details.ts';
 import { isSameData } from '../../base/data-tree.ts';
-import { inMs, lengthText, timeText } from '../../base/words.ts';
+import { abridged, inMs, lengthText, timeText } from '../../base/words.ts';
 import { epochClass } from '../../marks/epoch-colour.ts';
 import { toneClass } from '../../marks/tone.ts';
 import type { Selection } from '../../model/selection.ts';
@@ -13,8 +13,11 @@ import type { ProcessState, World } from '../../sim/world.ts';
 import { descriptionOf } from '../stage/scene.ts';
 import { signed } from '../stage/words.ts';
 import controls from '../ui/controls.module.css';
-import { DataValue } from './data-value.tsx';
+import { DataValue, MOST_SHOWN } from './data-value.tsx';
 import styles from './state-panel.module.css';
+
+/** Characters of a fact. */
+const LONGEST_VALUE = 600;
 
 export interface StatePanelProps {
   readonly world: World;
@@ -121,32 +124,40 @@ interface FactsProps {
 
 const Facts = memo(function Facts({ description, crashed }: FactsProps) {
   const earlier = useEarlier(description);
+  const { facts } = description;
   return (
-    <dl className={styles.facts}>
-      {description.facts.map((fact) => {
-        const before = earlier.find(({ name }) => name === fact.name);
-        return (
-          <div
-            key={fact.name}
-            className={styles.fact}
-            data-lost={crashed && !fact.stable ? '' : undefined}
-            data-changed={isOther(fact, before) ? '' : undefined}
-          >
-            <dt>{fact.name}</dt>
-            <dd>
-              <Value fact={fact} before={before} crashed={crashed} />
-              {fact.stable && <Disk />}
-            </dd>
-          </div>
-        );
-      })}
-    </dl>
+    <>
+      <dl className={styles.facts}>
+        {facts.slice(0, MOST_SHOWN).map((fact) => {
+          const before = earlier.find(({ name }) => name === fact.name);
+          return (
+            <div
+              key={fact.name}
+              className={styles.fact}
+              data-lost={crashed && !fact.stable ? '' : undefined}
+              data-changed={isOther(fact, before) ? '' : undefined}
+            >
+              <dt>{fact.name}</dt>
+              <dd>
+                <Value fact={fact} before={before} crashed={crashed} />
+                {fact.stable && <Disk />}
+              </dd>
+            </div>
+          );
+        })}
+      </dl>
+      {facts.length > MOST_SHOWN && <p className={controls.label}>{strings.andMore(facts.length - MOST_SHOWN)}</p>}
+    </>
   );
 });
 
 function Value({ fact, before, crashed }: { fact: Fact; before: Fact | undefined; crashed: boolean }) {
   if (crashed && !fact.stable) return strings.lostInTheCrash;
-  return fact.inside === undefined ? fact.value : <DataValue value={fact.inside} before={before?.inside} />;
+  return fact.inside === undefined ? (
+    abridged(fact.value, LONGEST_VALUE)
+  ) : (
+    <DataValue value={fact.inside} before={before?.inside} />
+  );
 }
 
 function isOther(fact: Fact, before: Fact | undefined): boolean {
@@ -160,7 +171,7 @@ function useEarlier({ facts, before }: ProcessDescription): readonly Fact[] {
   const [seen, setSeen] = useState({ facts, earlier: facts });
   if (told !== undefined) return told;
   if (seen.facts === facts) return seen.earlier;
-  const isChanged = facts.some((fact) =>
+  const isChanged = facts.slice(0, MOST_SHOWN).some((fact) =>
     isOther(
       fact,
       seen.facts.find(({ name }) => name === fact.name),

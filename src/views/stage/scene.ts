@@ -1,7 +1,7 @@
 /** What the stage draws of a world: plain values by stable keys, no shapes yet. */
 
 import * as strings from '#strings/stage.ts';
-import { lengthText } from '../../base/words.ts';
+import { abridged, lengthText } from '../../base/words.ts';
 import type { ProcessDescription, ProtocolDefinition, Snapshot, Tone } from '../../sim/protocol.ts';
 import type { Json, ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
 import type { Flight, LinkState, ProcessState, ProcessStatus, TimerState, World } from '../../sim/world.ts';
@@ -187,7 +187,7 @@ function linkState(there: LinkState, back: LinkState): string {
 /** `behind`: how many more messages stand where this one does. */
 export function flightView(flight: Flight, protocol: SceneProtocol, at: TrueTime, behind = 0): FlightView {
   const kind = protocol.messages.find(({ type }) => type === flight.type);
-  const caption = protocol.caption(flight.type, flight.payload);
+  const caption = abridged(protocol.caption(flight.type, flight.payload));
   const form = kind?.form ?? 'request';
   return {
     key: `${flight.message}#${flight.copy}`,

@@ -1,5 +1,7 @@
 /** Clients' operations as intervals on their lanes. */
+
 import * as strings from '#strings/timeline.ts';
+import { abridged } from '../../base/words.ts';
 import { operationText } from '../../sim/operation-text.ts';
 import { answered, invoked } from '../../sim/operations.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
@@ -132,6 +134,6 @@ export function outcomeText(operation: Operation, outcome?: string): string {
   if (status === 'unknown') return strings.noReply(asked);
   if (status === 'fail') return strings.failed(asked);
   if (outcome !== undefined) return `${asked}: ${outcome}`;
-  if (op === 'read') return `${asked} = ${result === null ? '∅' : String(result)}`;
+  if (op === 'read') return `${asked} = ${result === null ? '∅' : abridged(String(result))}`;
   return op === 'cas' && result === false ? `${asked} no` : strings.ok(asked);
 }
