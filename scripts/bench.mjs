@@ -1,5 +1,5 @@
 // The figures of the core, then those of the page in a real browser; `--beside COMMIT`: the core beside an earlier one.
-// `--page PART…`: those figures of the page alone.
+// `--page PART…`: those figures of the page alone. `--busy [PATTERN [SECONDS]]`: the core in the busiest runs there may be.
 import { spawnSync } from 'node:child_process';
 import { benchBeside } from './bench-beside.mjs';
 
@@ -15,7 +15,9 @@ const CORE = [
 ];
 const PAGE = [['scripts/find-browser.mjs'], ['scripts/bench-browser.mjs', ...process.argv.slice(3)]];
 
-for (const args of option === '--page' ? PAGE : [...CORE, ...PAGE]) {
+const BUSY = [['--expose-gc', 'scripts/run.mjs', 'scripts/busy-runs.ts', ...process.argv.slice(3)]];
+
+for (const args of option === '--page' ? PAGE : option === '--busy' ? BUSY : [...CORE, ...PAGE]) {
   const { status } = spawnSync('node', args, { stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);
 }

@@ -8,6 +8,13 @@ const crowd = (...asks: readonly string[]) =>
     (_, index) => `@${index}ms..60s every=48.5ms C${index + 1} ${asks[index % asks.length]}`,
   ).join('\n');
 
+const LONGEST = 'v'.repeat(256);
+/** 2,000 rows, each with a key of its own. */
+const manyKeys = Array.from(
+  { length: 2000 },
+  (_, index) => `@${index * 3}ms..60s every=12.2s C${(index % 8) + 1} write key${index}`,
+).join('\n');
+
 export const HARD: Readonly<Record<string, string>> = {
   'everybody paused, 100,000 requests': `raft clients=1 duration=600s
 ${['S1', 'S2', 'S3', 'S4', 'S5', 'C1'].map((id) => `@0s pause ${id}`).join('\n')}
@@ -35,6 +42,21 @@ ${crowd('write x', 'read x')}
 @5s..6s crash S3`,
   'a replica replays 5,000 appends': `smr clients=8 duration=40s\n${crowd('append x')}\n@35s..36s crash S2`,
   'hundreds of siblings': `dvv clients=8 duration=4s\n${crowd('write x')}`,
+  'all of Raft restarts with 5,000 entries': `raft processes=3 clients=8 duration=40s
+${crowd('write x', 'read x')}
+${['S1', 'S2', 'S3'].map((id) => `@35s..36s crash ${id}`).join('\n')}`,
+  ...Object.fromEntries(
+    ['raft', 'smr', 'chain'].map((id) => [
+      `${id}: long values are appended and read`,
+      `${id} clients=8 duration=4s\n${crowd(`append x=${LONGEST}`, 'read x')}\n@2s..2.5s crash S1`,
+    ]),
+  ),
+  ...Object.fromEntries(
+    ['smr', 'chain', 'lww', 'dvv'].map((id) => [
+      `${id}: 2,000 keys`,
+      `${id} clients=8 duration=8s\n${manyKeys}\n@6.5s..7s crash S1`,
+    ]),
+  ),
   '2,000 rows of requests': `raft clients=8 duration=600s
 ${Array.from({ length: 2000 }, (_, index) => `@${index}ms..600s every=13s C${(index % 8) + 1} write x`).join('\n')}`,
 };

@@ -6,8 +6,8 @@ import type { Scenario } from '../src/sim/scenario.ts';
 import { worldAt } from '../src/sim/simulation.ts';
 import { createSession, isHeading, type SessionStore } from '../src/store/session.ts';
 import { HARD } from './hard-runs.ts';
+import { LIMIT_MS, timed } from './timed.ts';
 
-const LIMIT_MS = 50;
 /** As playback does it. */
 const FRAME_MS = 5;
 const HEADING_MS = 12;
@@ -22,13 +22,9 @@ interface Block {
 const longest = new Map<string, Block>();
 const blocks: number[] = [];
 
-/** The lesser of what passed and what was worked: other programs may hold the processor. */
 function time<Value>(what: string, run: string, work: () => Value): Value {
-  const [start, worked] = [performance.now(), process.cpuUsage()];
-  const value = work();
-  const { user, system } = process.cpuUsage(worked);
-  const ms = Math.min(performance.now() - start, (user + system) / 1000);
-  blocks.push(ms);
+  const value = timed(blocks, work);
+  const ms = blocks.at(-1) ?? 0;
   if (ms > (longest.get(what)?.ms ?? 0)) longest.set(what, { ms, run });
   return value;
 }
