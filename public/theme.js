@@ -1,4 +1,3 @@
-// Before the first paint: a page must not flash in the other theme. Afterwards it follows the system, until one is chosen.
 {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const show = () => {

@@ -5,6 +5,7 @@
  * (docs/adr/0003). A test holds all three equal.
  */
 import { createActor } from 'xstate';
+import { PIECE } from '../base/pieces.ts';
 import type { CompiledChart } from './compiled-chart.ts';
 import type { Chart, Effect, Machine, Outcome, ProcessEvent, ProcessInput, Reducer, Snapshot } from './machine.ts';
 
@@ -33,9 +34,16 @@ export function action<Context, Event>(
 ): Action<Context> {
   const resolve = (_: unknown, snapshot: Snapshot, { context, event }: { context: Context; event: Event }) => {
     const [next, effects] = compute(context, event);
-    return [next === context ? snapshot : { ...snapshot, context: next }, undefined, effects];
+    return [next === context ? snapshot : { ...snapshot, context: next }, undefined, asActions(effects)];
   };
   return Object.assign(() => {}, { type: 'lightcone.acting', resolve, compute });
+}
+
+/** XState takes a microsecond for each action: a replayed log goes through it as one. */
+const MANY = 'lightcone.many';
+
+function asActions(effects: readonly Effect[]): readonly Effect[] {
+  return effects.length > PIECE ? [{ type: MANY, params: effects }] : effects;
 }
 
 /** Makes charts several times as fast. The first run of the page begins without (docs/adr/0015), and goes on with it. */
@@ -137,7 +145,8 @@ function createScope(machine: Chart, input: unknown): Scope {
     emit: () => {},
     stopChild: () => {},
     actionExecutor: ({ type, params }) => {
-      effects.push({ type, params });
+      if (type === MANY) for (const effect of params as unknown as readonly Effect[]) effects.push(effect);
+      else effects.push({ type, params });
     },
   };
   const kept = { effects, scope };

@@ -1,8 +1,11 @@
 /** Claims about what is committed and applied (Raft §5.4, figure 3). */
+
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
+import { PIECE, type Pieces } from '../../base/pieces.ts';
 import { broken } from '../../sim/define/finding.ts';
 import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step } from '../../sim/define.ts';
+import { inPieces } from '../../sim/in-pieces.ts';
 import { termAt } from './log.ts';
 import type { steps } from './messages.ts';
 import { contextOf, electionIn, leads, numberOf } from './monitors-finding.ts';
@@ -94,7 +97,7 @@ function atElection(
   { process, term }: { readonly process: ProcessId; readonly term: number },
   event: EventId,
 ): Finding | undefined {
-  const index = firstMissing(committed, world, process, term, 0);
+  const index = inPieces(firstMissing(committed, world, process, term, 0));
   const entry = committed.get(index - 1);
   if (entry === undefined) return undefined;
   return broken(
@@ -113,7 +116,7 @@ function afterwards(
   for (const other of world.processes) {
     const later = contextOf(world, other).term;
     if (later <= term || !leads(world, other) || world.statusOf(other) === 'crashed') continue;
-    const index = firstMissing(committed, world, other, later, known);
+    const index = inPieces(firstMissing(committed, world, other, later, known));
     const entry = committed.get(index - 1);
     if (entry === undefined) continue;
     return broken(
@@ -125,15 +128,16 @@ function afterwards(
 }
 
 /** The first index above `from` that was committed before `term` and is not in the log of `process`; 0: none. */
-function firstMissing(
+function* firstMissing(
   committed: PersistentVector<Committed>,
   world: LiveWorld,
   process: ProcessId,
   term: number,
   from: number,
-): number {
+): Pieces<number> {
   const { log } = contextOf(world, process);
   for (let index = from + 1; index <= committed.length; index += 1) {
+    if ((index - from) % PIECE === 0) yield;
     const entry = committed.get(index - 1);
     if (entry !== undefined && entry.by < term && termAt(log, index) !== entry.term) return index;
   }
