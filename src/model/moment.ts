@@ -60,8 +60,9 @@ function tell(simulation: Simulation, id: EventId): string | undefined {
   const event = trace.seen(id);
   const world = () => passingWorld(simulation, event.at);
   const told = protocol.tell?.(event, world, scenario) ?? tellWorld(event, scenario) ?? step(event, protocol);
-  // A word may be a value that appends have made long.
-  return told?.replace(/\S{101,}/g, (word) => abridged(word));
+  // A word may be a value that appends have made long. Only ASCII is taken for one: Chinese has no spaces.
+  const short = told?.replace(/[!-~]{60,}/g, (word) => abridged(word, 40));
+  return short && abridged(short, 800);
 }
 
 /** Protocols without sentences of their own: their steps, but not each change of a role. */
