@@ -9,7 +9,7 @@ export function limitMet({ status, reached, limit = 'events' }: Simulation): str
   const most = {
     events: `it has ${grouped(MAX_EVENTS)} events`,
     waiting: `more than ${grouped(MAX_WAITING)} messages wait to be delivered`,
-    weight: `all versions of its values come to ${MAX_WEIGHT / 1e6} MB`,
+    weight: `all versions of its values reach ${MAX_WEIGHT / 1e6} MB`,
   }[limit];
   return `The run stops at ${formatMicros(Math.max(reached, 0))}: ${most}, the limit for one run`;
 }

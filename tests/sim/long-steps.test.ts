@@ -113,7 +113,7 @@ describe('a run whose values grow and grow', () => {
       `${id} clients=1 duration=600s\n@0s..600s every=50ms C1 append x=${LONGEST}`,
     );
     const run = runToEnd(scenario, protocol);
-    expect(limitMet(run)).toMatch(/^The run stops at [\d.]+ s: all versions of its values come to 500 MB/);
+    expect(limitMet(run)).toMatch(/^The run stops at [\d.]+ s: all versions of its values reach 500 MB/);
     let sliced = begin(scenario, protocol);
     while (sliced.status === 'running') sliced = advance(sliced, scenario.duration, 997);
     expect([sliced.trace.length, sliced.reached]).toEqual([run.trace.length, run.reached]);
