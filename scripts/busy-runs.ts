@@ -12,7 +12,7 @@ import { loadShelves } from '../src/sim/keyframe.ts';
 import { MAX_EVENTS } from '../src/sim/limits.ts';
 import type { ProtocolDefinition } from '../src/sim/protocol.ts';
 import type { Scenario, TrueTime } from '../src/sim/scenario.ts';
-import { amend, begin, type Simulation, worldAt } from '../src/sim/simulation.ts';
+import { begin, rewind, type Simulation, worldAt } from '../src/sim/simulation.ts';
 import { advanceFor } from '../src/store/slices.ts';
 import { LIMIT_MS, timed } from './timed.ts';
 
@@ -90,10 +90,10 @@ function visit(protocol: ProtocolDefinition, name: string, texts: readonly strin
   const faults = lateFaults(busy.value, Math.floor(piled.reached / 1000) + 1);
   const faulty = read([text, ...faults.filter((fault) => read(`${text?.split('\n')[0]}\n${fault}`).ok)].join('\n'));
   if (!faulty.ok) throw new Error(`${name}: ${JSON.stringify(faulty.error)}`);
-  const amended = timed(blocks, () => amend(piled, faulty.value));
+  const [amended] = timed(blocks, () => rewind(piled, faulty.value));
   const after = follow(amended, piled.reached + FAULTS_LAST, MAX_EVENTS, blocks);
   // Some claims are decided only at the end.
-  const ending = timed(blocks, () => amend(after, { ...after.scenario, duration: after.reached + 1 }));
+  const [ending] = timed(blocks, () => rewind(after, { ...after.scenario, duration: after.reached + 1 }));
   const run = follow(ending, after.reached + 1, MAX_EVENTS, blocks);
   for (let part = 20; part >= 0; part -= 1)
     timed(blocks, () => worldAt(run, piled.reached + Math.floor(((run.reached - piled.reached) * part) / 20)));

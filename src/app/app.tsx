@@ -4,7 +4,7 @@ import * as strings from '#strings/shell.ts';
 import { load } from '../protocols/loading.ts';
 import { runPlayback } from '../store/playback.ts';
 import controls from '../views/ui/controls.module.css';
-import { lazy } from '../views/ui/lazy.tsx';
+import { isFetching, lazy } from '../views/ui/lazy.tsx';
 import styles from './app.module.css';
 import { leaveLesson, useLesson } from './lessons/open-lesson.ts';
 import { stopPresenting, usePresenting } from './presenter/presenting.ts';
@@ -64,7 +64,7 @@ export function App() {
   const presenting = usePresenting((state) => state.on) && page.kind === 'workbench';
   // Two runs are enough to compute: behind them the one on the desk waits.
   const isComparing = page.kind === 'compare';
-  useEffect(() => (isComparing ? undefined : runPlayback(session, () => pressedAt)), [isComparing]);
+  useEffect(() => (isComparing ? undefined : runPlayback(session, () => pressedAt, isFetching)), [isComparing]);
   useEffect(() => {
     if (!EMBEDDED)
       whenIdle(() =>

@@ -47,14 +47,22 @@ export function attempt<Value>(
     value = handle();
   } catch (thrown) {
     if (!(thrown instanceof Unfinished)) throw thrown;
-    return (function* () {
-      yield;
-      results.push(yield* thrown.work);
-      yield;
-      yield* attempt(handle, adopt, results) ?? [];
-    })();
+    return again(thrown.work, handle, adopt, results);
   } finally {
     given = undefined;
   }
   return adopt(value);
+}
+
+/** Not inside `attempt`: what a function shares with one inside it is put on the heap at every call. */
+function* again<Value>(
+  work: Pieces<unknown>,
+  handle: () => Value,
+  adopt: (value: Value) => Pieces | undefined,
+  results: unknown[],
+): Pieces {
+  yield;
+  results.push(yield* work);
+  yield;
+  yield* attempt(handle, adopt, results) ?? [];
 }

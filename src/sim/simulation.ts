@@ -217,16 +217,22 @@ export function runToEnd(scenario: Scenario, protocol: ProtocolDefinition): Simu
   return advance(begin(scenario, protocol), scenario.duration);
 }
 
-/** The run of an edited scenario, keeping everything before the first difference */
+/** The run of an edited scenario, keeping everything before the first difference. */
 export function amend(simulation: Simulation, scenario: Scenario): Simulation {
+  return advance(...rewind(simulation, scenario));
+}
+
+/** The same, known only up to the keyframe before the difference; and up to when it is the run that it was, −1: never. */
+export function rewind(simulation: Simulation, scenario: Scenario): readonly [run: Simulation, same: TrueTime] {
   const engine = engineOf(simulation);
   const difference = firstDifference(simulation, scenario);
+  const same = Math.min(difference - 1, simulation.reached);
   if (difference === Number.POSITIVE_INFINITY) {
     const live = { state: engine.live.state, steps: -1 };
-    return withEngine({ ...simulation, scenario }, { ...engine, live, replay: {} });
+    return [withEngine({ ...simulation, scenario }, { ...engine, live, replay: {} }), same];
   }
   const kept = lastMark(engine, ({ now }) => now < difference);
-  if (kept < 0) return begin(scenario, simulation.protocol, engine.spacing);
+  if (kept < 0) return [begin(scenario, simulation.protocol, engine.spacing), -1];
   const { keyframe, findings } = engine.marks[kept] as Mark;
   const before = simulation.trace.prefix(keyframe.progress.events);
   const writer = before.extend();
@@ -240,8 +246,7 @@ export function amend(simulation: Simulation, scenario: Scenario): Simulation {
     live: { state, steps: state.steps },
     replay: {},
   });
-  // Nothing differs before the difference, so that much is known again at once.
-  return advance(amended, Math.min(difference - 1, simulation.reached));
+  return [amended, same];
 }
 
 /** The whole world as it stood at `at`: processes, clocks, links, messages in flight. */

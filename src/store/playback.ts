@@ -18,11 +18,16 @@ const FEW_FRAMES = 4;
 /** Where frames are rare, what a press has asked for comes before the run beyond the next view for so long, real ms. */
 export const PRESS_MS = 1000;
 
-/** Starts the loop; the returned function stops it. `pressedAt`: the last press of a button or a key, on the clock of frames. */
-export function runPlayback(session: SessionStore, pressedAt: () => number): () => void {
+/**
+ * Starts the loop; the returned function stops it. `pressedAt`: the last press of a button or a key, on the clock of
+ * frames. Where frames are rare the run stands still while the page `isFetching` what that has asked for.
+ */
+export function runPlayback(session: SessionStore, pressedAt: () => number, isFetching = () => false): () => void {
   let frame = 0;
   let slice: ReturnType<typeof setTimeout> | undefined;
   let last: number | undefined;
+  /** In a row: a single one may be that of the press itself. */
+  let rareFrames = 0;
   const wanted = () => {
     const { playing, simulation, reference, held, window, cursor } = session.getState();
     // Under a hand that drags nothing is computed beyond the view.
@@ -34,12 +39,16 @@ export function runPlayback(session: SessionStore, pressedAt: () => number): () 
     const elapsed = last === undefined ? 0 : Math.min(now - last, LONGEST_FRAME_MS);
     last = now;
     const { playing } = session.getState();
-    // In a task of its own: in this one the frame is still to be laid out and painted.
-    slice ??= setTimeout(() => {
-      slice = undefined;
-      if (!(playing && turnPage(session))) computeAhead(session, elapsed * SHARE, now - pressedAt() < PRESS_MS);
-    });
-    if (playing) moveOn(session, elapsed);
+    const wasPressed = now - pressedAt() < PRESS_MS;
+    if (!(wasPressed && rareFrames > 1 && isFetching())) {
+      rareFrames = elapsed * SHARE > FRAME_BUDGET_MS ? rareFrames + 1 : 0;
+      // In a task of its own: in this one the frame is still to be laid out and painted.
+      slice ??= setTimeout(() => {
+        slice = undefined;
+        if (!(playing && turnPage(session))) computeAhead(session, elapsed * SHARE, wasPressed);
+      });
+      if (playing) moveOn(session, elapsed);
+    }
     // Only here, at the end: what this frame changes must not ask for a second one.
     if (wanted()) frame = requestAnimationFrame(tick);
     else {

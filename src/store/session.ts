@@ -14,7 +14,7 @@ import { normalEdit } from '../scenario/normal.ts';
 import { formatProblem } from '../scenario/problems.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Micros, Scenario, TrueTime } from '../sim/scenario.ts';
-import { amend, begin, type Simulation } from '../sim/simulation.ts';
+import { begin, rewind, type Simulation } from '../sim/simulation.ts';
 import type { EventId } from '../sim/trace-event.ts';
 import type { Edit } from './edits.ts';
 import { endOf, FIRST_VIEW, fitted } from './first-view.ts';
@@ -68,6 +68,8 @@ export interface Session {
 const EAGER_MS = 8;
 /** The same under a hand that drags: its next move comes before the rest could be computed. */
 const DRAGGING_MS = 15;
+/** Before either: from the last keyframe to the edit. Seldom needed whole; what is left follows as the rest of the run does. */
+const AGAIN_MS = 8;
 /** A playhead this close to the end stands at the end, µs. */
 const INSTANT = 1;
 
@@ -162,7 +164,8 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
       if (settled) setState({ simulation: base, held: undefined, notice: noticed(notice, refusalOf(changed.error)) });
       return;
     }
-    const kept = amend(base, changed.value);
+    const [rewound, same] = rewind(base, changed.value);
+    const kept = eagerly(rewound, same, AGAIN_MS);
     yield;
     const amended = eagerly(kept, Math.max(cursor, window.to), settled ? EAGER_MS : DRAGGING_MS);
     yield;
@@ -171,8 +174,8 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
       return;
     }
     // Beside the old run it can be seen what is replaced.
-    const replaced = reference === undefined && kept.reached < base.reached;
-    const text = replaced ? `${label}. Run recomputed from ${timeText(kept.reached + 1)}` : label;
+    const replaced = reference === undefined && same < base.reached;
+    const text = replaced ? `${label}. Run recomputed from ${timeText(same + 1)}` : label;
     const limit = limitMet(amended);
     setState({
       simulation: amended,
@@ -295,13 +298,15 @@ function computing({ getState, setState, stopwatch }: Parts) {
       if (further === simulation) return;
       const limit = limitMet(further);
       const { past, future } = withinMemory(further, state);
+      const fit = state.fitting ? fitted(further, state.cursor) : undefined;
       setState({
         simulation: further,
         past,
         future,
         cursor: within(further, state.cursor),
         ...(reference?.simulation === simulation ? { reference: { ...reference, simulation: further } } : {}),
-        ...(state.fitting ? fitted(further, state.cursor) : {}),
+        // Once, when its width is known: a new window, though it be the same, has everything drawn anew.
+        ...(fit?.fitting === false ? fit : {}),
         ...(limit === undefined ? {} : { notice: noticed(state.notice, limit) }),
       });
     },

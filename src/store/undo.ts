@@ -1,7 +1,7 @@
 /** What undo and redo can return to: every scenario, and whole runs as far as there is memory for them. */
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
-import { amend, begin, type Simulation } from '../sim/simulation.ts';
+import { begin, rewind, type Simulation } from '../sim/simulation.ts';
 
 export interface Chapter {
   readonly scenario: Scenario;
@@ -23,7 +23,7 @@ export function chapterOf(simulation: Simulation, label: string): Chapter {
 
 /** The run of a chapter; where it was not kept, `now` shares with it what both begin with. */
 export function runOf({ simulation, scenario, protocol }: Chapter, now: Simulation): Simulation {
-  return simulation ?? (protocol === now.protocol ? amend(now, scenario) : begin(scenario, protocol));
+  return simulation ?? (protocol === now.protocol ? rewind(now, scenario)[0] : begin(scenario, protocol));
 }
 
 interface Chapters {

@@ -73,3 +73,25 @@ it('computes no further than the next view for a second after a press, and only 
   expect(compute.mock.calls.map(([until]) => until)).toEqual([60e6, 60e6, 2 * window.to - window.from, 60e6]);
   expect(2 * window.to).toBeLessThan(60e6);
 });
+
+it.each([
+  ['stands still for what a press has asked for, where frames are rare', 60, true, 2],
+  ['goes on meanwhile where they are not', 16, true, 4],
+  ['goes on where nothing is fetched', 60, false, 4],
+])('%s; a second after the press it plays', (_, ms, isFetching, moves) => {
+  const { session, frames } = onScreen();
+  session.compute(60_000_000, Infinity);
+  session.play(true);
+  const stop = runPlayback(
+    session,
+    () => 0,
+    () => isFetching,
+  );
+  const cursors = [0, ms, 2 * ms, 3 * ms, 4 * ms, 1000].map((now) => {
+    frames.shift()?.(now);
+    return session.getState().cursor;
+  });
+  stop();
+  expect(new Set(cursors.slice(1, -1)).size).toBe(moves);
+  expect(cursors[5]).toBeGreaterThan(cursors[4] ?? Infinity);
+});

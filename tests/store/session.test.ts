@@ -1,6 +1,6 @@
 /** The playhead goes where it is sent, and undo loses nothing, however long the run. */
 import { describe, expect, it } from 'vitest';
-import { advance, begin } from '../../src/sim/simulation.ts';
+import { advance, begin, runToEnd } from '../../src/sim/simulation.ts';
 import { traceHash } from '../../src/sim/trace-json.ts';
 import { setSeed } from '../../src/store/edits.ts';
 import { createSession, isHeading } from '../../src/store/session.ts';
@@ -61,6 +61,28 @@ describe('the first view of a run', () => {
     expect(windows[1]).toEqual(windows[0]);
     expect(windows[2]).toEqual(windows[0]);
   });
+
+  it('changes once on the way to a late moment, for everything is drawn anew with it', () => {
+    const session = createSession(MINUTE.scenario, MINUTE.protocol, slow(1));
+    session.open(MINUTE.scenario, MINUTE.protocol, 20_000_000);
+    const windows = [session.getState().window];
+    session.subscribe(({ window }) => windows.push(window));
+    while (session.getState().fitting) session.compute(MINUTE.scenario.duration, 10);
+    expect(windows.length).toBeGreaterThan(100);
+    expect(new Set(windows).size).toBe(2);
+  });
+});
+
+it('does not run from the last keyframe to a late edit at once where that takes long, and loses nothing by it', () => {
+  const { scenario, protocol } = scenarioOf('raft duration=10s');
+  const edited = scenarioOf('raft duration=10s\n@9s crash S1').scenario;
+  const session = createSession(scenario, protocol, slow(1));
+  session.show(advance(begin(scenario, protocol, 5000), scenario.duration), 9_000_000);
+  session.edit(() => edited, 'crash S1');
+  expect(session.getState().simulation.reached).toBeLessThan(8_900_000);
+  expect(session.getState().notice?.text).toBe('crash S1. Run recomputed from 9.000 s');
+  session.compute(scenario.duration, Infinity);
+  expect(traceHash(session.getState().simulation.trace)).toBe(traceHash(runToEnd(edited, protocol).trace));
 });
 
 describe('undo', () => {

@@ -39,10 +39,12 @@ const PARTS: readonly (() => Promise<unknown>)[] = [
   () => import('../../protocols/contents.ts'),
 ];
 
+/** Each waits for a quiet moment, of which a slow machine has five a second: what is small goes together. */
 const IN_ORDER = [
-  loadTables,
-  loadShelves,
-  async () => new Worker(new URL('./locale-worker.ts', import.meta.url), { type: 'module' }),
+  async () => {
+    new Worker(new URL('./locale-worker.ts', import.meta.url), { type: 'module' });
+    return Promise.all([loadTables(), loadShelves()]);
+  },
   () => Promise.all(PARTS.map((fetchPart) => fetchPart())),
   ...LATER_PARTS,
 ];

@@ -28,6 +28,11 @@ export function lazy<Props extends object>(
 
 const notYet = () => () => {};
 
+let awaited = 0;
+
+/** Whether a part that is to be shown is still on its way. */
+export const isFetching = () => awaited > 0;
+
 /** A hook that gives what is fetched once for the whole page, and asked for when it is `wanted`; undefined: not there yet. Throws `NotFetched`. */
 export function fetchOnce<Value>(load: () => Promise<Value>): (wanted?: boolean) => Value | undefined {
   const listeners = new Set<() => void>();
@@ -35,6 +40,7 @@ export function fetchOnce<Value>(load: () => Promise<Value>): (wanted?: boolean)
   let now: { readonly value?: Value; readonly failure?: NotFetched } = {};
   const arrive = (next: typeof now) => {
     now = next;
+    awaited -= 1;
     for (const listener of [...listeners]) listener();
   };
   const subscribe = (listener: () => void) => {
@@ -44,6 +50,7 @@ export function fetchOnce<Value>(load: () => Promise<Value>): (wanted?: boolean)
   };
   const fetchIt = () => {
     asked = true;
+    awaited += 1;
     load().then(
       (value) => arrive({ value }),
       (cause) => arrive({ failure: new NotFetched(cause) }),
