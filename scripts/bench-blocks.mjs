@@ -42,6 +42,51 @@ export async function hardBlocks(browser, home, say) {
   await blocksOf(module.HARD, browser, home, say);
 }
 
+/** Each is computed as far as it goes, and then edited there. */
+export async function lateBlocks(browser, home, say) {
+  const { module } = await runnerImport(new URL('hard-runs.ts', import.meta.url).pathname);
+  for (const [name, text] of Object.entries(module.HUGE)) {
+    const page = await pageWith(browser, home, text);
+    for (const button of ['Apply', 'To the end']) {
+      await press(page, button);
+      await page.waitForTimeout(1500);
+    }
+    await page.evaluate(framesUntilKnown);
+    await page.waitForTimeout(1000);
+    sayTasks(say, `edits at the end of ${name}`, await longTasks(page, () => editLate(page)));
+    await page.close();
+  }
+}
+
+/** A crash by its key, a drag of it, a request by the text, and back through all of them. */
+export async function editLate(page) {
+  const key = async (name) => {
+    await page.keyboard.press(name);
+    await page.waitForTimeout(1200);
+  };
+  await page.evaluate(() => document.activeElement.blur());
+  for (const name of ['Shift+ArrowLeft', 'Shift+ArrowLeft']) await key(name);
+  const time = Number.parseFloat(await page.getByTestId('time').textContent());
+  await page.locator('button[class*="laneLabel"]').first().click();
+  await page.waitForTimeout(700);
+  for (const name of ['Escape', 'c']) await key(name);
+  const { x, y, width, height } = await page.locator('[data-fault]').last().boundingBox();
+  const hand = [x + Math.min(width / 2, 30), y + height / 2];
+  await page.mouse.move(...hand);
+  await page.mouse.down();
+  await page.mouse.move(hand[0] - 60, hand[1], { steps: 20 });
+  await page.mouse.up();
+  await page.waitForTimeout(1200);
+  await page.locator('[aria-label="Scenario as text"]').focus();
+  await key('Control+End');
+  await page.keyboard.insertText(`\n@${time}s C1 read x`);
+  await page.waitForTimeout(1000);
+  await press(page, 'Apply');
+  await page.waitForTimeout(2000);
+  await page.evaluate(() => document.activeElement.blur());
+  for (const name of ['Control+z', 'Control+z', 'Control+z', 'Control+Shift+z']) await key(name);
+}
+
 export async function longBlocks(browser, home, say) {
   await blocksOf(printedBy('scripts/long-runs.ts'), browser, home, say);
 }
@@ -53,13 +98,19 @@ function printedBy(entry) {
 /** Each is applied as text while the first run plays, sent to its end, stepped through, seen whole, edited, brought back, seen in every tab, shared, presented and compared. */
 async function blocksOf(texts, browser, home, say) {
   for (const [name, text] of Object.entries(texts)) {
-    const page = await pageAt(browser, home);
-    await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
-    await page.getByLabel('Scenario as text').evaluate(paste, text);
-    await page.waitForTimeout(1000);
+    const page = await pageWith(browser, home, text);
     sayTasks(say, name, await longTasks(page, () => useAll(page)));
     await page.close();
   }
+}
+
+/** The first run plays, and `text` is ready to be applied. */
+export async function pageWith(browser, home, text) {
+  const page = await pageAt(browser, home);
+  await page.getByRole('tab', { name: 'Scenario', exact: true }).click();
+  await page.getByLabel('Scenario as text').evaluate(paste, text);
+  await page.waitForTimeout(1000);
+  return page;
 }
 
 /** Back and forth by sentences, events and causes, and a moment of playing. */
@@ -186,7 +237,7 @@ export async function framesUntilKnown() {
   const frame = () => new Promise((done) => requestAnimationFrame(done));
   const clock = document.querySelector('[data-testid="time"]').parentElement;
   const times = [];
-  for (let last = await frame(); !/event \d+ of \d+$/.test(clock.textContent); last += times.at(-1))
+  for (let last = await frame(); !/event \d+ of \d+( \(limit\))?$/.test(clock.textContent); last += times.at(-1))
     times.push((await frame()) - last);
   return times;
 }

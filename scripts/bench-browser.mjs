@@ -6,7 +6,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
-import { galleryBlocks, hardBlocks, longBlocks, undoMemory, whileComputing, whileDragging } from './bench-blocks.mjs';
+import {
+  galleryBlocks,
+  hardBlocks,
+  lateBlocks,
+  longBlocks,
+  undoMemory,
+  whileComputing,
+  whileDragging,
+} from './bench-blocks.mjs';
 import { whileBusy, whilePlaying } from './bench-playing.mjs';
 import { toolBlocks } from './bench-tools.mjs';
 import { whileTyping } from './bench-typing.mjs';
@@ -15,7 +23,7 @@ const PORT = 4318;
 const HOME = `http://localhost:${PORT}/`;
 const MEASURED_MS = 4000;
 
-/** Those that are named on the command line, else all but `undo`, `long` and `tools`, which take ten minutes and more. */
+/** Those that are named on the command line, else all but `undo`, `late`, `long` and `tools`, which take many minutes. */
 const PARTS = new Map([
   ['load', firstLoad],
   ['link', sharedLink],
@@ -29,6 +37,7 @@ const PARTS = new Map([
   ['computing', whileComputing],
   ['gallery', galleryBlocks],
   ['hard', hardBlocks],
+  ['late', lateBlocks],
   ['tools', toolBlocks],
   ['long', longBlocks],
   ['undo', undoMemory],
@@ -36,7 +45,7 @@ const PARTS = new Map([
 const asked =
   process.argv.length > 2
     ? process.argv.slice(2)
-    : [...PARTS.keys()].filter((name) => !['undo', 'long', 'tools'].includes(name));
+    : [...PARTS.keys()].filter((name) => !['undo', 'late', 'long', 'tools'].includes(name));
 if (!asked.every((name) => PARTS.has(name))) {
   process.stderr.write(`The parts of the benchmark are: ${[...PARTS.keys()].join(', ')}.\n`);
   process.exit(2);

@@ -15,6 +15,9 @@ const manyKeys = Array.from(
   (_, index) => `@${index * 3}ms..60s every=12.2s C${(index % 8) + 1} write key${index}`,
 ).join('\n');
 
+const manyRows = (length: number) => `raft clients=8 duration=600s
+${Array.from({ length }, (_, index) => `@${index}ms..600s every=13s C${(index % 8) + 1} write x`).join('\n')}`;
+
 export const HARD: Readonly<Record<string, string>> = {
   'everybody paused, 100,000 requests': `raft clients=1 duration=600s
 ${['S1', 'S2', 'S3', 'S4', 'S5', 'C1'].map((id) => `@0s pause ${id}`).join('\n')}
@@ -57,6 +60,16 @@ ${['S1', 'S2', 'S3'].map((id) => `@35s..36s crash ${id}`).join('\n')}`,
       `${id} clients=8 duration=8s\n${manyKeys}\n@6.5s..7s crash S1`,
     ]),
   ),
-  '2,000 rows of requests': `raft clients=8 duration=600s
-${Array.from({ length: 2000 }, (_, index) => `@${index}ms..600s every=13s C${(index % 8) + 1} write x`).join('\n')}`,
+  '2,000 rows of requests': manyRows(2000),
+};
+
+const tenMinutes = (...asks: readonly string[]) => crowd(...asks).replaceAll('..60s', '..590s');
+
+/** As much past as a run can have: near the limit of events, of requests or of values. */
+export const HUGE: Readonly<Record<string, string>> = {
+  'Raft with 97,000 requests': `raft clients=8 duration=600s\n${tenMinutes('write x', 'read x')}`,
+  'Raft with 1,999 rows': manyRows(1999),
+  'a million events of replicas': `smr clients=8 duration=400s\n${tenMinutes('write x', 'read x').replaceAll('590s', '400s')}`,
+  'a chain with 97,000 requests': `chain clients=8 duration=600s\n${tenMinutes('write x', 'read x')}`,
+  'thousands of siblings': `dvv clients=8 duration=14s\n${crowd('write x')}`,
 };

@@ -1,26 +1,31 @@
 /** Ids of events in order, small and quick to search. */
 import type { EventId } from './trace-event.ts';
 
-/** Append-only list of event ids in a typed array. */
+const PAGE_BITS = 12;
+const PAGE = 1 << PAGE_BITS;
+
+/** Append-only list of event ids, in pages that an edited run shares with the one before it: a hand that drags makes sixty a second. */
 export class IdTable {
-  private ids = new Int32Array(16);
+  private pages: Int32Array[] = [];
+  /** The page that is being filled. Not a typed array: see `newChunk` for what it costs to make many. */
+  private last: EventId[] = [];
   length = 0;
   push(id: EventId): void {
-    if (this.length === this.ids.length) {
-      const grown = new Int32Array(this.length * 2);
-      grown.set(this.ids);
-      this.ids = grown;
-    }
-    this.ids[this.length++] = id;
+    this.length += 1;
+    if (this.last.push(id) < PAGE) return;
+    this.pages.push(new Int32Array(this.last));
+    this.last = [];
   }
   get(index: number): EventId {
-    return this.ids[index] as number; // callers keep to `length`
+    return (this.pages[index >> PAGE_BITS] ?? this.last)[index % PAGE] as number; // callers keep to `length`
   }
-  /** Ids below `end`, copied. */
+  /** Ids below `end`, as a table that goes on by itself. */
   below(end: EventId): IdTable {
     const copy = new IdTable();
-    copy.length = this.countBelow(end);
-    copy.ids = this.ids.slice(0, Math.max(16, copy.length));
+    const length = this.countBelow(end);
+    copy.length = length;
+    copy.pages = this.pages.slice(0, length >> PAGE_BITS);
+    for (let index = length - (length % PAGE); index < length; index += 1) copy.last.push(this.get(index));
     return copy;
   }
   /** Those in [first, end). */
@@ -36,7 +41,7 @@ export class IdTable {
     let high = this.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((this.ids[middle] as number) < end) low = middle + 1;
+      if (this.get(middle) < end) low = middle + 1;
       else high = middle;
     }
     return low;

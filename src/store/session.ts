@@ -8,7 +8,7 @@ import { atOnce } from '../base/at-once.ts';
 import type { Problem } from '../base/result.ts';
 import { timeText } from '../base/words.ts';
 import { paired, type Selection } from '../model/selection.ts';
-import { follow, type TimeSpan } from '../model/time-span.ts';
+import { clamp, follow, type TimeSpan } from '../model/time-span.ts';
 import { limitMet } from '../scenario/limit-met.ts';
 import { normalEdit } from '../scenario/normal.ts';
 import { formatProblem } from '../scenario/problems.ts';
@@ -68,8 +68,6 @@ export interface Session {
 const EAGER_MS = 8;
 /** The same under a hand that drags: its next move comes before the rest could be computed. */
 const DRAGGING_MS = 15;
-/** Before either: from the last keyframe to the edit. Seldom needed whole; what is left follows as the rest of the run does. */
-const AGAIN_MS = 8;
 /** A playhead this close to the end stands at the end, µs. */
 const INSTANT = 1;
 
@@ -165,9 +163,8 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
       return;
     }
     const [rewound, same] = rewind(base, changed.value);
-    const kept = eagerly(rewound, same, AGAIN_MS);
     yield;
-    const amended = eagerly(kept, Math.max(cursor, window.to), settled ? EAGER_MS : DRAGGING_MS);
+    const amended = eagerly(rewound, Math.max(cursor, window.to), settled ? EAGER_MS : DRAGGING_MS);
     yield;
     if (!settled) {
       setState({ simulation: amended, held: base });
@@ -181,7 +178,7 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
       simulation: amended,
       held: undefined,
       ...withinMemory(amended, { past: [...past, chapterOf(base, label)], future: [] }),
-      cursor: within(amended, getState().cursor),
+      ...viewWithin(amended, getState()),
       notice: noticed(getState().notice, limit === undefined ? text : `${text}. ${limit}`, true),
     });
   }
@@ -204,11 +201,11 @@ function editing({ getState, setState, eagerly, opened }: Parts) {
     replaceInSteps,
     replace: (next, definition, label) => atOnce(replaceInSteps(next, definition, label)),
     revise: (next, label) =>
-      setState(({ simulation, held, past, cursor, selection }) => ({
+      setState(({ simulation, held, past, selection }) => ({
         simulation: next,
         held: undefined,
         ...withinMemory(next, { past: [...past, chapterOf(held ?? simulation, label)], future: [] }),
-        cursor: within(next, cursor),
+        ...viewWithin(next, getState()),
         selection: selection?.kind === 'process' ? selection : undefined,
         comparing: undefined,
         hover: undefined,
@@ -222,7 +219,7 @@ function undoing({ getState, setState, eagerly }: Parts) {
     const chapter = state[from].at(-1);
     if (chapter === undefined) return;
     const simulation = eagerly(runOf(chapter, state.simulation), Math.max(state.cursor, state.window.to));
-    const cursor = within(simulation, state.cursor);
+    const view = viewWithin(simulation, state);
     const chapters = { past: state.past, future: state.future };
     setState({
       simulation,
@@ -232,9 +229,9 @@ function undoing({ getState, setState, eagerly }: Parts) {
         [from]: state[from].slice(0, -1),
         [to]: [...state[to], chapterOf(state.simulation, chapter.label)],
       }),
-      cursor,
+      ...view,
       // Runs of two protocols can be seconds and minutes long: what was in view of one says little of the other.
-      ...(chapter.protocol.id === state.simulation.protocol.id ? {} : fitted(simulation, cursor)),
+      ...(chapter.protocol.id === state.simulation.protocol.id ? {} : fitted(simulation, view.cursor)),
       selection: undefined,
       comparing: undefined,
       hover: undefined,
@@ -333,6 +330,12 @@ function within(simulation: Simulation, cursor: TrueTime): TrueTime {
   return Math.min(Math.max(cursor, 0), endOf(simulation));
 }
 
+/** A run that has become shorter takes the playhead and the view with it. */
+function viewWithin(simulation: Simulation, { cursor, window }: Pick<Session, 'cursor' | 'window'>) {
+  const { duration } = simulation.scenario;
+  return { cursor: within(simulation, cursor), window: window.to > duration ? clamp(window, duration) : window };
+}
+
 function openedAt(simulation: Simulation, at: TrueTime, shows: Micros | undefined): Omit<Session, 'opening'> {
   const cursor = within(simulation, at);
   const limit = limitMet(simulation);
@@ -355,7 +358,7 @@ function openedAt(simulation: Simulation, at: TrueTime, shows: Micros | undefine
 }
 
 /** The old run in hand again; where edits were made, one undo step leads back to what they made. */
-function returned({ simulation, reference, past, cursor, notice }: Session): Partial<Session> {
+function returned({ simulation, reference, past, cursor, window, notice }: Session): Partial<Session> {
   if (reference === undefined) return {};
   const { simulation: old } = reference;
   if (old.scenario === simulation.scenario) return { reference: undefined };
@@ -364,7 +367,7 @@ function returned({ simulation, reference, past, cursor, notice }: Session): Par
     reference: undefined,
     held: undefined,
     ...withinMemory(old, { past: [...past, chapterOf(simulation, 'back to the old run')], future: [] }),
-    cursor: within(old, cursor),
+    ...viewWithin(old, { cursor, window }),
     selection: undefined,
     comparing: undefined,
     hover: undefined,

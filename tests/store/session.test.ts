@@ -85,6 +85,19 @@ it('does not run from the last keyframe to a late edit at once where that takes 
   expect(traceHash(session.getState().simulation.trace)).toBe(traceHash(runToEnd(edited, protocol).trace));
 });
 
+it('takes the view along where an edit, undo or the end of a what-if makes the run shorter', () => {
+  const short = scenarioOf('raft duration=2s').scenario;
+  const session = createSession(short, MINUTE.protocol, () => 0);
+  const ways = [() => session.edit(() => short, 'shorter'), session.undo, session.backToOld];
+  session.fork();
+  for (const shorten of ways) {
+    session.edit(() => MINUTE.scenario, 'longer');
+    session.setState({ cursor: 50_500_000, window: { from: 50_000_000, to: 51_000_000 } });
+    shorten();
+    expect(session.getState()).toMatchObject({ cursor: 2_000_000, window: { from: 1_000_000, to: 2_000_000 } });
+  }
+});
+
 describe('undo', () => {
   const { scenario, protocol } = scenarioOf('raft duration=10s');
   const edited = () => {

@@ -17,7 +17,7 @@ interface Writing {
   /** Its place among all writes: what it knows has a smaller one. */
   readonly place: number;
   readonly event: EventId;
-  /** By encoding: the siblings that its writer had been shown. */
+  /** By encoding: the siblings that its writer had been shown, the newest first. */
   readonly basis: Each<readonly string[]>;
 }
 
@@ -93,7 +93,21 @@ function heldIn(detail: StateDetail, scheme: SchemeId): Held | undefined {
 }
 
 function withWrite(history: History, { id, basis }: Basis, event: EventId): History {
-  return { ...history, writes: history.writes.set(id, { place: history.writes.size, event, basis }) };
+  const { writes } = history;
+  const sorted = Object.entries(basis).map(([scheme, ids]) => [scheme, newestFirst(writes, ids).map((one) => one.id)]);
+  return { ...history, writes: writes.set(id, { place: writes.size, event, basis: Object.fromEntries(sorted) }) };
+}
+
+function placed(writes: History['writes'], id: string) {
+  return { id, place: writes.get(id)?.place ?? -1 };
+}
+
+/** Without those that a history which is still being read does not have yet. */
+function newestFirst(writes: History['writes'], ids: readonly string[]) {
+  return ids
+    .map((id) => placed(writes, id))
+    .filter(({ place }) => place >= 0)
+    .sort((a, b) => b.place - a.place);
 }
 
 type Found = Pick<Mistake, 'kind' | 'id' | 'by'>;
@@ -129,17 +143,19 @@ function* knownTo(
   later: readonly string[],
   earlier: readonly string[],
 ): Pieces<ReadonlySet<string>> {
-  const placed = (id: string) => ({ id, place: writes.get(id)?.place ?? -1 });
-  const open = earlier.map(placed).sort((a, b) => b.place - a.place);
-  const waiting = later.map(placed).sort((a, b) => a.place - b.place);
+  const open = newestFirst(writes, earlier);
+  const waiting = (later === earlier ? [...open] : newestFirst(writes, later)).reverse();
   const known = new Set<string>();
   let work = 0;
   for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
     while (open.length > 0 && known.has(open.at(-1)?.id ?? '')) open.pop();
-    if (next.place <= (open.at(-1)?.place ?? Number.POSITIVE_INFINITY)) continue;
-    for (const basis of writes.get(next.id)?.basis[scheme] ?? []) {
-      if (!known.has(basis)) waiting.push(placed(basis));
-      known.add(basis);
+    const oldest = open.at(-1)?.place ?? Number.POSITIVE_INFINITY;
+    if (next.place <= oldest) continue;
+    for (const id of writes.get(next.id)?.basis[scheme] ?? []) {
+      const basis = placed(writes, id);
+      if (basis.place < oldest) break;
+      if (!known.has(id)) waiting.push(basis);
+      known.add(id);
       work += 1;
       if (work % BASES_A_PIECE === 0) yield;
     }

@@ -24,7 +24,7 @@ export interface Places {
 
 const WIDE = 560;
 const NAMES = { wide: 206, narrow: 100 } as const;
-const VERDICT = { wide: 118, narrow: 30 } as const;
+const VERDICT = { wide: 138, narrow: 30 } as const;
 const COLUMN = { least: 45, most: 150, gap: 16 } as const;
 const ROW = { least: 17, most: 62, gap: 8 } as const;
 const FONT = 17;

@@ -55,7 +55,8 @@ export const OperationLayer = memo(function OperationLayer({
   const view = shown(scale);
   const calls = useCalls(trace);
   const until = Math.min(view.to, reached);
-  const inView = calls.map((own) => intervalsIn(own, view.from, until, MOST_BOXES + 1));
+  // A view that the run has yet to reach shows nothing, not those who wait where the run stands.
+  const inView = calls.map((own) => (until < view.from ? [] : intervalsIn(own, view.from, until, MOST_BOXES + 1)));
   const boxed = inView.filter(({ length }) => length > 0 && length <= MOST_BOXES);
   const most = boxed.flat().length > MOST_OF_ALL ? MOST_OF_ALL / boxed.length : MOST_BOXES;
   return rows.rows.map((row) => {

@@ -45,13 +45,13 @@ export interface KnownCalls {
 /** Intervals side by side in one lane; more share the last row. */
 const MOST_ROWS = 3;
 
-/** Invocations and responses that are read in one go. */
-const MOST_CALLS = 4000;
+/** Events whose invocations and responses are read in one go. */
+const MOST_EVENTS = 30_000;
 
 /** As much of `trace` as can be read in one go after `before`. */
 export function partToRead(trace: Trace, before: KnownCalls | undefined): Trace {
-  const end = trace.calls(grownFrom(before, trace)?.trace.length)[MOST_CALLS];
-  return end === undefined ? trace : trace.prefix(end);
+  const end = (grownFrom(before, trace)?.trace.length ?? 0) + MOST_EVENTS;
+  return end < trace.length ? trace.prefix(end) : trace;
 }
 
 function grownFrom(before: KnownCalls | undefined, trace: Trace): KnownCalls | undefined {

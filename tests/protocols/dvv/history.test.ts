@@ -4,7 +4,7 @@ import { atOnce } from '../../../src/base/at-once.ts';
 import { PersistentMap } from '../../../src/base/persistent-map.ts';
 import { falseOf, type History } from '../../../src/protocols/dvv/history.ts';
 
-/** By write: the earlier ones that its writer had read. */
+/** By write: the earlier ones that its writer had read, the newest first. */
 function historyOf(bases: readonly (readonly string[])[]): History {
   const writes = bases.reduce<History['writes']>(
     (all, read, place) => all.set(`${place}`, { place, event: place, basis: { dotted: read, server: [], client: [] } }),
@@ -17,7 +17,12 @@ it('finds each sibling that another one knows, through any number of writes, and
   const someOf = fc.uniqueArray(fc.nat(11), { maxLength: 4 });
   fc.assert(
     fc.property(fc.array(someOf, { minLength: 12, maxLength: 12 }), fc.uniqueArray(fc.nat(11)), (reads, held) => {
-      const bases = reads.map((read, place) => read.filter((other) => other < place).map(String));
+      const bases = reads.map((read, place) =>
+        read
+          .filter((other) => other < place)
+          .sort((a, b) => b - a)
+          .map(String),
+      );
       const knows = (later: string, id: string): boolean =>
         bases[Number(later)]?.some((basis) => basis === id || knows(basis, id)) === true;
       const has = held.map(String);

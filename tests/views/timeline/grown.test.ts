@@ -50,7 +50,7 @@ describe('a timeline of a run that grows', () => {
 
   it('reads thousands of operations that come all at once in several goes, to the same end', () => {
     const run = new HandTrace(['S1'], ['C1']);
-    for (let at = 0; at < 9000; at += 1) run.operation(2 * at, 2 * at + 1, 'C1', { op: 'read', key: 'x' }, `${at}`);
+    for (let at = 0; at < 40_000; at += 1) run.operation(2 * at, 2 * at + 1, 'C1', { op: 'read', key: 'x' }, `${at}`);
     const trace = run.done();
     let calls: KnownCalls | undefined;
     const counts: number[] = [];
@@ -58,7 +58,7 @@ describe('a timeline of a run that grows', () => {
       calls = callsOf(partToRead(trace, calls), calls);
       counts.push(calls.places.length);
     }
-    expect(counts).toEqual([2000, 4000, 6000, 8000, 9000]);
+    expect(counts).toEqual([15_000, 30_000, 40_000]);
     expect(calls.byLane).toEqual(callsOf(trace).byLane);
   });
 });
