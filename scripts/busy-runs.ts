@@ -1,6 +1,7 @@
 /**
- * The longest slice of computing where the past has piled up: every protocol under each of its operations, as busy as a
- * scenario may be, and then faults. Arguments: a pattern for the names of runs, and for how many real seconds each piles up.
+ * The longest slice of computing where the past has piled up: every protocol under each of its operations and flaws, as
+ * busy as a scenario may be, and then faults.
+ * Arguments: a pattern for the names of runs, and for how many real seconds each piles up.
  */
 import { loadSearch } from '../src/check/monitor.ts';
 import { protocols } from '../src/protocols/catalog.ts';
@@ -61,6 +62,13 @@ function loadsOf({ id, operations, gallery }: ProtocolDefinition): (readonly [st
   });
 }
 
+/** Each flaw under the last load with reads; a protocol without clients has only one. */
+function flawsOf(protocol: ProtocolDefinition): ReturnType<typeof loadsOf> {
+  const loads = loadsOf(protocol);
+  const [name, texts = []] = loads.findLast(([title]) => title.endsWith(' and read')) ?? loads[0] ?? [];
+  return protocol.flaws.map(({ id }) => [`${name}, break ${id}`, texts.map((text) => `${text}\nbreak ${id}`)]);
+}
+
 /** From `start` on, ms: each of five processes crashes, then all of them; one is cut off, one is paused. */
 function lateFaults({ processes }: Scenario, start: number): string[] {
   const during = (second: number) => `@${start + second * 1000}ms..${start + second * 1000 + 700}ms`;
@@ -112,7 +120,7 @@ function say(run: string, ms: number): number {
 
 await Promise.all([loadTables(), loadShelves(), loadSearch()]);
 const longest = protocols.flatMap((protocol) =>
-  loadsOf(protocol)
+  [...loadsOf(protocol), ...flawsOf(protocol)]
     .filter(([name]) => new RegExp(pattern).test(name))
     .map(([name, texts]) => visit(protocol, name, texts)),
 );

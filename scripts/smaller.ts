@@ -11,6 +11,20 @@ const PICKED_IMPORT = /async\(\)=>\{let(\{[\w$]+:[\w$]+\})=await (import\([^;]+?
 /** `preload`, `preconnect` and their kin, for pages that React makes on a server. The bundler keeps all of a CommonJS module. */
 const RESOURCE_HINTS = /^exports\.pre\w+ = function .*?^};$/gms;
 
+/** The classes of a style sheet as scripts get them: `{panel:`panel_Xa3f`,…}` says each name twice. */
+const CLASSES = /\{(?:(\w+):`\1(_[\w-]{4})`,)+(\w+):`\3\2`\}/g;
+const MAKES_CLASSES = 'const __classes=(e,t)=>Object.fromEntries(t.split(` `).map(t=>[t,t+e]));';
+
+/** The same objects, made from their names. */
+export function withShortClasses(code: string): string {
+  const shortened = code.replace(CLASSES, (all: string, _, sheet: string) => {
+    const names = all.match(/\w+(?=:)/g) ?? [];
+    const isOneSheet = names.every((name) => all.includes(`${name}:\`${name}${sheet}\``));
+    return isOneSheet ? `__classes(\`${sheet}\`,\`${names.join(' ')}\`)` : all;
+  });
+  return MAKES_CLASSES + shortened;
+}
+
 export function smaller(chunk: string): Plugin {
   return {
     name: 'lightcone-smaller',
@@ -37,7 +51,7 @@ export function smaller(chunk: string): Plugin {
       handler(_, bundle) {
         for (const file of Object.values(bundle))
           if (file.type === 'chunk' && file.name === chunk)
-            file.code = COMPILED_AHEAD + file.code.replace(PICKED_IMPORT, '()=>$2');
+            file.code = COMPILED_AHEAD + withShortClasses(file.code.replace(PICKED_IMPORT, '()=>$2'));
       },
     },
   };
