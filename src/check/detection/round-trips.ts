@@ -41,13 +41,28 @@ interface TimeoutChoice {
 }
 
 export function timeoutChoices(trips: readonly RoundTrip[], timeouts: readonly Micros[]): readonly TimeoutChoice[] {
-  const took = trips.flatMap((trip) => (trip.took === null ? [] : [trip.took]));
+  const took = answeredAfter(trips);
   const wait = meanWait(trips.map(({ sentAt }) => sentAt));
   return timeouts.map((timeout) => ({
     timeout,
-    falseShare: took.length === 0 ? 0 : took.filter((one) => one > timeout).length / took.length,
+    falseShare: took.length === 0 ? 0 : countAbove(took, timeout) / took.length,
     detection: wait + timeout,
   }));
+}
+
+/** How long the answered ones took, shortest first. */
+export function answeredAfter(trips: readonly RoundTrip[]): Int32Array {
+  return new Int32Array(trips.filter(({ took }) => took !== null).map(({ took }) => took ?? 0)).sort();
+}
+
+function countAbove(sorted: Int32Array, most: Micros): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((sorted[middle] ?? 0) <= most) low = middle + 1;
+    else high = middle;
+  }
+  return sorted.length - low;
 }
 
 /** Mean time until the next request: a moment falls into a gap as often as the gap is long, and half of it is left. */

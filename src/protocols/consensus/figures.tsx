@@ -1,8 +1,8 @@
 /** Ballots as columns, acceptors as rows; what a new ballot must take over travels from the old one to it. */
 
-import { type ReactNode, useMemo } from 'react';
+import type { ReactNode } from 'react';
 import { epochClass } from '../../marks/epoch-colour.ts';
-import { type ProcessState, stateOf } from '../../sim/define.ts';
+import { type ProcessState, type Scan, stateOf } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import type { FigureProps, Figures, Point, Size } from '../../views/figure/parts.ts';
 import { boxAround, Label, Name, Note, Panel, Tile, useScan } from '../../views/figure/parts.ts';
@@ -27,7 +27,7 @@ const WORDY = 150;
 export function Ballots({ world, trace, scenario, selection, onSelect }: FigureProps) {
   const acceptors = world.processes.filter(({ id, client }) => !client && partOf(id) === 'acceptor');
   const all = latestOf(useScan(trace, world.events, scanGrid, scenario.processes), MOST);
-  const colours = useMemo(() => coloursOf(trace.operations.map(({ value }) => value ?? '')), [trace]);
+  const colours = useScan(trace, trace.length, scanColours);
   const last = Math.max(...all.flatMap(({ cells }) => Object.values(cells).map(({ event }) => event)));
   const marked = selection?.kind === 'event' ? selection.event : last;
   return (
@@ -88,9 +88,17 @@ export function Ballots({ world, trace, scenario, selection, onSelect }: FigureP
 
 const HUES = [5, 4, 3, 2, 7, 6, 1];
 
-function coloursOf(requested: readonly string[]): Colours {
-  const values = [...new Set(requested)];
-  return (value) => epochClass(value === null ? 0 : (HUES[values.indexOf(value) % HUES.length] ?? 0));
+/** In the order in which the values were asked for. */
+function scanColours(): Scan<Colours> {
+  const hues = new Map<string | null, number | undefined>();
+  return {
+    read: (trace, id) => {
+      if (trace.kind(id) !== 'invoke') return;
+      const { value = '' } = trace.asked(trace.subject(id));
+      if (!hues.has(value)) hues.set(value, HUES[hues.size % HUES.length]);
+    },
+    result: () => (value) => epochClass(hues.get(value) ?? 0),
+  };
 }
 
 /** The value that the proposer's client asked for. */

@@ -29,8 +29,11 @@ export interface Given extends RecordDetail {
   readonly at: TrueTime;
 }
 
+type Editions = ReadonlyMap<string, readonly Edition[]>;
+
 export interface CacheHistory {
-  readonly editions: readonly Edition[];
+  /** By name, in order. */
+  readonly editions: Editions;
   readonly holdings: readonly Holding[];
   readonly given: readonly Given[];
 }
@@ -81,7 +84,7 @@ export function scanCaches({ initial: { [AUTHORITY]: initial = {} }, flaws }: Sc
   };
   const result = () => {
     const lasting = [...running.values()].map((held) => ended(held, expiryOf(held, rates)));
-    return { editions: [...editions.values()].flat(), holdings: [...holdings, ...lasting], given };
+    return { editions, holdings: [...holdings, ...lasting], given };
   };
   return { read, result };
 }
@@ -106,6 +109,8 @@ function edit(editions: Map<string, Edition[]>, edition: Edition): void {
 }
 
 /** When the authority had something newer than this version; Infinity: it has not. */
-export function outdatedAt(editions: readonly Edition[], name: string, version: number): TrueTime {
-  return editions.findLast((one) => one.name === name && one.version === version)?.until ?? Number.POSITIVE_INFINITY;
+export function outdatedAt(editions: Editions, name: string, version: number): TrueTime {
+  const all = editions.get(name) ?? [];
+  // The authority counts a name's versions on its disk, one by one.
+  return all[version - (all[0]?.version ?? 0)]?.until ?? Number.POSITIVE_INFINITY;
 }

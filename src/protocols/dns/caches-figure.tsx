@@ -15,7 +15,7 @@ import {
   timeToX,
   useScan,
 } from '../../views/figure/parts.ts';
-import { type CacheHistory, type Holding, outdatedAt, scanCaches } from './cache-history.ts';
+import { type CacheHistory, type Edition, type Holding, outdatedAt, scanCaches } from './cache-history.ts';
 import styles from './caches-figure.module.css';
 import { AUTHORITY } from './cast.ts';
 
@@ -54,18 +54,20 @@ export function Caches({ world, trace, scenario, onSeek }: FigureProps) {
                   {holder} {name}
                 </Reading>
                 {holder === AUTHORITY
-                  ? editions
-                      .filter((one) => one.name === name && (one.until ?? Infinity) > page.from)
-                      .map(({ from, until, value }) => (
-                        <Bar key={from} {...{ x, from, value }} until={until ?? world.at} look={marks.plain} />
-                      ))
-                  : holdings
-                      .filter((one) => one.name === name && one.resolver === holder)
-                      .map((holding) => <Held key={holding.event} {...{ x, holding, history }} now={world.at} />)}
+                  ? visible(
+                      (editions.get(name) ?? []).filter(({ until }) => (until ?? Infinity) > page.from),
+                      x,
+                    ).map(({ from, until, value }) => (
+                      <Bar key={from} {...{ x, from, value }} until={until ?? world.at} look={marks.plain} />
+                    ))
+                  : visible(
+                      holdings.filter((one) => one.name === name && one.resolver === holder),
+                      x,
+                    ).map((holding) => <Held key={holding.event} {...{ x, holding, history }} now={world.at} />)}
                 {spaced(
                   given.filter((one) => one.name === name && one.resolver === holder),
                   ({ at }) => x(at),
-                  3,
+                  APART,
                 ).map(({ event, at }) => (
                   <circle key={event} className={styles.given} cx={x(at)} cy={BAR + 5} r={3} />
                 ))}
@@ -77,6 +79,15 @@ export function Caches({ world, trace, scenario, onSeek }: FigureProps) {
       }}
     </Panel>
   );
+}
+
+/** Marks that are closer than this run together, px. */
+const APART = 3;
+
+/** All bars that are wide enough to be seen, and of the others those that stand apart. */
+function visible<Span extends Pick<Edition, 'from' | 'until'>>(spans: readonly Span[], x: TimeToX): readonly Span[] {
+  const kindOf = (span: Span) => (span.until === null || x(span.until) - x(span.from) >= APART ? span : undefined);
+  return spaced(spans, ({ from }) => x(from), APART, kindOf);
 }
 
 /** All editions stay: an answer may be older than what is in view. */

@@ -88,6 +88,9 @@ function Walk({ replies, places }: { readonly replies: readonly Reply[]; readonl
 
 type Places = ReadonlyMap<ProcessId, Box>;
 
+/** Height of a client where there is room: its name, and below it what it was told, px. */
+const CLIENT = 50;
+
 /** Clients, resolvers and the tree from left to right; on a narrow screen the tree lies above the resolvers. */
 function placesOf(
   resolvers: readonly ProcessState[],
@@ -108,7 +111,8 @@ function placesOf(
   });
   const gap = height / Math.max(1, clients.length);
   const askers = clients.map(({ id }, place): [ProcessId, Box] => {
-    return [id, { x: 8, y: (place + 0.5) * gap - 25, width: width * 0.13, height: 50 }];
+    const tall = Math.min(CLIENT, gap - 3);
+    return [id, { x: 8, y: (place + 0.5) * gap - tall / 2, width: width * 0.13, height: tall }];
   });
   return new Map([...servers, ...caches, ...(wide ? askers : [])]);
 }
@@ -220,14 +224,24 @@ function Client({ id, box, history }: ClientProps) {
   if (box === undefined) return null;
   const last = history.given.findLast(({ client }) => client === id);
   const isOld = last !== undefined && outdatedAt(history.editions, last.name, last.version) <= last.at;
+  const isLow = box.height < CLIENT;
+  const [centre, line] = [box.x + box.width / 2, box.y + box.height / 2 + 6];
   return (
     <g className={isOld ? styles.old : undefined}>
       <rect {...box} rx={8} className={last === undefined ? marks.plain : marks.good} />
-      <Name x={box.x + box.width / 2} y={box.y + (last === undefined ? box.height / 2 + 6 : 20)} anchor="middle">
+      <Name
+        x={isLow ? box.x + 6 : centre}
+        y={isLow || last === undefined ? line : box.y + 20}
+        anchor={isLow ? 'start' : 'middle'}
+      >
         {id}
       </Name>
       {last !== undefined && (
-        <Reading x={box.x + box.width / 2} y={box.y + 39} anchor="middle">
+        <Reading
+          x={isLow ? box.x + box.width - 6 : centre}
+          y={isLow ? line : box.y + 39}
+          anchor={isLow ? 'end' : 'middle'}
+        >
           {last.value ?? 'none'}
         </Reading>
       )}

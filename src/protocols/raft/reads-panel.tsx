@@ -4,7 +4,7 @@ import { scaleLinear } from 'd3';
 import { useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/reads.ts';
 import { inMs } from '../../base/words.ts';
-import type { ProtocolDefinition, Scenario } from '../../sim/define.ts';
+import type { Operation, ProtocolDefinition, Scenario } from '../../sim/define.ts';
 import { advance, begin, type Simulation } from '../../sim/simulation.ts';
 import marks from '../../views/figure/marks.module.css';
 import { Empty, type FigureProps, spaced, Table } from '../../views/figure/parts.ts';
@@ -124,8 +124,10 @@ function useOutcomes(scenario: Scenario, protocol: ProtocolDefinition): readonly
       if (reads === undefined) return;
       const known = running ?? begin({ ...scenario, options: { ...scenario.options, reads } }, protocol);
       const simulation = advance(known, scenario.duration, SLICE);
+      // Read as the run grows: all of a long one at its end would hold the page.
+      const { operations } = simulation.trace;
       const finished = simulation.status !== 'running';
-      const all = finished ? [...done, outcomeOf(simulation, reads)] : done;
+      const all = finished ? [...done, outcomeOf(simulation, operations, reads)] : done;
       if (finished) setOutcomes(all);
       waiting = setTimeout(() => goOn(all, finished ? undefined : simulation), PAUSE);
     };
@@ -136,10 +138,10 @@ function useOutcomes(scenario: Scenario, protocol: ProtocolDefinition): readonly
   return outcomes;
 }
 
-function outcomeOf({ trace, matches, verdicts }: Simulation, policy: ReadPolicy): Outcome {
+function outcomeOf({ matches, verdicts }: Simulation, operations: readonly Operation[], policy: ReadPolicy): Outcome {
   return {
     policy,
-    ...readLatencies(trace.operations),
+    ...readLatencies(operations),
     backwards: matches.filter(({ situation }) => situation === 'time-backwards').length,
     linearizable: verdicts.find(({ claim }) => claim === 'linearizable')?.holds ?? null,
   };

@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import { inMs } from '../../base/words.ts';
-import { scanRoundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
+import { answeredAfter, scanRoundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
 import { type Micros, MS } from '../../sim/define.ts';
 import { resolveOptions } from '../../sim/resolve-options.ts';
 import { LineChart } from '../../views/chart/line-chart.tsx';
@@ -148,8 +148,8 @@ const CHOICES = 120;
 export function HowLong({ trace, protocol, scenario }: FigureProps) {
   const timeout = Number(resolveOptions(protocol, scenario).timeout);
   const trips = useScan(trace, trace.length, scanRoundTrips);
-  const took = trips.flatMap((trip) => (trip.took === null ? [] : [trip.took]));
-  const most = 1.25 * took.reduce((longest, one) => Math.max(longest, one), Math.max(timeout, 50 * MS));
+  const took = useMemo(() => answeredAfter(trips), [trips]);
+  const most = 1.25 * Math.max(took.at(-1) ?? 0, timeout, 50 * MS);
   const choices = useMemo(
     () =>
       timeoutChoices(

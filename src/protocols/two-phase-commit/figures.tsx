@@ -11,7 +11,7 @@ import { messageOf } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant, participantStorage } from './participant.ts';
 import { participantsOf } from './tell.ts';
-import { scanTransactions, type Transaction } from './transactions.ts';
+import { scanTransactions, scanWaiting, type Transaction } from './transactions.ts';
 
 const HEAD = 30;
 const NAMES = 46;
@@ -29,9 +29,7 @@ export function Transactions({ world, trace }: FigureProps) {
   const participants = participantsOf(world);
   const manager = world.processes.find(({ id }) => isCoordinator(id));
   const now = all.at(-1);
-  const waiting = trace.operations.filter(
-    ({ invoke, return: end }) => invoke <= world.at && (end ?? Infinity) > world.at,
-  );
+  const waiting = useScan(trace, world.events, scanWaiting);
   const doubtful = participants.filter((one) => now !== undefined && isInDoubt(one, now));
   return (
     <Panel label={describe(now, doubtful, manager)} least={40 * participants.length + HEAD}>
@@ -58,7 +56,7 @@ export function Transactions({ world, trace }: FigureProps) {
               <Manager
                 one={manager}
                 now={now}
-                clients={[...new Set(waiting.map(({ client }) => client))]}
+                clients={waiting}
                 box={{ x: right, y: HEAD + 4, width: width - right - 12, height: row * participants.length - 8 }}
               />
             )}

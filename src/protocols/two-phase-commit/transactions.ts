@@ -34,3 +34,17 @@ export function scanTransactions(): Scan<readonly Transaction[]> {
   };
   return { read, result: () => [...all.values()] };
 }
+
+/** The clients that have a request without an answer. */
+export function scanWaiting(): Scan<readonly ProcessId[]> {
+  const open = new Map<ProcessId, number>();
+  const read = (trace: Trace, event: EventId) => {
+    const kind = trace.kind(event);
+    if (kind !== 'invoke' && kind !== 'respond') return;
+    const client = trace.lanes[trace.lane(event)] ?? '';
+    const count = (open.get(client) ?? 0) + (kind === 'invoke' ? 1 : -1);
+    if (count === 0) open.delete(client);
+    else open.set(client, count);
+  };
+  return { read, result: () => [...open.keys()] };
+}
