@@ -6,6 +6,8 @@ import { longTasks, sayTasks } from './bench-tasks.mjs';
 const TEN_MINUTES = '#v1/raft_processes=9_duration=600s;@100ms..600s_every=100ms_C1_write_x';
 const ONE_MINUTE = '#v1/raft_duration=60s;@100ms..60s_every=100ms_C1_write_x;@30s..30.5s_partition_S1,S2/S3,S4,S5';
 const EDITS = 60;
+const PILING_MS = 8000;
+const LANE = 'button[class*="laneLabel"]';
 /** Presses that bring ten minutes into view. */
 export const ZOOMS = 16;
 /** Two frames of a screen of 60 Hz, and what its clock is off by, ms. */
@@ -67,7 +69,7 @@ export async function editLate(page) {
   await page.evaluate(() => document.activeElement.blur());
   for (const name of ['Shift+ArrowLeft', 'Shift+ArrowLeft']) await key(name);
   const time = Number.parseFloat(await page.getByTestId('time').textContent());
-  await page.locator('button[class*="laneLabel"]').first().click();
+  await page.locator(LANE).first().click();
   await page.waitForTimeout(700);
   for (const name of ['Escape', 'c']) await key(name);
   const { x, y, width, height } = await page.locator('[data-fault]').last().boundingBox();
@@ -87,12 +89,53 @@ export async function editLate(page) {
   for (const name of ['Control+z', 'Control+z', 'Control+z', 'Control+Shift+z']) await key(name);
 }
 
+/** Every protocol that has clients piles up its past for some seconds. `LIGHTCONE_ONLY`: a pattern for the names of runs. */
+export async function piledBlocks(browser, home, say) {
+  for (const [name, text] of Object.entries(printedBy('scripts/busy-texts.ts'))) {
+    if (!new RegExp(process.env.LIGHTCONE_ONLY ?? '').test(name)) continue;
+    const page = await pageWith(browser, home, text);
+    for (const button of ['Apply', 'To the end']) {
+      await press(page, button);
+      await page.waitForTimeout(PILING_MS / 2);
+    }
+    sayTasks(say, name, await longTasks(page, () => lookAtPile(page)));
+    await page.close();
+  }
+}
+
+/** The run is ended where it stands, seen in every tab, and edited there. */
+async function lookAtPile(page) {
+  const keys = async (names, ms) => {
+    await page.evaluate(() => document.activeElement.blur());
+    for (const name of names) {
+      await page.keyboard.press(name);
+      await page.waitForTimeout(ms);
+    }
+  };
+  const clock = await page.evaluate(() => document.querySelector('[data-testid="time"]').parentElement.textContent);
+  const known = /computing: (\d+)/.exec(clock)?.[1];
+  if (known !== undefined) {
+    await page.getByLabel('Duration').fill(`${known}000`);
+    await page.keyboard.press('Enter');
+  }
+  await keys(['Shift+ArrowLeft'], 1500);
+  const tabs = await page.evaluate(tabNames);
+  for (const tab of [...tabs, tabs[0]]) {
+    await press(page, tab);
+    await keys(['ArrowLeft', 'ArrowLeft'], 500);
+  }
+  await page.locator(LANE).first().click();
+  await page.waitForTimeout(500);
+  await page.keyboard.press('Escape');
+  await keys(['c', 'k', 'k', 'Control+z'], 800);
+}
+
 export async function longBlocks(browser, home, say) {
   await blocksOf(printedBy('scripts/long-runs.ts'), browser, home, say);
 }
 
 function printedBy(entry) {
-  return JSON.parse(execFileSync('node', ['scripts/run.mjs', entry], { encoding: 'utf8' }));
+  return JSON.parse(execFileSync('node', ['scripts/run.mjs', entry], { encoding: 'utf8', maxBuffer: 2 ** 26 }));
 }
 
 /** Each is applied as text while the first run plays, sent to its end, stepped through, seen whole, edited, brought back, seen in every tab, shared, presented and compared. */

@@ -11,6 +11,7 @@ import {
   hardBlocks,
   lateBlocks,
   longBlocks,
+  piledBlocks,
   undoMemory,
   whileComputing,
   whileDragging,
@@ -23,7 +24,7 @@ const PORT = 4318;
 const HOME = `http://localhost:${PORT}/`;
 const MEASURED_MS = 4000;
 
-/** Those that are named on the command line, else all but `undo`, `late`, `long` and `tools`, which take many minutes. */
+/** Those that are named on the command line, else all but `undo`, `late`, `piled`, `long` and `tools`, which take many minutes. */
 const PARTS = new Map([
   ['load', firstLoad],
   ['link', sharedLink],
@@ -38,6 +39,7 @@ const PARTS = new Map([
   ['gallery', galleryBlocks],
   ['hard', hardBlocks],
   ['late', lateBlocks],
+  ['piled', piledBlocks],
   ['tools', toolBlocks],
   ['long', longBlocks],
   ['undo', undoMemory],
@@ -45,7 +47,7 @@ const PARTS = new Map([
 const asked =
   process.argv.length > 2
     ? process.argv.slice(2)
-    : [...PARTS.keys()].filter((name) => !['undo', 'late', 'long', 'tools'].includes(name));
+    : [...PARTS.keys()].filter((name) => !['undo', 'late', 'piled', 'long', 'tools'].includes(name));
 if (!asked.every((name) => PARTS.has(name))) {
   process.stderr.write(`The parts of the benchmark are: ${[...PARTS.keys()].join(', ')}.\n`);
   process.exit(2);

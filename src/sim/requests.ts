@@ -13,7 +13,7 @@ export interface Ask {
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** Later than any run ends, µs. */
-const NOT_AGAIN = 2 ** 31 - 1;
+export const NOT_AGAIN = 2 ** 31 - 1;
 
 export class Requests {
   /** Three numbers for each that is made: its time, its entry of the workload, the number that it writes or 0. */

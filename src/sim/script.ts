@@ -1,5 +1,5 @@
 /** What the scenario does to the run from outside, in order of time: begins and ends of faults, and clients' requests. */
-import { Requests } from './requests.ts';
+import { NOT_AGAIN, Requests } from './requests.ts';
 import type { Address, Fault, Scenario, TrueTime } from './scenario.ts';
 
 export interface Phase {
@@ -16,8 +16,8 @@ export interface Script {
 }
 
 const scripts = new WeakMap<Scenario, Script>();
-/** By workload: an edit that leaves it alone leaves its requests alone too. */
-const requests = new WeakMap<Scenario['workload'], { readonly duration: TrueTime; readonly asks: Requests }>();
+/** By workload: an edit that leaves it alone leaves its requests alone too. They go on beyond the duration, which may be edited. */
+const requests = new WeakMap<Scenario['workload'], Requests>();
 
 export function writeScript(scenario: Scenario): Script {
   const known = scripts.get(scenario);
@@ -27,12 +27,9 @@ export function writeScript(scenario: Scenario): Script {
   return script;
 }
 
-function requestsOf(scenario: Scenario): Requests {
-  const { workload, duration } = scenario;
-  const known = requests.get(workload);
-  if (known?.duration === duration) return known.asks;
-  const asks = new Requests(scenario);
-  requests.set(workload, { duration, asks });
+function requestsOf({ workload }: Scenario): Requests {
+  const asks = requests.get(workload) ?? new Requests({ workload, duration: NOT_AGAIN });
+  requests.set(workload, asks);
   return asks;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { writeScript } from '../../src/sim/script.ts';
-import { scenarioOf } from '../laws/run.ts';
+import { scenarioOf, whole } from '../laws/run.ts';
 
 const script = (...lines: string[]) =>
   writeScript(scenarioOf(['raft clients=2 duration=1s', ...lines].join('\n')).scenario);
@@ -24,7 +24,13 @@ describe('the script of a run', () => {
 
   it('leaves out what lies beyond the duration', () => {
     expect(script('@900ms..2s pause S1', '@1s skew S1 by=1ms', '@1001ms crash S2').phases).toHaveLength(2);
-    expect(asked('@1s C1 read x', '@1001ms C1 read x')).toHaveLength(1);
+    const { scenario, protocol } = scenarioOf('raft clients=1 duration=1s\n@1s C1 read x\n@1001ms C1 read x');
+    expect(whole(scenario, protocol).trace.operations).toHaveLength(1);
+  });
+
+  it('makes the requests once for all durations', () => {
+    const { scenario } = scenarioOf('raft clients=1 duration=1s\n@2s C1 read x');
+    expect(writeScript({ ...scenario, duration: 3_000_000 }).asks).toBe(writeScript(scenario).asks);
   });
 
   it('does not time faults on messages: they come when the message does', () => {

@@ -32,7 +32,11 @@ export function LongTextField({ text, problems, focused, ...props }: TextFieldPr
     return () => made.destroy();
   }, [isDue]);
   useLayoutEffect(() => {
-    if (view !== undefined && view.state.doc.toString() !== text) setCode(view, text);
+    if (view === undefined || view.state.doc.toString() === text) return;
+    if (view.hasFocus) return setCode(view, text);
+    // Not in the task of the edit that changed it; nobody types meanwhile.
+    const timer = setTimeout(() => setCode(view, text));
+    return () => clearTimeout(timer);
   }, [view, text]);
   useEffect(() => {
     // To configure an editor anew takes half as long as to make it.

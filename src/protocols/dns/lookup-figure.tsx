@@ -1,7 +1,7 @@
 /** A lookup: the tree of name servers, the resolver that walks down it, and its cache as bars that run out. */
 
 import { timeText } from '../../base/words.ts';
-import type { EventId, Flight, ProcessId, ProcessState, Trace, World } from '../../sim/define.ts';
+import type { EventId, Flight, ProcessId, ProcessState, Scan, Trace, World } from '../../sim/define.ts';
 import marks from '../../views/figure/marks.module.css';
 import type { Box, FigureProps, Point } from '../../views/figure/parts.ts';
 import { MessageMark, Name, Panel, Reading, Tile, useScan } from '../../views/figure/parts.ts';
@@ -23,6 +23,7 @@ const TITLES: ReadonlyMap<ProcessId, string> = new Map([
 
 export function Lookup({ world, trace, scenario }: FigureProps) {
   const history = useScan(trace, world.events, scanCaches, scenario);
+  const replies = useScan(trace, world.events, scanReplies);
   const resolvers = world.processes.filter(({ id, client }) => !client && isResolver(id));
   const clients = world.processes.filter(({ client }) => client);
   return (
@@ -32,7 +33,7 @@ export function Lookup({ world, trace, scenario }: FigureProps) {
         return (
           <>
             <Tree places={places} world={world} />
-            {width >= WIDE && <Walk replies={repliesTo(trace, world.events)} places={places} />}
+            {width >= WIDE && <Walk replies={replies} places={places} />}
             {resolvers.map((one) => (
               <Cache key={one.id} one={one} box={places.get(one.id)} history={history} world={world} />
             ))}
@@ -56,17 +57,18 @@ interface Reply {
 }
 
 /** What name servers have said to the resolver that was asked last, since it was asked. */
-function repliesTo(trace: Trace, events: number): readonly Reply[] {
-  const replies: Reply[] = [];
-  for (let event = events - 1; event >= 0; event -= 1) {
+function scanReplies(): Scan<readonly Reply[]> {
+  let asked: ProcessId | undefined;
+  let replies: readonly Reply[] = [];
+  const read = (trace: Trace, event: EventId) => {
     const send = trace.kind(event) === 'receive' ? trace.cause(event) : -1;
     const message = send < 0 ? undefined : messageAt(trace, send);
     const resolver = trace.lanes[trace.lane(event)] ?? '';
-    if (message?.type === 'Lookup') return replies.filter((one) => one.resolver === resolver).reverse();
-    if (message?.type === 'Referral' || message?.type === 'Answer')
-      replies.push({ event, resolver, server: trace.lanes[trace.lane(send)] ?? '', words: wordsOf(message) });
-  }
-  return [];
+    if (message?.type === 'Lookup') [asked, replies] = [resolver, []];
+    if (resolver === asked && (message?.type === 'Referral' || message?.type === 'Answer'))
+      replies = [...replies, { event, resolver, server: trace.lanes[trace.lane(send)] ?? '', words: wordsOf(message) }];
+  };
+  return { read, result: () => replies };
 }
 
 /** The way down the tree, numbered: it stays when the messages have arrived. Nothing where the cache knew the answer. */

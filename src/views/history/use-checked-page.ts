@@ -9,7 +9,7 @@ import type { TrueTime } from '../../sim/scenario.ts';
 import type { Operation } from '../../sim/trace-event.ts';
 import { tellMissing } from '../ui/missing.ts';
 import { usePieces } from '../ui/use-pieces.ts';
-import { type CheckedPage, LONG, PAGE, pageAround } from './checked-page.ts';
+import { type CheckedPage, endOfPart, isHeavy, PAGE, pageAround } from './checked-page.ts';
 
 /** Steps of the search in the page: it is done again with every change of the run. */
 const STEPS = 60_000;
@@ -24,7 +24,7 @@ export function useCheckedPage(
   at: TrueTime,
 ): CheckedPage & { readonly all: typeof latest } {
   const { input: operations = latest, value: verdict } = usePieces(latest, checking, () => true) ?? {};
-  const isLong = operations.length > LONG;
+  const isApart = isHeavy(operations);
   const first = pageAround(
     operations.findLastIndex(({ invoke }) => invoke <= at),
     operations.length,
@@ -32,7 +32,7 @@ export function useCheckedPage(
   const [checker, setChecker] = useState<Worker>();
   const [answer, setAnswer] = useState<{ readonly of: typeof operations; readonly page: Partial<CheckedPage> }>();
   useEffect(() => {
-    if (!isLong) return;
+    if (!isApart) return;
     let worker: Worker | undefined;
     // The excerpt comes with the first page only.
     let page: Partial<CheckedPage> = {};
@@ -42,8 +42,9 @@ export function useCheckedPage(
     };
     const send = (from: number) => {
       worker ??= startChecker(hear);
-      worker.postMessage(operations.slice(from, from + PAGE));
-      if (from + PAGE < operations.length) timer = setTimeout(send, 0, from + PAGE);
+      const end = endOfPart(operations, from, PAGE);
+      worker.postMessage(operations.slice(from, end));
+      if (end < operations.length) timer = setTimeout(send, 0, end);
       else setChecker(worker);
     };
     let timer = setTimeout(send, SETTLED_MS, 0);
@@ -51,13 +52,13 @@ export function useCheckedPage(
       clearTimeout(timer);
       worker?.terminate();
     };
-  }, [operations, isLong]);
+  }, [operations, isApart]);
   useEffect(() => checker?.postMessage(first), [checker, first]);
   return { all: operations, first, verdict, ...(answer?.of === operations && answer.page) };
 }
 
 function* checking(operations: readonly Operation[]): Pieces<HistoryVerdict | undefined> {
-  if (operations.length > LONG) return undefined;
+  if (isHeavy(operations)) return undefined;
   const check = beginCheck(operations, 'linearizable');
   while (check.steps < STEPS) {
     yield;
