@@ -54,6 +54,7 @@ export function runPlayback(session: SessionStore, pressedAt: () => number, isFe
     else {
       frame = 0;
       last = undefined;
+      rareFrames = 0;
     }
   };
   const wake = () => {

@@ -22,7 +22,7 @@ import styles from './figure-card.module.css';
 import { StageCard } from './stage-card.tsx';
 
 const Dials = lazy(async () => (await import('../inspector/dials.tsx')).Dials);
-const CodeCard = lazy(async () => (await import('../code/code-card.tsx')).CodeCard, Waiting);
+const CodeCard = lazy(async () => (await import('../code/code-card.tsx')).readyCard(), Waiting);
 
 const PANEL = 'figure';
 /** Where a scenario has code it is written beside the figures. */

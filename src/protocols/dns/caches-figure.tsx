@@ -63,6 +63,7 @@ export function Caches({ world, trace, scenario, onSeek }: FigureProps) {
                   : visible(
                       holdings.filter((one) => one.name === name && one.resolver === holder),
                       x,
+                      ({ version, until }) => outdatedAt(editions, name, version) < until,
                     ).map((holding) => <Held key={holding.event} {...{ x, holding, history }} now={world.at} />)}
                 {spaced(
                   given.filter((one) => one.name === name && one.resolver === holder),
@@ -84,9 +85,13 @@ export function Caches({ world, trace, scenario, onSeek }: FigureProps) {
 /** Marks that are closer than this run together, px. */
 const APART = 3;
 
-/** All bars that are wide enough to be seen, and of the others those that stand apart. */
-function visible<Span extends Pick<Edition, 'from' | 'until'>>(spans: readonly Span[], x: TimeToX): readonly Span[] {
-  const kindOf = (span: Span) => (span.until === null || x(span.until) - x(span.from) >= APART ? span : undefined);
+/** All bars that are wide enough to be seen, and of the others those that stand apart from their like. */
+function visible<Span extends Pick<Edition, 'from' | 'until'>>(
+  spans: readonly Span[],
+  x: TimeToX,
+  isOld?: (span: Span) => boolean,
+): readonly Span[] {
+  const kindOf = (span: Span) => (span.until === null || x(span.until) - x(span.from) >= APART ? span : isOld?.(span));
   return spaced(spans, ({ from }) => x(from), APART, kindOf);
 }
 
