@@ -10,12 +10,12 @@ import { endOf } from '../../../store/first-view.ts';
 import type { FigureProps } from '../../../views/figure.ts';
 import { Stage } from '../../../views/stage/stage.tsx';
 import { FailureBoundary } from '../../shell/failure-boundary.tsx';
-import { nextTask } from '../../shell/gently.ts';
+import { gently, nextTask } from '../../shell/gently.ts';
 import { inTurn } from './in-turn.ts';
 import styles from './run-thumbnail.module.css';
 
-/** Events computed at once: a few milliseconds, so that the page goes on between them. */
-const SLICE = 1_000;
+/** Work between two looks at the clock: a few milliseconds where the code runs for the first time. */
+const SLICE = 100;
 /** More than any run of the gallery has; of a longer one its beginning is drawn. */
 const MOST_EVENTS = 50_000;
 /** Pictures are drawn a little before they are seen, and put away when they are far off. */
@@ -40,6 +40,16 @@ interface RunThumbnailProps {
   readonly find: () => PicturedRun | undefined | Promise<PicturedRun | undefined>;
 }
 
+/** Slices end by their work, not by the clock: a picture is the same on every machine. */
+function* computing(begun: Simulation, isWanted: () => boolean): Generator<undefined, Simulation> {
+  let simulation = begun;
+  while (isWanted() && simulation.status === 'running' && simulation.trace.length < MOST_EVENTS) {
+    yield;
+    simulation = advance(simulation, simulation.scenario.duration, SLICE);
+  }
+  return simulation;
+}
+
 export function RunThumbnail({ find }: RunThumbnailProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [picture, setPicture] = useState<Picture>();
@@ -52,11 +62,8 @@ export function RunThumbnail({ find }: RunThumbnailProps) {
       if (found === undefined) return;
       const { scenario, protocol, run } = found;
       const Figure = await figureOf(protocol, run?.view);
-      let simulation = begin(scenario, protocol);
-      while (isNear && simulation.status === 'running' && simulation.trace.length < MOST_EVENTS) {
-        simulation = advance(simulation, scenario.duration, SLICE);
-        await nextTask();
-      }
+      const simulation = await gently(computing(begin(scenario, protocol), () => isNear));
+      await nextTask();
       if (isNear) setPicture({ ...found, simulation, Figure });
     };
     const observer = new IntersectionObserver(
