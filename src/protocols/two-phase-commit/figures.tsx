@@ -176,7 +176,9 @@ function Manager({ one, now, clients, box }: ManagerProps) {
       )}
       {clients.length > 0 && box.height > 150 && (
         <Label x={middle} y={box.y + box.height - 12} size={13} anchor="middle">
-          {clients.length === 1 ? `${clients[0]} waits` : `${clients.length} wait`}
+          {clients.length === 1
+            ? `${clients[0]} waits`
+            : `${clients.length}${box.width > COORDINATOR.narrow ? ' clients' : ''} wait`}
         </Label>
       )}
     </g>
