@@ -1,5 +1,6 @@
 /** The library's entry (docs/library.md). The commands call the same functions underneath. */
 import { CHECK_HISTORY_OPTIONS, checkParsedHistory, parseHistory, readCheckOptions } from './check-history.ts';
+import { explainRun } from './explain.ts';
 import { EXPLORE_OPTIONS, exploreScenario } from './explore.ts';
 import { linkTo } from './link.ts';
 import { openScenario } from './open-scenario.ts';
@@ -10,11 +11,13 @@ import type {
   CheckHistoryResult,
   CheckTransactionsOptions,
   CheckTransactionsResult,
+  Explanation,
   ExploreOptions,
   ExploreResult,
   HistoryInput,
   LinkOptions,
   ScenarioInput,
+  ScenarioOptions,
   SimulateOptions,
   Trace,
   VerifyOptions,
@@ -29,6 +32,12 @@ export type * from './types.ts';
 export async function simulate(scenario: ScenarioInput, options?: SimulateOptions): Promise<Trace> {
   const { onWarning, until } = knownOptions(options, ['until', 'onWarning']);
   return JSON.parse(traceText(runScenario(await openScenario(scenario, onWarning), readUntil(until))));
+}
+
+/** Tells a run in words: its moments, its outcome, and the effect of each fault. */
+export async function explain(scenario: ScenarioInput, options?: ScenarioOptions): Promise<Explanation> {
+  const { onWarning } = knownOptions(options, ['onWarning']);
+  return explainRun(runScenario(await openScenario(scenario, onWarning), undefined));
 }
 
 /** Tries every order of messages and timers within a budget. */

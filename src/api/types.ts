@@ -9,11 +9,14 @@ import type { IsolationLevel } from '../check/transactions/levels.ts';
 import type { Anomaly, TransactionsVerdict } from '../check/transactions/transaction.ts';
 import type { HistoryModel, HistoryVerdict } from '../check/verdict.ts';
 import type { Figures } from '../interop/history-content.ts';
+import type { EffectKind, FaultEffect } from '../model/effects/effect.ts';
 import type { FaultKind, Json } from '../sim/scenario.ts';
 import type { Operation, TraceEvent } from '../sim/trace/trace-event.ts';
 
 export type {
   Anomaly,
+  EffectKind,
+  FaultEffect,
   FaultKind,
   HistoryModel,
   HistoryObject,
@@ -211,4 +214,18 @@ export type CheckTransactionsResult = TransactionsVerdict &
 export interface LinkOptions extends ScenarioOptions {
   /** The address of a lab. Without it the link starts at `#`. */
   readonly base?: string | undefined;
+}
+
+/** Times are in µs, and a fault is its index in the scenario. Sentences and moments may change between releases. */
+export interface Explanation {
+  readonly title: string;
+  /** The last is the outcome. */
+  readonly moments: readonly {
+    readonly at: number;
+    readonly title: string;
+    readonly text: string;
+    readonly faults: readonly number[];
+  }[];
+  readonly outcome: { readonly result: 'fine' | 'allowed' | 'broken' | 'open'; readonly text: string };
+  readonly effects: readonly FaultEffect[];
 }

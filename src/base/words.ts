@@ -51,6 +51,17 @@ export function lengthText(micros: number): string {
   return `${trim(micros / 1_000_000)} s`;
 }
 
+/** A measured duration, to about three digits: `301 ms`, `2.54 s`. */
+export function roundedLength(micros: number): string {
+  if (micros >= 999_500) return `${Math.round(micros / 10_000) / 100} s`;
+  return micros >= 10_000 || micros === 0 ? inMs(micros, 0) : lengthText(micros);
+}
+
+/** Sentences in a row, without the empty ones. */
+export function joined(sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
+}
+
 function trim(value: number): string {
   return String(Math.round(value * 10) / 10);
 }

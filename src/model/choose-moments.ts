@@ -1,13 +1,18 @@
 /** Chooses the moments of a run from all its sentences. */
+import type { Simulation } from '../sim/engine/simulation.ts';
 import type { Weight } from '../sim/protocol/telling.ts';
-import type { Trace } from '../sim/trace/trace.ts';
-import type { EventKind } from '../sim/trace/trace-event.ts';
+import { isRequired, marksAt } from './fault-marks.ts';
 import type { Moment } from './moment.ts';
+import { isAction, originOf } from './origin.ts';
 
-/** Without the outcome, which follows them. */
-const MOST = 8;
+/** Without the outcome, which follows them. A run with many faults gets more. */
+const USUAL = 8;
+/** However many moments the faults take, there is room for so many others. */
+const FEWEST_FREE = 4;
 /** With fewer turns than these, details and repetitions fill up. */
 const FEWEST = 3;
+/** The moments of a gallery run before the user's first fault, which the user has seen. Each earlier fault adds one. */
+const MOST_UNCHANGED = 2;
 
 const SCORES: Readonly<Record<Weight | 'fault' | 'broken', number>> = {
   detail: 1,
@@ -19,7 +24,8 @@ const SCORES: Readonly<Record<Weight | 'fault' | 'broken', number>> = {
 };
 /** What follows a fault matters more than the calm before it. */
 const AFTER_FAULT = 1.2;
-const FAULT_EVENTS: readonly EventKind[] = ['fault', 'crash', 'restart', 'pause', 'resume', 'lost'];
+/** The factor for a moment that the run without the user's faults lacks. */
+const NEW = 2;
 
 interface Rated {
   readonly moment: Moment;
@@ -27,11 +33,54 @@ interface Rated {
   readonly isFiller: boolean;
 }
 
-export function chooseMoments(trace: Trace, candidates: readonly Moment[]): readonly Moment[] {
-  const rated = rate(trace, candidates).toSorted((a, b) => b.score - a.score);
-  const turns = rated.filter(({ isFiller }) => !isFiller).slice(0, MOST);
-  const fillers = rated.filter(({ isFiller }) => isFiller).slice(0, Math.max(FEWEST - turns.length, 0));
-  return [...turns, ...fillers].map(({ moment }) => moment).sort((a, b) => a.at - b.at);
+/** `without`: the sentences of the run without the user's faults, from the first of those faults on. */
+export function chooseMoments(
+  run: Simulation,
+  candidates: readonly Moment[],
+  without?: readonly Moment[],
+): readonly Moment[] {
+  const faults = candidates.filter(({ at }) => marksAt(run, at).some((mark) => isRequired(run, mark)));
+  const { ownFaults, isEdited } = originOf(run);
+  const clicks = faults.filter(({ at }) => marksAt(run, at).some(({ index }) => ownFaults.includes(index)));
+  const start = clicks[0]?.at ?? Infinity;
+  const after = candidates.filter(({ at }) => at > start && marksAt(run, at).length === 0);
+  const news = without ? newsAmong(after, without) : [];
+  const losses = candidates.filter(({ at }) => marksAt(run, at).some(({ phase }) => phase === 'loss'));
+  const required = new Set([...faults, ...clicks.flatMap((click) => consequencesOf(click, news, losses))]);
+  const best = rate(run, candidates, new Set(news))
+    .filter(({ moment }) => !required.has(moment))
+    .sort((a, b) => b.score - a.score);
+  const before = best.filter(({ moment, isFiller }) => !isFiller && moment.at < start && moment.result === undefined);
+  const kept = MOST_UNCHANGED + faults.filter(({ at }) => at > 0 && at < start).length;
+  const seen = new Set(isEdited && clicks.length > 0 ? before.slice(kept) : []);
+  const turns = best
+    .filter((one) => !one.isFiller && !seen.has(one))
+    .slice(0, Math.max(USUAL - required.size, FEWEST_FREE));
+  const fillers = best.filter(({ isFiller }) => isFiller).slice(0, Math.max(FEWEST - turns.length - required.size, 0));
+  return [...required, ...[...turns, ...fillers].map(({ moment }) => moment)].sort((a, b) => a.at - b.at);
+}
+
+/** The first thing that differs. Where the protocol has no great answer to the fault, its first lost message too. */
+function consequencesOf(click: Moment, news: readonly Moment[], losses: readonly Moment[]): readonly Moment[] {
+  const later = news.filter(({ at }) => at > click.at);
+  const key = later.find(({ weight }) => weight === 'key' || weight === 'harm');
+  return [later[0], key ?? losses.find(({ at }) => at >= click.at)].filter((moment) => moment !== undefined);
+}
+
+/** The moments that the other run lacks, by their titles; if there is none, by their sentences. */
+function newsAmong(candidates: readonly Moment[], without: readonly Moment[]): readonly Moment[] {
+  const newBy = (gistOf: (moment: Moment) => string) => {
+    const known = new Set(without.map(gistOf));
+    return candidates.filter((moment) => !known.has(gistOf(moment)) && known.add(gistOf(moment)));
+  };
+  const byTitle = newBy(({ title }) => title);
+  const isTurn = ({ weight }: Moment) => weight !== 'detail';
+  return (
+    [byTitle.filter(isTurn), byTitle].find(({ length }) => length > 0) ??
+    newBy(({ text }) => text)
+      .filter(isTurn)
+      .slice(0, 1)
+  );
 }
 
 /** The first broken claim, else the one at `keyAt`, an outcome that asks for it, the first harm or the last key moment. */
@@ -50,16 +99,16 @@ export function keyOf(moments: readonly Moment[], keyAt?: number): Moment | unde
 }
 
 /** Each further moment of one kind scores less, so that a run is told with variety. A fault starts the count again. */
-function rate(trace: Trace, candidates: readonly Moment[]): readonly Rated[] {
+function rate(run: Simulation, candidates: readonly Moment[], news: ReadonlySet<Moment>): readonly Rated[] {
   const titles = new Set<string>();
   const sinceFault = new Map<string, number>();
   const inRun = new Map<string, number>();
   let factor = 1;
   return candidates.map((moment): Rated => {
-    const { event, title, weight, result } = moment;
-    const isFault = event !== undefined && weight !== 'detail' && FAULT_EVENTS.includes(trace.kind(event));
-    const isFiller = weight === 'detail' || (titles.has(title) && result === undefined);
-    if (isFault && !isFiller) {
+    const { at, title, weight, result } = moment;
+    const isFault = marksAt(run, at).some(({ fault, phase }) => phase !== 'loss' && !isAction(run, fault));
+    const isFiller = weight === 'detail' || (titles.has(title) && result === undefined && !isFault);
+    if (isFault) {
       titles.clear();
       sinceFault.clear();
       factor = AFTER_FAULT;
@@ -68,7 +117,11 @@ function rate(trace: Trace, candidates: readonly Moment[]): readonly Rated[] {
     // Titles that differ only in their numbers are of one kind.
     const kind = `${weight} ${isFiller} ${title.replace(/\d+/g, '')}`;
     const base = Math.max(SCORES[result === 'broken' ? result : weight], isFault ? SCORES.fault : 0);
-    return { moment, isFiller, score: (base * factor) / (1 + count(sinceFault, kind) + count(inRun, kind) / 4) };
+    return {
+      moment,
+      isFiller,
+      score: (base * factor * (news.has(moment) ? NEW : 1)) / (1 + count(sinceFault, kind) + count(inRun, kind) / 4),
+    };
   });
 }
 

@@ -4,12 +4,13 @@ import * as scene from '#strings/scene.ts';
 import { holdAt } from '../hand/play.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import type { Telling } from '../sim/protocol/telling.ts';
-import type { Fault } from '../sim/scenario.ts';
 import { operationText, resultText } from '../sim/trace/operation-text.ts';
 import type { Trace } from '../sim/trace/trace.ts';
 import type { TraceEvent } from '../sim/trace/trace-event.ts';
+import { marksAt } from './fault-marks.ts';
 import { endsOf } from './find-messages.ts';
 import { causeText, tellHandler } from './handler-telling.ts';
+import { tellFault } from './tell-fault.ts';
 
 export function defaultTelling(simulation: Simulation, event: TraceEvent): Telling | undefined {
   const { scenario, protocol, trace } = simulation;
@@ -33,7 +34,8 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
     case 'respond':
       return isUntold ? { text: answerText(trace, event.operation), weight: 'key' } : undefined;
     case 'lost': {
-      if (!isMove && event.reason !== 'dropped') return undefined;
+      const isFault = marksAt(simulation, event.at).some((mark) => mark.event === event.id);
+      if (!isMove || isFault) return undefined;
       const { from, to } = endsOf(trace, event.id);
       return { text: scene.isLost(from, to) };
     }
@@ -60,19 +62,12 @@ function answerText(trace: Trace, operation: number): string {
   return strings.getsAnswer(asked.client, request, answer.result === null ? scene.nothing : resultText(answer.result));
 }
 
-export function defaultTitle({ scenario, trace }: Simulation, event: TraceEvent): string {
+export function defaultTitle(simulation: Simulation, event: TraceEvent): string {
+  const { trace } = simulation;
   const { process = '' } = event;
+  const mark = marksAt(simulation, event.at).find(({ events }) => events.includes(event.id));
+  if (mark !== undefined) return tellFault(simulation, mark).title;
   switch (event.kind) {
-    case 'crash':
-      return strings.crashes(process);
-    case 'restart':
-      return strings.restarts(process);
-    case 'pause':
-      return strings.pauses(process);
-    case 'resume':
-      return strings.resumes(process);
-    case 'fault':
-      return event.phase === 'begin' ? faultTitle(scenario.faults[event.fault]) : strings.faultEnds;
     case 'lost':
       return strings.messageLost;
     case 'invoke':
@@ -83,28 +78,5 @@ export function defaultTitle({ scenario, trace }: Simulation, event: TraceEvent)
       return `${process}: ${event.name === 'role' ? event.detail.role : event.name}`;
     default:
       return trace.word(event.id) || process;
-  }
-}
-
-function faultTitle(fault: Fault | undefined): string {
-  switch (fault?.kind) {
-    case 'partition':
-      return strings.partition;
-    case 'isolate':
-      return strings.isCutOff(fault.process);
-    case 'cut':
-      return strings.linkCut;
-    case 'degrade':
-      return strings.linkChanges;
-    case 'skew':
-      return strings.clockJumps;
-    case 'drift':
-      return strings.clockDrifts;
-    case 'corrupt':
-      return strings.lies(fault.process);
-    case 'hold':
-      return strings.takeOver;
-    default:
-      return strings.fault;
   }
 }

@@ -5,23 +5,16 @@ import type { Pieces } from '../base/pieces.ts';
 import { abridged } from '../base/words.ts';
 import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
 import { isTransportStep } from '../sim/network/transport/steps.ts';
-import type { Sentence, Telling, Weight } from '../sim/protocol/telling.ts';
-import type { ProcessId, Scenario, TrueTime } from '../sim/scenario.ts';
+import type { Telling, Weight } from '../sim/protocol/telling.ts';
+import type { Scenario, TrueTime } from '../sim/scenario.ts';
 import type { EventId } from '../sim/trace/trace-event.ts';
 import { defaultTelling, defaultTitle } from './default-telling.ts';
-import { tellWorld } from './tell.ts';
+import { marksAt } from './fault-marks.ts';
+import { faultMoment } from './fault-moment.ts';
+import type { Moment } from './moment-type.ts';
+import { tellFault } from './tell-fault.ts';
 
-/** Its texts name processes by id (see `withNames`). `focusOf` gives its messages. */
-export interface Moment extends Sentence {
-  readonly at: TrueTime;
-  /** An outcome has none. */
-  readonly event: EventId | undefined;
-  readonly process: ProcessId | undefined;
-  readonly title: string;
-  readonly weight: Weight;
-  /** Set on the outcome, and where a claim breaks. `allowed`: something bad happened that no claim forbids. */
-  readonly result?: 'fine' | 'allowed' | 'broken' | 'open';
-}
+export type { Moment };
 
 const WEIGHTS: readonly Weight[] = ['detail', 'turn', 'key', 'harm'];
 
@@ -58,23 +51,32 @@ export function latestMoment(shown: {
   return momentFrom(shown.simulation, shown.cursor, -1);
 }
 
-/** Of the events at exactly this time, the last one with the greatest weight is told. */
+/** Tells the faults at exactly this time, and of the other events the last one with the greatest weight. */
 export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
-  const { trace, scenario, verdicts, reached } = simulation;
+  const { trace, scenario, reached } = simulation;
   // A slice can end between two events of one instant, whose world is then not known yet.
   if (at > Math.max(reached, 0)) return undefined;
   const end = trace.countAt(at);
+  const marks = marksAt(simulation, at);
   let best: Moment | undefined;
   for (let event = Math.max(trace.countAt(at - 1), end - MOST_LOOKED_AT); event < end; event += 1) {
+    if (marks.some(({ events }) => events.includes(event))) continue;
     const isNew = !cache.get(scenario)?.has(event);
     const moment = momentOfEvent(simulation, event);
     if (moment && WEIGHTS.indexOf(moment.weight) >= WEIGHTS.indexOf(best?.weight ?? 'detail')) best = moment;
     if (isNew) yield;
   }
+  const other = withBrokenClaim(simulation, at, best);
+  return marks.length === 0
+    ? other
+    : faultMoment(simulation, marks, other, (event) => momentOfEvent(simulation, event));
+}
+
+function withBrokenClaim({ trace, verdicts }: Simulation, at: TrueTime, best: Moment | undefined): Moment | undefined {
   const broken = verdicts.find((one) => one.holds === false && one.type === 'safety' && one.at === at);
   if (broken === undefined) return best;
   if (best?.weight === 'harm') return { ...best, result: 'broken' };
-  const event = best?.event ?? broken.events.findLast((id) => trace.at(id) === at) ?? end - 1;
+  const event = best?.event ?? broken.events.findLast((id) => trace.at(id) === at) ?? trace.countAt(at) - 1;
   return {
     at,
     event,
@@ -89,7 +91,8 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
 
 /** undefined: the event is routine. */
 export function sentenceOf(simulation: Simulation, event: EventId): string | undefined {
-  return momentOfEvent(simulation, event)?.text;
+  const mark = marksAt(simulation, simulation.trace.at(event)).find((one) => one.event === event);
+  return momentOfEvent(simulation, event)?.text ?? (mark && tellFault(simulation, mark).text);
 }
 
 function momentOfEvent(simulation: Simulation, event: EventId): Moment | undefined {
@@ -106,10 +109,7 @@ function tell(simulation: Simulation, id: EventId): Moment | undefined {
   if (isTransportStep(trace, id)) return undefined;
   const event = trace.seen(id);
   const world = () => passingWorld(simulation, event.at);
-  const told =
-    protocol.tell?.(event, world, scenario, trace.prefix(id + 1)) ??
-    tellWorld(event, scenario) ??
-    defaultTelling(simulation, event);
+  const told = protocol.tell?.(event, world, scenario, trace.prefix(id + 1)) ?? defaultTelling(simulation, event);
   if (told === undefined) return undefined;
   const telling: Telling = typeof told === 'string' ? { text: told } : told;
   return {

@@ -4,8 +4,11 @@ import type { Pieces } from '../base/pieces.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import type { TrueTime } from '../sim/scenario.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
+import { extraRun, withoutFaults } from './extra-run.ts';
+import { marksAt } from './fault-marks.ts';
 import { type Moment, momentFrom, momentOfInstant } from './moment.ts';
-import { outcomeOf } from './outcome.ts';
+import { isAction, originOf } from './origin.ts';
+import { findOutcome } from './outcome.ts';
 import type { TimeSpan } from './time-span.ts';
 
 /** A stretch of a run with its moments. Most runs are one chapter. Both ends of the span belong to it. */
@@ -45,7 +48,9 @@ export function* keyMoment(simulation: Simulation): Pieces<Moment | undefined> {
 
 /** What the player says with the playhead at `at`: the outcome at the end, and else the latest sentence. */
 export function* shownMoment(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
-  return (at >= simulation.reached ? outcomeOf(simulation) : undefined) ?? (yield* momentFrom(simulation, at, -1));
+  return (
+    (at >= simulation.reached ? yield* findOutcome(simulation) : undefined) ?? (yield* momentFrom(simulation, at, -1))
+  );
 }
 
 /** Where Next (`1`) or Back (`-1`) leads from `at`, across chapters. */
@@ -85,26 +90,48 @@ function spanAt({ trace, reached, protocol }: Simulation, at: TrueTime): TimeSpa
 
 /** The moments of any span, chosen without regard to the rest of the run. */
 export function* readChapter(simulation: Simulation, span: TimeSpan): Pieces<Chapter> {
-  const { trace, reached } = simulation;
+  const { reached } = simulation;
   const hasOutcome = simulation.status !== 'running' && span.to >= reached;
-  const candidates: Moment[] = [];
-  for (const at of instantsIn(simulation, span.from, hasOutcome ? reached - 1 : span.to)) {
-    const moment = yield* momentOfInstant(simulation, at);
-    if (moment !== undefined) candidates.push(moment);
-  }
-  const outcome = hasOutcome ? outcomeOf(simulation) : undefined;
-  const chosen = simulation.protocol.momentTimes ? candidates : chooseMoments(trace, candidates);
+  const to = hasOutcome ? reached - 1 : span.to;
+  const candidates = yield* sentencesIn(simulation, span.from, to);
+  const chosen = simulation.protocol.momentTimes
+    ? candidates
+    : chooseMoments(simulation, candidates, yield* sentencesWithoutOwnFaults(simulation, candidates, to));
+  const outcome = hasOutcome ? yield* findOutcome(simulation) : undefined;
   const all = [...chosen, ...(outcome === undefined ? [] : [outcome])];
-  return { ...span, moments: all, key: keyOf(all, namedKey(simulation)) };
+  return { ...span, moments: all, key: keyOf(all, originOf(simulation).gallery?.keyAt) };
+}
+
+function* sentencesIn(simulation: Simulation, from: TrueTime, to: TrueTime): Pieces<readonly Moment[]> {
+  const found: Moment[] = [];
+  for (const at of instantsIn(simulation, from, to)) {
+    const moment = yield* momentOfInstant(simulation, at);
+    if (moment !== undefined) found.push(moment);
+  }
+  return found;
+}
+
+/** What would be told, from the first of the user's faults among `candidates` on, if they were not there. */
+function* sentencesWithoutOwnFaults(
+  run: Simulation,
+  candidates: readonly Moment[],
+  to: TrueTime,
+): Pieces<readonly Moment[] | undefined> {
+  const { ownFaults } = originOf(run);
+  const own = candidates
+    .flatMap(({ at }) => marksAt(run, at))
+    .filter(({ index, fault, phase }) => phase === 'begin' && ownFaults.includes(index) && !isAction(run, fault));
+  if (own[0] === undefined) return undefined;
+  const scenario = withoutFaults(
+    run.scenario,
+    own.map(({ index }) => index),
+  );
+  const without = yield* extraRun(run, { ...scenario, duration: to + 1 });
+  return without && (yield* sentencesIn(without, run.trace.at(own[0].event), to));
 }
 
 function* instantsIn({ trace, protocol }: Simulation, from: TrueTime, to: TrueTime): Generator<TrueTime> {
   if (protocol.momentTimes) return yield* protocol.momentTimes().filter((at) => at >= from && at <= to);
   const end = trace.countAt(to);
   for (let event = trace.countAt(from - 1); event < end; event = trace.countAt(trace.at(event))) yield trace.at(event);
-}
-
-/** A gallery run may name the moment that its title is about. */
-function namedKey({ protocol, scenario }: Simulation): TrueTime | undefined {
-  return protocol.gallery.find(({ text }) => text.includes(`title "${scenario.title}"`))?.keyAt;
 }

@@ -1,35 +1,109 @@
-/** The last moment of a run: how it ended, in the user's terms. */
+/** The last moment of a run: how it ended, in the user's terms. Its colour is decided here alone (docs/effects.md). */
 import * as strings from '#strings/moments.ts';
-import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
+import * as work from '#strings/work.ts';
+import * as world from '#strings/world.ts';
+import { atOnce } from '../base/at-once.ts';
+import type { Pieces } from '../base/pieces.ts';
+import { joined } from '../base/words.ts';
+import { aimedAt } from '../sim/engine/script.ts';
+import type { Simulation } from '../sim/engine/simulation.ts';
+import type { Sentence } from '../sim/protocol/telling.ts';
+import { type Account, accountOf, toldOutcome } from './account.ts';
+import { marksAt } from './fault-marks.ts';
+import { faultsOf, tellMarks } from './fault-moment.ts';
+import { firstThatFits } from './fit.ts';
 import { type Moment, shortened } from './moment.ts';
 import { countOf, shownClaims } from './standing.ts';
+import { tellEntries, tellLater, tellWhy } from './tell-account.ts';
 
 export type Outcome = Moment & Required<Pick<Moment, 'result'>>;
+type Ending = Sentence & Pick<Outcome, 'result'>;
 
 const cache = new WeakMap<Simulation, Outcome>();
 
-/** undefined while the run is being computed. */
+/** undefined while the run is being computed. It may run on, so the page uses `findOutcome`. */
 export function outcomeOf(simulation: Simulation): Outcome | undefined {
+  return atOnce(findOutcome(simulation));
+}
+
+export function* findOutcome(simulation: Simulation): Pieces<Outcome | undefined> {
   if (simulation.status === 'running') return undefined;
-  const outcome = cache.get(simulation) ?? conclude(simulation);
+  const outcome = cache.get(simulation) ?? (yield* conclude(simulation));
   cache.set(simulation, outcome);
   return outcome;
 }
 
-/** A broken claim overrules the protocol's good news. Harm comes before the claims that hold. */
-function conclude(simulation: Simulation): Outcome {
-  const { protocol, verdicts, status } = simulation;
-  const at = Math.max(simulation.reached, 0);
-  const told = status === 'finished' ? protocol.outcome?.(passingWorld(simulation, at), simulation) : undefined;
-  const weight = told?.isKey ? 'key' : 'turn';
-  const end = { at, event: undefined, process: undefined, title: strings.outcome, weight } as const;
-  const broken = verdicts.find(({ holds }) => holds === false);
-  if (broken !== undefined && told?.result !== 'harm') return { ...end, text: ofBroken(simulation), result: 'broken' };
-  if (status === 'exhausted') return { ...end, text: strings.stoppedEarly, result: 'open' };
-  if (told === undefined) return { ...end, ...ofClaims(simulation) };
-  const { text, title = end.title, phrases, focus, result } = told;
-  const harm = broken === undefined ? 'allowed' : 'broken';
-  return { ...end, text: shortened(text), title, phrases, focus, result: result === 'harm' ? harm : result };
+function* conclude(run: Simulation): Pieces<Outcome> {
+  const told = run.status === 'finished' ? toldOutcome(run) : undefined;
+  let ending: Ending = { text: strings.stoppedEarly, result: 'open' };
+  if (run.verdicts.some(({ holds }) => holds === false))
+    ending = { ...(told?.result === 'harm' ? told : { text: ofBroken(run) }), result: 'broken' };
+  else if (run.status === 'finished') ending = ofAccount(yield* accountOf(run));
+  const { title = strings.outcome, phrases, focus, result } = ending;
+  const end = { at: Math.max(run.reached, 0), event: undefined, process: undefined };
+  return {
+    ...end,
+    ...withLastFaults(run, ending.text),
+    title,
+    phrases,
+    focus,
+    result,
+    weight: told?.isKey ? 'key' : 'turn',
+  };
+}
+
+/** A protocol can make the colour worse than the account's, never better. */
+function ofAccount(account: Account): Ending {
+  const { run, told, status, later } = account;
+  const entries = account.entries.filter((one) => one.status === status);
+  const amount = tellEntries(entries);
+  if (told?.result === 'harm') {
+    const rest = status === 'short' && !told.text.includes(amount) ? [amount, tellWhy(run, entries)] : [];
+    return {
+      ...told,
+      text: firstThatFits(run, [told.text, ...rest], [told.text, rest[0]], [told.text]),
+      result: 'allowed',
+    };
+  }
+  if (status !== 'done') {
+    const [then, why] = [tellLater(account, entries), tellWhy(run, entries)];
+    const safe = told?.safe ?? (countOf(checkedClaims(run), 'holds') > 0 ? work.noClaimBroken : '');
+    const text = firstThatFits(
+      run,
+      [amount, then, why, safe],
+      [amount, why, safe],
+      [amount, then, safe],
+      [amount, safe],
+    );
+    if (status === 'pending') return { text, result: 'open' };
+    return { text, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
+  }
+  if (told === undefined) {
+    const { text, result } = ofClaims(run);
+    return { text: joined([amount, text]), result };
+  }
+  const then = told.result === 'open' && later !== undefined ? toldOutcome(later) : undefined;
+  if (then === undefined || then.result === 'open') return { ...told, result: told.result };
+  const text = firstThatFits(run, [told.text, work.decidedLater(then.text)], [told.text]);
+  return { ...told, text, result: 'open' };
+}
+
+/** Adds the faults that no earlier moment can tell: those at the very end or after it, and on messages never sent. */
+function withLastFaults(run: Simulation, text: string): Pick<Moment, 'text' | 'faults'> {
+  const marks = marksAt(run, run.reached).filter(({ phase }) => phase === 'begin' || phase === 'moot');
+  const late = run.scenario.faults.flatMap((fault, index) =>
+    fault.at > run.reached && !aimedAt(fault) ? [index] : [],
+  );
+  const after = late.length > 0 ? world.faultsAfterEnd(late.length) : '';
+  const brief = marks.length > 0 ? world.faultsDoNotAct(marks.length) : '';
+  return {
+    text: shortened(firstThatFits(run, [text, tellMarks(run, marks), after], [text, brief, after])),
+    faults: [...faultsOf(run, marks), ...late],
+  };
+}
+
+function checkedClaims(run: Simulation): ReturnType<typeof shownClaims> {
+  return shownClaims(run).filter((_, index) => !run.protocol.monitors[index]?.isAboutErrors);
 }
 
 /** Code of one's own has only its findings to tell the end, so a second one is added. */
@@ -41,7 +115,7 @@ function ofBroken({ protocol, verdicts }: Simulation): string {
 }
 
 function ofClaims(simulation: Simulation): Pick<Outcome, 'text' | 'result'> {
-  const claims = shownClaims(simulation).filter((_, index) => !simulation.protocol.monitors[index]?.isAboutErrors);
+  const claims = checkedClaims(simulation);
   if (claims.length === 0) return { text: strings.nothingChecked, result: 'open' };
   const open = countOf(claims, 'awaited', 'inapplicable');
   return open > 0 ? { text: strings.someUndecided(open), result: 'open' } : { text: strings.allHold, result: 'fine' };

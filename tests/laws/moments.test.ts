@@ -3,13 +3,17 @@ import { describe, expect, it } from 'vitest';
 import { focusOf } from '../../src/model/focus.ts';
 import { moments } from '../../src/model/moments.ts';
 import { withNames } from '../../src/model/names.ts';
+import { originOf } from '../../src/model/origin.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
 import { runToEnd } from '../../src/sim/engine/simulation.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 
 function expectTold(run) {
   const all = moments(run, run.reached);
-  expect(all.length).toBeLessThanOrEqual(9);
+  // Every fault is told. The user's also bring their end and two consequences.
+  const { isEdited, ownFaults } = originOf(run);
+  const forFaults = run.scenario.faults.length * (isEdited ? 2 : 1) + 4 * ownFaults.length;
+  expect(all.length).toBeLessThanOrEqual(Math.max(9, 5 + forFaults));
   expect(all.at(-1)).toMatchObject({ at: run.reached, event: undefined });
   expect(all.at(-1).result === 'broken').toBe(run.verdicts.some(({ holds }) => holds === false));
   for (const [index, moment] of all.entries()) {

@@ -44,7 +44,7 @@ const GLOBAL_FIELDS = [
   'flaws',
 ] as const;
 
-function sameGlobalFields(a: Scenario, b: Scenario): boolean {
+export function sameGlobalFields(a: Scenario, b: Scenario): boolean {
   return GLOBAL_FIELDS.every((field) => isSame(a[field], b[field]));
 }
 
@@ -73,7 +73,7 @@ function firstRequestAt({ when }: Request): TrueTime {
 }
 
 /** Deep equality of JSON values, ignoring key order. */
-function isSame(a: unknown, b: unknown): boolean {
+export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) !== Array.isArray(b)) return false;

@@ -1,6 +1,6 @@
 /** The part of a protocol that the page reads. */
 import type { DataTree } from '../../base/data-tree.ts';
-import type { Json, Micros, ProcessId, Scenario, TrueTime } from '../scenario.ts';
+import type { Fault, Json, Micros, ProcessId, Scenario, TrueTime } from '../scenario.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 import type { ClockKind } from '../trace/logical-clock.ts';
 import type { Scan } from '../trace/scan.ts';
@@ -10,6 +10,7 @@ import type { World } from '../world.ts';
 import type { Match, Verdict } from './claims.ts';
 import type { Scene } from './scene.ts';
 import type { OutcomeTelling, Telling } from './telling.ts';
+import type { Measure, Wait, Work } from './work.ts';
 
 /** Names, drawings and sentences. None of these affects the trace. */
 export interface ProtocolPresentation {
@@ -79,6 +80,14 @@ export interface ProtocolPresentation {
   momentTimes?(): readonly TrueTime[];
   /** How the run ended, from the world at its end. Defaults to a summary of the claims. */
   outcome?(world: World, run: EndedRun): OutcomeTelling | undefined;
+  /** What the system was for, from the world at the run's end. Defaults to the clients' operations. */
+  work?(world: World, run: EndedRun): readonly Work[];
+  /** Other results that a fault can change, the most telling first. */
+  measures?(world: World, run: EndedRun): readonly Measure[];
+  /** What a process that is up waits for now; undefined if nothing. */
+  waitsFor?(process: ProcessId, world: World, run: RunSoFar): Wait | undefined;
+  /** A sentence on why a fault did no more damage than `effect`. `world` is that just after the fault began. */
+  whyHarmless?(fault: Fault, effect: 'none' | 'absorbed' | 'slower', world: World, run: EndedRun): string | undefined;
   describe(snapshot: Snapshot): ProcessDescription;
   /** The process's current values of the fields that `initial` accepts. Claims in user code can read these. */
   initialOf?(snapshot: Snapshot): Readonly<Record<string, Json>>;

@@ -1,5 +1,5 @@
 /** How a protocol tells its runs: a sentence for an event, the messages behind it, and the outcome (docs/moments.md). */
-import type { ProcessId, TrueTime } from '../scenario.ts';
+import type { Fault, ProcessId, TrueTime } from '../scenario.ts';
 import type { EventId } from '../trace/trace-event.ts';
 
 /**
@@ -24,12 +24,21 @@ export interface Sentence {
 export interface Telling extends Sentence {
   /** Defaults to `turn`. */
   readonly weight?: Weight | undefined;
+  /** For a fault's event: the sentence that stays when several faults share the instant, and the lab lists them. */
+  readonly consequence?: string | undefined;
+  /** For another event: whether `text` already tells this fault of the same instant. The lab tells the others first. */
+  readonly covers?: ((fault: Fault) => boolean) | undefined;
 }
 
 /** The end of a run in the user's terms. It must be true of every run, so compute it from the state. */
 export interface OutcomeTelling extends Sentence {
-  /** `fine`: the users got what they wanted. `harm`: something bad happened. `open`: the run ends too early to say. */
+  /**
+   * `harm`: damage other than undone work, which the account reports. `open`: the run shows nothing yet. `fine`: neither.
+   * Unless it is `harm`, `text` is shown only if all work is done.
+   */
   readonly result: 'fine' | 'harm' | 'open';
+  /** What holds although work is undone: "No update is lost." Defaults to "No claim is broken." */
+  readonly safe?: string | undefined;
   /** The picture at the end is the one to show first, as with a chart. */
   readonly isKey?: boolean | undefined;
 }

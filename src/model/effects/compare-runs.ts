@@ -1,0 +1,159 @@
+/** Says how a run differs, for its users, from the run without some change. */
+import * as strings from '#strings/effects.ts';
+import type { Pieces } from '../../base/pieces.ts';
+import { asSentence, joined, roundedLength } from '../../base/words.ts';
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { Verdict } from '../../sim/protocol/claims.ts';
+import type { Job } from '../../sim/protocol/work.ts';
+import { findDivergence } from '../../sim/trace/divergence.ts';
+import type { Trace } from '../../sim/trace/trace.ts';
+import type { EventKind } from '../../sim/trace/trace-event.ts';
+import { type Account, accountOf, type Entry, isClearlyLonger, longestWait, waitOf } from '../account.ts';
+import type { Allowance } from '../extra-run.ts';
+import { shortened } from '../moment.ts';
+import { tellEntries, tellLater, tellWhy } from '../tell-account.ts';
+import { type Change, changedMeasures, changedResult } from './changes.ts';
+import type { Effect } from './effect.ts';
+
+/** Events that only record a fault. */
+const RECORDS: readonly EventKind[] = ['fault', 'moot', 'crash', 'restart', 'pause', 'resume', 'clock'];
+/** More changed results than these would not be read. */
+const MOST_CHANGES = 2;
+
+/** Both runs must be finished. */
+export function* compareRuns(run: Simulation, without: Simulation, allowance?: Allowance): Pieces<Effect> {
+  const [now, other] = [yield* accountOf(run), yield* accountOf(without, allowance)];
+  const changes = [...changedMeasures(run, without), ...changedWaits(now, other), ...changedResult(run, without)];
+  const found = ofLoss(now, other, changes) ?? ofGain(now, other);
+  const decisive = (['slower', 'better'] as const).find((kind) => changes.some((one) => one.kind === kind));
+  if (found === undefined && changes.length === 0 && (yield* actsAlike(run, without)))
+    return { kind: 'none', text: strings.nothingChanges };
+  const kind = found?.kind ?? decisive ?? 'absorbed';
+  const listed = changes
+    .filter((one) => kind === 'better' || one.kind !== 'better')
+    .sort((a, b) => Number(b.kind === kind) - Number(a.kind === kind));
+  const details = listed.slice(0, found ? 1 : MOST_CHANGES).map(({ text }) => text);
+  if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])) };
+  const avoided = kind === 'better' ? '' : tellAvoided(now, other);
+  const detail = kind === 'harm' && listed[0]?.kind === 'harm' ? details : [];
+  return { kind, text: shortened(joined([found.text, ...detail, avoided])) };
+}
+
+/** The worst thing that only this run has. */
+function ofLoss(now: Account, other: Account, changes: readonly Change[]): Effect | undefined {
+  const broken = onlyBrokenIn(now, other);
+  if (broken !== undefined) return { kind: 'broken', text: strings.breaksClaim(findingOf(broken)) };
+  const entries = lessDoneIn(now, other);
+  if (now.told?.result === 'harm' && other.told?.result !== 'harm' && !isBroken(other)) {
+    const amount = tellEntries(entries);
+    return { kind: 'harm', text: joined([now.told.text, now.told.text.includes(amount) ? '' : amount]) };
+  }
+  if (entries.length === 0) return changes.some(({ kind }) => kind === 'harm') ? { kind: 'harm', text: '' } : undefined;
+  const more = (...statuses: Job['status'][]) =>
+    entries.reduce((sum, one) => sum + countIn(one, statuses) - countIn(peerOf(one, other), statuses), 0);
+  const before = entries.flatMap((one) => peerOf(one, other) ?? []).filter(({ status }) => status === 'short');
+  const text = joined([
+    tellEntries(entries),
+    tellLater(now, entries),
+    tellWhy(
+      now.run,
+      entries.map((one) => withNewFailuresFirst(one, peerOf(one, other))),
+    ),
+    before.length > 0 ? strings.withoutIt(tellEntries(before)) : '',
+  ]);
+  return { kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck', text };
+}
+
+function withNewFailuresFirst(entry: Entry, peer: Entry | undefined): Entry {
+  const wasDone = (key: string) => Number((peer?.jobs.get(key)?.status ?? 'done') === 'done');
+  return { ...entry, undone: new Map([...entry.undone].sort(([a], [b]) => wasDone(b) - wasDone(a))) };
+}
+
+function ofGain(now: Account, other: Account): Effect | undefined {
+  const avoided = tellAvoided(now, other);
+  const entries = lessDoneIn(other, now);
+  if (avoided === '' && entries.length === 0) return undefined;
+  const peers = entries.flatMap((one) => peerOf(one, now) ?? []);
+  const text = avoided || joined([tellEntries(peers), strings.withoutIt(tellEntries(entries))]);
+  return { kind: 'better', text: joined([text, avoided && isBroken(now) ? strings.anotherBreaks : '']) };
+}
+
+/** The damage that only the other run has. */
+function tellAvoided(now: Account, other: Account): string {
+  const broken = onlyBrokenIn(other, now);
+  if (broken !== undefined) return strings.savesClaim(findingOf(broken));
+  const isAvoided = other.told?.result === 'harm' && now.told?.result !== 'harm' && !isBroken(now);
+  return isAvoided ? strings.withoutIt(other.told.text) : '';
+}
+
+/** What stays as it is. */
+function tellSame(now: Account, other: Account, changes: readonly Change[]): string {
+  if (isBroken(now)) return strings.breaksAnyway;
+  if (now.told?.result === 'harm') return now.told.text === other.told?.text ? strings.sameHarm : strings.harmAnyway;
+  const short = now.entries.filter(({ status }) => status === 'short');
+  if (short.length > 0) return joined([tellEntries(short), strings.shortAnyway]);
+  const planned = now.entries.filter(({ work }) => !work.isOngoing);
+  const text = tellEntries(planned.length > 0 ? planned : now.entries) || strings.noClaimBreaks;
+  return changes.length === 0 ? joined([strings.noDamage, text]) : text;
+}
+
+/** For each kind of work, the wait that has grown most, or else the one that has shrunk most. */
+function changedWaits(now: Account, other: Account): readonly Change[] {
+  return now.entries.flatMap((entry): Change[] => {
+    const pairs = waitPairs(entry, peerOf(entry, other)).sort(([a, b], [c, d]) => c - d - (a - b));
+    const longer = pairs.find(([wait, before]) => isClearlyLonger(now.run.scenario, wait, before));
+    const pair = longer ?? pairs.findLast(([wait, before]) => isClearlyLonger(now.run.scenario, before, wait));
+    if (pair === undefined) return [];
+    const text = strings.instead(entry.work.wait, roundedLength(pair[0]), roundedLength(pair[1]));
+    return [{ kind: longer ? 'slower' : 'better', text }];
+  });
+}
+
+function waitPairs({ work, jobs }: Entry, peer: Entry | undefined): (readonly [now: number, before: number])[] {
+  if (work.isOngoing) {
+    const [own, others] = [[...jobs.values()], [...(peer?.jobs.values() ?? [])]];
+    // A wait that has not ended may be the longest.
+    const isKnown = others.length > 0 && [...own, ...others].every(({ status }) => status !== 'waiting');
+    return isKnown ? [[longestWait(own), longestWait(others)]] : [];
+  }
+  return [...jobs].flatMap(([key, job]) => {
+    const before = peer?.jobs.get(key);
+    return job.status === 'done' && before?.status === 'done' ? [[waitOf(job), waitOf(before)] as const] : [];
+  });
+}
+
+function lessDoneIn(one: Account, other: Account): readonly Entry[] {
+  const undone = (entry: Entry | undefined) =>
+    entry?.status === 'short' ? countIn(entry, ['refused', 'abandoned', 'waiting']) : 0;
+  return one.entries.filter((entry) => undone(entry) > undone(peerOf(entry, other)));
+}
+
+function countIn(entry: Entry | undefined, statuses: readonly Job['status'][]): number {
+  return [...(entry?.jobs.values() ?? [])].filter(({ status }) => statuses.includes(status)).length;
+}
+
+function peerOf({ work }: Entry, { entries }: Account): Entry | undefined {
+  return entries.find((one) => one.work.id === work.id);
+}
+
+function isBroken({ run }: Account): boolean {
+  return run.verdicts.some(({ holds }) => holds === false);
+}
+
+function onlyBrokenIn({ run }: Account, other: Account): Verdict | undefined {
+  const isShared = (claim: string) => other.run.verdicts.some((one) => one.claim === claim && one.holds === false);
+  return run.verdicts.find(({ claim, holds }) => holds === false && !isShared(claim));
+}
+
+function findingOf({ translation, message }: Verdict): string {
+  return translation ?? asSentence(message);
+}
+
+/** Whether the runs differ only in the records of their faults. */
+function* actsAlike(run: Simulation, without: Simulation): Pieces<boolean> {
+  const found = yield* findDivergence(without, run);
+  // A message that is lost in both runs may be lost elsewhere. One that is lost in only one has an arrival that differs.
+  const isMute = (trace: Trace, only: Uint8Array) =>
+    only.every((flag, id) => flag === 0 || trace.kind(id) === 'lost' || RECORDS.includes(trace.kind(id)));
+  return found === undefined || (isMute(run.trace, found.onlyNow) && isMute(without.trace, found.onlyBefore));
+}

@@ -1,0 +1,49 @@
+/** Why a fault does no damage, where the protocol or the kernel knows. */
+import * as strings from '#strings/effects.ts';
+import { present } from '../../base/assert.ts';
+import { eventsOfKind } from '../../sim/define/work.ts';
+import { passingWorld, type Simulation } from '../../sim/engine/simulation.ts';
+import type { Fault } from '../../sim/scenario.ts';
+import type { EventId } from '../../sim/trace/trace-event.ts';
+import { isLostTo } from '../fault-marks.ts';
+import { hasArrived } from '../find-messages.ts';
+import type { EffectKind } from './effect.ts';
+
+/** The fault must have been applied, unless its effect is unknown. */
+export function reasonFor(run: Simulation, index: number, kind: EffectKind): string | undefined {
+  if (kind !== 'none' && kind !== 'absorbed' && kind !== 'slower') return undefined;
+  const { scenario, protocol, trace } = run;
+  const fault = present(scenario.faults[index], 'fault');
+  const begin = present(
+    eventsOfKind(trace, 'fault').find((id) => trace.subject(id) === index),
+    'fault event',
+  );
+  if (trace.at(begin) === run.reached) return strings.atTheEnd;
+  const own = protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
+  if (own !== undefined) return own;
+  const losses = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault)).length;
+  if (kind === 'none') return losses > 0 ? strings.wouldNotArrive : ofNothing(run, fault, begin);
+  return losses > 0 ? strings.messagesLost(losses) : undefined;
+}
+
+function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | undefined {
+  switch (fault.kind) {
+    case 'skew':
+      return strings.timersIgnoreJumps;
+    case 'drift':
+      return strings.noTimerFires(fault.process);
+    case 'cut':
+    case 'partition':
+    case 'isolate':
+      return strings.noTraffic;
+    case 'crash':
+    case 'pause':
+      return strings.wouldBeIdle(fault.process);
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+      return hasArrived(run.trace, run.trace.cause(begin)) ? undefined : strings.doesNotArrive;
+    default:
+      return undefined;
+  }
+}

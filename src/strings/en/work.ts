@@ -1,0 +1,31 @@
+/** The account of a run's work, and why some of it waits. `noun` is write, read or operation. */
+import { list } from '../language.ts';
+
+export const allAnswered = (noun: string, all: number) =>
+  all === 1 ? `The ${noun} was answered.` : `${all === 2 ? 'Both' : `All ${all}`} ${noun}s were answered.`;
+export const noneAnswered = (noun: string, all: number) =>
+  all === 1 ? `The ${noun} got no answer.` : `${all === 2 ? 'Neither' : 'None'} of the ${all} ${noun}s got an answer.`;
+export const someUnanswered = (noun: string, count: number, all: number) =>
+  `${count} of ${all} ${noun}s got no answer.`;
+export const someFailed = (noun: string, count: number, all: number) =>
+  all === 1 ? `The ${noun} failed.` : `${count} of ${all} ${noun}s failed.`;
+export const failedAndUnanswered = (noun: string, failed: number, count: number, all: number) =>
+  `Of ${all} ${noun}s, ${failed} failed and ${count} got no answer.`;
+export const waitForOne = (noun: string) => `The wait for one ${noun}`;
+
+export const stillSo = (time: string) => `That is still so ${time} later.`;
+export const partlyLater = (time: string) => `Some work is still not done ${time} later.`;
+export const doneLater = (time: string) => `The waiting ends ${time} after this run does.`;
+export const decidedLater = (text: string) => `If the run goes on: ${text}`;
+export const noClaimBroken = 'No claim is broken.';
+export const atTime = (time: string, text: string) => `At ${time}: ${text}`;
+
+export const areDown = (names: readonly string[], count: number) =>
+  `${list(names)} ${count === 1 ? 'is' : 'are'} down.`;
+export const arePaused = (names: readonly string[], count: number) =>
+  `${list(names)} ${count === 1 ? 'is' : 'are'} paused.`;
+export const isCutOffFrom = (process: string, names: readonly string[]) => `${process} is cut off from ${list(names)}.`;
+export const cannotSendTo = (process: string, names: readonly string[]) =>
+  `Messages from ${process} do not reach ${list(names)}.`;
+export const cannotHear = (process: string, names: readonly string[]) =>
+  `Messages from ${list(names)} do not reach ${process}.`;

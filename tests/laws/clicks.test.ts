@@ -1,0 +1,79 @@
+/** Every click on a gallery run is answered, and the answer agrees with the trace. */
+import { describe, expect, it } from 'vitest';
+import { explainRun } from '../../src/api/explain.ts';
+import { atOnce } from '../../src/base/at-once.ts';
+import { accountOf } from '../../src/model/account.ts';
+import { withoutFaults } from '../../src/model/extra-run.ts';
+import { isAction, originOf } from '../../src/model/origin.ts';
+import { tellWait } from '../../src/model/tell-account.ts';
+import { protocols } from '../../src/protocols/catalog.ts';
+import { printText } from '../../src/scenario/print.ts';
+import { passingWorld, runToEnd } from '../../src/sim/engine/simulation.ts';
+import { galleryRun } from '../support/gallery-run.ts';
+import { picker, withClicks } from '../support/random-clicks.ts';
+
+const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
+const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 8);
+const GARBLED = /undefined|NaN|Infinity|\[object| {2}|^[. ]|^$/;
+
+const brokenClaims = ({ verdicts }) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
+
+function expectEveryFaultTold(run, { moments, effects }) {
+  const { faults } = run.scenario;
+  const told = moments.flatMap((moment) => moment.faults);
+  for (const [index, fault] of faults.entries())
+    if (originOf(run).ownFaults.includes(index) || !isAction(run, fault)) expect(told).toContain(index);
+  expect(effects.map(({ fault }) => fault)).toEqual([...faults.keys()]);
+  for (const { text } of [...moments, ...effects]) expect(text).not.toMatch(GARBLED);
+  for (const { at } of moments)
+    for (const process of run.trace.lanes) expect(tellWait(run, process, at) ?? 'Nothing.').not.toMatch(GARBLED);
+}
+
+function expectColourOfAccount(run, { outcome: { result } }) {
+  const { status } = atOnce(accountOf(run));
+  expect(result === 'broken').toBe(brokenClaims(run).length > 0);
+  if (status === 'short') expect(['allowed', 'broken']).toContain(result);
+  if (result !== 'fine') return;
+  expect(status).toBe('done');
+  expect(run.trace.operations.filter((one) => one.status === 'unknown')).toEqual([]);
+}
+
+function expectTrueHealings(run, { moments }) {
+  for (const { at, text } of moments.slice(0, -1)) {
+    const cutAt = (time) => passingWorld(run, time).links.map(({ cut }) => cut);
+    if (/network is connected again/.test(text)) expect(cutAt(at), text).not.toContain(true);
+    if (!/connected again|links? [^.]*works? again|\bheal(s|ed)\b/.test(text)) continue;
+    const [before, now] = [cutAt(at - 1), cutAt(at)];
+    expect(!now.includes(true) || before.some((cut, link) => cut && !now[link]), text).toBe(true);
+  }
+}
+
+/** Checked against a run that is computed from its start. */
+function expectEffectOfLastClick(run, { effects }) {
+  const { fault, kind, together = [fault] } = effects.at(-1);
+  const without = runToEnd(withoutFaults(run.scenario, together), run.protocol);
+  expect(kind === 'broken').toBe(brokenClaims(run).some((claim) => !brokenClaims(without).includes(claim)));
+  if (kind === 'none') expect(run.trace.operations).toEqual(without.trace.operations);
+}
+
+describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
+  it.each([...Array(RUNS).keys()])('are answered in case %i', (number) => {
+    const pick = picker(SEED, `${id}/${number}`);
+    const run = withClicks(galleryRun(`${id}/${pick(gallery).path}`), pick);
+    try {
+      const story = explainRun(run);
+      for (const law of [expectEveryFaultTold, expectColourOfAccount, expectTrueHealings, expectEffectOfLastClick])
+        law(run, story);
+    } catch (error) {
+      error.message += `\n${printText(run.scenario, run.protocol)}`;
+      throw error;
+    }
+  });
+});
+
+it.each(protocols)('$id names its work, so that a system that is down is amber', ({ id, gallery }) => {
+  const { scenario, protocol } = galleryRun(`${id}/${gallery[0].path}`);
+  const crashes = scenario.processes.map((process) => ({ kind: 'crash', at: 1, process }));
+  const faults = [...scenario.faults.filter(({ kind }) => kind === 'trigger'), ...crashes];
+  expect(['allowed', 'broken']).toContain(explainRun(runToEnd({ ...scenario, faults }, protocol)).outcome.result);
+});
