@@ -1,0 +1,108 @@
+/** 3dd331ab wrote these: its command the tape, and its page, in Chromium, the links, the storage and the export. */
+import { readFileSync } from 'node:fs';
+import { openDB } from 'idb';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { orThrow } from '../../src/api/input-error.ts';
+import { readSheets } from '../../src/app/lessons/answers/answer-sheet.ts';
+import { printCourse } from '../../src/course/course.ts';
+import { parseLesson } from '../../src/lesson/parse-lesson.ts';
+import { replayOf } from '../../src/programs/replay.ts';
+import { hashOf, readTape } from '../../src/programs/tape-file.ts';
+import { openPage } from '../support/open-page.ts';
+import { released, releasedPath } from './released.ts';
+
+const json = (name: string) => JSON.parse(released(`3dd331ab/${name}.json`));
+const links = json('links');
+const outcomes = json('outcomes');
+const stored = json('local-storage');
+const exported = json('lightcone-runs');
+
+afterAll(() => void vi.unstubAllGlobals());
+
+/** Builds the database from its dump, without today's code. */
+async function restoreDatabase(): Promise<void> {
+  const { name, version, store, keyPath, indexes, records } = json('database');
+  const database = await openDB(name, version, {
+    upgrade(fresh) {
+      const runs = fresh.createObjectStore(store, { keyPath });
+      for (const [index, path] of indexes) runs.createIndex(index, path);
+      for (const record of records) runs.put(record);
+    },
+  });
+  database.close();
+}
+
+describe('in the browser that the release left', () => {
+  let page: Awaited<ReturnType<typeof openPage>>;
+
+  beforeAll(async () => {
+    page = await openPage(stored);
+    await restoreDatabase();
+  });
+
+  it('every saved run is there, and gives the same trace', async () => {
+    expect(await (await import('../../src/app/runs/runs-database.ts')).allRuns()).toEqual(exported.runs);
+    for (const [id, outcome] of Object.entries<object>(outcomes.runs)) {
+      expect(await page.visit(`#/yours/${id}`)).toBe('workbench');
+      expect(page.outcome()).toMatchObject(outcome);
+    }
+  });
+
+  it('progress in lessons, exercises and puzzles is kept', async () => {
+    const { readProgress } = await import('../../src/app/lessons/stored-progress.ts');
+    const { keptExercises } = await import('../../src/app/code/answering.ts');
+    const { readSolved } = await import('../../src/app/puzzles/solved-puzzles.ts');
+    expect(readProgress()).toMatchObject(JSON.parse(stored['lightcone.lessons.v1']));
+    expect(keptExercises()).toEqual(JSON.parse(stored['lightcone.exercises.v1']));
+    expect(readSolved().get('two-leaders')).toBe(8);
+  });
+
+  it.each(Object.entries<object>(outcomes.links))('the link "%s" opens the same run', async (name, outcome) => {
+    expect(await page.visit(links[name])).toBe('workbench');
+    expect(page.outcome()).toMatchObject(outcome);
+  });
+
+  it('a comparison opens both runs', async () => {
+    expect(await page.visit(links.compare)).toBe('compare');
+    const { useCompared } = await import('../../src/app/pages/compare/compare.ts');
+    const sides = useCompared.getState().store?.getState();
+    expect(sides && [sides.left, sides.right].map(page.outcomeOf)).toMatchObject(outcomes.compare);
+  });
+
+  it('a lesson is whole in its link', async () => {
+    await page.visit(links.lesson);
+    expect(page.lesson()?.lesson).toEqual(orThrow(parseLesson(exported.runs[0].text)));
+  });
+
+  it.each(['map', 'ownMap'])('the link "%s" opens the whole course map', async (name) => {
+    const { coursePlace, findCourse } = await import('../../src/app/pages/course/find-course.ts');
+    expect(await page.visit(links[name])).toBe('course');
+    expect(printCourse(orThrow(findCourse(coursePlace(links[name]).name)))).toBe(exported.maps[0].text);
+  });
+
+  it('a tape has the same hash, verdict and replay', () => {
+    const tape = orThrow(readTape(readFileSync(releasedPath('3dd331ab/counter.tape'))));
+    const replay = replayOf(tape);
+    expect(hashOf(tape)).toBe('0a5cd359660b87ed');
+    expect(replay.result.judgement.verdict).toBe('violated');
+    expect(page.outcomeOf(replay)).toMatchObject(outcomes.tape);
+  });
+});
+
+it('a frame opens the same run', async () => {
+  const page = await openPage({}, links.embed.split('#')[0]);
+  expect(await page.visit(links.embed)).toBe('workbench');
+  expect(page.outcome()).toMatchObject(outcomes.links.edited);
+});
+
+it('a link with answers gives the same sheet', async () => {
+  expect((await readSheets(links.answers)).sheets).toEqual(outcomes.sheets);
+});
+
+it('an export is imported with its runs, its lesson and its map', async () => {
+  await openPage();
+  const { importFiles } = await import('../../src/app/pages/yours/yours-page.tsx');
+  await importFiles([new File([released('3dd331ab/lightcone-runs.json')], 'runs.json')]);
+  expect(await (await import('../../src/app/runs/runs-database.ts')).allRuns()).toEqual(exported.runs);
+  expect((await import('../../src/app/pages/course/own-maps.ts')).allOwnMaps()).toMatchObject(exported.maps);
+});
