@@ -5,6 +5,7 @@ import * as strings from '#strings/shell.ts';
 import controls from '../views/ui/controls.module.css';
 import { lazy } from '../views/ui/lazy.tsx';
 import styles from './app.module.css';
+import { followEdits } from './effects/follow-edits.ts';
 import { FrontPage } from './pages/front/front-page.tsx';
 import { RunPage } from './pages/run-page.tsx';
 import { shownPlayer } from './player/shown-player.ts';
@@ -56,6 +57,7 @@ export function App() {
   const waits = ['front', 'compare', 'topic', 'failure', 'tape'].includes(page.kind) && !isBorrowed;
   useEffect(() => (waits ? undefined : runPlayback(shownPlayer())), [waits]);
   useEffect(restorePlace, []);
+  useEffect(followEdits, []);
   useEffect(() => {
     // An embedded lab touches neither the host page's address nor the runs saved in this browser.
     const stops = EMBEDDED

@@ -12,9 +12,9 @@ const MOST_AFTERMATH = 2_000_000;
 const ROUND_TO = 100_000;
 
 /** The finished run, made long enough to settle after an edit that acts until `last`; itself if it is long enough. */
-export function* settledRun(run: Simulation, at: TrueTime, last: TrueTime = at): Pieces<Simulation> {
+export function* settledRun(run: Simulation, at: TrueTime, last: TrueTime = at, withWork = true): Pieces<Simulation> {
   const wanted = last + aftermathOf(run.scenario);
-  const roomy = (wanted > run.reached && (yield* validRun(run, lengthened(run.scenario, wanted, at)))) || run;
+  const roomy = (wanted > run.reached && (yield* validRun(run, lengthened(run.scenario, wanted, at, withWork)))) || run;
   const account = yield* accountOf(roomy);
   const { later, told, status } = account;
   if (later === undefined) return roomy;
@@ -29,13 +29,14 @@ export function* settledRun(run: Simulation, at: TrueTime, last: TrueTime = at):
   return later;
 }
 
-export function aftermathOf({ duration }: Scenario): Micros {
+function aftermathOf({ duration }: Scenario): Micros {
   return Math.min(Math.round(duration / 3), MOST_AFTERMATH);
 }
 
 /** Work that repeats until near the end goes on too. Nothing changes up to `at`, which the user has seen. */
-export function lengthened(scenario: Scenario, until: TrueTime, at: TrueTime): Scenario {
+export function lengthened(scenario: Scenario, until: TrueTime, at: TrueTime, withWork = true): Scenario {
   const duration = roundedUp(until);
+  if (!withWork) return { ...scenario, duration };
   const workload = scenario.workload.flatMap((request): Request[] => {
     const { when } = request;
     if ('at' in when || !runsToEnd(scenario, request, when.until)) return [request];

@@ -39,6 +39,11 @@ export interface Reference {
   readonly at: TrueTime;
 }
 
+export interface LastEdit {
+  readonly before: Scenario;
+  readonly after: Scenario;
+}
+
 export interface Session extends ViewState, PlayState {
   readonly simulation: Simulation;
   /** Increases with each run that is opened, and not with edits. */
@@ -58,6 +63,8 @@ export interface Session extends ViewState, PlayState {
   readonly notice: Notice | undefined;
   /** The scenario whose computation the user has stopped. An edit makes another scenario, which is computed again. */
   readonly stoppedScenario: Scenario | undefined;
+  /** The page follows it with more time, and plays it. */
+  readonly lastEdit?: LastEdit | undefined;
   readonly recording?: Recording | undefined;
 }
 
@@ -80,6 +87,8 @@ interface SessionActions {
    * of a drag, which becomes one undo step.
    */
   edit(edit: Edit, label: string, settled?: boolean): void;
+  /** For typed or prepared text: the run is not made longer afterwards, and does not play on. */
+  editExactly(edit: Edit, label: string): void;
   /** An undoable edit that may also change the protocol. */
   replace(scenario: Scenario, protocol: ProtocolDefinition, label: string): void;
   /** Takes a computed run as an edit, while the user types code. The view stays, and there is no notice. */
@@ -153,7 +162,7 @@ interface Context extends Pick<StoreApi<Session>, 'getState' | 'setState'> {
 }
 
 function editing({ getState, setState, computeEagerly, opened }: Context) {
-  function edit(change: Edit, label: string, settled = true): void {
+  function edit(change: Edit, label: string, settled = true, isExact = false): void {
     const { simulation, dragBase, cursor, window, notice, reference, recording } = getState();
     if (recording !== undefined) return recording.edit(change, settled);
     const base = dragBase ?? simulation;
@@ -177,6 +186,7 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
     setState({
       simulation: amended,
       dragBase: undefined,
+      lastEdit: isExact ? undefined : { before: base.scenario, after: amended.scenario },
       ...afterEdit(getState(), amended, label),
       ...clampView(amended, getState()),
       notice: nextNotice(getState().notice, limit === undefined ? text : `${text}. ${limit}`, true),
@@ -196,6 +206,7 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
 
   return {
     edit,
+    editExactly: (change, label) => edit(change, label, true, true),
     replace,
     revise: (next, label) =>
       setState(({ selection }) => ({

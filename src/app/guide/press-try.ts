@@ -14,10 +14,10 @@ const LEAD = 1 / 20;
 export function pressTry(pressed: Try, tries: readonly Try[], label: string): void {
   const before = session.getState().simulation;
   if (isApplied(before.scenario, pressed)) {
-    session.edit((scenario) => applyChange(scenario, reversed(pressed)), strings.takeBack(label));
+    session.editExactly((scenario) => applyChange(scenario, reversed(pressed)), strings.takeBack(label));
     return;
   }
-  session.edit((scenario) => scenarioAfter(scenario, pressed, tries), label);
+  session.editExactly((scenario) => scenarioAfter(scenario, pressed, tries), label);
   const now = session.getState().simulation;
   if (now.scenario === before.scenario) return; // refused, with a notice
   session.play(false);

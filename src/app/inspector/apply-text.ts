@@ -42,6 +42,6 @@ function apply(text: string, { onProblems, onWarnings, onSame }: Listeners): voi
   onProblems([]);
   onWarnings(warnings, wanted);
   if (wanted === before) return onSame();
-  if (other === protocol) session.edit(() => normal.value, strings.editTheText);
+  if (other === protocol) session.editExactly(() => normal.value, strings.editTheText);
   else session.replace(normal.value, other, strings.editTheText);
 }

@@ -3,9 +3,11 @@ import { ChevronRight } from 'lucide-react';
 import * as strings from '#strings/inspector.ts';
 import { timeText } from '../../base/words.ts';
 import type { Findings } from '../../model/findings.ts';
-import { outcomeOf } from '../../model/outcome.ts';
+import { findOutcome } from '../../model/outcome.ts';
 import { countOf, type ShownClaim } from '../../model/standing.ts';
-import { useSimulation } from '../shell/session.ts';
+import { useTask } from '../../runtime/use-task.ts';
+import { EffectList } from '../effects/effect-list.tsx';
+import { useSession, useSimulation } from '../shell/session.ts';
 import { showView, useUi } from '../shell/ui.ts';
 import { useClaims, useFindings } from '../shell/use-findings.ts';
 import { useNames } from '../shell/use-names.ts';
@@ -19,18 +21,22 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   const summary = summaryOf(useClaims(), findings);
   const isGoalReached = useUi((state) => state.isGoalReached);
   const { text, result } = isGoalReached ? { text: strings.goalReached, result: 'fine' } : summary;
+  const isDragged = useSession(({ dragBase }) => dragBase !== undefined);
+  const found = useTask(simulation, findOutcome, { priority: isDragged ? 'low' : 'high' });
   // Show no outcome while the future is hidden, which is when the findings end at the playhead.
-  const outcome = findings === simulation ? outcomeOf(simulation) : undefined;
+  const outcome = findings === simulation && found?.input === simulation ? found.value : undefined;
   const isAllowed = outcome?.result === 'allowed';
   // Unless the protocol describes its own outcome, a good outcome would only repeat the summary.
   const addsNews = outcome?.result === 'broken' || simulation.protocol.outcome !== undefined;
+  const isShown = outcome !== undefined && (isAllowed || (addsNews && !isBrief));
   return (
     <button type="button" className={styles.outcome} onClick={() => showView('claims')}>
-      {outcome !== undefined && (isAllowed || (addsNews && !isBrief)) && (
+      {isShown && (
         <span className={styles.ending} data-result={outcome.result} data-testid="outcome">
           <strong>{strings.inTheEnd}</strong> {named(outcome.text)}
         </span>
       )}{' '}
+      <EffectList outcome={isShown ? outcome.text : ''} />
       <span className={styles.summary} data-result={isAllowed ? 'open' : result} data-testid="claims-summary">
         {isAllowed && !isGoalReached ? `– ${strings.noClaimForbids}` : text}
         <ChevronRight size={15} aria-hidden="true" />

@@ -178,7 +178,7 @@ export function showSolution(): void {
   if (!solved.ok) return;
   if (isTaskOpen(open))
     saveProgress(open, { ...open.progress, shown: [...open.progress.shown, keyOfStep(open.lesson, open.step)] });
-  session.edit(() => solved.value, 'a solution');
+  session.editExactly(() => solved.value, 'a solution');
 }
 
 export function addressOf(name: string, stepId?: number): string {

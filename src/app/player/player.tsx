@@ -7,6 +7,8 @@ import controls from '../../views/ui/controls.module.css';
 import { langOf } from '../../views/ui/english-only.tsx';
 import { Enlarged } from '../../views/ui/enlarged.tsx';
 import { useSize } from '../../views/ui/use-size.ts';
+import { WithClipEffects } from '../effects/clip-effects.tsx';
+import { EditAnswer } from '../effects/edit-answer.tsx';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
 import { useSession } from '../shell/session.ts';
 import { useUi } from '../shell/ui.ts';
@@ -44,6 +46,14 @@ export interface PlayerProps extends StripProps {
 const ROOM_FOR_BOTH = { width: 900, height: 980 } as const;
 
 export function Player(props: PlayerProps) {
+  return (
+    <WithClipEffects>
+      <Parts {...props} />
+    </WithClipEffects>
+  );
+}
+
+function Parts(props: PlayerProps) {
   const { className, aside, divider, picture, pictureScale, sentence, tools, hasFaults = true } = props;
   useShownPlayer();
   const box = useRef<HTMLDivElement>(null);
@@ -83,6 +93,7 @@ export function Player(props: PlayerProps) {
               </Enlarged>
             )}
           </div>
+          <EditAnswer />
           {props.below}
         </section>
         <div className={styles.strip} data-strip>

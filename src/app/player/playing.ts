@@ -7,7 +7,7 @@ import { seekKeyMoment, seekMoment, stepMoment } from '../../store/stepping.ts';
 import { noteInput } from '../shell/input-notes.ts';
 import { session } from '../shell/session.ts';
 
-function allowsMotion(): boolean {
+export function allowsMotion(): boolean {
   return !matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 

@@ -1,8 +1,9 @@
 /** Below the picture: Play, Back and Next, the numbered moments, and the fault track on their axis. */
-import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { ChevronLeft, ChevronRight, ChevronsRight } from 'lucide-react';
 import { type ReactNode, useMemo, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
+import { MAX_DURATION } from '../../scenario/limits.ts';
 import { currentChapter } from '../../store/chapter.ts';
 import { isStopped } from '../../store/session.ts';
 import { classes } from '../../views/ui/classes.ts';
@@ -11,7 +12,9 @@ import { useSize } from '../../views/ui/use-size.ts';
 import { ComputeProgress } from '../controls/compute-progress.tsx';
 import { PlayButton } from '../controls/play-button.tsx';
 import { TimeText } from '../controls/time-text.tsx';
+import { goOn } from '../effects/follow-edits.ts';
 import { playhead, session, useIsHeld, useSession, useSimulation } from '../shell/session.ts';
+import { useUi } from '../shell/ui.ts';
 import { MomentRail } from './moment-rail.tsx';
 import { goToMoment, playWithin } from './playing.ts';
 import styles from './strip.module.css';
@@ -29,7 +32,9 @@ export interface StripProps {
   readonly onStep?: ((direction: 1 | -1) => void) | false | undefined;
 }
 
-export function Strip({ span, hasFaults, actions, onStep = (direction) => goToMoment(direction, span) }: StripProps) {
+export function Strip({ span, hasFaults, actions, onStep: ownStep }: StripProps) {
+  const onStep = ownStep ?? ((direction: 1 | -1) => goToMoment(direction, span));
+  const canGoOn = useCanGoOn() && !ownStep;
   const playing = useSession((state) => state.playing);
   // Set once the run and its moments are known.
   const events = useSession((state) =>
@@ -50,7 +55,8 @@ export function Strip({ span, hasFaults, actions, onStep = (direction) => goToMo
       >
         <div className={styles.buttons}>
           <PlayButton playing={playing} onPlay={(plays) => playWithin(plays, span)} />
-          {onStep && <Steps onStep={onStep} />}
+          {onStep && <Back onStep={onStep} />}
+          {(onStep || canGoOn) && <Forward onNext={onStep && !canGoOn ? () => onStep(1) : undefined} />}
         </div>
         <div className={styles.status}>
           <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
@@ -63,29 +69,44 @@ export function Strip({ span, hasFaults, actions, onStep = (direction) => goToMo
   );
 }
 
-function Steps({ onStep }: { readonly onStep: (direction: 1 | -1) => void }) {
+function useCanGoOn(): boolean {
+  const isAsked = useUi(({ asking }) => asking !== undefined);
+  const isAtEnd = useSession(
+    ({ simulation: { status, reached }, cursor, recording }) =>
+      status === 'finished' && cursor >= reached && reached < MAX_DURATION && recording === undefined,
+  );
+  return !useIsHeld() && isAtEnd && !isAsked;
+}
+
+function Back({ onStep }: { readonly onStep: (direction: -1) => void }) {
   return (
-    <>
-      {' '}
-      <button
-        type="button"
-        className={classes(controls.button, styles.step)}
-        aria-label={strings.back}
-        onClick={() => onStep(-1)}
-      >
-        <ChevronLeft size={17} aria-hidden="true" />
-        <span>{strings.back}</span>
-      </button>
-      <button
-        type="button"
-        className={classes(controls.button, styles.step, styles.next)}
-        aria-label={strings.next}
-        onClick={() => onStep(1)}
-      >
-        <span>{strings.next}</span>
-        <ChevronRight size={17} aria-hidden="true" />
-      </button>
-    </>
+    <button
+      type="button"
+      className={classes(controls.button, styles.step)}
+      aria-label={strings.back}
+      onClick={() => onStep(-1)}
+    >
+      <ChevronLeft size={17} aria-hidden="true" />
+      <span>{strings.back}</span>
+    </button>
+  );
+}
+
+/** At the end of the run there is no next moment, and the same button adds time. */
+function Forward({ onNext }: { readonly onNext: (() => void) | undefined }) {
+  const name = onNext ? strings.next : strings.goOn;
+  const Icon = onNext ? ChevronRight : ChevronsRight;
+  return (
+    <button
+      type="button"
+      className={classes(controls.button, styles.step, onNext && styles.next)}
+      aria-label={name}
+      title={onNext ? undefined : strings.makeTheRunLonger}
+      onClick={onNext ?? goOn}
+    >
+      <span>{name}</span>
+      <Icon size={17} aria-hidden="true" />
+    </button>
   );
 }
 

@@ -3,6 +3,8 @@ import { Popover } from 'radix-ui';
 import { useMemo } from 'react';
 import * as strings from '#strings/popover.ts';
 import controls from '../../views/ui/controls.module.css';
+import { EffectOfFault } from '../effects/effect-list.tsx';
+import { ProcessWait } from '../effects/process-wait.tsx';
 import { useSession } from '../shell/session.ts';
 import { closePopover, type PopoverTarget, useUi } from '../shell/ui.ts';
 import { EventControls } from './event-controls.tsx';
@@ -36,6 +38,8 @@ export function TargetPopover() {
           onFocusOutside={(event) => event.preventDefault()}
         >
           <Controls target={popover.target} />
+          {popover.target.kind === 'process' && <ProcessWait process={popover.target.process} />}
+          {popover.target.kind === 'fault' && <EffectOfFault index={popover.target.fault} />}
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>

@@ -40,3 +40,5 @@ export const next = 'Next';
 export const playback = 'Playback';
 export const moments = 'Moments';
 export const settings = 'Speed, seed and model';
+export const goOn = 'Go on';
+export const makeTheRunLonger = 'Make the run longer, and play on';

@@ -17,11 +17,12 @@ interface ClipWordsProps {
   readonly instant: boolean;
   readonly promptTitle: PromptTitle;
   readonly label: FaultLabel;
+  readonly effect: string | undefined;
   readonly room: number;
   readonly height: number;
 }
 
-export function ClipWords({ fault, instant, promptTitle, label, room, height }: ClipWordsProps) {
+export function ClipWords({ fault, instant, promptTitle, label, effect, room, height }: ClipWordsProps) {
   if (height < LEAST_HEIGHT) return null;
   const words = label(fault);
   const whole = textWidth(words, WORDS.font) + WORDS.padding;
@@ -31,6 +32,9 @@ export function ClipWords({ fault, instant, promptTitle, label, room, height }: 
     return (
       <span className={styles.clipWords} style={instant ? { maxWidth: room } : undefined}>
         {words}
+        {effect && room >= whole + textWidth(` → ${effect}`, WORDS.font) && (
+          <span className={styles.clipEffect}>{` → ${effect}`}</span>
+        )}
       </span>
     );
   if (room < SIGN.least) return null;

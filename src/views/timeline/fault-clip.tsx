@@ -8,6 +8,7 @@ import type { Intents } from '../intents.ts';
 import { classes } from '../ui/classes.ts';
 import { anchorOf } from '../ui/on-screen.ts';
 import type { TimeScale } from '../ui/scale.ts';
+import type { ClipEffect } from './clip-effect.ts';
 import { ClipWords } from './clip-words.tsx';
 import { type Clip, isPinned } from './fault-clips.ts';
 import { isLasting } from './fault-kinds.ts';
@@ -30,6 +31,7 @@ interface FaultClipProps {
   readonly cut: boolean;
   /** The width available for the label: the visible width or, for an instant, the space up to the next clip. */
   readonly room: number;
+  readonly effect: ClipEffect | undefined;
   readonly moot: boolean;
   readonly selected: boolean;
   /** More than `FEW` clips are visible. */
@@ -78,7 +80,7 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
       }}
       aria-label={`${says}${moot ? strings.hasNoTarget : ''}`}
       aria-pressed={selected}
-      title={says}
+      title={props.effect ? `${says}\n${props.effect.text}` : says}
       data-grip="clip"
       data-fault={index}
       {...handlers}
@@ -90,6 +92,7 @@ export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
         instant={instant}
         promptTitle={promptTitle}
         label={props.label}
+        effect={props.effect?.word}
         room={props.room}
         height={props.height}
       />

@@ -1,12 +1,13 @@
 /** The fault track: every fault of the scenario as a clip above the lanes. */
 
-import { type MouseEvent, memo, useCallback, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, memo, useCallback, useContext, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/faults.ts';
 import type { Selection } from '../../model/selection.ts';
 import type { Fault, Micros, TrueTime } from '../../sim/scenario.ts';
 import type { Anchor } from '../intents.ts';
 import { pointIn } from '../ui/on-screen.ts';
 import { type TimeScale, timeAt } from '../ui/scale.ts';
+import { ClipEffects } from './clip-effect.ts';
 import type { ClipIntents } from './fault-clip.tsx';
 import { FaultClip } from './fault-clip.tsx';
 import { clipsOf, extent, FEW, roomsOf, rowCount, visibleClips } from './fault-clips.ts';
@@ -44,6 +45,7 @@ function heightOf(rows: number): number {
 
 export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   const { faults, moot, duration, scale, selection, intents, onAddFaultAt } = props;
+  const effects = useContext(ClipEffects);
   const track = useRef<HTMLDivElement>(null);
   const [fixedRows, setFixedRows] = useState<readonly number[]>();
   const clips = useMemo(() => clipsOf(faults, duration, fixedRows), [faults, duration, fixedRows]);
@@ -93,6 +95,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
             height={Math.max(pitch - (count > 1 ? 2 : 0), 4)}
             cut={cut}
             room={clip.instant ? (rooms.get(clip.index) ?? 0) : Math.min(x + width, scale.width) - Math.max(x, 0)}
+            effect={props.frozen ? undefined : effects?.[clip.index]}
             moot={moot.has(clip.index)}
             selected={clip.index === chosen}
             crowded={drawn.length > FEW}

@@ -7,6 +7,7 @@ import { CROWD } from '../../../scene/crowd/crowd.ts';
 import { SceneView } from '../../../views/scene/scene-view.tsx';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
+import { EditAnswer } from '../../effects/edit-answer.tsx';
 import player from '../../player/player.module.css';
 import { playOn, startRun } from '../../player/playing.ts';
 import { Sentence } from '../../player/sentence.tsx';
@@ -43,6 +44,7 @@ export function FrontPlayer() {
           <div className={player.picture} data-figure>
             <Scene />
           </div>
+          <EditAnswer />
           <Buttons />
           <ChapterStrip />
         </FailureBoundary>

@@ -1,0 +1,60 @@
+/** After an edit, time goes on: the run is made long enough, and plays from the edit. */
+import * as strings from '#strings/effect-labels.ts';
+import type { Pieces } from '../../base/pieces.ts';
+import { lengthened } from '../../model/go-on.ts';
+import { schedule } from '../../runtime/scheduler.ts';
+import { editSpan, makeRoom } from '../../store/follow-edit.ts';
+import type { LastEdit } from '../../store/session.ts';
+import { useLesson } from '../lessons/open-lesson.ts';
+import { whenWhole } from '../lessons/when-whole.ts';
+import { allowsMotion, playOn } from '../player/playing.ts';
+import { session } from '../shell/session.ts';
+import { useUi } from '../shell/ui.ts';
+
+/** *Go on* adds half of the run's duration, up to this. */
+const MOST_ADDED = 5_000_000;
+
+export function afterEdit({ before, after }: LastEdit): void {
+  const { simulation, cursor } = session.getState();
+  if (simulation.scenario !== after || isAsked()) return;
+  const span = editSpan(before, simulation);
+  const play = () => {
+    const { cursor: now, simulation: run } = session.getState();
+    // An event that is drawn elsewhere on the timeline shows at once. One that is made at the playhead is played.
+    if (span === undefined || !allowsMotion() || (span.isDrawing && span.at !== now)) return;
+    if (span.at >= run.scenario.duration) return;
+    // A message that is dropped in flight is a fault at its send, so the playhead may go back.
+    session.seek(span.at);
+    playOn();
+  };
+  const isAtEnd = span !== undefined && span.at >= after.duration;
+  if (!isAtEnd) play();
+  function* settle(): Pieces {
+    const making = makeRoom(session, before, isInTask());
+    while (session.getState().simulation.scenario === after) {
+      if (!making.next().done) yield;
+      else return isAtEnd && session.getState().cursor === cursor ? play() : undefined;
+    }
+  }
+  whenWhole(() => void schedule(settle(), { priority: 'high' }));
+}
+
+/** Makes a run longer at its end, and plays on. */
+export function goOn(): void {
+  const { duration } = session.getState().simulation.scenario;
+  const until = duration + Math.min(Math.round(duration / 2), MOST_ADDED);
+  session.editExactly((scenario) => lengthened(scenario, until, duration, !isInTask()), strings.moreTime);
+  const end = session.getState().simulation.scenario.duration;
+  if (allowsMotion() && end > duration) session.play(true);
+  else session.seek(end);
+}
+
+/** Playing on would give the answer away. */
+function isAsked(): boolean {
+  return useUi.getState().asking !== undefined;
+}
+
+function isInTask(): boolean {
+  const { open } = useLesson.getState();
+  return open?.lesson.steps[open.step]?.task !== undefined;
+}

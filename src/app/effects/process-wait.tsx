@@ -1,0 +1,22 @@
+/** What a process waits for at the playhead, and who of those that it needs is down or out of reach. */
+import { tellWait } from '../../model/tell-account.ts';
+import type { ProcessId } from '../../sim/scenario.ts';
+import { useCursor, useSimulation } from '../shell/session.ts';
+import { useUi } from '../shell/ui.ts';
+import { useNames } from '../shell/use-names.ts';
+import styles from './effects.module.css';
+
+export function ProcessWait({ process }: { readonly process: ProcessId }) {
+  const run = useSimulation();
+  const at = Math.min(Math.floor(useCursor()), run.reached);
+  const named = useNames();
+  const isAsked = useUi((state) => state.hidesNotes);
+  const text = isAsked || at < 0 ? undefined : tellWait(run, process, at);
+  return (
+    text && (
+      <p className={styles.effect} data-testid="waits">
+        {named(text)}
+      </p>
+    )
+  );
+}

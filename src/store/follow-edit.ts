@@ -1,0 +1,57 @@
+/** What follows an edit: the run gets the time that the edit's consequences need. */
+import type { Pieces } from '../base/pieces.ts';
+import { holdAt } from '../hand/play.ts';
+import { settledRun } from '../model/go-on.ts';
+import { isAction } from '../model/origin.ts';
+import { isSame, sameGlobalFields } from '../sim/engine/difference.ts';
+import { endOf } from '../sim/engine/script.ts';
+import type { Simulation } from '../sim/engine/simulation.ts';
+import type { Scenario, TrueTime } from '../sim/scenario.ts';
+import type { SessionStore } from './session.ts';
+
+/** When the faults and requests that an edit has added or changed begin to act, and when they last do. */
+export interface EditSpan {
+  readonly at: TrueTime;
+  readonly last: TrueTime;
+  /** It only draws events and messages. */
+  readonly isDrawing: boolean;
+}
+
+/** undefined: the edit changes settings, only removes lines, or is a move by hand. */
+export function editSpan(before: Scenario, run: Simulation): EditSpan | undefined {
+  const { scenario } = run;
+  const isNew =
+    <Line>(old: readonly Line[]) =>
+    (line: Line, index: number) =>
+      !isSame(old[index], line) && !old.some((one) => isSame(one, line));
+  const faults = scenario.faults.filter(isNew(before.faults));
+  const requests = scenario.workload.filter(isNew(before.workload));
+  const times = faults.flatMap((fault) => {
+    const end = endOf(fault);
+    const isEnded = end !== undefined && before.faults.some((one) => isSame({ ...one, until: end }, fault));
+    return isEnded ? [end] : [fault.at, end ?? fault.at];
+  });
+  times.push(...requests.map(({ when }) => ('at' in when ? when.at : when.from)));
+  const at = Math.min(...times);
+  const isByHand = faults.some(({ kind }) => kind === 'hold') || holdAt(scenario, at) !== undefined;
+  if (times.length === 0 || isByHand || !isSame(before.processes, scenario.processes)) return undefined;
+  const isDrawing = requests.length === 0 && faults.every((fault) => isAction(run, fault));
+  return { at, last: Math.max(...times), isDrawing };
+}
+
+/**
+ * Makes the session's finished run longer if the edit from `before` needs it, within the same step of Undo.
+ * `isTask`: the run is set by a task, so it gets no more work, and more time only for an edit at its very end.
+ */
+export function* makeRoom(session: SessionStore, before: Scenario, isTask = false): Pieces {
+  const { simulation } = session.getState();
+  const { scenario, reached, status } = simulation;
+  const span = editSpan(before, simulation);
+  if (status !== 'finished' || scenario.duration !== before.duration) return;
+  if (span === undefined && sameGlobalFields(before, scenario)) return;
+  const { at = 0, last = 0, isDrawing = false } = span ?? {};
+  if (isTask && at < reached) return;
+  // A sheet must not change its scale while somebody draws on it.
+  const settled = yield* settledRun(simulation, at, isDrawing && at < reached ? 0 : last, !isTask);
+  if (settled !== simulation && session.getState().simulation === simulation) session.setState({ simulation: settled });
+}

@@ -1,0 +1,14 @@
+/** The kinds of effect in a word or two, and the labels around them. */
+
+export const none = 'no effect';
+export const absorbed = 'tolerated';
+export const slower = 'slower';
+export const refused = 'work refused';
+export const stuck = 'work not done';
+export const harm = 'does harm';
+export const broken = 'breaks a claim';
+export const better = 'helps';
+export const unknown = 'effect unknown';
+export const effect = 'Effect';
+export const yourEdit = (label: string) => `Your edit (${label})`;
+export const moreTime = 'More time';
