@@ -18,11 +18,14 @@ import styles from './player.module.css';
 import { Sentence } from './sentence.tsx';
 import { useShownPlayer } from './shown-player.ts';
 import { Strip, type StripProps } from './strip.tsx';
+import { AddFault, StripFaults } from './strip-faults.tsx';
 import { TimelineCard } from './timeline-card.tsx';
 import { type FixedView, useView, type View } from './use-view.ts';
 import { ViewSwitch } from './view-switch.tsx';
 
-export interface PlayerProps extends StripProps {
+export interface PlayerProps extends Omit<StripProps, 'faults'> {
+  /** False: no fault track. */
+  readonly hasFaults?: boolean | undefined;
   readonly className?: string | undefined;
   /** A column beside the picture, `--aside` wide. In a narrow, upright window it is below the strip. */
   readonly aside?: ReactNode;
@@ -41,6 +44,8 @@ export interface PlayerProps extends StripProps {
   /** Buttons beside the sentence. */
   readonly tools?: ReactNode;
 }
+
+const FAULTS = { Track: StripFaults, Add: AddFault } as const;
 
 /** A player of this size has room for a full figure above the timeline, px. */
 const ROOM_FOR_BOTH = { width: 900, height: 980 } as const;
@@ -102,7 +107,7 @@ function Parts(props: PlayerProps) {
             span={props.span}
             actions={props.actions}
             onStep={props.onStep}
-            hasFaults={hasFaults && !hasTimeline}
+            faults={hasFaults && !hasTimeline ? FAULTS : undefined}
           />
         </div>
         {divider}

@@ -1,6 +1,6 @@
 /** Below the picture: Play, Back and Next, the numbered moments, and the fault track on their axis. */
 import { ChevronLeft, ChevronRight, ChevronsRight } from 'lucide-react';
-import { type ReactNode, useMemo, useRef } from 'react';
+import { type ComponentType, type ReactNode, useMemo, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import { MAX_DURATION } from '../../scenario/limits.ts';
@@ -8,6 +8,7 @@ import { currentChapter } from '../../store/chapter.ts';
 import { isStopped } from '../../store/session.ts';
 import { classes } from '../../views/ui/classes.ts';
 import controls from '../../views/ui/controls.module.css';
+import type { TimeScale } from '../../views/ui/scale.ts';
 import { useSize } from '../../views/ui/use-size.ts';
 import { ComputeProgress } from '../controls/compute-progress.tsx';
 import { PlayButton } from '../controls/play-button.tsx';
@@ -18,21 +19,22 @@ import { useUi } from '../shell/ui.ts';
 import { MomentRail } from './moment-rail.tsx';
 import { goToMoment, playWithin } from './playing.ts';
 import styles from './strip.module.css';
-import { AddFault, StripFaults } from './strip-faults.tsx';
 import { stripScale } from './strip-scale.ts';
 
 export interface StripProps {
   /** The playable part of the run. Defaults to all of it. */
   readonly span?: TimeSpan | undefined;
-  /** False: no fault track. */
-  readonly hasFaults?: boolean | undefined;
+  /** Passed in, so that the front page, which has no fault track, does not load one. */
+  readonly faults?:
+    | { readonly Track: ComponentType<{ readonly scale: TimeScale }>; readonly Add: ComponentType }
+    | undefined;
   /** Buttons beside the time. */
   readonly actions?: ReactNode;
   /** Replaces what Back (`-1`) and Next (`1`) do; false: the page has its own. */
   readonly onStep?: ((direction: 1 | -1) => void) | false | undefined;
 }
 
-export function Strip({ span, hasFaults, actions, onStep: ownStep }: StripProps) {
+export function Strip({ span, faults, actions, onStep: ownStep }: StripProps) {
   const onStep = ownStep ?? ((direction: 1 | -1) => goToMoment(direction, span));
   const canGoOn = useCanGoOn() && !ownStep;
   const playing = useSession((state) => state.playing);
@@ -43,7 +45,7 @@ export function Strip({ span, hasFaults, actions, onStep: ownStep }: StripProps)
       : undefined,
   );
   // Moves by hand have a list of their own.
-  const hasTrack = !useIsHeld() && hasFaults === true;
+  const track = useIsHeld() ? undefined : faults;
   return (
     <>
       <Progress />
@@ -51,7 +53,7 @@ export function Strip({ span, hasFaults, actions, onStep: ownStep }: StripProps)
         className={styles.strip}
         aria-label={strings.playback}
         data-events={events}
-        data-compact={!onStep && !hasTrack && !actions}
+        data-compact={!onStep && !track && !actions}
       >
         <div className={styles.buttons}>
           <PlayButton playing={playing} onPlay={(plays) => playWithin(plays, span)} />
@@ -61,9 +63,9 @@ export function Strip({ span, hasFaults, actions, onStep: ownStep }: StripProps)
         <div className={styles.status}>
           <TimeText playhead={playhead} className={classes(controls.time, styles.time)} />
           {actions}
-          {hasTrack && <AddFault />}
+          {track && <track.Add />}
         </div>
-        <Axis span={span} hasFaults={hasTrack} />
+        <Axis span={span} faults={track} />
       </section>
     </>
   );
@@ -110,7 +112,7 @@ function Forward({ onNext }: { readonly onNext: (() => void) | undefined }) {
   );
 }
 
-function Axis({ span, hasFaults }: StripProps) {
+function Axis({ span, faults }: StripProps) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const chapter = useSession((state) => state.chapter);
@@ -129,7 +131,7 @@ function Axis({ span, hasFaults }: StripProps) {
   return (
     <div ref={box} className={styles.axis}>
       <MomentRail moments={moments} scale={scale} span={{ from, to }} />
-      {hasFaults && <StripFaults scale={scale} />}
+      {faults && <faults.Track scale={scale} />}
     </div>
   );
 }
