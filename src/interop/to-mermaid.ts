@@ -55,7 +55,7 @@ export function toMermaid(trace: Trace, protocol: Words, from: TrueTime, to: Tru
       case 'restart':
       case 'pause':
       case 'resume':
-        lines.push(`    Note over ${process}: ${event.kind}`);
+        lines.push(`    Note over ${process}: ${'wiped' in event ? 'restart with an empty disk' : event.kind}`);
         break;
       default:
         break;

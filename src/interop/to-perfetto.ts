@@ -109,7 +109,9 @@ function entriesOf(trace: Trace, id: number, protocol: Words): readonly Entry[] 
     case 'pause':
     case 'resume':
     case 'clock':
-      return [{ ...place, ph: 'i', s: 't', name: event.kind, cat: 'fault' }];
+      return [
+        { ...place, ph: 'i', s: 't', name: 'wiped' in event ? 'restart with an empty disk' : event.kind, cat: 'fault' },
+      ];
     case 'lost':
       return [{ ...place, tid: 0, ph: 'i', s: 'p', name: `lost ${event.message} (${event.reason})`, cat: 'fault' }];
     default:

@@ -41,6 +41,10 @@ function ofBegin(run: Simulation, mark: FaultMark): FaultWords {
     case 'restart':
     case 'pause':
       return ofProcess(run, mark, fault.process);
+    case 'wipe': {
+      const tell = run.trace.kind(mark.event) === 'restart' ? strings.restartedEmpty : strings.wiped;
+      return { title: titles.losesDisk(fault.process), text: tell(fault.process), isUnusual: true };
+    }
     case 'partition': {
       const [one = [], other = [], ...more] = fault.groups;
       const text = more.length === 0 ? strings.partitioned(one, other) : strings.cutIntoParts(fault.groups.length);
@@ -129,6 +133,8 @@ function ofProcess(run: Simulation, { event, phase }: FaultMark, process: Proces
     case 'resume':
       return { ...shared(titles.resumes(process), strings.resumed, process), remark: strings.pauseIsUnnoticed };
     case 'restart':
+      if (run.trace.word(event) === 'wiped')
+        return { title: titles.restarts(process), text: strings.restartedEmpty(process), isUnusual: true };
       return { ...shared(titles.restarts(process), strings.restarted, process), remark: strings.onlyDiskIsLeft };
     default: {
       const state = tellObstacles(passingWorld(run, at), undefined, [process]);

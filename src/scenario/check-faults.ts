@@ -47,6 +47,12 @@ function checkTarget(fault: Fault, path: string, context: FaultContext): void {
     else if (prompt.value === undefined)
       checkName(fault.timer, 'timer', [...new Set([...timers, ...ofChart])], path, context);
   }
+  // A client that forgot its request numbers would be another client, and its operations could not be told apart.
+  if (fault.kind === 'wipe' && context.cast.clients.includes(fault.process))
+    context.problems.add(
+      `${path}.process`,
+      `${quote(fault.process)} is a client: it can crash, but it cannot be wiped`,
+    );
   if (fault.kind === 'corrupt') checkName(fault.behaviour, 'behaviour', context.protocol.behaviours, path, context);
 }
 

@@ -48,6 +48,8 @@ export function boundedFrom({ timing, gst }: SystemModel): TrueTime {
 function excludedByProcesses({ kind }: Fault, { process }: SystemModel): string | undefined {
   if (kind === 'restart' && process === 'crash-stop')
     return 'model process=crash-stop excludes restart: what has crashed stays down';
+  if (kind === 'wipe' && process === 'crash-stop')
+    return 'model process=crash-stop excludes wipe: no process restarts, so none reads its disk again';
   if (kind === 'corrupt' && process !== 'arbitrary')
     return `model process=${process} excludes corrupt: only process=arbitrary lets processes lie`;
   return undefined;

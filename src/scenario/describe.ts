@@ -29,6 +29,7 @@ export function describeFault(fault: Fault): string {
     case 'snooze':
     case 'crash':
     case 'restart':
+    case 'wipe':
       return `${fault.kind} ${fault.process}`;
     case 'skew':
       return `skew ${fault.process} ${signed(fault.by)}`;

@@ -41,7 +41,7 @@ export const OPERATIONS: readonly OperationKind[] = ['read', 'write', 'cas', 'ap
 export const FAULT_KINDS: readonly FaultKind[] = [
   ...(['cut', 'partition', 'isolate', 'degrade', 'drop', 'duplicate', 'delay'] as const),
   ...(['pause', 'crash', 'restart', 'skew', 'drift', 'corrupt', 'trigger', 'snooze'] as const),
-  ...(['hold', 'deliver', 'lose'] as const),
+  ...(['hold', 'deliver', 'lose', 'wipe'] as const),
 ];
 
 const delays = millisecondsRange(0, MAX_DURATION);
@@ -72,6 +72,7 @@ const fault = v.variant(
     lasting('pause', { process: id }),
     lasting('crash', { process: id }),
     instant('restart', { process: id }),
+    instant('wipe', { process: id }),
     instant('skew', { process: id, by: milliseconds(-MAX_SKEW, MAX_SKEW) }),
     lasting('drift', { process: id, ppm: integer(DRIFT_PPM.min, DRIFT_PPM.max) }),
     lasting('corrupt', { process: id, behaviour: name }),

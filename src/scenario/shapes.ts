@@ -24,6 +24,7 @@ export const FAULT_SHAPES: Readonly<Record<FaultKind, FaultShape>> = {
   pause: { target: 'process', lasting: true, fields: {} },
   crash: { target: 'process', lasting: true, fields: {} },
   restart: { target: 'process', lasting: false, fields: {} },
+  wipe: { target: 'process', lasting: false, fields: {} },
   skew: { target: 'process', lasting: false, fields: { by: 'duration' } },
   drift: { target: 'process', lasting: true, fields: { ppm: 'integer' } },
   corrupt: { target: 'process', lasting: true, fields: { behaviour: 'word' } },

@@ -86,6 +86,8 @@ export type Fault =
   /** Suspends the process's timers. Overdue timers fire when the fault ends. */
   | ({ readonly kind: 'snooze'; readonly process: ProcessId } & Lasting)
   | ({ readonly kind: 'restart'; readonly process: ProcessId } & Instant)
+  /** Erases stable storage. A process that is not down crashes and restarts at once. */
+  | ({ readonly kind: 'wipe'; readonly process: ProcessId } & Instant)
   /** The local clock jumps by `by` µs, forward or back. */
   | ({ readonly kind: 'skew'; readonly process: ProcessId; readonly by: Micros } & Instant)
   /** `ppm`: parts per million that the local clock gains, or loses if negative. */

@@ -114,11 +114,11 @@ describe('a text that cannot be read', () => {
     ['raft\n@-1s pause S1', 'line 2: faults[0].at: −1 s is out of bounds: 0 s to 600 s'],
     [
       'raft\n@3s explode S1',
-      'line 2: "explode" is nothing one can do to a run (cut, partition, isolate, degrade, drop, duplicate, delay, pause, crash, restart, skew, drift, corrupt, trigger, snooze, hold, deliver, lose)',
+      'line 2: "explode" is nothing one can do to a run (cut, partition, isolate, degrade, drop, duplicate, delay, pause, crash, restart, skew, drift, corrupt, trigger, snooze, hold, deliver, lose, wipe)',
     ],
     [
       'raft\n@3s psuse S1',
-      'line 2: "psuse" is nothing one can do to a run (cut, partition, isolate, degrade, drop, duplicate, delay, pause, crash, restart, skew, drift, corrupt, trigger, snooze, hold, deliver, lose); did you mean "pause"?',
+      'line 2: "psuse" is nothing one can do to a run (cut, partition, isolate, degrade, drop, duplicate, delay, pause, crash, restart, skew, drift, corrupt, trigger, snooze, hold, deliver, lose, wipe); did you mean "pause"?',
     ],
     ['raft\n@5s..3s pause S1', 'line 2: faults[0].until: must be after the beginning: 3 s is not after 5 s'],
     ['raft\n@5s..5s pause S1', 'line 2: faults[0].until: must be after the beginning: 5 s is not after 5 s'],

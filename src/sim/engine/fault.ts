@@ -13,7 +13,7 @@ import { drifting, skewed } from './clock.ts';
 import { applyFaultEvent } from './lifecycle.ts';
 import { ensureStarted, fireTimer, resume, startProcess } from './process.ts';
 import { setClock } from './process-clock.ts';
-import type { ProcessRecord } from './process-record.ts';
+import { type ProcessRecord, unstartedSnapshot } from './process-record.ts';
 import { recordOn, recordWorld } from './record.ts';
 import type { SimulationState } from './simulation-state.ts';
 import { TimerQueue } from './timer-queue.ts';
@@ -41,6 +41,8 @@ export function beginFault(state: SimulationState, index: number): void {
       return crash(state, recordOf(state, fault.process), index, cause);
     case 'restart':
       return start(state, recordOf(state, fault.process), 'restart', index, cause);
+    case 'wipe':
+      return wipe(state, recordOf(state, fault.process), index, cause);
     case 'skew':
       return skew(state, recordOf(state, fault.process), fault.by, cause);
     case 'drift':
@@ -190,8 +192,24 @@ function start(
   const previous = record.status;
   updateLifecycle(record, how, by);
   if (previous !== 'crashed' || record.status !== 'up') return;
-  const id = recordOn(state, 'restart', record, cause);
+  const id = recordOn(state, 'restart', record, cause, record.isWiped ? 'wiped' : '');
   startProcess(state, record, id);
+}
+
+/**
+ * The incarnation and the transport's stream positions survive: they stand for a fresh boot id and a new connection
+ * (docs/adr/transport.md).
+ */
+function wipe(state: SimulationState, record: ProcessRecord, by: number, cause: EventId): void {
+  const isRunning = record.status === 'paused' || (record.status === 'up' && record.hasStarted);
+  if (isRunning) crash(state, record, by, cause);
+  record.stable = undefined;
+  record.isWiped = true;
+  if (isRunning) return start(state, record, 'restart', by, cause);
+  // Figures and claims read the disk of a process that is down from its snapshot.
+  record.snapshot = unstartedSnapshot(state, record.machine, record.id, undefined, record.incarnation);
+  record.snapshotBefore = undefined;
+  record.lastEvent = undefined;
 }
 
 /** If `corrupt` faults overlap, the most recent one applies. */

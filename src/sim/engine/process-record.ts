@@ -29,6 +29,8 @@ export interface ProcessRecord {
   /** The last role recorded since the process started. */
   role: RoleDetail | undefined;
   stable: unknown;
+  /** True from a `wipe` fault until the next start. */
+  isWiped: boolean;
   incarnation: number;
   clock: Clock;
   /** Indices of the active `drift` faults, oldest first. */
@@ -55,8 +57,13 @@ export interface ProcessRecord {
   invoked: PersistentVector<number>;
 }
 
+interface Setting {
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolRuntime;
+}
+
 export function inputOf(
-  { scenario, protocol }: { readonly scenario: Scenario; readonly protocol: ProtocolRuntime },
+  { scenario, protocol }: Setting,
   id: ProcessId,
   stable: unknown,
   incarnation: number,
@@ -78,6 +85,17 @@ export function inputOf(
 
 const ZERO: ClockReading = { wall: 0, monotonic: 0 };
 
+/** A placeholder: `startProcess` starts the machine again and carries out its effects. */
+export function unstartedSnapshot(
+  setting: Setting,
+  machine: Machine,
+  id: ProcessId,
+  stable: unknown,
+  incarnation: number,
+): Snapshot {
+  return start(machine, inputOf(setting, id, stable, incarnation, ZERO))[0];
+}
+
 /** A process that has not started yet. */
 export function newRecord(scenario: Scenario, protocol: ProtocolRuntime, id: ProcessId, lane: number): ProcessRecord {
   const client = lane >= scenario.processes.length;
@@ -91,12 +109,12 @@ export function newRecord(scenario: Scenario, protocol: ProtocolRuntime, id: Pro
     machine,
     life: NEW_PROCESS,
     status: 'up',
-    // A placeholder: `startProcess` starts the machine again and carries out its effects.
-    snapshot: start(machine, inputOf({ scenario, protocol }, id, stable, 0, ZERO))[0],
+    snapshot: unstartedSnapshot({ scenario, protocol }, machine, id, stable, 0),
     lastEvent: undefined,
     snapshotBefore: undefined,
     role: undefined,
     stable,
+    isWiped: false,
     incarnation: 0,
     clock: TRUE_CLOCK,
     drifting: [],

@@ -23,6 +23,7 @@ export function startProcess(state: SimulationState, record: ProcessRecord, caus
   record.snapshot = snapshot;
   record.lastEvent = undefined;
   record.hasStarted = true;
+  record.isWiped = false;
   record.incarnation += 1;
   record.role = undefined;
   recordRole(state, record, cause);

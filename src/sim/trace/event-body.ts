@@ -52,6 +52,8 @@ export function bodyOf(trace: EventColumns, id: EventId): EventBody {
       return { kind, timer: word };
     case 'step':
       return { kind, name: word, detail: extra as Record<string, Json> };
+    case 'restart':
+      return word === 'wiped' ? { kind, wiped: true } : { kind };
     case 'clock':
       return { kind, reason: word as 'skew', ...(extra as { offset: number; drift: number }) };
     case 'invoke':

@@ -49,7 +49,9 @@ export type EventBody =
     }
   | { readonly kind: 'timer'; readonly timer: string }
   | { readonly kind: 'step'; readonly name: string; readonly detail: Readonly<Record<string, Json>> }
-  | { readonly kind: 'crash' | 'restart' | 'pause' | 'resume' }
+  | { readonly kind: 'crash' | 'pause' | 'resume' }
+  /** `wiped`: the process lost its stable storage since it last ran. */
+  | { readonly kind: 'restart'; readonly wiped?: true }
   | {
       readonly kind: 'clock';
       readonly offset: number;

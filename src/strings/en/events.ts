@@ -11,6 +11,7 @@ export const acknowledgementLost = (from: string, to: string, reason: string) =>
   `acknowledgement from ${from} to ${to} is lost: ${reason}`;
 export const crashes = (who: string) => `${who} crashes`;
 export const restarts = (who: string) => `${who} restarts with what it kept on disk`;
+export const restartsWiped = (who: string) => `${who} restarts with an empty disk`;
 export const isPaused = (who: string) => `${who} is paused`;
 export const resumes = (who: string) => `${who} resumes`;
 export const clockRuns = (who: string, how: string) => `clock of ${who} now runs ${how}`;

@@ -20,6 +20,7 @@ export const isCrashed = (process: string) => `${process} is down`;
 export const isPaused = (process: string) => `${process} is paused`;
 export const isCutOff = (process: string) => `${process} is cut off`;
 export const restarts = (process: string) => `${process} restarts`;
+export const losesDisk = (process: string) => `${process} loses its disk`;
 export const timersWait = (process: string) => `Timers of ${process} wait`;
 export const linkCut = (link: string) => `Link cut: ${link}`;
 export const partition = (groups: string) => `Partition: ${groups}`;

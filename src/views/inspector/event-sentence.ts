@@ -89,7 +89,7 @@ function genericSentence(
     case 'crash':
       return strings.crashes(who);
     case 'restart':
-      return strings.restarts(who);
+      return event.wiped ? strings.restartsWiped(who) : strings.restarts(who);
     case 'pause':
       return strings.isPaused(who);
     case 'resume':

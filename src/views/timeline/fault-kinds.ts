@@ -18,6 +18,7 @@ const GROUPS: Readonly<Record<FaultKind, FaultGroup>> = {
   pause: 'process',
   crash: 'process',
   restart: 'process',
+  wipe: 'process',
   trigger: 'process',
   snooze: 'clock',
   skew: 'clock',

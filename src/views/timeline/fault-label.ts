@@ -57,6 +57,8 @@ export function describeFault(fault: Fault): string {
       return strings.isCrashed(fault.process);
     case 'restart':
       return strings.restarts(fault.process);
+    case 'wipe':
+      return strings.losesDisk(fault.process);
     case 'degrade':
       return `${link(fault.from, fault.to, fault.bothWays)}: ${figures(fault)}`;
     case 'drop':
