@@ -1,0 +1,125 @@
+import { describe, expect, it } from 'vitest';
+import { explainRun } from '../../src/api/explain.ts';
+import { explain } from '../../src/api/index.ts';
+import { atOnce } from '../../src/base/at-once.ts';
+import { compareRuns } from '../../src/model/effects/compare-runs.ts';
+import { extraRun } from '../../src/model/extra-run.ts';
+import { operationJobs } from '../../src/sim/define/work.ts';
+import { runToEnd } from '../../src/sim/engine/simulation.ts';
+import { lightcone } from '../cli/lightcone.ts';
+import { galleryRun, mended, runText, textOf } from '../support/gallery-run.ts';
+
+const RAFT = 'raft seed=42 duration=3s\n@1s..2.6s every=400ms C1 write x';
+const story = (...lines) => explainRun(runText(lines.join('\n')));
+const kindsOf = ({ effects }) => effects.map(({ kind }) => kind);
+const crashes = (...ids) => ids.map((id) => `@1.2s crash ${id}`);
+
+describe('the effect of a fault', () => {
+  it.each([
+    [['@1.2s skew S2 by=-500ms'], ['none']],
+    [
+      ['@1.2s restart S2', '@0s drop S1-S2.900', '@9s crash S1'],
+      ['none', 'none', 'none'],
+    ],
+    [crashes('S2'), ['absorbed']],
+    [['@1.39s crash S4'], ['slower']],
+    [crashes('S1', 'S2', 'S3'), ['stuck', 'stuck', 'stuck']],
+    [
+      [...crashes('S1', 'S2', 'S3'), '@2s restart S3'],
+      ['slower', 'slower', 'slower', 'better'],
+    ],
+  ])('%j is %j, and each is told', (faults, kinds) => {
+    const told = story(RAFT, ...faults);
+    expect(kindsOf(told)).toEqual(kinds);
+    expect(told.moments.flatMap((one) => one.faults).sort()).toEqual([...faults.keys()]);
+  });
+
+  it('is shared by faults that cover for each other, and not by a bystander', () => {
+    const told = story(RAFT, ...crashes('S1', 'S2', 'S3', 'S5'), '@1.3s skew S4 by=1s');
+    expect(kindsOf(told)).toEqual(['stuck', 'stuck', 'stuck', 'stuck', 'none']);
+    expect(told.effects[0].together).toEqual([0, 1, 2, 3]);
+  });
+
+  it('is told once for many like faults', () => {
+    const told = story(RAFT, ...Array.from({ length: 40 }, (_, index) => `@0s drop S4-S2.${index + 5}`));
+    expect(told.moments.length).toBeLessThanOrEqual(9);
+    expect(new Set(told.moments.flatMap((one) => one.faults)).size).toBe(40);
+    expect(told.effects[0].together.length).toBeGreaterThan(12);
+  });
+
+  it('is unknown, and said to be, where the code is too slow', () => {
+    const { scenario, protocol } = runText(`${RAFT}\n@1.2s crash S2`);
+    let effort = 0;
+    const slow = runToEnd({ ...scenario }, { ...protocol, effort: () => (effort += 100_000) });
+    expect(explainRun(slow).effects).toMatchObject([
+      { kind: 'unknown', text: expect.stringContaining('not computed') },
+    ]);
+    expect(atOnce(extraRun(runText(RAFT), { ...scenario, duration: 600e6 }, { left: 1000 }))).toBeUndefined();
+  });
+
+  it('of a flaw is found the same way', () => {
+    const [flawed, right] = [galleryRun('mutex/no-tie-break'), mended('mutex/no-tie-break')];
+    expect(atOnce(compareRuns(flawed, right)).kind).toBe('broken');
+    expect(atOnce(compareRuns(right, flawed)).kind).toBe('better');
+  });
+});
+
+describe('the account', () => {
+  const statuses = (...lines) => operationJobs(runText([RAFT, ...lines].join('\n'))).map(({ status }) => status);
+
+  it('counts requests that never began', () => {
+    expect(statuses('@1.2s isolate C1')).toEqual(['done', 'waiting', 'waiting', 'waiting', 'waiting']);
+    expect(statuses('@1.2s..2s crash C1')).toEqual(['done', 'abandoned', 'abandoned', 'done', 'done']);
+  });
+
+  it.each([
+    ['@1.2s isolate C1', 'allowed', /4 of 5 writes got no answer.* 6 s later/],
+    ['@1.2s..3s isolate C1', 'allowed', /4 of 5 writes/],
+    ['@2.999s C1 read x', 'open', /after this run/],
+    ['@1.2s..2s isolate C1', 'fine', /./],
+  ])('with %s is %s', (line, result, text) => {
+    expect(story(RAFT, line).outcome).toEqual({ result, text: expect.stringMatching(text) });
+  });
+});
+
+describe('the story', () => {
+  it('gives faults of one instant one sentence', () => {
+    const moment = story(RAFT, ...crashes('S1', 'S2', 'S3')).moments.find(({ at }) => at === 1_200_000);
+    expect(moment).toMatchObject({ faults: [0, 1, 2], text: expect.stringContaining('S1, S2 and S3 crash.') });
+  });
+
+  it('tells no healing while another fault keeps links cut', () => {
+    const { moments } = story(RAFT, '@1.1s..2s partition S1/S2,S3,S4,S5', '@1.2s isolate S3');
+    expect(moments.find(({ at }) => at === 2e6).text).toMatch(/^Some links work again, but not all\. S3 is cut off/);
+  });
+
+  it('shortens the unchanged beginning of a gallery run, and marks its title', () => {
+    const { title, moments } = story(textOf('raft/start-up'), '@5s crash S4');
+    expect(title).toMatch(/^Edited from: Start-up/);
+    expect(moments.findIndex(({ faults }) => faults.length > 0)).toBeLessThanOrEqual(2);
+    expect(
+      moments
+        .filter(({ at }) => at > 5e6)
+        .map((one) => one.title)
+        .join(),
+    ).toMatch(/is leader/);
+    expect(story(textOf('raft/start-up')).title).toMatch(/^Start-up/);
+  });
+
+  it('is the same from the command and the library', async () => {
+    const text = `${RAFT}\n@1.39s crash S4`;
+    const told = await explain(text);
+    expect(JSON.parse(lightcone(['explain', '-', '--json'], text).stdout)).toEqual(told);
+    expect(lightcone(['explain', '-'], text).stdout).toContain(`@1.39s crash S4\n   slower: ${told.effects[0].text}`);
+  });
+
+  it('names the values that differ in code of one’s own', async () => {
+    const { effects } = await explain(`custom processes=2 duration=1s\n@0s drop S1-S2.1\n---
+export default {
+  state: { heard: 0 },
+  start(state, node) { if (node.id === 'S1') node.send('S2', 'Hi') },
+  on: { Hi(state) { state.heard += 1 } },
+}`);
+    expect(effects[0].text).toContain('heard of S2 is 0 instead of 1');
+  });
+});
