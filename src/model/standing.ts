@@ -1,7 +1,10 @@
 /** How the page presents a verdict. The verdicts in the trace know nothing of this. */
+
+import * as strings from '#strings/moments.ts';
+import { asSentence } from '../base/words.ts';
 import { resolveOptions } from '../sim/engine/resolve-options.ts';
 import { monitorMemories, type Simulation } from '../sim/engine/simulation.ts';
-import type { RunFacts, Verdict } from '../sim/protocol/claims.ts';
+import { NO_REASON, type RunFacts, type Verdict } from '../sim/protocol/claims.ts';
 import { isWarning } from './warnings.ts';
 
 export type Standing = 'broken' | 'warning' | 'holds' | 'awaited' | 'inapplicable';
@@ -42,4 +45,11 @@ export function asReported(verdict: Verdict): ShownClaim {
 
 export function countOf(claims: readonly ShownClaim[], ...standings: readonly Standing[]): number {
   return claims.filter(({ standing }) => standings.includes(standing)).length;
+}
+
+/** Why a claim is broken. If its code gives no reason, the claim is named. */
+export function findingOf({ protocol }: Simulation, { claim, message, translation }: Verdict): string {
+  const finding = translation ?? asSentence(message);
+  const words = protocol.monitors.find(({ id }) => id === claim)?.claim;
+  return message === NO_REASON && words !== undefined ? strings.doesNotHold(words) : finding;
 }

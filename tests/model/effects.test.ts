@@ -117,7 +117,7 @@ describe('the story', () => {
     const { effects } = await explain(`custom processes=2 duration=1s\n@0s drop S1-S2.1\n---
 export default {
   state: { heard: 0 },
-  start(state, node) { if (node.id === 'S1') node.send('S2', 'Hi') },
+  start(state, node) { if (node.id === 'S1') node.send('S2', { type: 'Hi' }) },
   on: { Hi(state) { state.heard += 1 } },
 }`);
     expect(effects[0].text).toContain('heard of S2 is 0 instead of 1');

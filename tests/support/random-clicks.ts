@@ -41,9 +41,10 @@ function randomClick(run: Simulation, pick: Pick): Fault | undefined {
   const send = sends.findLast((id) => trace.at(id) <= at) ?? sends[0];
   const kind = pick([
     ...['crash', 'crash', 'crash', 'crash', 'pause', 'pause', 'isolate', 'cut', 'cut', 'partition', 'partition'],
-    ...['drop', 'drop', 'delay', 'duplicate', 'skew', 'drift', 'trigger'],
+    ...['drop', 'drop', 'delay', 'duplicate', 'skew', 'drift', 'trigger', 'wipe'],
   ] as const);
   if (kind === 'crash' || kind === 'pause' || kind === 'isolate') return { kind, process, ...span };
+  if (kind === 'wipe') return { kind, process, at };
   if (kind === 'skew') return { kind, process, at, by: pick([-500_000, -50_000, 100_000, 1_000_000]) };
   if (kind === 'drift') return { kind, process, at, ppm: pick([-500_000, 100_000, 1_000_000]) };
   if (kind === 'trigger') {

@@ -33,7 +33,7 @@ export const RUNS_WITHOUT_ERRORS: Monitor<null> = {
 /** For a claim that is violated or has an error. An error message starts with `subject`. */
 export function violationMessage(result: ClaimResult, world: LiveWorld, subject = 'The claim'): string {
   if (result.verdict === 'error') return `${subject} has an error: ${withLine(result, world)}`;
-  return result.message === '' ? 'It does not hold here.' : result.message;
+  return result.message === '' ? NO_REASON : result.message;
 }
 
 /** `S2, line 23: state has no field "lgo"` */

@@ -58,6 +58,9 @@ export interface Monitor<Memory = unknown, Event = TraceEvent> {
 /** Takes the place of a violation that anybody could cause by holding messages or timers back. */
 export const HELD: Finding = { holds: null, events: [], message: 'Nothing is promised: messages or timers were held.' };
 
+/** The finding of a claim in user code that only returns false. */
+export const NO_REASON = 'It does not hold here.';
+
 /** What decides whether a claim applies, besides its monitor's memory. */
 export interface RunFacts {
   readonly scenario: Scenario;
