@@ -18,7 +18,7 @@ function read<Value>(parsed: Result<Value, unknown>): Value {
 }
 
 describe.each(protocols)('a scenario of $id', (protocol) => {
-  const scenarios = scenarioArbitrary(protocol, { flaws: true, oddTexts: true });
+  const scenarios = scenarioArbitrary(protocol, { flaws: true, oddTexts: true, wipes: true });
 
   it('comes back from text, JSON and link, so that it runs the same', () => {
     fc.assert(

@@ -15,7 +15,7 @@ afterEach(() => {
 describe.each(protocols)('a run of $id', (protocol) => {
   const RUNS = trials(protocol, 8);
   const bounds = { duration: 1.5 * SECOND, faults: 6, requests: 3, flaws: true };
-  const scenarios = scenarioArbitrary(protocol, { ...bounds, transports: true });
+  const scenarios = scenarioArbitrary(protocol, { ...bounds, transports: true, wipes: true });
 
   it('is the same for the same scenario, asks neither the wall clock nor Math.random, and keeps its past when its future is edited', () => {
     fc.assert(

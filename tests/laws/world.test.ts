@@ -74,7 +74,7 @@ function textOf(world: World): string {
 }
 
 describe.each(protocols)('the world of $id at a moment', (protocol) => {
-  const scenarios = scenarioArbitrary(protocol, { duration: 1_200_000, faults: 8, requests: 2 });
+  const scenarios = scenarioArbitrary(protocol, { duration: 1_200_000, faults: 8, requests: 2, wipes: true });
 
   it('agrees with the events up to then: statuses, clocks, counts, messages under way', () => {
     fc.assert(

@@ -73,7 +73,7 @@ const fragments = fc.constantFrom(
   ],
 );
 const likely = fc.array(fragments, { maxLength: 40 }).map((parts) => `raft\n${parts.join('')}`);
-const scenarios = scenarioArbitrary(fakeProtocol, { flaws: true, oddTexts: true });
+const scenarios = scenarioArbitrary(fakeProtocol, { flaws: true, oddTexts: true, wipes: true });
 
 /** Whatever comes in, either it is a scenario that prints and comes back, or there is a sentence for what is wrong. */
 function expectSense(parsed: Result<Scenario>): void {

@@ -158,7 +158,7 @@ describe('a sealed link', () => {
 
   it('brings back any scenario, as a plain link does', () => {
     fc.assert(
-      fc.property(scenarioArbitrary(fakeProtocol, { flaws: true, oddTexts: true }), (scenario) => {
+      fc.property(scenarioArbitrary(fakeProtocol, { flaws: true, oddTexts: true, wipes: true }), (scenario) => {
         const plain = decodeLink(encodeLink(scenario, fakeProtocol, VIEW), fakeCatalog);
         const sealed = decodeLink(encodeSealedLink(scenario, fakeProtocol, VIEW), fakeCatalog);
         expect(plain).not.toHaveProperty('value.damage');

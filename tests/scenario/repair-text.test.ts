@@ -263,7 +263,7 @@ describe('a scenario as it is typed', () => {
 
   it('keeps the meaning of every valid line while other lines are repaired', () => {
     fc.assert(
-      fc.property(scenarioArbitrary(fakeProtocol, { flaws: true, oddTexts: true }), (scenario) => {
+      fc.property(scenarioArbitrary(fakeProtocol, { flaws: true, oddTexts: true, wipes: true }), (scenario) => {
         const text = printText(scenario, fakeProtocol);
         expect(parseScenario(`// mine\n${text}`, fakeCatalog)).toEqual(parseScenario(text, fakeCatalog));
       }),

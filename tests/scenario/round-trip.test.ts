@@ -23,7 +23,7 @@ const stored = fc.dictionary(
   ),
   { noNullPrototype: true },
 );
-const scenarios = scenarioArbitrary(fakeProtocol, { flaws: true, oddTexts: true, initial: () => stored });
+const scenarios = scenarioArbitrary(fakeProtocol, { flaws: true, oddTexts: true, initial: () => stored, wipes: true });
 
 describe('a scenario', () => {
   it('comes back from its JSON', () => {

@@ -14,7 +14,7 @@ export interface Edit {
 export function editArbitrary(protocol: ProtocolDefinition, scenario: Scenario): fc.Arbitrary<Edit> {
   const { processes, clients, model, duration } = scenario;
   const timers = timersOf(protocol, { processes, clients });
-  const fault = faultArbitrary({ cast: { processes, clients }, model, duration, timers });
+  const fault = faultArbitrary({ cast: { processes, clients }, model, duration, timers, wipes: true });
   const at = timeArbitrary(0, duration);
   const faults = (what: string, change: (list: readonly Fault[]) => readonly Fault[]): Edit => ({
     what,

@@ -20,6 +20,8 @@ export interface FaultBounds {
   readonly behaviours?: readonly string[];
   /** Whether clocks may drift and jump as far as a scenario may say; less where left out. */
   readonly extremes?: boolean;
+  /** Whether disks may be lost, which breaks the claims of correct algorithms; not where left out. */
+  readonly wipes?: boolean;
 }
 
 interface Trigger {
@@ -44,6 +46,7 @@ export function faultArbitrary({
   timers,
   behaviours = [],
   extremes = false,
+  wipes = false,
 }: FaultBounds): fc.Arbitrary<Fault> {
   const at = timeArbitrary(0, duration);
   const ending = fc
@@ -83,6 +86,10 @@ export function faultArbitrary({
   ];
   if (model.process !== 'crash-stop')
     kinds.push(fc.tuple(at, process).map(([time, who]) => ({ kind: 'restart', at: time, process: who })));
+  if (wipes && model.process !== 'crash-stop')
+    kinds.push(
+      fc.tuple(at, fc.constantFrom(...cast.processes)).map(([time, who]) => ({ kind: 'wipe', at: time, process: who })),
+    );
   if (model.process === 'arbitrary' && behaviours.length > 0) {
     const lie = fc.tuple(span, fc.constantFrom(...cast.processes), fc.constantFrom(...behaviours));
     kinds.push(lie.map(([times, who, behaviour]) => ({ kind: 'corrupt', ...times, process: who, behaviour })));

@@ -19,6 +19,8 @@ import { type Cast, type FaultBounds, faultArbitrary, timersOf } from './fault-a
 import { probabilityArbitrary, rangeArbitrary, timeArbitrary } from './number-arbitrary.ts';
 
 export interface ScenarioBounds {
+  /** Whether disks may be lost, which breaks the claims of correct algorithms; not where left out. */
+  readonly wipes?: boolean;
   /** µs of true time at most; 10 s where left out. */
   readonly duration?: number;
   /** Faults at most; 8 where left out. */
@@ -60,9 +62,12 @@ export function scenarioArbitrary(protocol: ProtocolDefinition, bounds: Scenario
         processOptions: fc.constant({}),
         initial: initialArbitrary(cast, bounds),
         workload: workloadArbitrary(protocol, cast, duration, bounds),
-        faults: fc.array(faultArbitrary(faultBounds(protocol, cast, model, duration, bounds)), {
-          maxLength: bounds.faults ?? 8,
-        }),
+        faults: fc.array(
+          faultArbitrary({ ...faultBounds(protocol, cast, model, duration, bounds), wipes: bounds.wipes }),
+          {
+            maxLength: bounds.faults ?? 8,
+          },
+        ),
         flaws: bounds.flaws ? fc.subarray(protocol.flaws.map(({ id }) => id)) : fc.constant([]),
       });
     })

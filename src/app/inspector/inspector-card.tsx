@@ -2,6 +2,8 @@
 
 import { Tabs } from 'radix-ui';
 import * as strings from '#strings/inspector.ts';
+import { findDiskNotes } from '../../model/lost-disk.ts';
+import { useTask } from '../../runtime/use-task.ts';
 import { ClaimsPanel } from '../../views/inspector/claims-panel.tsx';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
@@ -62,14 +64,18 @@ export function TabContent({ tab }: { readonly tab: string }) {
 
 /** The claims that matter in this run come first. */
 function Claims() {
-  const { trace, protocol, scenario } = useSimulation();
+  const simulation = useSimulation();
+  const { trace, protocol, scenario } = simulation;
+  const found = useTask(simulation, findDiskNotes);
+  const notes = found?.input === simulation ? found.value : undefined;
+  const hasWipe = scenario.faults.some(({ kind, at }) => kind === 'wipe' && at <= simulation.reached);
   const findings = useFindings();
   const all = useClaims();
   const brokenBefore = useSession((state) => state.past)
     .flatMap(({ simulation }) => simulation?.verdicts ?? [])
     .flatMap(({ claim, holds }) => (holds === false ? [claim] : []));
   const claims = [...new Set([...keyClaims(all, brokenBefore, useGalleryRun()?.claims), ...all])];
-  const props = { trace, protocol, scenario, onSeek: session.seek };
+  const props = { trace, protocol, scenario, notes, hasWipe, onSeek: session.seek };
   return (
     <>
       <ClaimsPanel {...props} findings={findings} claims={claims} flaws={scenario.flaws} onSelectEvent={goToEvent} />

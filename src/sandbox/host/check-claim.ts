@@ -11,8 +11,8 @@ import { isVersion, liveStateIn, type StateAccess, statesIn } from './state-acce
 const MS = 1000;
 /** The parts of `run` that are sent only if the module names them. */
 export const RUN_PARTS = ['now', 'sent', 'steps', 'inFlight', 'operations'];
-/** The events at which a state can change. */
-const STATE_EVENTS = ['receive', 'timer', 'restart', 'crash'];
+/** The events at which a state can change. Of faults only a `wipe` counts: it changes a process that is down. */
+const STATE_EVENTS = ['receive', 'timer', 'restart', 'crash', 'fault'];
 /** How many events of one step are searched for the one that violates a claim. */
 const MAX_SUSPECTS = 32;
 
@@ -51,7 +51,13 @@ export function initialMemory({ sandbox }: StateAccess): ClaimMemory {
   return { history, pending: undefined, checkedStates: [], checkedHistory: history, reads: 0 };
 }
 
-export function recordEvent(memory: ClaimMemory, world: LiveWorld, event: TraceEvent): ClaimMemory {
+export function recordEvent(
+  access: StateAccess,
+  memory: ClaimMemory,
+  world: LiveWorld,
+  event: TraceEvent,
+): ClaimMemory {
+  if (event.kind === 'fault' && !world.isWipe?.(event.fault) && eventsFor(access) === STATE_EVENTS) return memory;
   const { checkedStates, checkedHistory, reads } = memory;
   const history = withEvent(memory.history, world, event);
   return { history, pending: { event, history, previous: memory.pending }, checkedStates, checkedHistory, reads };
@@ -125,7 +131,7 @@ function identifyStates(world: LiveWorld, access: StateAccess, before: readonly 
   let isSame = before.length === processes.length;
   const identities = processes.map((process, index) => {
     const state = liveStateIn(world, access, process);
-    const identity = isVersion(state) ? state.revision : state;
+    const identity = isVersion(state) ? state.revision : (state ?? world.snapshotOf(process));
     if (identity !== before[index]) isSame = false;
     return identity;
   });

@@ -37,7 +37,7 @@ function always(claim: CodeClaim): Monitor<ClaimMemory> {
   return {
     ...commonMembers(claim),
     type: 'safety',
-    observe: (memory, world, event) => [recordEvent(memory, world, event), undefined],
+    observe: (memory, world, event) => [recordEvent(claim.access, memory, world, event), undefined],
     afterStep: (memory, world) => {
       const [next, result] = checkIfChanged(claim, memory, world);
       if (result === undefined || result.verdict === 'holds' || result.verdict === 'skipped') return [next, undefined];
@@ -71,7 +71,7 @@ export function situationsOf({ sometimes }: CodeModule, access: StateAccess): re
   return sometimes.map(
     ({ name }): Situation<SituationMemory> => ({
       ...{ id: name, title: name, on: eventsFor(access), start: initialMemory(access) },
-      observe: (memory, world, event) => [memory && recordEvent(memory, world, event), undefined],
+      observe: (memory, world, event) => [memory && recordEvent(access, memory, world, event), undefined],
       afterStep: (memory, world) => {
         const { next, result, events } = checkSituation({ kind: 'sometimes', name, access }, memory, world);
         return [next, result?.verdict === 'holds' ? events : undefined];
@@ -90,7 +90,7 @@ function situationErrors({ sometimes }: CodeModule, access: StateAccess): Monito
     start: names.map(() => initialMemory(access)),
     untimed: stateClaim('sometimes', names, access),
     observe: (memories, world, event) => [
-      memories.map((memory) => memory && recordEvent(memory, world, event)),
+      memories.map((memory) => memory && recordEvent(access, memory, world, event)),
       undefined,
     ],
     afterStep: (memories, world) => {

@@ -15,7 +15,7 @@ import { ensureStarted, fireTimer, resume, startProcess } from './process.ts';
 import { setClock } from './process-clock.ts';
 import { type ProcessRecord, unstartedSnapshot } from './process-record.ts';
 import { recordOn, recordWorld } from './record.ts';
-import type { SimulationState } from './simulation-state.ts';
+import type { Handover, SimulationState } from './simulation-state.ts';
 import { TimerQueue } from './timer-queue.ts';
 import { type LocalTimer, refreshNext } from './timers.ts';
 
@@ -205,11 +205,21 @@ function wipe(state: SimulationState, record: ProcessRecord, by: number, cause: 
   if (isRunning) crash(state, record, by, cause);
   record.stable = undefined;
   record.isWiped = true;
-  if (isRunning) return start(state, record, 'restart', by, cause);
+  if (isRunning) {
+    // The restart is a step of its own, so that claims find the process down when they observe its crash.
+    state.handovers = state.handovers.push({ kind: 'restart', to: record.lane, fault: by, cause });
+    return;
+  }
   // Figures and claims read the disk of a process that is down from its snapshot.
   record.snapshot = unstartedSnapshot(state, record.machine, record.id, undefined, record.incarnation);
   record.snapshotBefore = undefined;
   record.lastEvent = undefined;
+}
+
+/** Carries out the first handover, which is this restart. */
+export function finishWipe(state: SimulationState, { to, fault, cause }: Extract<Handover, { kind: 'restart' }>): void {
+  state.handovers = state.handovers.rest();
+  start(state, present(state.records[to], 'wiped process'), 'recover', fault, cause);
 }
 
 /** If `corrupt` faults overlap, the most recent one applies. */

@@ -37,6 +37,7 @@ export function liveWorld(state: SimulationState, writer: TraceWriter): LiveWorl
     processes: state.scenario.processes,
     clients: state.scenario.clients,
     statusOf: (process) => record(process)?.status ?? 'crashed',
+    isWipe: (fault) => state.scenario.faults[fault]?.kind === 'wipe',
     isCorrupt: (process) => (record(process)?.corrupting.length ?? 0) > 0,
     snapshotOf: (process) => (record(process) as ProcessRecord).snapshot,
     connected: (from, to) => state.links.open[linkOf(from, to)] ?? false,

@@ -1,5 +1,5 @@
 /** Runs a process: starts it, delivers events to it, and resumes it after a pause. */
-import { present } from '../../base/assert.ts';
+import { assert, present } from '../../base/assert.ts';
 import { Queue } from '../../base/queue.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { recordLoss, recordReceive } from '../network/network.ts';
@@ -94,6 +94,7 @@ export function handOver(state: SimulationState): void {
     return record.status === 'crashed'
       ? recordLoss(state, handover.message, 'crashed')
       : receive(state, record, handover.message);
+  assert(handover.kind === 'requests', 'a restart is not handed to a process');
   const { indices } = handover;
   if (indices.length > 1) state.handovers = state.handovers.unshift({ ...handover, indices: indices.rest() });
   request(state, record, present(indices.first, 'request'));

@@ -1,4 +1,5 @@
 /** The complete state of a run. `step` mutates it, and it never leaves the kernel. */
+
 import { Queue } from '../../base/queue.ts';
 import { EventQueue } from '../network/event-queue.ts';
 import { type Links, newLinks } from '../network/links.ts';
@@ -6,14 +7,16 @@ import type { MessageInFlight } from '../network/message.ts';
 import type { ProtocolRuntime } from '../protocol/runtime.ts';
 import type { Json, ProcessId, Scenario, TrueTime } from '../scenario.ts';
 import type { TraceWriter } from '../trace/trace.ts';
+import type { EventId } from '../trace/trace-event.ts';
 import { newRecord, type ProcessRecord } from './process-record.ts';
 import { type Script, writeScript } from './script.ts';
 
 /**
- * Input that a process must get before anything else happens, one item per step: a message that is ready, or queued
- * requests (as indices).
+ * Input that a process must get before anything else happens, one item per step: a message that is ready, queued
+ * requests (as indices), or the restart after a `wipe`.
  */
 export type Handover =
+  | { readonly kind: 'restart'; readonly to: number; readonly fault: number; readonly cause: EventId }
   | { readonly kind: 'message'; readonly to: number; readonly message: MessageInFlight }
   | { readonly kind: 'requests'; readonly to: number; readonly indices: Queue<number> };
 

@@ -2,7 +2,7 @@
 import { present } from '../../base/assert.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { settle } from './by-hand.ts';
-import { beginFault, endFault } from './fault.ts';
+import { beginFault, endFault, finishWipe } from './fault.ts';
 import { arrive, ensureStarted, fireTimer, handOver, request } from './process.ts';
 import type { ProcessRecord } from './process-record.ts';
 import type { SimulationState } from './simulation-state.ts';
@@ -40,7 +40,10 @@ function nextArrival({ holds, inFlight }: SimulationState): MessageInFlight | un
 
 /** Ties go to faults, then client requests, then messages and timers in order of creation. */
 function executeNext(state: SimulationState): void {
-  if (state.handovers.length > 0) return handOver(state);
+  if (state.handovers.length > 0) {
+    const { first } = state.handovers;
+    return first?.kind === 'restart' ? finishWipe(state, first) : handOver(state);
+  }
   const message = nextArrival(state);
   let at = message?.at ?? Number.POSITIVE_INFINITY;
   let sequence = message?.sequence ?? 0;

@@ -122,6 +122,8 @@ export interface LiveWorld {
   statusOf(process: ProcessId): 'up' | 'paused' | 'crashed';
   /** Whether a `corrupt` fault is active on the process, so that it may lie. */
   isCorrupt(process: ProcessId): boolean;
+  /** Whether the scenario's fault with this index is a `wipe`. Absent in `verify`, which has none. */
+  isWipe?(fault: number): boolean;
   snapshotOf(process: ProcessId): Snapshot;
   /** Whether the link is not cut. Ignores random loss. */
   connected(from: ProcessId, to: ProcessId): boolean;

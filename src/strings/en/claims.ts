@@ -19,3 +19,4 @@ export const holdsUpTo = (at: string) => `holds up to ${at}, where the run stops
 export const foundInThisRun = 'Found in this run';
 export const interestingMoments = 'Interesting moments (not violations).';
 export const doesNotApply = 'Does not apply:';
+export const diskIsLost = 'A disk is lost in this run. A claim that holds may not cover the data that was on it.';

@@ -19,16 +19,20 @@ import styles from './claims-panel.module.css';
 export interface ClaimsPanelProps {
   readonly findings: Findings;
   readonly claims: readonly ShownClaim[];
+  /** A further sentence for a broken claim, by the claim's id. */
+  readonly notes?: ReadonlyMap<string, string> | undefined;
   readonly protocol: ProtocolDefinition;
   readonly scenario: NamedRun['scenario'];
   readonly trace: Trace;
   /** Ids of the rules that are left out on purpose. */
   readonly flaws: readonly string[];
+  /** Whether a process loses its disk in this run. */
+  readonly hasWipe?: boolean;
   readonly onSeek: (at: TrueTime) => void;
   readonly onSelectEvent: (event: EventId) => void;
 }
 
-export function ClaimsPanel({ claims, flaws, onSeek, ...run }: ClaimsPanelProps) {
+export function ClaimsPanel({ claims, flaws, hasWipe, onSeek, ...run }: ClaimsPanelProps) {
   const { findings, protocol, onSelectEvent } = run;
   const broken = protocol.flaws.filter(({ id }) => flaws.includes(id));
   const ofType = (type: Verdict['type']) => claims.filter(({ verdict }) => verdict.type === type);
@@ -40,6 +44,7 @@ export function ClaimsPanel({ claims, flaws, onSeek, ...run }: ClaimsPanelProps)
           <cite className={styles.source}>{flaw.source}</cite>
         </p>
       ))}
+      {hasWipe && <p className={styles.flaw}>{strings.diskIsLost}</p>}
       <Group title={strings.safety} hint={strings.safetyHint} claims={ofType('safety')} {...run} />
       <Group title={strings.liveness} hint={strings.livenessHint} claims={ofType('liveness')} {...run} />
       {claims.length === 0 && <p className={controls.hint}>{strings.noClaims}</p>}
@@ -59,7 +64,7 @@ function Group({ title, hint, ...list }: ClaimListProps & { readonly title: stri
   );
 }
 
-interface ClaimListProps extends Omit<ClaimsPanelProps, 'flaws' | 'onSeek'> {
+interface ClaimListProps extends Omit<ClaimsPanelProps, 'flaws' | 'hasWipe' | 'onSeek'> {
   /** Compact: no sources, and only the last event of a violation. */
   readonly brief?: boolean;
 }
@@ -72,7 +77,16 @@ const SIGNS: Readonly<Record<Standing, string>> = {
   inapplicable: '–',
 };
 
-export function ClaimList({ claims, findings, protocol, scenario, trace, onSelectEvent, brief }: ClaimListProps) {
+export function ClaimList({
+  claims,
+  notes,
+  findings,
+  protocol,
+  scenario,
+  trace,
+  onSelectEvent,
+  brief,
+}: ClaimListProps) {
   const { status, reached } = findings;
   const held = { running: strings.holdsSoFar, finished: strings.held, exhausted: strings.holdsUpTo(timeText(reached)) }[
     status
@@ -81,6 +95,7 @@ export function ClaimList({ claims, findings, protocol, scenario, trace, onSelec
     <ul className={styles.claims} data-brief={brief}>
       {claims.map((shown) => {
         const { verdict, standing } = shown;
+        const note = standing === 'broken' ? notes?.get(verdict.claim) : undefined;
         const monitor = protocol.monitors.find(({ id }) => id === verdict.claim);
         const events = verdict.events.filter((id) => id < trace.length).slice(brief ? -1 : 0);
         return (
@@ -99,6 +114,7 @@ export function ClaimList({ claims, findings, protocol, scenario, trace, onSelec
                 {messageOf(shown, held, { protocol, scenario })}
                 {monitor !== undefined && !brief && <cite className={styles.source}> · {monitor.source}</cite>}
               </p>
+              {note !== undefined && <p>{withNames({ protocol, scenario }, note)}</p>}
               {standing === 'broken' && events.length > 0 && (
                 <ClaimEvents {...{ events, trace, protocol, scenario, onSelectEvent }} />
               )}
