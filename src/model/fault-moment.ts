@@ -92,7 +92,7 @@ function isToldBy(run: Simulation, mark: FaultMark, other: Moment | undefined): 
   const { fault, phase } = mark;
   if (other === undefined || phase === 'moot' || phase === 'loss') return false;
   const isHere = !('process' in fault) || fault.process === other.process;
-  if (fault.kind !== 'hold' && isAction(run, fault)) return isHere;
+  if (fault.kind !== 'hold' && isAction(run, fault) && isHere) return true;
   return other.covers?.(fault) === true && !tellFault(run, mark).isUnusual;
 }
 

@@ -17,11 +17,20 @@ export function recentStamps<Value extends ClockValue>(trace: Trace): readonly S
   const stamps: Stamped<Value>[] = [];
   const first = Math.max(trace.length - MOST_READ, 0);
   for (let event = trace.length - 1; event >= first && stamps.length < MOST_STAMPS; event -= 1) {
-    if (!isStamp(trace, event)) continue;
-    const detail = trace.extra(event) as StampDetail<Value>; // the detail of a `stamp` step
-    stamps.push({ ...detail, event, process: present(trace.lanes[trace.lane(event)], 'process of the lane') });
+    if (isStamp(trace, event)) stamps.push(stampAt(trace, event));
   }
   return stamps;
+}
+
+export function stampAt<Value extends ClockValue>(trace: Trace, event: EventId): Stamped<Value> {
+  const detail = trace.extra(event) as StampDetail<Value>; // the detail of a `stamp` step
+  return { ...detail, event, process: present(trace.lanes[trace.lane(event)], 'process of the lane') };
+}
+
+export function lastStampOf<Value extends ClockValue>(trace: Trace, lane: number): Stamped<Value> | undefined {
+  for (let counter = trace.tickCount(lane); counter > 0; counter -= 1)
+    if (isStamp(trace, trace.tick(lane, counter))) return stampAt(trace, trace.tick(lane, counter));
+  return undefined;
 }
 
 /** By the kernel's clocks, which no flaw affects. */

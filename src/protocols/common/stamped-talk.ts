@@ -34,6 +34,7 @@ import {
 } from '../../sim/define.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../sim/trace/logical-clock.ts';
 import type { Stamped } from './recent-stamps.ts';
+import { measures, tellMishap, whyHarmless, work } from './stamped-faults.ts';
 
 /** The rules of a logical clock, and how it speaks of itself. */
 export interface ClockRules<Value extends ClockValue> {
@@ -148,13 +149,16 @@ export function talkingProtocol<Value extends ClockValue>(
     roles: { process: { title: 'ready', tone: 'following' } },
     sceneCaption: (send, { trace }) => strings.carries(clockText((trace.extra(send) as { stamp: Value }).stamp)), // the only payload
     logicalClock: rules.kind,
-    tell: (event, _world, scenario, past) =>
+    work,
+    measures,
+    whyHarmless,
+    tell: (event, world, scenario, past) =>
       event.kind === 'step' && event.name === 'stamp' && event.process !== undefined
         ? rules.tell(
             { ...(event.detail as unknown as StampDetail<Value>), event: event.id, process: event.process },
             past,
           ) // `stamp` below writes it
-        : rules.tellFault?.(event, scenario, past),
+        : (tellMishap(event, world, past) ?? rules.tellFault?.(event, scenario, past)),
   });
 }
 

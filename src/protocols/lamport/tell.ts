@@ -1,6 +1,8 @@
 /** The moments of a Lamport clock: how each number comes about, and what the numbers do not say. */
+
 import type { EndedRun, OutcomeTelling, Telling, Trace, World } from '../../sim/define.ts';
 import { leadsTo, messageTo, recentStamps, type Stamped } from '../common/recent-stamps.ts';
+import { wrongOrder } from '../common/stamped-faults.ts';
 import * as strings from './strings.ts';
 
 export function tell(stamp: Stamped<number>, past: Trace): Telling {
@@ -50,6 +52,7 @@ function comparison({ process, event, value, before }: Stamped<number>, past: Tr
 }
 
 /** A broken claim overrules this. */
-export function outcome(_: World, { trace }: EndedRun): OutcomeTelling | undefined {
-  return recentStamps(trace).length === 0 ? undefined : { result: 'fine', text: strings.causesAreSmaller };
+export function outcome(_: World, run: EndedRun): OutcomeTelling | undefined {
+  if (recentStamps(run.trace).length === 0) return undefined;
+  return wrongOrder(run) ?? { result: 'fine', text: strings.causesAreSmaller };
 }

@@ -1,33 +1,40 @@
-/** The moments of vector clocks: how each vector comes about, and what two vectors say about their events. */
+/** The moments of vector clocks: how each vector comes about. */
 import { partitionedLinks } from '../../scene/partitions.ts';
-import type { EndedRun, OutcomeTelling, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import type { Scenario, Telling, Trace, TraceEvent } from '../../sim/define.ts';
 import { clockText } from '../../sim/trace/logical-clock.ts';
-import { leadsTo, messageTo, recentStamps, type Stamped } from '../common/recent-stamps.ts';
+import { leadsTo, recentStamps, type Stamped } from '../common/recent-stamps.ts';
 
-type Stamp = Stamped<readonly number[]>;
+export type Stamp = Stamped<readonly number[]>;
 
-/** With vectors of more characters, a sentence has room for only one comparison. */
-const LONGEST_VECTOR = 10;
-
-export function tell({ process, value, of, before, received = [] }: Stamp): Telling {
+export function tell(stamp: Stamp, past: Trace): Telling {
+  const { process, event, value, of, before, received = [] } = stamp;
   const had = clockText(before);
   const now = clockText(value);
   const phrases = { now };
   if (of === 'local')
-    return {
-      text: `${process} had ${had}. A local step adds 1 to its own counter: ${now}.`,
-      title: `${process} counts`,
-      phrases,
-    };
+    return (
+      ofTwoSteps(stamp, past) ?? {
+        text: `${process} had ${had}. A local step adds 1 to its own counter: ${now}.`,
+        title: `${process} counts`,
+        phrases,
+      }
+    );
   if (of === 'send')
     return {
       text: `${process} had ${had}. A send adds 1 to its own counter. The message carries ${now}.`,
       title: `${process} sends`,
       phrases,
     };
+  const isCounted = value.some((count, at) => count > Math.max(before[at] ?? 0, received[at] ?? 0));
+  if (isCounted && received.every((count, at) => count <= (before[at] ?? 0)))
+    return {
+      text: `${process} had ${had}. The ${past.copy(past.cause(event)) > 1 ? 'duplicate' : 'message'} says ${clockText(received)}: nothing new. Only its own counter grows: ${now}.`,
+      title: 'Old news',
+      phrases,
+    };
   const larger = `${process} had ${had}. The message says ${clockText(received)}. ${process} takes the larger of each`;
   const title = `${process} receives`;
-  return value.some((count, at) => count > Math.max(before[at] ?? 0, received[at] ?? 0))
+  return isCounted
     ? { text: `${larger} and adds 1 to its own: ${now}.`, title, weight: 'key', phrases }
     : {
         text: `${larger}, but does not count this event: ${now}.`,
@@ -37,21 +44,35 @@ export function tell({ process, value, of, before, received = [] }: Stamp): Tell
       };
 }
 
-function areConcurrent(a: Stamp, b: Stamp): boolean {
+/** Local steps of two processes at one instant. */
+function ofTwoSteps(stamp: Stamp, past: Trace): Telling | undefined {
+  const [, other] = recentStamps<readonly number[]>(past);
+  if (other?.of !== 'local' || other.process === stamp.process || past.at(other.event) < past.at(stamp.event))
+    return undefined;
+  return {
+    text: `${other.process} and ${stamp.process} take a local step. Each adds 1 to its own counter: ${clockText(other.value)} and ${clockText(stamp.value)}.`,
+    title: 'Two local steps',
+    covers: (fault) => fault.kind === 'trigger' && fault.process === other.process && fault.timer === 'local',
+  };
+}
+
+/** Both by their vectors and in truth: a forgotten vector makes the two differ. */
+export function areConcurrent(trace: Trace, a: Stamp, b: Stamp): boolean {
   const isAhead = (one: Stamp, other: Stamp) => one.value.some((count, at) => count > (other.value[at] ?? 0));
-  return isAhead(a, b) && isAhead(b, a);
+  return isAhead(a, b) && isAhead(b, a) && !leadsTo(trace, a.event, b.event) && !leadsTo(trace, b.event, a.event);
 }
 
 /** When a partition ends, compares the latest events of two sides. */
 export function tellFault(event: TraceEvent, scenario: Scenario, past: Trace): Telling | undefined {
-  if (event.process !== undefined || scenario.flaws.length > 0 || partitionedLinks(scenario, event.at).size > 0)
+  if (event.kind !== 'fault' || event.phase !== 'end' || scenario.faults[event.fault]?.kind !== 'partition')
     return undefined;
+  if (scenario.flaws.length > 0 || partitionedLinks(scenario, event.at).size > 0) return undefined;
   const parted = partitionedLinks(scenario, event.at - 1);
   const [last, ...earlier] = recentStamps<readonly number[]>(past);
   if (last === undefined) return undefined;
   const isAcross = ({ process }: Stamp) =>
     parted.has(`${process}-${last.process}`) || parted.has(`${last.process}-${process}`);
-  const other = earlier.find((one) => isAcross(one) && areConcurrent(one, last));
+  const other = earlier.find((one) => isAcross(one) && areConcurrent(past, one, last));
   if (other === undefined) return undefined;
   const now = clockText(last.value);
   const fault = clockText(other.value);
@@ -64,46 +85,6 @@ export function tellFault(event: TraceEvent, scenario: Scenario, past: Trace): T
       notes: [
         { event: last.event, words: '', tone: 'now' },
         { event: other.event, words: `concurrent with ${now}`, tone: 'fault' },
-      ],
-    },
-  };
-}
-
-/** Compares the last receive event with one of its causes, and with a concurrent event. A broken claim overrules this. */
-export function outcome(_: World, { trace, scenario }: EndedRun): OutcomeTelling | undefined {
-  const stamps = recentStamps<readonly number[]>(trace);
-  const last = stamps.find(({ of }) => of === 'receive') ?? stamps[0];
-  if (last === undefined) return undefined;
-  const other = stamps.find((one) => areConcurrent(one, last));
-  const relayed = stamps.find(
-    ({ of, process, event }) => of === 'receive' && process === last.from && leadsTo(trace, event, last.event),
-  );
-  const path = [relayed ?? [], last.of === 'receive' ? last : []].flat();
-  const cause =
-    other && clockText(last.value).length > LONGEST_VECTOR
-      ? undefined
-      : stamps.find(({ process, value }) => process === path[0]?.from && String(value) === String(path[0].received));
-  const compared = clockText(last.value);
-  const settled = cause && `${clockText(cause.value)} happened before`;
-  const fault = other && `${clockText(other.value)} is concurrent`;
-  const sentences = [
-    settled && `${settled} ${compared}: none of its counters is larger.`,
-    fault && `${fault} with ${cause ? 'it' : compared}: each has a larger counter than the other.`,
-  ];
-  if (!cause && !other) return undefined;
-  return {
-    result: 'fine',
-    text: sentences.filter(Boolean).join(' '),
-    title: 'Before or concurrent',
-    // With faults, the point of a run is what they do.
-    isKey: scenario.faults.every(({ kind }) => kind === 'trigger'),
-    phrases: { now: compared, settled: settled ?? '', fault: fault ?? '' },
-    focus: {
-      also: cause && path.map(messageTo),
-      notes: [
-        { event: last.event, words: 'one counter per process', tone: 'now' },
-        ...(cause ? [{ event: cause.event, words: `before ${compared}`, tone: 'settled' as const }] : []),
-        ...(other ? [{ event: other.event, words: `concurrent with ${compared}`, tone: 'fault' as const }] : []),
       ],
     },
   };

@@ -9,3 +9,28 @@ export const countsReceive = (who: string, stamp: string, from: string) =>
 export const counter = 'counter';
 export const vector = 'vector';
 export const carries = (stamp: string) => `carries ${stamp}`;
+
+export const lostTitle = 'A message is lost';
+export const lostAtCrashed = (stamp: string, from: string, to: string) =>
+  `The message with ${stamp} from ${from} is lost, because ${to} is down.`;
+export const lostAndStays = (stamp: string, from: string, to: string, clock: string) =>
+  `The message with ${stamp} from ${from} is lost, so ${to} stays at ${clock}.`;
+export const restartTitle = (process: string) => `${process} restarts`;
+export const keepsClock = (process: string, clock: string) =>
+  `${process} restarts. Its disk has kept ${clock}, so its clock does not go back.`;
+export const forgetsClock = (process: string, clock: string, before: string) =>
+  `${process} restarts at ${clock}. It has forgotten that it had counted to ${before}.`;
+export const wrongOrder = (cause: string, stamp: string, process: string) =>
+  `Event ${cause} happened before event ${stamp} of ${process}, but its timestamp is not smaller.`;
+export const nobodyCounts = 'At the end, no process counts events.';
+export const finalClock = (process: string) => `The final clock of ${process}`;
+export const misorderedEvents = 'The number of timestamps that fail to exceed a direct cause';
+export const lostMessages = 'The number of lost messages';
+export const countsNoTime = 'A logical clock counts events and never reads the time.';
+export const driftMovesEvents = (process: string) =>
+  `The drift changes when ${process} acts, but not how events are counted.`;
+export const standsStill = (process: string) =>
+  `${process} counts no events meanwhile, and no other clock waits for it.`;
+export const lateIsHarmless = 'A late message cannot turn a clock back.';
+export const copyIsAnEvent = 'A second copy is only one more receive event.';
+export const lossOrdersNothing = 'A lost message causes nothing, so the timestamps stay right.';

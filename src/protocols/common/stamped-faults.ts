@@ -1,0 +1,130 @@
+/** What faults do to a Lamport clock or to vector clocks. */
+
+import * as strings from '#strings/logical-clocks.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Fault,
+  type Measure,
+  type OutcomeTelling,
+  type ProcessId,
+  type Telling,
+  type Trace,
+  type TraceEvent,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { type ClockValue, clockText } from '../../sim/trace/logical-clock.ts';
+import { lastStampOf, type Stamped, stampAt } from './recent-stamps.ts';
+import { countMeasure, harmMeasure, runningWork } from './upkeep.ts';
+
+export function clockIn({ processes }: World, lane: number): ClockValue {
+  return Object(processes[lane]?.snapshot.context).counter;
+}
+
+function isSmaller(one: ClockValue, other: ClockValue): boolean {
+  const counters = [other].flat();
+  return String(one) !== String(other) && [one].flat().every((counter, place) => counter <= (counters[place] ?? 0));
+}
+
+/** A lost message or a restart, by what it means for a clock. */
+export function tellMishap(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {
+  if (event.kind === 'restart') return ofRestart(past.lane(event.id), world(), past);
+  // Reliable links send the message again.
+  if (event.kind !== 'lost' || past.streams) return undefined;
+  const send = stampAt(past, past.cause(event.id) - 1);
+  const { process, to = '' } = send;
+  const stamp = clockText(send.value);
+  const lane = past.to(event.id);
+  const text =
+    event.reason === 'crashed'
+      ? strings.lostAtCrashed(stamp, process, to)
+      : strings.lostAndStays(stamp, process, to, clockText(clockIn(world(), lane)));
+  // The loss must not hide an event of the same instant.
+  const weight = past.steps('stamp', past.countAt(event.at - 1)).length > 0 ? 'detail' : 'turn';
+  return {
+    text,
+    weight,
+    title: strings.lostTitle,
+    phrases: { fault: stamp },
+    focus: { sends: [past.cause(event.id)] },
+  };
+}
+
+function ofRestart(lane: number, world: World, past: Trace): Telling | undefined {
+  const last = lastStampOf(past, lane);
+  // An event of the same instant has moved the clock on.
+  if (last === undefined || world.processes[lane]?.lastEvent !== undefined) return undefined;
+  const now = clockText(clockIn(world, lane));
+  const had = clockText(last.value);
+  const text = now === had ? strings.keepsClock(last.process, now) : strings.forgetsClock(last.process, now, had);
+  return { text, title: strings.restartTitle(last.process) };
+}
+
+/** The events whose timestamp is not above that of a direct cause. */
+function misordered(trace: Trace): readonly (Stamped<ClockValue> & { readonly cause: ClockValue })[] {
+  const latest = new Map<ProcessId, ClockValue>();
+  return trace.steps('stamp').flatMap((id) => {
+    const stamp = stampAt(trace, id);
+    const cause = [latest.get(stamp.process), stamp.received].find(
+      (one) => one !== undefined && !isSmaller(one, stamp.value),
+    );
+    latest.set(stamp.process, stamp.value);
+    return cause === undefined ? [] : [{ ...stamp, cause }];
+  });
+}
+
+/** For a wrong order that breaks no claim, as after the loss of a disk. */
+export function wrongOrder({ trace, verdicts }: EndedRun): OutcomeTelling | undefined {
+  const [first] = verdicts.some(({ holds }) => holds === false) ? [] : misordered(trace);
+  return (
+    first && { result: 'harm', text: strings.wrongOrder(clockText(first.cause), clockText(first.value), first.process) }
+  );
+}
+
+export function work(world: World, { scenario }: EndedRun): readonly Work[] {
+  return [runningWork(world, scenario.processes, strings.nobodyCounts)];
+}
+
+/** The clocks that faults have hit most come first. */
+export function measures(world: World, { scenario, trace }: EndedRun): readonly Measure[] {
+  const lost = eventsOfKind(trace, 'lost');
+  const named = scenario.faults.flatMap((fault) =>
+    fault.kind !== 'trigger' && 'process' in fault ? [fault.process] : [],
+  );
+  const clocks = world.processes.map(({ id, lane }) => ({
+    name: strings.finalClock(id),
+    text: clockText(clockIn(world, lane)),
+    hits: named.includes(id) ? trace.length : lost.filter((one) => trace.to(one) === lane).length,
+  }));
+  const wrong = misordered(trace).length;
+  return [
+    harmMeasure(strings.misorderedEvents, wrong),
+    // Where `whyHarmless` is silent, the lab counts the losses.
+    ...(wrong > 0 ? [] : [countMeasure(strings.lostMessages, lost.length)]),
+    ...clocks.sort((a, b) => b.hits - a.hits),
+  ];
+}
+
+export function whyHarmless(fault: Fault, effect: string, _: World, { trace }: EndedRun): string | undefined {
+  if (fault.kind === 'skew' || (fault.kind === 'drift' && effect === 'none')) return strings.countsNoTime;
+  if (effect === 'none' || misordered(trace).length > 0) return undefined;
+  switch (fault.kind) {
+    case 'drift':
+      return strings.driftMovesEvents(fault.process);
+    case 'crash':
+    case 'pause':
+      return strings.standsStill(fault.process);
+    case 'delay':
+      return strings.lateIsHarmless;
+    case 'duplicate':
+      return trace.streams ? undefined : strings.copyIsAnEvent;
+    case 'drop':
+    case 'cut':
+    case 'isolate':
+    case 'partition':
+      return strings.lossOrdersNothing;
+    default:
+      return undefined;
+  }
+}

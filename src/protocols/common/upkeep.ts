@@ -1,0 +1,57 @@
+/** Work and measures for protocols whose processes work by themselves, without clients’ requests. */
+import {
+  type EventId,
+  type Fault,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type Trace,
+  type TrueTime,
+  tellObstacles,
+  type Work,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+
+/** A system that survives the loss of any of `among` is out of service once none of them runs. */
+export function runningWork(world: World, among: readonly ProcessId[], outage: string): Work {
+  const reason = tellObstacles(world, undefined, among);
+  const isOut = withStatus(world, 'up', among).length === 0;
+  const jobs: Job[] = isOut ? [{ process: undefined, from: 0, status: 'abandoned', reason }] : [];
+  return { id: 'running', jobs, tell: () => outage, wait: '' };
+}
+
+/** A job lasts from a try to the next success, over the tries between. A process that does not run waits for nothing. */
+export function retriedJobs(
+  world: World,
+  trace: Trace,
+  process: ProcessId,
+  tries: readonly EventId[],
+  successes: readonly EventId[],
+): readonly Job[] {
+  const lane = trace.lanes.indexOf(process);
+  const ends = new Set(successes);
+  const jobs: Job[] = [];
+  let from: TrueTime | undefined;
+  for (const id of [...tries, ...successes].filter((one) => trace.lane(one) === lane).sort((a, b) => a - b)) {
+    from ??= trace.at(id);
+    if (!ends.has(id)) continue;
+    jobs.push({ process, from, until: trace.at(id), status: 'done' });
+    from = undefined;
+  }
+  return from === undefined || world.processes[lane]?.status !== 'up'
+    ? jobs
+    : [...jobs, { process, from, status: 'waiting' }];
+}
+
+export function countMeasure(name: string, value: number): Measure {
+  return { name, text: String(value) };
+}
+
+export function harmMeasure(name: string, value: number): Measure {
+  return { ...countMeasure(name, value), cost: { value, kind: 'harm' } };
+}
+
+export function isNetworkFault(fault: Fault): boolean {
+  return 'message' in fault || ['cut', 'partition', 'isolate', 'degrade'].includes(fault.kind);
+}
