@@ -1,12 +1,14 @@
 /** What a run says to a lesson's questions and tasks. Their queries were checked when the lesson was read. */
+
 import { assert } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import type { EventId } from '../sim/trace/trace-event.ts';
 import { eventOf, holds, resultOf, textOf } from './ask.ts';
 import { choiceId } from './ids.ts';
-import { PARTS, type Part, type Question, type RunReading, type Task } from './lesson.ts';
+import type { Question, RunReading, Task } from './lesson.ts';
 import { readCondition, readEvent, readValue } from './read-query.ts';
+import { isAllowedBy } from './task-parts.ts';
 
 /** The right answer: the id of a choice, a process, a link as `S1-S2`, the number of an event. undefined: the run gives none. */
 export function truthOf(question: Question, run: RunReading): string | undefined {
@@ -25,9 +27,8 @@ export function selectedBy(query: string, run: RunReading): EventId | undefined 
 }
 
 /** `given`: the scenario that the task began with. */
-export function isSolved({ solved, may }: Task, run: RunReading, given: Scenario): boolean {
-  const untouched = PARTS.every((part) => may === undefined || may.includes(part) || isSame(part, run.scenario, given));
-  return untouched && isTrue(solved, run);
+export function isSolved(task: Task, run: RunReading, given: Scenario): boolean {
+  return isAllowedBy(task, run.scenario, given) && isTrue(task.solved, run);
 }
 
 function isTrue(query: string, run: RunReading): boolean {
@@ -37,29 +38,4 @@ function isTrue(query: string, run: RunReading): boolean {
 function checked<Value>(read: Result<Value, string>): Value {
   assert(read.ok, 'a lesson that was read has queries that can be read');
   return read.value;
-}
-
-function isSame(part: Part, one: Scenario, other: Scenario): boolean {
-  return JSON.stringify(partOf(part, one)) === JSON.stringify(partOf(part, other));
-}
-
-function partOf(part: Part, scenario: Scenario): unknown {
-  switch (part) {
-    case 'code':
-      return scenario.code?.text;
-    case 'faults':
-      return scenario.faults;
-    case 'network':
-      return [scenario.network, scenario.model];
-    case 'options':
-      return [scenario.options, scenario.processOptions];
-    case 'processes':
-      return [scenario.processes, scenario.clients, scenario.initial];
-    case 'rules':
-      return scenario.flaws;
-    case 'seed':
-      return scenario.seed;
-    case 'workload':
-      return scenario.workload;
-  }
 }

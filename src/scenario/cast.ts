@@ -66,3 +66,7 @@ export function wrongLink(from: ProcessId, to: ProcessId, cast: Cast): string | 
   }
   return undefined;
 }
+
+export function takesClients({ operations, ownOperations = [] }: ProtocolDefinition): boolean {
+  return operations.length + ownOperations.length > 0;
+}

@@ -44,7 +44,7 @@ export function readWorkload(
 }
 
 /** The number of operations that an entry expands to. */
-function countOperations({ when }: Pick<Request, 'when'>): number {
+export function countOperations({ when }: Pick<Request, 'when'>): number {
   return 'at' in when ? 1 : Math.floor((when.until - when.from) / when.every) + 1;
 }
 

@@ -1,6 +1,8 @@
 /** A `Picture` is a scene at one time, as shapes. Every form produces one, for both the page and the SVG export. */
+
 import type { Box, Point, Size } from '../base/geometry.ts';
 import type { Scene } from '../sim/protocol/scene.ts';
+import type { TrueTime } from '../sim/scenario.ts';
 import type { Content } from './content.ts';
 import type { CardMark } from './draw/card.ts';
 import type { FocusMark } from './draw/focus.ts';
@@ -45,7 +47,22 @@ export interface Picture {
   readonly flights: readonly FlightMark[];
   /** Areas in which a press moves the playhead, with the times at their left and right edges. */
   readonly timeAxes?: readonly { readonly box: Box; readonly from: number; readonly to: number }[];
+  readonly handles?: readonly FaultHandle[];
   readonly key?: Key | undefined;
+}
+
+/** A fault's mark, which can be dragged sideways to another time. */
+export interface FaultHandle {
+  /** The fault's index in the scenario. */
+  readonly index: number;
+  /** The mark on its lane, and then its label. */
+  readonly boxes: readonly Box[];
+  stops(): readonly FaultStop[];
+}
+
+export interface FaultStop {
+  readonly x: number;
+  readonly at: TrueTime;
 }
 
 export function emptyPicture({ width, height }: Size, scale = 1): Picture {

@@ -1,7 +1,8 @@
 /** Edits of a scenario: a scenario in, a scenario out. */
+
 import type { Problem } from '../base/result.ts';
-import { formatProblem } from '../scenario/problems.ts';
-import type { Fault, Scenario, SystemModel } from '../sim/scenario.ts';
+import { excludedFault } from '../model/excluded-fault.ts';
+import type { Fault, Scenario, SystemModel, TrueTime } from '../sim/scenario.ts';
 
 export type Edit = (scenario: Scenario) => Scenario;
 
@@ -17,6 +18,13 @@ export function removeFault(index: number): Edit {
   return (scenario) => ({ ...scenario, faults: scenario.faults.filter((_, other) => other !== index) });
 }
 
+/** The same fault, of the same length, at another time. */
+export function startingAt(fault: Fault, at: TrueTime): Fault {
+  return 'until' in fault && fault.until !== undefined
+    ? { ...fault, at, until: fault.until + at - fault.at }
+    : { ...fault, at };
+}
+
 export function setSeed(seed: number): Edit {
   return (scenario) => ({ ...scenario, seed });
 }
@@ -29,8 +37,8 @@ export function setModel(change: Partial<SystemModel>): Edit {
   return (scenario) => ({ ...scenario, model: { ...scenario.model, ...change } });
 }
 
-/** The message about a fault that the model excludes is self-contained. Other problems need their path. */
-export function refusalText([problem]: readonly Problem[]): string {
-  if (problem === undefined) return 'That is not possible';
-  return problem.path.endsWith('.kind') ? problem.message : formatProblem(problem);
+/** Why the edit that led to `refused` is not made. Its label stands in for the path, which means nothing on the page. */
+export function refusalText([problem]: readonly Problem[], refused: Scenario, label: string): string {
+  const excluded = /\.(kind|until)$/.test(problem?.path ?? '') ? excludedFault(refused) : undefined;
+  return excluded?.reason ?? `${label}: ${problem?.message}`;
 }

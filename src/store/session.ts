@@ -169,8 +169,8 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
     // Normalize each edit, so that it round-trips through the scenario text.
     const changed = normalEdit(base.scenario, change(base.scenario), base.protocol);
     if (!changed.ok) {
-      if (settled)
-        setState({ simulation: base, dragBase: undefined, notice: nextNotice(notice, refusalText(changed.error)) });
+      const why = refusalText(changed.error, change(base.scenario), label);
+      if (settled) setState({ simulation: base, dragBase: undefined, notice: nextNotice(notice, why) });
       return;
     }
     const [rewound, same] = rewind(base, changed.value);

@@ -1,5 +1,5 @@
-/** Edits of the workload, the network, the processes and the duration. */
-import type { Micros, Network, ProcessId, Request } from '../sim/scenario.ts';
+/** Edits of the workload, the network and the duration. */
+import type { Micros, Network, Request } from '../sim/scenario.ts';
 import type { Edit } from './edits.ts';
 
 export function addRequest(request: Request): Edit {
@@ -16,10 +16,6 @@ export function withoutGst(): Edit {
     const { gst: _, ...model } = scenario.model;
     return { ...scenario, model };
   };
-}
-
-export function setProcesses(processes: readonly ProcessId[]): Edit {
-  return (scenario) => ({ ...scenario, processes });
 }
 
 export function setNetwork(change: Partial<Network>): Edit {

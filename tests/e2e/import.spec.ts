@@ -58,7 +58,7 @@ test('the way back in the browser leads to the very run that was left, with its 
   await open(page, CLUSTER, 2000);
   await page.locator('[data-key="S1"]').focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Pause', exact: true }).click();
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-fault="0"]')).toBeVisible();
   await paste(page, LOG);

@@ -96,7 +96,7 @@ test('a cut link ends arrows in crosses, and a paused leader is replaced in a la
 
   await onStage(page, first).focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Pause', exact: true }).click();
   await known(page);
   await openSettings(page);
   await page.getByRole('button', { name: 'To the end' }).click();

@@ -5,7 +5,7 @@ import { printText } from '../../src/scenario/print.ts';
 import { parseText } from '../../src/scenario/text.ts';
 import { addFault, type Edit, setTitle } from '../../src/store/edits.ts';
 import { createSession } from '../../src/store/session.ts';
-import { setDuration, setNetwork, setProcesses } from '../../src/store/setting-edits.ts';
+import { setDuration, setNetwork } from '../../src/store/setting-edits.ts';
 import { scenarioOf } from '../laws/run.ts';
 
 function edited(...edits: readonly Edit[]) {
@@ -54,12 +54,12 @@ describe('an edit', () => {
   });
 
   it.each<[Edit, string]>([
-    [setDuration(600_000_001), 'duration: 600.000001 s is out of bounds: 1 µs to 600 s'],
-    [setProcesses(['S1', 'S2', 'S3']), 'faults[0].process: "S5" is no process of this run (S1…S3)'],
-    [addFault({ kind: 'skew', process: 'S1', by: Number.NaN, at: 1 }), 'faults[1].by: NaN is not a number'],
+    [setDuration(600_000_001), 'edit: 600.000001 s is out of bounds: 1 µs to 600 s'],
+    [(old) => ({ ...old, processes: ['S1', 'S2', 'S3'] }), 'edit: "S5" is no process of this run (S1…S3)'],
+    [addFault({ kind: 'skew', process: 'S1', by: Number.NaN, at: 1 }), 'edit: NaN is not a number'],
     [
       addFault({ kind: 'corrupt', process: 'S1', behaviour: 'toString', at: 1 }),
-      'faults[1].behaviour: "toString" is no behaviour of raft',
+      'edit: "toString" is no behaviour of raft',
     ],
     [
       (scenario) => ({
@@ -67,7 +67,7 @@ describe('an edit', () => {
         model: { ...scenario.model, timing: 'synchronous' },
         faults: [{ kind: 'isolate', process: 'S1', at: 1 }],
       }),
-      'model timing=synchronous excludes isolate: what it keeps from arriving would have to arrive within 10 ms',
+      'In a synchronous system, no fault may keep a message from arriving within 10 ms.',
     ],
   ])('that no text can say is refused and changes nothing: %#', (edit, sentence) => {
     const { text, notice } = edited(edit);

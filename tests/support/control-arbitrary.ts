@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import type { OptionDefinition } from '../../src/sim/protocol/options.ts';
 import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
 import type { Fault, OptionValue, Request, Scenario } from '../../src/sim/scenario.ts';
+import { setCast } from '../../src/store/cast-edits.ts';
 import * as edits from '../../src/store/edits.ts';
 import { setOption, setProcessOption, toggleFlaw } from '../../src/store/option-edits.ts';
 import * as settings from '../../src/store/setting-edits.ts';
@@ -39,7 +40,9 @@ export function controlArbitrary(protocol: ProtocolDefinition, first: Scenario):
       .tuple(oddNumber(5 * MS), oddNumber(20 * MS), oddNumber(0.2))
       .map(([low, high, loss]) => settings.setNetwork({ delay: [low, high], loss, duplicate: loss / 3 })),
     time.map(settings.setDuration),
-    fc.integer({ min: 0, max: 18 }).map((count) => settings.setProcesses(first.processes.slice(0, count))),
+    fc
+      .integer({ min: 0, max: 18 })
+      .map((count) => setCast({ ...first, processes: first.processes.slice(0, count) }, protocol)),
   ];
   if (protocol.flaws.length > 0) others.push(fc.constantFrom(...protocol.flaws).map(({ id }) => toggleFlaw(id)));
   if (protocol.options.length > 0) {

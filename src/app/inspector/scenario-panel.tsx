@@ -6,12 +6,12 @@ import * as strings from '#strings/scenario.ts';
 import type { Problem } from '../../base/result.ts';
 import { namesOf } from '../../scenario/cast.ts';
 import { MAX_DURATION } from '../../scenario/limits.ts';
-import { withFittingOptions } from '../../scenario/option-fit.ts';
 import { printText } from '../../scenario/print.ts';
 import { formatProblem } from '../../scenario/problems.ts';
 import type { Flaw } from '../../sim/protocol/syntax.ts';
+import { setCast } from '../../store/cast-edits.ts';
 import { toggleFlaw } from '../../store/option-edits.ts';
-import { setDuration, setProcesses } from '../../store/setting-edits.ts';
+import { setDuration } from '../../store/setting-edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { useLesson } from '../lessons/open-lesson.ts';
@@ -148,9 +148,9 @@ export function Processes() {
   const { limits } = useSession((state) => state.simulation.protocol);
   const [min, max] = limits.processes;
   const resize = (count: number) => {
-    const { protocol } = session.getState().simulation;
-    const resized = setProcesses(namesOf(count, protocol));
-    session.edit((scenario) => withFittingOptions(resized(scenario), protocol), strings.processesNamed(count));
+    const { protocol, scenario } = session.getState().simulation;
+    const cast = { processes: namesOf(count, protocol), clients: scenario.clients };
+    session.edit(setCast(cast, protocol), strings.processesNamed(count));
   };
   return (
     <section>

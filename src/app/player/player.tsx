@@ -14,6 +14,7 @@ import { useSession } from '../shell/session.ts';
 import { useUi } from '../shell/ui.ts';
 import { Divider } from './divider.tsx';
 import { Drawing } from './drawing.tsx';
+import { PictureFooter } from './picture-footer.tsx';
 import styles from './player.module.css';
 import { Sentence } from './sentence.tsx';
 import { useShownPlayer } from './shown-player.ts';
@@ -99,6 +100,9 @@ function Parts(props: PlayerProps) {
             )}
           </div>
           <EditAnswer />
+          {props.view === undefined && !picture && pictureScale === undefined && (
+            <PictureFooter hasTimeline={hasTimeline} />
+          )}
           {props.below}
         </section>
         <div className={styles.strip} data-strip>

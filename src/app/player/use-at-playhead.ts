@@ -1,8 +1,9 @@
 import { worldAt } from '../../sim/engine/simulation.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
+import { startingAt } from '../../store/edits.ts';
 import { rateOf } from '../../store/tempo.ts';
 import { upcoming } from '../../store/upcoming.ts';
-import { add, now } from '../popover/fault-actions.ts';
+import { add, moveFault, now } from '../popover/fault-actions.ts';
 import { knownPlayhead, session, useCursor, useSession, useSimulation } from '../shell/session.ts';
 import { openPopover, useUi } from '../shell/ui.ts';
 import { usePrefersReducedMotion } from '../shell/use-reduced-motion.ts';
@@ -24,9 +25,18 @@ export function useAtPlayhead() {
     onOpen: openPopover,
     onSeek: session.seek,
     onCutAcross: partition,
+    onMoveFault: moveFaultTo,
   };
 }
 
 function partition(groups: readonly (readonly ProcessId[])[]): void {
   add({ kind: 'partition', at: now(), groups });
+}
+
+/** The fault keeps its length. A figure shows only the past, so the playhead follows a fault that moves beyond it. */
+function moveFaultTo(index: number, at: TrueTime): void {
+  const fault = session.getState().simulation.scenario.faults[index];
+  if (fault === undefined || fault.at === at) return;
+  if (at > session.getState().cursor) session.seek(at);
+  moveFault(index, startingAt(fault, at), true);
 }

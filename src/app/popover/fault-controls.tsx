@@ -1,18 +1,19 @@
-/** Popovers that edit, copy, delete or add a fault. */
+/** The popover that edits, copies or deletes a fault. */
+
 import { useEffect, useId, useState } from 'react';
-import { useStore } from 'zustand';
 import * as strings from '#strings/popover.ts';
+import { whyExcluded } from '../../model/excluded-fault.ts';
 import { describeFault } from '../../scenario/describe.ts';
 import { printFaultLine } from '../../scenario/print.ts';
 import { endOf } from '../../sim/engine/script.ts';
 import type { Fault } from '../../sim/scenario.ts';
-import { addFault, changeFault, removeFault } from '../../store/edits.ts';
-import { endOfNewFault, showing } from '../../store/view.ts';
+import { addFault, changeFault, removeFault, startingAt } from '../../store/edits.ts';
+import { showing } from '../../store/view.ts';
 import styles from '../../views/ui/controls.module.css';
 import { session, useLiveSimulation } from '../shell/session.ts';
 import { closePopover } from '../shell/ui.ts';
-import { add, titleOf } from './fault-actions.ts';
 import { parseFault } from './fault-line.ts';
+import { titleOf } from './fault-title.ts';
 
 export function FaultControls({ index }: { readonly index: number }) {
   const simulation = useLiveSimulation();
@@ -21,6 +22,7 @@ export function FaultControls({ index }: { readonly index: number }) {
   const moot = simulation.trace
     .landmarks()
     .some((id) => simulation.trace.kind(id) === 'moot' && simulation.trace.subject(id) === index);
+  const noCopy = whyExcluded(later(fault), simulation.scenario);
   return (
     <>
       <h2 className={styles.label}>{titleOf(simulation, fault)}</h2>
@@ -35,6 +37,7 @@ export function FaultControls({ index }: { readonly index: number }) {
         <button
           type="button"
           className={styles.button}
+          disabled={noCopy !== undefined}
           onClick={() => {
             session.edit(addFault(later(fault)), strings.copyFault(describeFault(fault)));
             bringIntoView(later(fault));
@@ -54,11 +57,12 @@ export function FaultControls({ index }: { readonly index: number }) {
           {strings.deleteLabel}
         </button>
       </div>
+      {noCopy !== undefined && <p className={styles.hint}>{noCopy}</p>}
     </>
   );
 }
 
-function bringIntoView(fault: Fault): void {
+export function bringIntoView(fault: Fault): void {
   const state = session.getState();
   const window = showing(state, { from: fault.at, to: endOf(fault) ?? fault.at });
   if (window !== state.window) session.setWindow(window);
@@ -67,66 +71,7 @@ function bringIntoView(fault: Fault): void {
 const COPY_AFTER = 500_000;
 
 function later(fault: Fault): Fault {
-  const until = 'until' in fault && fault.until !== undefined ? { until: fault.until + COPY_AFTER } : {};
-  return { ...fault, at: fault.at + COPY_AFTER, ...until } as Fault; // the same kind at another time
-}
-
-/** The form for a new fault, with templates that use the current run's processes. */
-export function AddFault({ at }: { readonly at: number }) {
-  const { processes, clients } = useStore(session, (state) => state.simulation.scenario);
-  const { recording } = session.getState();
-  const [a = 'S1', b = 'S2'] = processes;
-  const half = Math.ceil(processes.length / 2) - (processes.length % 2 === 0 ? 0 : 1);
-  const until = endOfNewFault(session.getState(), at);
-  const from = `@${Math.round(at / 1000)}ms`;
-  const lasting = `${from}..${Math.round(until / 1000)}ms`;
-  const templates: readonly (readonly [name: string, line: string])[] = [
-    [strings.pause, `${lasting} pause ${a}`],
-    [strings.crash, `${lasting} crash ${a}`],
-    [
-      strings.partition,
-      `${lasting} partition ${processes.slice(0, half).join(',')}/${processes.slice(half).join(',')}`,
-    ],
-    [strings.cut, `${lasting} cut ${a}-${b}`],
-    [strings.isolate, `${lasting} isolate ${a}`],
-    [strings.lossy, `${lasting} degrade *-* loss=30%`],
-    [strings.skew, `${from} skew ${a} by=200ms`],
-    [strings.drift, `${lasting} drift ${a} ppm=200000`],
-  ];
-  const [line, setLine] = useState(templates[0]?.[1] ?? '');
-  return (
-    <>
-      <h2 className={styles.label}>{strings.addAFaultAtS((at / 1_000_000).toFixed(3))}</h2>
-      <div className={styles.row}>
-        {templates
-          .filter(([, template]) => recording?.parseFault(template).ok !== false)
-          .map(([name, template]) => (
-            <button
-              key={name}
-              type="button"
-              className={styles.button}
-              aria-pressed={line === template}
-              onClick={() => setLine(template)}
-            >
-              {name}
-            </button>
-          ))}
-      </div>
-      <FaultLine
-        line={line}
-        action={strings.add}
-        onFault={(fault) => {
-          add(fault);
-          bringIntoView(fault);
-          closePopover();
-        }}
-      />
-      <p className={styles.hint}>
-        {strings.processes(processes.join(', '))}
-        {clients.length > 0 ? strings.clients(clients.join(', ')) : ''}
-      </p>
-    </>
-  );
+  return startingAt(fault, fault.at + COPY_AFTER);
 }
 
 interface FaultLineProps {
@@ -135,7 +80,7 @@ interface FaultLineProps {
   readonly onFault: (fault: Fault) => void;
 }
 
-function FaultLine({ line, action, onFault }: FaultLineProps) {
+export function FaultLine({ line, action, onFault }: FaultLineProps) {
   const id = useId();
   const [text, setText] = useState(line);
   const [error, setError] = useState('');

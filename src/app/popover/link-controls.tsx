@@ -4,65 +4,36 @@ import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
 import { abridged } from '../../base/words.ts';
 import { stringifyExact } from '../../programs/exact-json.ts';
-import type { Fault, ProcessId } from '../../sim/scenario.ts';
+import { readAddress } from '../../scenario/json-values.ts';
+import type { ProcessId } from '../../sim/scenario.ts';
 import { findSend } from '../../sim/trace/find-send.ts';
 import { payloadOf } from '../../sim/trace/payload.ts';
 import styles from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { session, useSimulation } from '../shell/session.ts';
-import { closePopover } from '../shell/ui.ts';
 import { useNames } from '../shell/use-names.ts';
-import { actOn, add, cutFault, now } from './fault-actions.ts';
-
-function addAndClose(fault: Fault): void {
-  add(fault);
-  closePopover();
-}
+import { OfferButtons, Reasons, useOffers } from './offer-buttons.tsx';
+import { faultOffer } from './offers/offer.ts';
+import { cutOffer, linkOffers } from './offers/target-offers.ts';
 
 export function LinkControls({ from, to }: { readonly from: ProcessId; readonly to: ProcessId }) {
-  useSimulation();
   const named = useNames();
-  const cut = cutFault({ kind: 'link', from, to }) !== undefined;
-  const cutOneWay = (sender: ProcessId, receiver: ProcessId) =>
-    addAndClose({ kind: 'cut', from: sender, to: receiver, bothWays: false, at: now() });
+  const [loss, setLoss] = useState(30);
+  const [low, setLow] = useState(50);
+  const [high, setHigh] = useState(100);
+  const link = { kind: 'degrade', from, to, bothWays: true } as const;
+  const delay = [Math.min(low, high) * 1000, Math.max(low, high) * 1000] as const;
+  const cuts = useOffers((point) => linkOffers(point, from, to));
+  const lossy = useOffers((point) => [faultOffer(point, strings.lossy, { ...link, loss: loss / 100, at: point.at })]);
+  const slow = useOffers((point) => [faultOffer(point, strings.slow, { ...link, delay, at: point.at })]);
+  const canHeal = cuts.some(({ fault }) => fault === undefined);
   return (
     <>
       <h2 className={styles.label}>
         {strings.link(named(from), named(to))}
-        {cut ? strings.isCut : ''}
+        {canHeal ? strings.isCut : ''}
       </h2>
-      <div className={styles.row}>
-        <button
-          type="button"
-          className={styles.button}
-          onClick={() => {
-            actOn({ kind: 'link', from, to }, 'cut');
-            closePopover();
-          }}
-        >
-          {cut ? strings.heal : strings.cut}
-        </button>
-        <button type="button" className={styles.button} onClick={() => cutOneWay(from, to)}>
-          {strings.cutOnly(from, to)}
-        </button>
-        <button type="button" className={styles.button} onClick={() => cutOneWay(to, from)}>
-          {strings.cutOnly(to, from)}
-        </button>
-      </div>
-      <Degrade from={from} to={to} />
-      <p className={styles.hint}>{strings.theFaultStarts}</p>
-    </>
-  );
-}
-
-function Degrade({ from, to }: { readonly from: ProcessId; readonly to: ProcessId }) {
-  const [loss, setLoss] = useState(30);
-  const [low, setLow] = useState(50);
-  const [high, setHigh] = useState(100);
-  const degrade = (figures: { loss?: number; delay?: readonly [number, number] }) =>
-    addAndClose({ kind: 'degrade', from, to, bothWays: true, at: now(), ...figures });
-  return (
-    <>
+      <OfferButtons offers={cuts} />
       <div className={styles.row}>
         <NumberField
           label={strings.loss}
@@ -74,28 +45,21 @@ function Degrade({ from, to }: { readonly from: ProcessId; readonly to: ProcessI
           width={56}
           onSettle={setLoss}
         />
-        <button type="button" className={styles.button} onClick={() => degrade({ loss: loss / 100 })}>
-          {strings.lossy}
-        </button>
+        <OfferButtons offers={lossy} />
       </div>
       <div className={styles.row}>
         <NumberField label={strings.delay} value={low} min={0} max={60_000} width={56} onSettle={setLow} />
         <NumberField label={strings.to} value={high} min={0} max={60_000} unit="ms" width={56} onSettle={setHigh} />
-        <button
-          type="button"
-          className={styles.button}
-          onClick={() => degrade({ delay: [Math.min(low, high) * 1000, Math.max(low, high) * 1000] })}
-        >
-          {strings.slow}
-        </button>
+        <OfferButtons offers={slow} />
       </div>
+      <Reasons offers={[...cuts, ...lossy, ...slow]} />
+      <p className={styles.hint}>{strings.theFaultStarts}</p>
     </>
   );
 }
 
 export function MessageControls({ message }: { readonly message: string }) {
   const { trace, protocol } = useSimulation();
-  const [by, setBy] = useState(100);
   const send = findSend(trace, message);
   if (send === undefined) return <p className={styles.hint}>{strings.isNotSentInThis(message)}</p>;
   const at = Math.round(trace.at(send) / 1000) * 1000;
@@ -105,44 +69,43 @@ export function MessageControls({ message }: { readonly message: string }) {
       <h2 className={styles.label}>
         {message} · {abridged(protocol.caption(trace.word(send), payload))}
       </h2>
-      {session.getState().recording?.readOnly === undefined && (
-        <>
-          <div className={styles.row}>
-            <button type="button" className={styles.button} onClick={() => addAndClose({ kind: 'drop', message, at })}>
-              {strings.drop}
-            </button>
-            <button
-              type="button"
-              className={styles.button}
-              onClick={() => addAndClose({ kind: 'duplicate', message, at })}
-            >
-              {strings.duplicate}
-            </button>
-          </div>
-          <div className={styles.row}>
-            <NumberField
-              label={strings.delayBy}
-              value={by}
-              min={0.001}
-              max={600_000}
-              unit="ms"
-              width={56}
-              onSettle={setBy}
-            />
-            <button
-              type="button"
-              className={styles.button}
-              onClick={() => addAndClose({ kind: 'delay', message, by: by * 1000, at })}
-            >
-              {strings.delay}
-            </button>
-          </div>
-        </>
-      )}
+      {session.getState().recording?.readOnly === undefined && <MessageFaults message={message} at={at} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
       <section className={styles.payload} tabIndex={0} aria-label={strings.messageContent}>
         {stringifyExact(payload ?? null, 1)}
       </section>
+    </>
+  );
+}
+
+/** A press that was meant for a link often hits a message on it, so the link can be cut from here too. */
+function MessageFaults({ message, at }: { readonly message: string; readonly at: number }) {
+  const named = useNames();
+  const [by, setBy] = useState(100);
+  const link = readAddress(message);
+  const offers = useOffers((point) => [
+    faultOffer(point, strings.drop, { kind: 'drop', message, at }),
+    faultOffer(point, strings.duplicate, { kind: 'duplicate', message, at }),
+    ...(link ? [cutOffer(point, link.from, link.to, strings.cutTheLink(named(link.from), named(link.to)))] : []),
+  ]);
+  const delay = useOffers((point) => [faultOffer(point, strings.delay, { kind: 'delay', message, by: by * 1000, at })]);
+  if (link !== undefined && link.from === link.to) return <p className={styles.hint}>{strings.usesNoLink}</p>;
+  return (
+    <>
+      <OfferButtons offers={offers} />
+      <div className={styles.row}>
+        <NumberField
+          label={strings.delayBy}
+          value={by}
+          min={0.001}
+          max={600_000}
+          unit="ms"
+          width={56}
+          onSettle={setBy}
+        />
+        <OfferButtons offers={delay} />
+      </div>
+      <Reasons offers={[...offers, ...delay]} />
     </>
   );
 }

@@ -1,4 +1,5 @@
 /** The popover beside the process, link, message, fault or event that was pressed. */
+
 import { Popover } from 'radix-ui';
 import { useMemo } from 'react';
 import * as strings from '#strings/popover.ts';
@@ -7,8 +8,10 @@ import { EffectOfFault } from '../effects/effect-list.tsx';
 import { ProcessWait } from '../effects/process-wait.tsx';
 import { useSession } from '../shell/session.ts';
 import { closePopover, type PopoverTarget, useUi } from '../shell/ui.ts';
+import { AddFault } from './add-fault.tsx';
+import { CastControls } from './cast-controls.tsx';
 import { EventControls } from './event-controls.tsx';
-import { AddFault, FaultControls } from './fault-controls.tsx';
+import { FaultControls } from './fault-controls.tsx';
 import { LinkControls, MessageControls } from './link-controls.tsx';
 import { ProcessControls } from './process-controls.tsx';
 import styles from './target-popover.module.css';
@@ -61,6 +64,8 @@ function Controls({ target }: { readonly target: PopoverTarget }) {
       return <FaultControls index={target.fault} />;
     case 'add-fault':
       return <AddFault at={target.at} />;
+    case 'cast':
+      return <CastControls />;
     case 'event':
       return <EventControls event={target.event} other={target.other} />;
   }
@@ -82,6 +87,8 @@ function nameOf(target: PopoverTarget): string {
       return strings.controlsOfAFault;
     case 'add-fault':
       return strings.addAFault;
+    case 'cast':
+      return strings.addOrRemoveProcesses;
     case 'event':
       return strings.anEvent;
   }

@@ -8,7 +8,7 @@ import { pan, type TimeSpan, fit as whole, zoom } from '../../model/time-span.ts
 import { stepBy, stepCausal, stepEvent } from '../../store/stepping.ts';
 import { spacingIn } from '../../store/view.ts';
 import { goToMoment } from '../player/playing.ts';
-import { actOn, selectedProcess } from '../popover/fault-actions.ts';
+import { selectedProcess } from '../popover/fault-actions.ts';
 import { currentPage } from './page.ts';
 import { present } from './presenting.ts';
 import { session } from './session.ts';
@@ -209,17 +209,19 @@ export function zoomBy(factor: number): void {
   move((window, duration) => zoom(window, factor, Math.min(Math.max(cursor, window.from), window.to), duration));
 }
 
-function onProcess(kind: 'pause' | 'crash' | 'restart'): void {
+const loadActions = () => import('../popover/take-offer.ts');
+
+function onProcess(kind: 'pause' | 'crash' | 'restart' | 'isolate'): void {
   const process = selectedProcess();
   if (process === undefined) session.tell(strings.selectAProcess);
-  else actOn(process, kind);
+  else void loadActions().then(({ actOn }) => actOn(process, kind));
 }
 
 function cut(): void {
   const { selection } = session.getState();
   const process = selectedProcess();
-  if (selection?.kind === 'link') actOn(selection, 'cut');
-  else if (process !== undefined) actOn(process, 'isolate');
+  if (selection?.kind === 'link') void loadActions().then(({ toggleCut }) => toggleCut(selection.from, selection.to));
+  else if (process !== undefined) onProcess('isolate');
   else session.tell(strings.selectALink);
 }
 

@@ -52,8 +52,8 @@ interface Ui {
   readonly asking: 'choice' | 'process' | 'link' | 'event' | 'later' | undefined;
 }
 
-/** Something that was pressed in a view, or a place on the fault track where a fault is to be added. */
-export type PopoverTarget = Target | { readonly kind: 'add-fault'; readonly at: number };
+/** Something that was pressed in a view, the time of a new fault, or the choice of processes. */
+export type PopoverTarget = Target | { readonly kind: 'add-fault'; readonly at: number } | { readonly kind: 'cast' };
 
 const LETTER_KEYS = 'lightcone.letter-keys';
 const PANE = 'lightcone.pane';
@@ -142,6 +142,11 @@ export function openPopover(target: PopoverTarget, anchor: Anchor): void {
 /** Opens the choice of a new fault, at a whole millisecond. */
 export function offerFaultAt(at: number, anchor: Anchor): void {
   openPopover({ kind: 'add-fault', at: Math.round(at / 1000) * 1000 }, anchor);
+}
+
+/** Shows other controls in the place of the open popover. */
+export function retargetPopover(target: PopoverTarget): void {
+  useUi.setState(({ popover }) => ({ popover: popover && { ...popover, target } }));
 }
 
 export function closePopover(): void {

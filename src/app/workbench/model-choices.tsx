@@ -1,11 +1,13 @@
 /** The system model menu. It explains each choice, or why the choice is unavailable. */
+
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/system-model.ts';
-import { exclusionsOf } from '../../scenario/check-model.ts';
+import { excludedFault } from '../../model/excluded-fault.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { type Edit, setModel } from '../../store/edits.ts';
 import { setTransport, withoutGst } from '../../store/setting-edits.ts';
+import { faultLabels } from '../../views/timeline/fault-label.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Menu } from '../controls/menu.tsx';
 import type { MenuProps } from '../controls/menu-button.tsx';
@@ -154,9 +156,7 @@ function GstItem({ gst }: { readonly gst: number | undefined }) {
 
 /** Explains which part of the scenario conflicts with the edit, or returns undefined if none does. */
 function obstacleTo(edit: Edit): string | undefined {
-  const { scenario } = session.getState().simulation;
-  const known = new Set(exclusionsOf(scenario).map(({ message }) => message));
-  const [first, ...others] = exclusionsOf(edit(scenario)).filter(({ message }) => !known.has(message));
-  if (first === undefined) return undefined;
-  return strings.notWithThisRun(first.message, others.length);
+  const { scenario, protocol } = session.getState().simulation;
+  const excluded = excludedFault(edit(scenario));
+  return excluded && strings.notWithThisFault(faultLabels(protocol, scenario)(excluded.fault), excluded.reason);
 }

@@ -1,20 +1,25 @@
 /** The button that starts or ends playing by hand. */
+
 import { Hand } from 'lucide-react';
 import * as strings from '#strings/workbench.ts';
+import { whyExcluded } from '../../model/excluded-fault.ts';
 import controls from '../../views/ui/controls.module.css';
 import { takeOverOrLetRun } from '../shell/commands.ts';
-import { useIsHeld } from '../shell/session.ts';
+import { useIsHeld, useSession } from '../shell/session.ts';
 import styles from './workbench.module.css';
 
 export function TakeOverButton() {
   const isHeld = useIsHeld();
+  const scenario = useSession((state) => state.simulation.scenario);
+  const obstacle = isHeld ? undefined : whyExcluded({ kind: 'hold', at: 0 }, scenario);
   return (
     <button
       type="button"
       className={`${controls.button} ${isHeld ? controls.primary : controls.plain} ${styles.quiet}`}
       data-held={isHeld}
       aria-label={isHeld ? undefined : strings.takeOver}
-      title={isHeld ? undefined : strings.takeOverHint}
+      aria-disabled={obstacle !== undefined}
+      title={isHeld ? undefined : (obstacle ?? strings.takeOverHint)}
       onClick={takeOverOrLetRun}
     >
       {!isHeld && <Hand size={14} aria-hidden="true" />}

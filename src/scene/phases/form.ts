@@ -89,6 +89,7 @@ function drawPhases(story: Story, size: Size, names: number): Picture {
     ground: [...drawBands(story, grid), ...lines.flatMap(({ ground }) => ground)],
     cards: [...cards, ...footer.cards],
     focus,
+    handles: lines.flatMap(({ handles = [] }) => handles),
     labels: [
       ...(story.still.isFilmed ? drawProgress(arrows, story.still.world.at) : []),
       ...footer.labels,

@@ -1,4 +1,5 @@
 /** The lanes with their names, and the faults that interrupt or separate them. */
+
 import * as strings from '#strings/scene.ts';
 import { type Box, boxAt, centreOf } from '../../base/geometry.ts';
 import { own } from '../../base/own.ts';
@@ -14,6 +15,7 @@ import type { Picture } from '../picture.ts';
 import { line, rect, type Shape, text } from '../shapes.ts';
 import { fitted } from '../text.ts';
 import { STATUS_EVENTS } from './bands.ts';
+import { handlesOf } from './fault-handles.ts';
 import { bold, edgeAfter, ems, type Grid, plain } from './layout.ts';
 import type { Story } from './story.ts';
 
@@ -72,7 +74,7 @@ export function drawFooter(others: readonly CardContent[], row: Box, em: number)
   return { cards, labels: [label] };
 }
 
-export interface Drawn {
+export interface Drawn extends Pick<Picture, 'handles'> {
   readonly ground: readonly Shape[];
   readonly labels: readonly Shape[];
 }
@@ -86,7 +88,7 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
   const changes = trace
     .landmarks(story.first, world.events)
     .filter((id) => trace.lane(id) === lane && STATUS_EVENTS.includes(trace.kind(id)))
-    .map((id) => ({ kind: trace.kind(id), x: xOf(story, grid, id, process) }));
+    .map((id) => ({ id, kind: trace.kind(id), x: xOf(story, grid, id, process) }));
   const isSubject = story.subject === process;
   const up = { stroke: isSubject ? 'accent' : 'muted', strokeWidth: isSubject ? 2 : 1.2, opacity: 0.45 } as const;
   const down = { stroke: 'fault', strokeWidth: 1.4, dash: '3 6', opacity: 0.7 } as const;
@@ -102,19 +104,20 @@ export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied:
     );
   });
   const words = { crash: strings.crashed, pause: strings.paused, restart: strings.restarted };
-  const labels = changes
+  const xBefore = (id: EventId) => xOf({ ...story, bands: story.whole }, grid, id, process);
+  const marks = changes
     .filter(({ x }) => x >= grid.left)
-    .flatMap(({ kind, x }) => [
-      ...(kind === 'crash' ? [drawCross({ x, y }, 0.55 * grid.em)] : []),
-      ...drawWords(
-        own(words, kind),
-        [x, x + 2.5 * grid.em, x - 2.5 * grid.em],
-        [-1.4, 1.4].map((dy) => y + dy * grid.em),
-        grid,
-        occupied,
-      ),
-    ]);
-  return { ground, labels };
+    .map(({ id, kind, x }) => {
+      const xs = [x, x + 2.5 * grid.em, x - 2.5 * grid.em];
+      const label = drawWords(own(words, kind), xs, [y - 1.4 * grid.em, y + 1.4 * grid.em], grid, occupied);
+      const mark = boxAt({ x, y }, { width: grid.em, height: grid.em });
+      const boxes = [mark, ...label.flatMap((shape) => ('box' in shape ? [shape.box] : []))];
+      return {
+        shapes: kind === 'crash' ? [drawCross({ x, y }, 0.55 * grid.em), ...label] : label,
+        handles: handlesOf(story, id, boxes, xBefore),
+      };
+    });
+  return { ground, labels: marks.flatMap(({ shapes }) => shapes), handles: marks.flatMap(({ handles }) => handles) };
 }
 
 /** A partition is a line between neighbouring lanes of different groups. */

@@ -12,3 +12,8 @@ export const computingTheRun = 'Computing the run';
 export const percentComputed = (percent: number) => `${percent} % computed`;
 export const stopComputing = 'Stop computing';
 export const continueComputing = 'Continue computing';
+export const howToPartition = 'Drag a line between processes to split the network.';
+export const howToCompare = 'Press an event to compare it with another.';
+export const addOrRemove = 'Add or remove:';
+export const clientOrServer = 'Client or server';
+export const process = 'Process';

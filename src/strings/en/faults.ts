@@ -33,3 +33,12 @@ export const clockDrifts = (process: string, by: string) => `Clock of ${process}
 export const allLinks = 'All links';
 export const all = 'all';
 export const delayOf = (time: string) => `delay ${time}`;
+export const crashesAreFinal = 'In the crash-stop model, a crashed process never restarts.';
+export const nobodyLies = 'In this process model, no process lies.';
+export const inSynchronousRun = (rule: string) => `In a synchronous system, ${rule}.`;
+export const synchronousFrom = (time: string, rule: string) => `From ${time} on, this system is synchronous: ${rule}.`;
+export const pausesAreBounded = (bound: string) => `a pause lasts at most ${bound}`;
+export const jumpsAreBounded = (bound: string) => `a clock jumps by at most ${bound}`;
+export const driftIsBounded = (ppm: number) => `a clock drifts by at most ${ppm} ppm`;
+export const timersAreOnTime = 'timers run out on time';
+export const delaysAreBounded = (bound: string) => `no fault may keep a message from arriving within ${bound}`;

@@ -2,7 +2,6 @@
 
 export const pageTitle = 'a lab for distributed systems';
 export const headline = 'Watch a distributed system run, break it, and see why it fails.';
-export const runTitle = 'Raft: five servers elect a leader';
 export const crashTheLeader = 'Crash the leader';
 export const noLeader = 'No leader can be elected: too few servers can reach each other.';
 export const startOver = 'Start over';
@@ -27,3 +26,4 @@ export const gossipGlomers = 'Gossip Glomers';
 export const licenses = 'Licences';
 export const manual = 'Manual';
 export const anyRunBecomes = 'Any run becomes slides, a GIF or a frame for your page';
+export const runTitle = 'Raft: servers elect a leader';

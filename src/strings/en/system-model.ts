@@ -24,6 +24,5 @@ export const beforeGstDelaysHaveNo = 'Before GST, delays have no bound. Drag GST
 export const delaysDependOnTheNetwork = 'Delays depend on the network during the whole run.';
 export const model = (word: string) => `model: ${word}`;
 export const gstAtThePlayheadS = (value: string) => `GST at the playhead, ${value} s`;
-export const notWithThisRun = (problem: string, more: number) =>
-  `Not with this run: ${problem}${more === 0 ? '' : ` (and ${more} more)`}.`;
 export const systemModel = 'System model';
+export const notWithThisFault = (fault: string, reason: string) => `Not with the fault “${fault}”. ${reason}`;

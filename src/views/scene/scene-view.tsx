@@ -26,6 +26,7 @@ import { keyOf, type StageActions, selectedKey, useStagePointer } from './use-st
 import { useTrail } from './use-trail.ts';
 
 const StrokeLayer = lazy(async () => (await import('./stroke-layer.tsx')).StrokeLayer);
+const FaultDragLayer = lazy(async () => (await import('./fault-drag-layer.tsx')).FaultDragLayer);
 
 export interface SceneViewProps extends StageActions {
   readonly simulation: Simulation;
@@ -110,7 +111,7 @@ function Drawing(props: DrawingProps) {
   const { simulation, world, still, picture, size, playhead, reducedMotion, pointedTo = [] } = props;
   const svg = useRef<SVGSVGElement>(null);
   const surface = surfaceOf(picture, size, () => playhead?.now() ?? world.at, reducedMotion, useTrail(playhead));
-  const { stroke, hover, handlers } = useStagePointer(svg, surface, props);
+  const { stroke, moved, hover, handlers } = useStagePointer(svg, surface, props);
   const targets = targetsOf(picture);
   const { active, onKeyDown, onKeyUp, onFocus, onPress } = useRoving(svg, targets, props);
   const selected = selectedKey(props.selection, simulation.trace, targets);
@@ -137,6 +138,7 @@ function Drawing(props: DrawingProps) {
       role="group"
       aria-label={strings.sceneOf(picture.cards.length)}
       data-pointing={hover !== undefined && stroke === undefined ? '' : undefined}
+      data-can-slice={picture.cards.length > 1 && !picture.timeAxes?.length}
       onKeyDown={onKeyDown}
       onKeyUp={onKeyUp}
       {...handlers}
@@ -148,6 +150,7 @@ function Drawing(props: DrawingProps) {
         </g>
       )}
       {stroke && cut && <StrokeLayer stroke={stroke} groups={cut.groups} size={size} />}
+      {moved && <FaultDragLayer {...moved} size={size} />}
     </svg>
   );
 }

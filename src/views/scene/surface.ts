@@ -1,4 +1,4 @@
-/** Hit testing for a scene. The priority is: message labels, processes, message dots, links. */
+/** Hit testing for a scene. The priority is: faults, message labels, processes, message dots, links. */
 import { type Box, boxAt, centreOf, distance, distanceToBox, type Point, type Size } from '../../base/geometry.ts';
 import type { Target } from '../../model/selection.ts';
 import type { LinkMark } from '../../scene/draw/links.ts';
@@ -11,7 +11,7 @@ import type { TrueTime } from '../../sim/scenario.ts';
 import type { Surface } from './use-stage-pointer.ts';
 
 /** In pixels. Every target is at least 24 px wide. */
-const REACH = { words: 5, card: 3, dot: 12, link: 12 };
+const REACH = { fault: 8, words: 5, card: 3, dot: 12, link: 12 };
 
 export function messageTarget({ address, copy }: Message): Target {
   return { kind: 'message', message: address, copy };
@@ -48,6 +48,13 @@ export function surfaceOf(
       return Math.max(0, Math.round(axis.from + ((point.x - x) / width) * (axis.to - axis.from)));
     },
     boxOf: (process) => boxes.get(process),
+    gripOf: (index) => {
+      const handle = picture.handles?.find((one) => one.index === index);
+      const [mark] = handle?.boxes ?? [];
+      if (handle === undefined || mark === undefined) return undefined;
+      const stops = handle.stops().map(({ x, at }) => ({ x: (x - frame.x) * scale, at }));
+      return { index, stops, ...centreOf(inPixels(mark)) };
+    },
     pick: ({ x, y }, pressedAt) =>
       pick(
         { x: frame.x + x / scale, y: frame.y + y / scale },
@@ -60,10 +67,14 @@ export function surfaceOf(
 
 function pick(
   point: Point,
-  { scale, cards, dots, links, flights, focus }: Picture,
+  { scale, cards, dots, links, flights, focus, handles = [] }: Picture,
   times: readonly TrueTime[],
   reducedMotion: boolean,
 ): Target | undefined {
+  const handle = nearest(handles, REACH.fault / scale, ({ boxes }) =>
+    Math.min(...boxes.map((box) => distanceToBox(point, box))),
+  );
+  if (handle !== undefined) return { kind: 'fault', fault: handle.index };
   const moving = times.flatMap((at) =>
     flights
       .filter(({ message }) => message.sentAt <= at)

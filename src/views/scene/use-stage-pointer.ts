@@ -1,10 +1,13 @@
 /**
- * Pointer handling for a scene. A click opens the target hit on pointerdown; dragging the background draws a stroke.
+ * Pointer handling for a scene. A click opens the target hit on pointerdown; dragging the background draws a stroke,
+ * and dragging a fault's mark moves the fault.
  */
+
 import { type MouseEvent, type PointerEvent, type RefObject, useState } from 'react';
 import { type Box, distance, type Point } from '../../base/geometry.ts';
 import type { Selection, Target } from '../../model/selection.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { FaultStop } from '../../scene/picture.ts';
+import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { Anchor } from '../intents.ts';
 import { pointIn, screenScale } from '../ui/on-screen.ts';
@@ -18,6 +21,17 @@ export interface Surface extends ProcessPositions {
   pick(point: Point, pressedAt?: number): Target | undefined;
   /** The time under a point of a plot. */
   timeAt?(point: Point): number | undefined;
+  gripOf?(fault: number): FaultGrip | undefined;
+}
+
+/** A fault's mark, and the places on its lane to which it can be moved. */
+interface FaultGrip extends Point {
+  readonly index: number;
+  readonly stops: readonly FaultStop[];
+}
+
+export interface FaultDrag extends FaultGrip {
+  readonly stop: FaultStop;
 }
 
 export interface StageActions {
@@ -25,10 +39,12 @@ export interface StageActions {
   readonly onOpen: (target: Target, anchor: Anchor) => void;
   readonly onSeek?: ((at: number) => void) | undefined;
   readonly onCutAcross: (groups: ProcessId[][]) => void;
+  readonly onMoveFault?: ((index: number, at: TrueTime) => void) | undefined;
 }
 
 interface Press {
   readonly target: Target | undefined;
+  readonly grip: FaultGrip | undefined;
   readonly start: Point;
   readonly anchor: Anchor;
 }
@@ -38,6 +54,7 @@ const SPACING = 5;
 
 export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: Surface, actions: StageActions) {
   const [stroke, setStroke] = useState<readonly Point[]>();
+  const [moved, setMoved] = useState<FaultDrag>();
   const [hover, setHover] = useState<Target>();
   const spotOf = (event: { readonly clientX: number; readonly clientY: number }) => pointIn(svg.current, event);
 
@@ -49,6 +66,10 @@ export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: S
     const at = surface.timeAt?.(point);
     if (at !== undefined) actions.onSeek?.(at);
   };
+  const clear = () => {
+    setStroke(undefined);
+    setMoved(undefined);
+  };
   const drag = useDrag<Press>({
     slack: 'any',
     grab: (event) => {
@@ -56,10 +77,12 @@ export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: S
       const start = spotOf(event);
       const target = surface.pick(start, performance.now());
       if (target === undefined) seek(start);
-      return { target, start, anchor: anchorOf(target, event, surface, svg.current) };
+      const grip = target?.kind === 'fault' && actions.onMoveFault ? surface.gripOf?.(target.fault) : undefined;
+      return { target, grip, start, anchor: anchorOf(target, event, surface, svg.current) };
     },
     onLongPress: ({ target, anchor }) => target && (() => open(target, anchor)),
-    onMove: ({ target, start }, _by, event) => {
+    onMove: ({ target, grip, start }, by, event) => {
+      if (grip !== undefined) return setMoved(draggedBy(grip, by.x));
       if (target !== undefined && target.kind !== 'link') return;
       const point = spotOf(event);
       if (surface.timeAt?.(start) !== undefined) return seek({ ...start, x: point.x });
@@ -68,12 +91,13 @@ export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: S
       );
     },
     onDrop: ({ target, anchor }) => {
-      setStroke(undefined);
-      if (stroke !== undefined) cutAlong(stroke, surface, actions);
+      clear();
+      if (moved !== undefined) actions.onMoveFault?.(moved.index, moved.stop.at);
+      else if (stroke !== undefined) cutAlong(stroke, surface, actions);
       else if (target === undefined) actions.onSelect(undefined);
       else open(target, anchor);
     },
-    onCancel: () => setStroke(undefined),
+    onCancel: clear,
   });
   const onPointerMove = (event: PointerEvent) => {
     if (event.buttons === 0) setHover((last) => keepSame(last, surface.pick(spotOf(event))));
@@ -87,7 +111,12 @@ export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: S
     open(target, anchorOf(target, event, surface, svg.current));
   };
   const onPointerLeave = () => setHover(undefined);
-  return { stroke, hover, handlers: { ...drag.handlers, onPointerMove, onPointerLeave, onContextMenu } };
+  return { stroke, moved, hover, handlers: { ...drag.handlers, onPointerMove, onPointerLeave, onContextMenu } };
+}
+
+function draggedBy(grip: FaultGrip, by: number): FaultDrag | undefined {
+  const [stop] = grip.stops.toSorted((a, b) => Math.abs(a.x - grip.x - by) - Math.abs(b.x - grip.x - by));
+  return stop && { ...grip, stop };
 }
 
 function cutAlong(stroke: readonly Point[], surface: Surface, actions: StageActions): void {
@@ -123,6 +152,8 @@ export function keyOf(target: Selection): string | undefined {
       return `${target.from}-${target.to}`;
     case 'message':
       return `${target.message}#${target.copy}`;
+    case 'fault':
+      return `fault ${target.fault}`;
     default:
       return undefined;
   }

@@ -8,6 +8,7 @@ import { SceneView } from '../../../views/scene/scene-view.tsx';
 import { classes } from '../../../views/ui/classes.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { EditAnswer } from '../../effects/edit-answer.tsx';
+import { PictureFooter } from '../../player/picture-footer.tsx';
 import player from '../../player/player.module.css';
 import { playOn, startRun } from '../../player/playing.ts';
 import { Sentence } from '../../player/sentence.tsx';
@@ -45,6 +46,7 @@ export function FrontPlayer() {
             <Scene />
           </div>
           <EditAnswer />
+          <PictureFooter />
           <Buttons />
           <ChapterStrip />
         </FailureBoundary>

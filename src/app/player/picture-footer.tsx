@@ -1,0 +1,39 @@
+/** The line below the picture: a hint at a gesture that works here, and the button that adds a process. */
+import { Plus } from 'lucide-react';
+import * as strings from '#strings/controls.ts';
+import { takesClients } from '../../scenario/cast.ts';
+import { boundedFrom } from '../../scenario/check-model.ts';
+import { classes } from '../../views/ui/classes.ts';
+import controls from '../../views/ui/controls.module.css';
+import { anchorOf } from '../../views/ui/on-screen.ts';
+import { useHasHold, useSession } from '../shell/session.ts';
+import { openPopover } from '../shell/ui.ts';
+import styles from './player.module.css';
+
+export function PictureFooter({ hasTimeline = false }: { readonly hasTimeline?: boolean }) {
+  const protocol = useSession((state) => state.simulation.protocol);
+  const isRecorded = useSession(({ recording }) => recording !== undefined);
+  const mayPartition = useSession(({ simulation, cursor }) => cursor < boundedFrom(simulation.scenario.model));
+  const [min, max] = protocol.limits.processes;
+  // A run that is played by hand has its own instructions, and its moves need its processes.
+  if (useHasHold() || isRecorded) return null;
+  return (
+    <div className={styles.footer}>
+      <p className={controls.hint}>
+        {mayPartition && <span className={styles.sliceHint}>{strings.howToPartition} </span>}
+        {hasTimeline && strings.howToCompare}
+      </p>
+      {(min < max || takesClients(protocol)) && (
+        <button
+          type="button"
+          className={classes(controls.button, controls.plain)}
+          aria-haspopup="dialog"
+          onClick={({ currentTarget }) => openPopover({ kind: 'cast' }, anchorOf(currentTarget))}
+        >
+          <Plus size={14} role="img" aria-label={strings.addOrRemove} />
+          {takesClients(protocol) ? strings.clientOrServer : strings.process}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+/** An offer is a button as data: the edit that it makes, or the reason why it cannot. */
+import * as strings from '#strings/popover.ts';
+import { lengthText } from '../../../base/words.ts';
+import { fittedToModel, whyExcluded } from '../../../model/excluded-fault.ts';
+import { withNames } from '../../../model/names.ts';
+import { MAX_FAULTS } from '../../../scenario/limits.ts';
+import { endOf } from '../../../sim/engine/script.ts';
+import type { ProtocolDefinition } from '../../../sim/protocol.ts';
+import type { Fault, Scenario, TrueTime } from '../../../sim/scenario.ts';
+import type { World } from '../../../sim/world.ts';
+import { addFault, type Edit } from '../../../store/edits.ts';
+import { titleOf } from '../fault-title.ts';
+
+/** A run, and the time at which an edit would take effect. */
+export interface EditPoint {
+  readonly protocol: ProtocolDefinition;
+  readonly scenario: Scenario;
+  readonly world: World;
+  readonly at: TrueTime;
+}
+
+export interface Offer {
+  readonly title: string;
+  /** The edit's name in the undo history. */
+  readonly label: string;
+  readonly edit: Edit;
+  /** The fault that it adds. */
+  readonly fault?: Fault;
+  /** Why it is disabled. */
+  readonly obstacle?: string | undefined;
+  /** Why it does less than usual. */
+  readonly note?: string | undefined;
+}
+
+/** A fault that the timing model would exclude is made shorter if that helps, and the title says so. */
+export function faultOffer(point: EditPoint, title: string, wanted: Fault): Offer {
+  const { scenario } = point;
+  const fault = fittedToModel(wanted, scenario);
+  const end = fault === wanted ? undefined : endOf(fault);
+  const excluded = whyExcluded(wanted, scenario);
+  const offer = { title, label: titleOf(point, fault), edit: addFault(fault), fault };
+  const obstacle = obstacleTo(fault, point);
+  if (end === undefined) return { ...offer, obstacle: excluded ?? obstacle };
+  const shorter =
+    end === scenario.model.gst
+      ? strings.untilTime(title, lengthText(end))
+      : strings.forTime(title, lengthText(end - fault.at));
+  return { ...offer, title: shorter, obstacle, note: excluded };
+}
+
+function obstacleTo(fault: Fault, point: EditPoint): string | undefined {
+  if (point.scenario.faults.length >= MAX_FAULTS) return strings.tooManyFaults(MAX_FAULTS);
+  if (!('process' in fault)) return undefined;
+  const { kind, process } = fault;
+  const status = point.world.processes.find(({ id }) => id === process)?.status;
+  const name = withNames(point, process);
+  if (status === 'crashed') return ['pause', 'crash', 'trigger'].includes(kind) ? strings.isDown(name) : undefined;
+  if (kind === 'restart') return strings.isNotDown(name);
+  return status === 'paused' && kind === 'trigger' ? strings.isPaused(name) : undefined;
+}

@@ -1,0 +1,73 @@
+/** The operations that a client can be asked to start. */
+import * as strings from '#strings/popover.ts';
+import { withNames } from '../../../model/names.ts';
+import { countOperations } from '../../../scenario/check-workload.ts';
+import { printOperation, printText } from '../../../scenario/print.ts';
+import { parseScenario } from '../../../scenario/text-or-json.ts';
+import type { ProcessId, Scenario } from '../../../sim/scenario.ts';
+import { addRequest } from '../../../store/setting-edits.ts';
+import type { EditPoint, Offer } from './offer.ts';
+
+/** Each operation as the workload first uses it. Operations on a server are among that server's controls instead. */
+export function requestOffers(point: EditPoint, client: ProcessId): readonly Offer[] {
+  const { protocol, scenario } = point;
+  const onData = (protocol.ownOperations ?? []).filter(({ op, takes, optional = [] }) => {
+    const servers = Object.keys(takes).filter((name) => takes[name]?.startsWith('server'));
+    return (
+      servers.every((name) => optional.includes(name)) || (!protocol.adminOffers && firstUse(scenario, client, op))
+    );
+  });
+  const operations = [...protocol.operations.map((op) => ({ op, example: op })), ...onData];
+  return operations.map(({ op, example }) => {
+    const used = firstUse(scenario, client, op);
+    const key = (used ?? scenario.workload.find((one) => one.key !== ''))?.key ?? 'x';
+    const offer = (request: Parameters<typeof printOperation>[0]) =>
+      requestOffer(point, client, printOperation(request));
+    if (op === 'write' || op === 'append') return offer({ op, key, value: unusedValue(scenario, client) });
+    if (op === 'cas') return offer({ op, key, expected: '1', ...used, value: unusedValue(scenario, client) });
+    if (op === 'read') return offer({ op, key });
+    return used === undefined ? requestOffer(point, client, example) : offer(used);
+  });
+}
+
+function firstUse({ workload }: Scenario, client: ProcessId, op: string) {
+  const uses = workload.filter((one) => one.op === op);
+  return uses.find((one) => one.client === client) ?? uses[0];
+}
+
+/** C1 writes 101, 102, … and C2 201, 202, …: above the numbers that writes without a value get. */
+function unusedValue({ clients, workload }: Scenario, client: ProcessId): string {
+  const numbered = workload
+    .filter(({ op, value }) => value === undefined && (op === 'write' || op === 'append'))
+    .reduce((sum, request) => sum + countOperations(request), 0);
+  const taken = new Set(workload.map(({ value }) => value));
+  let value = (clients.indexOf(client) + 1) * 10 ** Math.max(2, String(numbered).length) + 1;
+  while (taken.has(String(value))) value += 1;
+  return String(value);
+}
+
+/** Admin operations on a server, such as adding it to the cluster. The last client sends them. */
+export function adminOffers(point: EditPoint, process: ProcessId): readonly Offer[] {
+  const { protocol, scenario, world } = point;
+  const client = scenario.clients.at(-1);
+  if (client === undefined) return [];
+  return (protocol.adminOffers?.(process, world) ?? []).map(({ op, title }) => {
+    const [argument] = Object.keys(protocol.ownOperations?.find((one) => one.op === op)?.takes ?? {});
+    return { ...requestOffer(point, client, `${op} ${argument}=${process}`), title };
+  });
+}
+
+/** `operation` is scenario text, such as `write x=1`. */
+export function requestOffer(point: EditPoint, client: ProcessId, operation: string): Offer {
+  const { protocol, scenario, world, at } = point;
+  const { code: _, ...settings } = scenario;
+  const bare = printText({ ...settings, workload: [], faults: [], flaws: [], title: '', notes: '' }, protocol);
+  const parsed = parseScenario(`${bare}\n@${at / 1000}ms ${client} ${operation}`, () => protocol);
+  const name = withNames(point, client);
+  const offer: Offer = { title: operation, label: `${name} ${operation}`, edit: (same) => same };
+  if (!parsed.ok) return { ...offer, obstacle: parsed.error[0]?.message };
+  const [request] = parsed.value.workload;
+  if (request === undefined) return { ...offer, obstacle: strings.writeAnOperationLikeWrite };
+  const isDown = world.processes.some(({ id, status }) => id === client && status === 'crashed');
+  return isDown ? { ...offer, obstacle: strings.isDown(name) } : { ...offer, edit: addRequest(request) };
+}

@@ -1,0 +1,109 @@
+/** The faults that a process or a link offers. */
+import * as faults from '#strings/faults.ts';
+import * as strings from '#strings/popover.ts';
+import { lengthText } from '../../../base/words.ts';
+import { withNames } from '../../../model/names.ts';
+import { endOf } from '../../../sim/engine/script.ts';
+import { promptsOf } from '../../../sim/protocol/runtime.ts';
+import type { Fault, ProcessId } from '../../../sim/scenario.ts';
+import type { ProcessState } from '../../../sim/world.ts';
+import { changeFault, removeFault } from '../../../store/edits.ts';
+import { titleOf } from '../fault-title.ts';
+import { type EditPoint, faultOffer, type Offer } from './offer.ts';
+
+const SHORT_PAUSE = 1_000_000;
+
+/** `state` is from when the menu opened, so that Crash does not turn into Restart under the pointer. */
+export function processOffers(point: EditPoint, { id: process, status, client }: ProcessState): readonly Offer[] {
+  const { at, protocol, scenario } = point;
+  const pause = pauseOffer(point, process);
+  const brief = strings.forTime(strings.pause, lengthText(SHORT_PAUSE));
+  const briefPause = faultOffer(point, brief, { kind: 'pause', process, at, until: at + SHORT_PAUSE });
+  const lies = scenario.model.process === 'arbitrary' && !client ? protocol.behaviours : [];
+  return [
+    ...(status === 'crashed'
+      ? [faultOffer(point, strings.restart, { kind: 'restart', process, at })]
+      : [faultOffer(point, strings.crash, { kind: 'crash', process, at }), pause]),
+    ...(status === 'up' && briefPause.note === undefined ? [briefPause] : []),
+    isolateOffer(point, process),
+    ...(client ? [] : [faultOffer(point, strings.wipe, { kind: 'wipe', process, at })]),
+    ...endOffers(point, strings.healThePartition, (fault) => sideOf(fault, process) >= 0),
+    ...lies.map((behaviour) =>
+      faultOffer(point, strings.misbehave(behaviour), { kind: 'corrupt', process, behaviour, at }),
+    ),
+  ];
+}
+
+export function pauseOffer(point: EditPoint, process: ProcessId): Offer {
+  const isPaused = point.world.processes.some(({ id, status }) => id === process && status === 'paused');
+  const [resume] = isPaused ? endOffers(point, strings.resume, isOn('pause', process)) : [];
+  return resume ?? faultOffer(point, strings.pause, { kind: 'pause', process, at: point.at });
+}
+
+export function isolateOffer(point: EditPoint, process: ProcessId): Offer {
+  const [reconnect] = endOffers(point, strings.reconnect, isOn('isolate', process));
+  return reconnect ?? faultOffer(point, strings.isolate, { kind: 'isolate', process, at: point.at });
+}
+
+export function promptOffers(point: EditPoint, { id: process, client }: ProcessState): readonly Offer[] {
+  const prompts = client ? [] : promptsOf(point.protocol, process, point.scenario.processes);
+  return prompts.map(({ name, title }) =>
+    faultOffer(point, withNames(point, title), { kind: 'trigger', process, timer: name, at: point.at }),
+  );
+}
+
+export function timerOffers(point: EditPoint, { id: process, timers }: ProcessState): readonly Offer[] {
+  const running = point.world.processes.find(({ id }) => id === process)?.timers ?? [];
+  return [...new Set(timers.map(({ name }) => name))].map((timer) => {
+    const title = point.protocol.timers.find(({ name }) => name === timer)?.title ?? timer;
+    const offer = faultOffer(point, strings.letRunOut(title), { kind: 'trigger', process, timer, at: point.at });
+    return running.some(({ name }) => name === timer) ? offer : { ...offer, obstacle: strings.timerHasStopped };
+  });
+}
+
+/** Cuts the link, or heals it if it is cut. */
+export function cutOffer(point: EditPoint, from: ProcessId, to: ProcessId, title: string = strings.cut): Offer {
+  const isOnLink = (fault: Fault) =>
+    fault.kind === 'cut' && [from, to].every((id) => [fault.from, fault.to].includes(id));
+  const [heal] = endOffers(point, strings.heal, isOnLink);
+  return heal ?? faultOffer(point, title, { kind: 'cut', from, to, bothWays: true, at: point.at });
+}
+
+export function linkOffers(point: EditPoint, one: ProcessId, other: ProcessId): readonly Offer[] {
+  const oneWay = (from: ProcessId, to: ProcessId) => {
+    const title = strings.cutOnly(withNames(point, from), withNames(point, to));
+    return faultOffer(point, title, { kind: 'cut', from, to, bothWays: false, at: point.at });
+  };
+  const separates = (fault: Fault) => {
+    const sides = [sideOf(fault, one), sideOf(fault, other)];
+    return !sides.includes(-1) && sides[0] !== sides[1];
+  };
+  return [
+    ...endOffers(point, strings.healThePartition, separates),
+    cutOffer(point, one, other),
+    oneWay(one, other),
+    oneWay(other, one),
+  ];
+}
+
+function isOn(kind: 'pause' | 'isolate', process: ProcessId): (fault: Fault) => boolean {
+  return (fault) => fault.kind === kind && fault.process === process;
+}
+
+/** The process's group in a partition; −1 if it has none. */
+function sideOf(fault: Fault, process: ProcessId): number {
+  return fault.kind === 'partition' ? fault.groups.findIndex((group) => group.includes(process)) : -1;
+}
+
+/** Ends the latest active fault that matches, or removes it if it has only just begun. Empty if there is none. */
+function endOffers(point: EditPoint, title: string, matches: (fault: Fault) => boolean): readonly Offer[] {
+  const { scenario, world, at } = point;
+  const index = scenario.faults.findLastIndex(
+    (fault) => matches(fault) && fault.at <= world.at && (endOf(fault) ?? Number.POSITIVE_INFINITY) > world.at,
+  );
+  const fault = scenario.faults[index];
+  if (fault === undefined) return [];
+  if (fault.at === world.at) return [{ title, label: faults.remove(titleOf(point, fault)), edit: removeFault(index) }];
+  const ended = { ...fault, until: at };
+  return [{ title, label: faults.end(titleOf(point, fault)), edit: changeFault(index, ended) }];
+}

@@ -1,0 +1,107 @@
+/** Edits that add and remove processes and clients. */
+import { lettersOf } from '../model/names.ts';
+import { type Cast, namesOf, numbered, takesClients } from '../scenario/cast.ts';
+import { readAddress } from '../scenario/json-values.ts';
+import { MAX_CLIENTS, MAX_PROCESSES } from '../scenario/limits.ts';
+import { withFittingOptions } from '../scenario/option-fit.ts';
+import { promptNamed, promptsOf } from '../sim/protocol/runtime.ts';
+import type { ProtocolDefinition } from '../sim/protocol.ts';
+import type { Fault, ProcessId, Request } from '../sim/scenario.ts';
+import type { Edit } from './edits.ts';
+
+/** For one kind of process, the next larger and the next smaller cast, where the protocol allows them. */
+export interface Resizing {
+  readonly larger: Cast | undefined;
+  readonly smaller: Cast | undefined;
+}
+
+/** Processes whose ids have the same letters are of one kind. Clients come first. */
+export function resizingsOf({ processes, clients }: Cast, protocol: ProtocolDefinition): readonly Resizing[] {
+  const [min, max] = protocol.limits.processes;
+  const isAllowed = (cast: Cast) =>
+    cast.processes.length >= min &&
+    cast.processes.length <= Math.min(max, MAX_PROCESSES) &&
+    cast.clients.length <= MAX_CLIENTS &&
+    !cast.clients.some((id) => cast.processes.includes(id)) &&
+    protocol.checkCast?.(cast.processes, cast.clients) === undefined;
+  const withClients = (count: number) => [{ processes, clients: numbered('C', count) }].find(isAllowed);
+  const ofClients = {
+    larger: takesClients(protocol) ? withClients(clients.length + 1) : undefined,
+    smaller: clients.length > 0 ? withClients(clients.length - 1) : undefined,
+  };
+  // Some groups cannot have two members, so they go from one to three.
+  const byOneOrTwo = (step: (ids: readonly ProcessId[]) => readonly ProcessId[]) =>
+    [step(processes), step(step(processes))]
+      .map((ids) => ({ processes: ids, clients }))
+      .find((cast) => cast.processes.length !== processes.length && isAllowed(cast));
+  const numberedIds = [...processes, ...(protocol.named?.(max) ?? [])].filter((id) => id !== lettersOf(id));
+  const kinds = numberedIds.length > 0 ? [...new Set(numberedIds.map(lettersOf))] : ['S'];
+  const ofProcesses = kinds.map((kind) => ({
+    larger: byOneOrTwo((ids) => withAnother(kind, ids, protocol)),
+    smaller: byOneOrTwo((ids) => ids.filter((_, index) => index !== lastOf(kind, ids))),
+  }));
+  return [ofClients, ...ofProcesses].filter(({ larger, smaller }) => larger ?? smaller);
+}
+
+function lastOf(kind: string, ids: readonly ProcessId[]): number {
+  return ids.findLastIndex((id) => lettersOf(id) === kind);
+}
+
+function withAnother(kind: string, ids: readonly ProcessId[], protocol: ProtocolDefinition): readonly ProcessId[] {
+  const usual = namesOf(ids.length + 1, protocol);
+  const added = usual.find((id) => !ids.includes(id));
+  const keepsOrder = usual.filter((id) => id !== added).join() === ids.join();
+  if (added !== undefined && lettersOf(added) === kind && keepsOrder) return usual;
+  let number = 1;
+  while (ids.includes(`${kind}${number}`)) number += 1;
+  return ids.toSpliced(lastOf(kind, ids) + 1 || ids.length, 0, `${kind}${number}`);
+}
+
+/** The faults, requests and settings of a removed process go with it. */
+export function setCast({ processes, clients }: Cast, protocol: ProtocolDefinition): Edit {
+  const stays = (id: unknown) => id === '*' || [...processes, ...clients].some((one) => one === id);
+  const remaining = <Value>(values: Readonly<Record<ProcessId, Value>>) =>
+    Object.fromEntries(Object.entries(values).filter(([id]) => stays(id)));
+  return (scenario) => {
+    const faults = scenario.faults.flatMap((fault): readonly Fault[] => {
+      if (isPrompt(fault, scenario.processes, protocol) && !isPrompt(fault, processes, protocol)) return [];
+      if (fault.kind !== 'partition') return namedBy(fault).every(stays) ? [fault] : [];
+      const groups = fault.groups.map((group) => group.filter(stays)).filter((group) => group.length > 0);
+      // A process outside all groups would reach both sides, so a new one joins the largest.
+      const [largest] = groups.toSorted((a, b) => b.length - a.length);
+      const isComplete = scenario.processes.every((id) => fault.groups.flat().includes(id));
+      const added = isComplete ? processes.filter((id) => !scenario.processes.includes(id)) : [];
+      const joined = groups.map((group) => (group === largest ? [...group, ...added] : group));
+      return groups.length > 1 ? [{ ...fault, groups: joined }] : [];
+    });
+    const resized = {
+      ...scenario,
+      processes,
+      clients,
+      faults,
+      workload: scenario.workload.filter((request) => [request.client, ...serversOf(request, protocol)].every(stays)),
+      names: remaining(scenario.names ?? {}),
+      initial: remaining(scenario.initial),
+      processOptions: remaining(scenario.processOptions),
+    };
+    return withFittingOptions(resized, protocol);
+  };
+}
+
+/** Some prompts name another process, as in "Send to S3". */
+function isPrompt(fault: Fault, processes: readonly ProcessId[], protocol: ProtocolDefinition): boolean {
+  return (
+    fault.kind === 'trigger' && promptNamed(promptsOf(protocol, fault.process, processes), fault.timer) !== undefined
+  );
+}
+
+function namedBy(fault: Fault): readonly ProcessId[] {
+  if ('message' in fault) return Object.values(readAddress(fault.message) ?? {});
+  if ('from' in fault) return [fault.from, fault.to];
+  return 'process' in fault ? [fault.process] : [];
+}
+
+function serversOf({ op, args = {} }: Request, { ownOperations }: ProtocolDefinition): readonly unknown[] {
+  const takes = ownOperations?.find((one) => one.op === op)?.takes ?? {};
+  return Object.entries(args).flatMap<unknown>(([name, value]) => (takes[name]?.startsWith('server') ? value : []));
+}

@@ -1,0 +1,29 @@
+import { expect, expectClean, onStage, open, showPane, test } from './lab.ts';
+
+test('the front page gets a client and a write by pointer', async ({ page }) => {
+  await page.goto('./');
+  await page.getByRole('button', { name: 'Client or server' }).click();
+  await page.getByRole('button', { name: 'Add client C1' }).click();
+  await page.getByRole('button', { name: 'write x=101' }).click();
+  await onStage(page, 'C1').press('Enter');
+  await expect(page.getByRole('button', { name: 'write x=102' })).toBeEnabled();
+});
+
+test('a crash is dragged in the figure, and a fault is added by pointer', async ({ page }) => {
+  await open(page, ['two-phase-commit duration=1s', '@100ms C1 write x', '@200ms crash T1'], 250);
+  await showPane(page, 'Figure');
+  const clips = page.getByRole('group', { name: 'Fault track' }).getByRole('button');
+  const { x, y } = await page.locator('[data-main-stage] text', { hasText: 'crashed' }).last().boundingBox();
+  await page.mouse.move(x + 10, y + 5);
+  await page.mouse.down();
+  await page.mouse.move(x - 350, y + 30, { steps: 4 });
+  await page.mouse.up();
+  await expect(clips).toHaveAccessibleName(/^Coordinator is down, from 0\.1/);
+
+  await page.getByRole('button', { name: 'Add a fault at the playhead' }).click();
+  await page.getByRole('radio', { name: 'Partition' }).click();
+  await page.getByRole('checkbox', { name: 'Database 1' }).uncheck();
+  await expectClean(page, '[role="dialog"]');
+  await page.getByRole('button', { name: /^Coordinator \|/ }).click();
+  await expect(clips.last()).toHaveAccessibleName(/^Partition: Coordinator \| Database 1/);
+});
