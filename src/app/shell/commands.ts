@@ -209,18 +209,20 @@ export function zoomBy(factor: number): void {
   move((window, duration) => zoom(window, factor, Math.min(Math.max(cursor, window.from), window.to), duration));
 }
 
-const loadActions = () => import('../popover/take-offer.ts');
+function withActions(act: (actions: typeof import('../popover/take-offer.ts')) => void): void {
+  import('../popover/take-offer.ts').then(act, () => session.tell(pageNotLoaded));
+}
 
 function onProcess(kind: 'pause' | 'crash' | 'restart' | 'isolate'): void {
   const process = selectedProcess();
   if (process === undefined) session.tell(strings.selectAProcess);
-  else void loadActions().then(({ actOn }) => actOn(process, kind));
+  else withActions(({ actOn }) => actOn(process, kind));
 }
 
 function cut(): void {
   const { selection } = session.getState();
   const process = selectedProcess();
-  if (selection?.kind === 'link') void loadActions().then(({ toggleCut }) => toggleCut(selection.from, selection.to));
+  if (selection?.kind === 'link') withActions(({ toggleCut }) => toggleCut(selection.from, selection.to));
   else if (process !== undefined) onProcess('isolate');
   else session.tell(strings.selectALink);
 }

@@ -2,7 +2,8 @@
 
 import { Hand } from 'lucide-react';
 import * as strings from '#strings/workbench.ts';
-import { whyExcluded } from '../../model/excluded-fault.ts';
+import { takeOver } from '../../hand/play.ts';
+import { excludedFault } from '../../model/excluded-fault.ts';
 import controls from '../../views/ui/controls.module.css';
 import { takeOverOrLetRun } from '../shell/commands.ts';
 import { useIsHeld, useSession } from '../shell/session.ts';
@@ -10,8 +11,9 @@ import styles from './workbench.module.css';
 
 export function TakeOverButton() {
   const isHeld = useIsHeld();
-  const scenario = useSession((state) => state.simulation.scenario);
-  const obstacle = isHeld ? undefined : whyExcluded({ kind: 'hold', at: 0 }, scenario);
+  const obstacle = useSession(({ simulation: { scenario }, cursor }) =>
+    isHeld || scenario.model.gst === undefined ? undefined : excludedFault(takeOver(scenario, cursor))?.reason,
+  );
   return (
     <button
       type="button"
