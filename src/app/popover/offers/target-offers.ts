@@ -4,8 +4,9 @@ import * as strings from '#strings/popover.ts';
 import { lengthText } from '../../../base/words.ts';
 import { withNames } from '../../../model/names.ts';
 import { endOf } from '../../../sim/engine/script.ts';
-import { promptsOf } from '../../../sim/protocol/runtime.ts';
+import { machineFor, promptsOf } from '../../../sim/protocol/runtime.ts';
 import type { Fault, ProcessId } from '../../../sim/scenario.ts';
+import { delaysOf } from '../../../sim/statechart/chart-nodes.ts';
 import type { ProcessState } from '../../../sim/world.ts';
 import { changeFault, removeFault } from '../../../store/edits.ts';
 import { titleOf } from '../fault-title.ts';
@@ -52,13 +53,18 @@ export function promptOffers(point: EditPoint, { id: process, client }: ProcessS
   );
 }
 
-export function timerOffers(point: EditPoint, { id: process, timers }: ProcessState): readonly Offer[] {
+export function timerOffers(point: EditPoint, { id: process, client, timers }: ProcessState): readonly Offer[] {
   const running = point.world.processes.find(({ id }) => id === process)?.timers ?? [];
-  return [...new Set(timers.map(({ name }) => name))].map((timer) => {
-    const title = point.protocol.timers.find(({ name }) => name === timer)?.title ?? timer;
-    const offer = faultOffer(point, strings.letRunOut(title), { kind: 'trigger', process, timer, at: point.at });
-    return running.some(({ name }) => name === timer) ? offer : { ...offer, obstacle: strings.timerHasStopped };
-  });
+  const { protocol } = point;
+  // The transport has timers too, which no fault can fire.
+  const own = new Set([...protocol.timers.map(({ name }) => name), ...delaysOf(machineFor(protocol, process, client))]);
+  return [...own]
+    .filter((timer) => timers.some(({ name }) => name === timer))
+    .map((timer) => {
+      const title = protocol.timers.find(({ name }) => name === timer)?.title ?? timer;
+      const offer = faultOffer(point, strings.letRunOut(title), { kind: 'trigger', process, timer, at: point.at });
+      return running.some(({ name }) => name === timer) ? offer : { ...offer, obstacle: strings.timerHasStopped };
+    });
 }
 
 /** Cuts the link, or heals it if it is cut. */
