@@ -15,12 +15,13 @@ import { raftProcess } from './machine.ts';
 import { messages, steps } from './messages.ts';
 import { raftMonitors } from './monitors.ts';
 import { options } from './options.ts';
-import { outcome } from './outcome.ts';
+import { measures, outcome } from './outcome.ts';
 import { scene } from './scene.ts';
 import { raftSituations } from './situations.ts';
 import { FEWEST_VOTERS, persistent } from './state.ts';
 import * as strings from './strings.ts';
 import { tell } from './tell.ts';
+import { waitsFor, whyHarmless, work } from './work.ts';
 
 export const raft = defineProtocol({
   id: 'raft',
@@ -60,6 +61,10 @@ export const raft = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   operations: ['read', 'write', 'cas', 'append'],
   ownOperations,

@@ -1,9 +1,12 @@
 /** How a run of Raft ended for its clients. */
-import { type EndedRun, type OutcomeTelling, stateOf, type World } from '../../sim/define.ts';
+import { lastLeader, nobody, noLeader } from '#strings/cluster.ts';
+import type { EndedRun, Measure, OutcomeTelling, Trace, World } from '../../sim/define.ts';
 import type { Operation } from '../../sim/trace/trace-event.ts';
-import { raftProcess } from './machine.ts';
+import { workingLeader } from '../common/leader.ts';
+import { hasEntry } from './log.ts';
 import * as strings from './strings.ts';
 import { deposedLeaders, MANY_DEPOSED } from './tell-election.ts';
+import { clusterOf, serverIn } from './work.ts';
 
 export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling {
   const { operations } = trace;
@@ -12,25 +15,56 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
     const stale = operations.find((one) => missedWrite(one, operations));
     if (stale !== undefined) return { result: 'harm', text: strings.endsStale(stale.client, stale.key, reads) };
   }
+  if (verdicts.every(({ holds }) => holds !== false)) {
+    const lost = lostEntries(world, trace);
+    if (lost > 0) return { result: 'harm', text: strings.endsWithLoss(lost) };
+    const deposed = deposedLeaders(trace);
+    if (deposed >= MANY_DEPOSED) return { result: 'harm', text: strings.endsUnstable(deposed) };
+  }
+  const leader = workingLeader(clusterOf(world));
+  if (leader === undefined) return { result: 'open', text: noLeader };
+  const office = strings.endsWithLeader(leader, serverIn(world, leader).term);
+  return { result: 'fine', text: operations.length === 0 ? office : `${office} ${strings.allAnswered}` };
+}
+
+/** Counting stale reads takes quadratic time. */
+const MOST_OPERATIONS = 2000;
+
+export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
+  const { operations } = trace;
+  const leader = workingLeader(clusterOf(world));
+  const harm = (name: string, count: number, value = count): Measure => ({
+    name,
+    text: String(count),
+    cost: { value, kind: 'harm' },
+  });
   const deposed = deposedLeaders(trace);
-  if (deposed >= MANY_DEPOSED && verdicts.every(({ holds }) => holds !== false))
-    return { result: 'harm', text: strings.endsUnstable(deposed) };
-  const answered = operations.filter(({ status }) => status !== 'unknown').length;
-  const [leader] = world.processes
-    .flatMap(
-      ({ status, snapshot }) =>
-        (status === 'up' && snapshot.value === 'leader' && stateOf(raftProcess, snapshot)) || [],
-    )
-    .sort((a, b) => b.term - a.term);
-  const office = leader === undefined ? strings.endsWithoutLeader : strings.endsWithLeader(leader.self.id, leader.term);
-  const isDone = answered === operations.length;
-  const clients = isDone
-    ? strings.allAnswered
-    : strings.someUnanswered(operations.length - answered, operations.length);
-  return {
-    result: leader !== undefined && isDone ? 'fine' : 'open',
-    text: operations.length === 0 ? office : `${office} ${clients}`,
-  };
+  return [
+    harm(strings.lostCount, lostEntries(world, trace)),
+    ...(operations.length > MOST_OPERATIONS
+      ? []
+      : [harm(strings.staleCount, operations.filter((one) => missedWrite(one, operations)).length)]),
+    { name: lastLeader, text: leader ? strings.inTerm(leader, serverIn(world, leader).term) : nobody },
+    harm(strings.deposedCount, deposed, deposed < MANY_DEPOSED ? 0 : deposed),
+  ];
+}
+
+/** Counts the applied entries that the leader of the newest term lacks, or that another replaced in a state machine. */
+function lostEntries(world: World, trace: Trace): number {
+  const cluster = clusterOf(world);
+  const id = workingLeader(cluster);
+  const leader = id === undefined ? undefined : serverIn(world, id);
+  const isNewest = cluster.servers.every((one) => serverIn(world, one).term <= (leader?.term ?? 0));
+  const applied = new Map<number, string>();
+  const lost = new Set<number>();
+  for (const step of trace.steps('apply')) {
+    const { index, term, value } = Object(trace.extra(step));
+    const entry = `${term} ${value}`;
+    if ((applied.get(index) ?? entry) !== entry || (leader && isNewest && !hasEntry(leader.log, index, term)))
+      lost.add(index);
+    applied.set(index, entry);
+  }
+  return lost.size;
 }
 
 /** A write that had certainly replaced the value that a read returned, before the read began. */

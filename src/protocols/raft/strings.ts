@@ -132,7 +132,7 @@ export const takesOver = (process: string, term: number) =>
 export const winsPreVote = (process: string, term: number) =>
   `A majority would elect ${process}. Now it asks for votes in term ${term}.`;
 export const standsThoughRemoved = (process: string, term: number) =>
-  `${process} does not know that its removal is committed. It asks for votes in term ${term}.`;
+  `${process} does not know whether its removal is committed. It asks for votes in term ${term}.`;
 export const appendsConfiguration = (process: string, index: number, voters: readonly string[]) =>
   `${process} appends a configuration at index ${index} and uses it at once: the voters are ${listOf(voters)}.`;
 export const entersJoint = (process: string, old: readonly string[], voters: readonly string[]) =>
@@ -146,9 +146,9 @@ export const removeServer = 'Remove from the cluster';
 export const isDeposed = (process: string, old: number, term: number) =>
   `${process} was the leader of term ${old}. It hears of the newer term ${term} and steps down.`;
 export const triesAgain = (old: number, process: string, term: number) =>
-  `Nobody has won a majority in term ${old}. ${process} times out and asks for votes in term ${term}.`;
+  `Nobody has collected a majority in term ${old}. ${process} times out and asks for votes in term ${term}.`;
 export const splitVote = (count: number, old: number, process: string, term: number) =>
-  `${count} candidates split the votes of term ${old}, so nobody won. ${process} asks for votes in term ${term}.`;
+  `${count} candidates split the votes of term ${old}, and nobody has won. ${process} asks for votes in term ${term}.`;
 export const sendsHeartbeats = (process: string) =>
   `${process} sends heartbeats. Each one that arrives restarts an election timer, which prevents a new election.`;
 export const replicates = (process: string, value: string, index: number) =>
@@ -161,12 +161,11 @@ export const readsStale = (process: string, value: string, newer: string) =>
 export const endsStale = (process: string, key: string, mode: string) =>
   `${process} read an outdated value of ${key}. reads=${mode} allows that.`;
 export const isDeposedAgain = (process: string, term: number, count: number) =>
-  `${process} hears of the newer term ${term} and steps down. That makes ${count} deposed leaders, and writes must wait again.`;
+  `${process} hears of the newer term ${term} and steps down. That makes ${count} deposed leaders.`;
 export const titleDeposedAgain = 'Deposed again';
 export const endsUnstable = (count: number) =>
   `A newer term deposed the leader ${count} times. Raft allows that, but commits nothing without a leader.`;
 export const allAnswered = 'Every operation was answered.';
-export const someUnanswered = (count: number, all: number) => `${count} of ${all} operations got no answer.`;
 export const phraseAsks = 'asks for votes';
 export const phraseVotes = (voters: readonly string[]) => `the votes of ${listOf(voters)}`;
 export const phraseLeader = (term: number) => `the leader of term ${term}`;
@@ -204,16 +203,41 @@ export const client = 'client';
 export const winsWith = (process: string, voters: readonly string[], term: number) =>
   `With the votes of ${listOf(voters)} and its own, ${process} has a majority and need not wait for more. It is the leader of term ${term}.`;
 
-export const cannotCommit = (process: string, value: string, count: number, all: number) =>
-  `${process} appends ${value}, but is in touch with only ${count} of ${all} servers, itself included. It cannot commit.`;
-export const cannotWin = (process: string, term: number, count: number, all: number) =>
-  `${process} asks for votes in term ${term}, but its side has only ${count} of ${all} servers. It cannot win.`;
+export const cannotCommit = (process: string, value: string) =>
+  `${process} appends ${value}, but cannot commit it for now.`;
+export const stands = (process: string, term: number) => `${process} asks for votes in term ${term}.`;
 export const titleCannotCommit = 'Cannot commit';
 export const titleCannotWin = 'Cannot win';
 
-export const asksForVotes = (process: string, term: number, count: number) =>
-  `${process} timed out and asks for votes in term ${term}. It needs ${count}, including its own.`;
+export const asksForVotes = (process: string, forced: boolean, term: number, count: number) =>
+  `${process} ${forced ? 'is made to time out' : 'timed out'} and asks for votes in term ${term}. It needs ${count}, including its own.`;
 export const getsVote = (voter: string, process: string, count: number, all: number) =>
   `${voter} votes for ${process}. That makes ${count}, and a majority takes ${all}.`;
 export const endsWithLeader = (process: string, term: number) => `${process} is the leader of term ${term}.`;
-export const endsWithoutLeader = 'The cluster has no working leader.';
+export const endsWithLoss = (count: number) => `${count} committed ${count === 1 ? 'entry is' : 'entries are'} lost.`;
+
+export const refusesOldLog = (process: string, candidate: string) =>
+  `${process} refuses to vote for ${candidate}, whose log is less up to date than its own. This rule protects committed entries.`;
+export const refusesOldTerm = (process: string, candidate: string, term: number) =>
+  `${process} refuses to vote for ${candidate}: it is already in term ${term}.`;
+export const refusesSecondVote = (process: string, candidate: string, term: number) =>
+  `${process} refuses to vote for ${candidate}: it has already voted in term ${term}.`;
+export const titleVoteRefused = 'Vote refused';
+export const titleOldLog = 'No vote for an old log';
+export const keepsOldEntry = (index: number, term: number, process: string) =>
+  `A majority has entry ${index} of term ${term}, but ${process} does not commit it: a leader counts copies only for entries of its own term.`;
+export const titleOldEntry = 'An old entry waits';
+
+export const hasVotes = (process: string, count: number, all: number) =>
+  `${process} has ${count} of the ${all} votes that it needs.`;
+export const needsCopies = (process: string, count: number, index: number) =>
+  `${process} waits for ${count} more of the servers to confirm entry ${index}.`;
+export const needsOwnEntry = (process: string, index: number) =>
+  `${process} can commit entry ${index} only with a later entry of its own term.`;
+export const copiesAreHarmless = 'Raft counts no vote, entry or write twice.';
+export const leaderRepeats = 'A leader keeps sending heartbeats, and repeats unconfirmed entries with them.';
+export const candidateRepeats = 'A candidate needs only a majority, and a failed election is repeated.';
+export const inTerm = (process: string, term: number) => `${process} (term ${term})`;
+export const lostCount = 'The number of lost committed entries';
+export const staleCount = 'The number of stale reads';
+export const deposedCount = 'The number of deposed leaders';

@@ -1,15 +1,19 @@
 /** The sentences about elections and leaders. */
-import { present } from '../../base/assert.ts';
+import { joined } from '../../base/words.ts';
 import { isInForce } from '../../scene/partitions.ts';
-import { stateIn, stateOf } from '../../sim/define/kind.ts';
-import type { ProcessId, Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
+import { stateOf, statesIn } from '../../sim/define/kind.ts';
+import { tellObstacles, withStatus } from '../../sim/define/obstacles.ts';
+import type { Fault, ProcessId, Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
+import { lackOfMajority, roleIn } from '../common/leader.ts';
 import { votesOf } from './describe.ts';
+import { isLogGoodEnough } from './election.ts';
 import { raftProcess } from './machine.ts';
 import type { RequestVoteReply } from './messages.ts';
-import { configurationOf, isVoter, majorityOf } from './quorum.ts';
+import { configurationOf, isVoter } from './quorum.ts';
 import type { RaftContext } from './state.ts';
 import * as strings from './strings.ts';
+import { clusterOf, serverIn } from './work.ts';
 
 /** An event at a process, with the run up to it. */
 export interface Told {
@@ -30,10 +34,10 @@ interface RoleChange {
 /** Bounds the cost of a sentence in a long run. */
 const MOST_CHANGES = 100;
 
-export function roleChanges(past: Trace): readonly RoleChange[] {
+export function roleChanges(past: Trace, most = MOST_CHANGES): readonly RoleChange[] {
   return past
     .steps('role')
-    .slice(-MOST_CHANGES)
+    .slice(-most)
     .map((id) => {
       const { role, term } = Object(past.extra(id));
       return { id, process: past.lanes[past.lane(id)], role, term };
@@ -56,22 +60,15 @@ export function deposedLeaders(past: Trace): number {
 }
 
 export function serverOf({ world, process }: Told): RaftContext {
-  return present(stateIn(raftProcess, world(), process), 'server');
+  return serverIn(world(), process);
 }
 
-/** How many voters it can exchange messages with, of how many; undefined if they are a majority. */
-export function minorityOf(told: Told): readonly [reached: number, all: number] | undefined {
-  const { process, scenario, event } = told;
-  if (
-    !scenario.faults.some((fault) => ['partition', 'isolate', 'cut'].includes(fault.kind) && isInForce(fault, event.at))
-  )
-    return undefined;
-  const cut = told.world().links.filter((link) => link.cut && (link.from === process || link.to === process));
-  const { voters } = configurationOf(serverOf(told));
-  const reached = voters.filter((id) => id === process || !cut.some(({ from, to }) => from === id || to === id));
-  return voters.includes(process) && reached.length < majorityOf(voters.length)
-    ? [reached.length, voters.length]
+/** Says that the server is not in touch with a majority, and who is down; undefined if it is. */
+export function minorityOf({ process, scenario, event, world }: Told): string | undefined {
+  const wait = scenario.faults.some((fault) => isInForce(fault, event.at))
+    ? lackOfMajority(clusterOf(world()), process)
     : undefined;
+  return wait && joined([wait.text, tellObstacles(world(), undefined, wait.needs ?? [])]);
 }
 
 export function ofRole(told: Told, role: unknown, term: number): Telling | undefined {
@@ -80,8 +77,10 @@ export function ofRole(told: Told, role: unknown, term: number): Telling | undef
     return { text: strings.asksForPreVotes(process, term), title: strings.titleAsksFirst(process), weight: 'key' };
   if (role === 'candidate') return ofCandidate(told, term);
   if (role === 'leader') return ofLeader(told, term);
-  if (event.at === 0)
-    return { text: strings.waitForLeader(configurationOf(serverOf(told)).voters.length), title: strings.titleNoLeader };
+  if (event.at === 0) {
+    const { length } = withStatus(told.world(), 'up', configurationOf(serverOf(told)).voters);
+    return length > 1 ? { text: strings.waitForLeader(length), title: strings.titleNoLeader } : undefined;
+  }
   const before = roleChanges(past)
     .filter((one) => one.process === process)
     .at(-2);
@@ -117,25 +116,62 @@ function ofCandidate(told: Told, term: number): Telling {
   if (minority !== undefined) {
     // Among several faults, or in a run about reads, this is only a side effect.
     const weight = scenario.faults.length === 1 && state.self.options.reads === 'log' ? 'harm' : 'turn';
-    return { ...asks, text: strings.cannotWin(process, term, ...minority), title: strings.titleCannotWin, weight };
+    return { ...asks, text: joined([strings.stands(process, term), minority]), title: strings.titleCannotWin, weight };
   }
-  const last = roleChanges(past).filter((one) => one.term === term - 1);
-  const rivals = last.filter(({ role }) => role === 'candidate').length;
-  if (rivals === 0 || last.some(({ role }) => role === 'leader'))
-    return {
-      ...asks,
-      text: strings.asksForVotes(process, term, votesOf(state).needed),
-      title: strings.titleTimesOut(process),
-    };
-  if (rivals === 1)
+  // A server whose term lags needs the whole history.
+  const lags = statesIn(raftProcess, world()).some((one) => one.term > term);
+  const last = roleChanges(past, lags ? Infinity : MOST_CHANGES).filter((one) => one.term === term - 1);
+  const rivals = last.filter(({ role }) => role === 'candidate');
+  if (rivals.length === 0 || last.some(({ role }) => role === 'leader')) {
+    const covers = (fault: Fault) =>
+      fault.kind === 'trigger' && fault.process === process && fault.at === told.event.at;
+    const isForced = !world().isHeld && scenario.faults.some(covers);
+    const text = strings.asksForVotes(process, isForced, term, votesOf(state).needed);
+    return { ...asks, text, title: strings.titleTimesOut(process), covers };
+  }
+  if (!isSplit(past, rivals, votesOf(state).needed))
     return { ...asks, text: strings.triesAgain(term - 1, process, term), title: strings.titleNoMajority };
   const weight = scenario.faults.every(({ kind }) => kind === 'trigger') ? 'harm' : 'turn';
   return {
     ...asks,
-    text: strings.splitVote(rivals, term - 1, process, term),
+    text: strings.splitVote(rivals.length, term - 1, process, term),
     title: strings.titleSplit(term - 1),
     weight,
   };
+}
+
+/** No candidate was given a majority, although one of them heard from a majority that had voted. */
+function isSplit(past: Trace, rivals: readonly RoleChange[], needed: number): boolean {
+  const [first] = rivals;
+  if (first === undefined || rivals.length < 2) return false;
+  const start = past.countAt(past.at(first.id) - 1);
+  const votes = past.steps('vote', start).filter((id) => Object(past.extra(id)).term === first.term);
+  const heard = new Set<string>();
+  for (let id = past.next('receive', start); id < past.length; id = past.next('receive', id + 1))
+    if (past.word(id) === 'RequestVoteReply' && Object(past.extra(past.cause(id))).term === first.term)
+      heard.add(`${past.from(id)} ${past.lane(id)}`);
+  const hasMajority = (counts: (vote: number, rival: RoleChange) => boolean) =>
+    rivals.some((rival) => votes.filter((vote) => counts(vote, rival)).length >= needed);
+  return (
+    !hasMajority((vote, { process }) => Object(past.extra(vote)).candidate === process) &&
+    hasMajority((vote, { id }) => past.lane(vote) === past.lane(id) || heard.has(`${past.lane(vote)} ${past.lane(id)}`))
+  );
+}
+
+/** The event sends a no. */
+export function ofRefusal(told: Told, candidate: ProcessId): Telling | undefined {
+  const { process, past, event } = told;
+  const request = Object(past.extra(past.cause(past.cause(event.id))));
+  const state = serverOf(told);
+  const shared = {
+    title: strings.titleVoteRefused,
+    weight: 'detail',
+    focus: { chain: 1, key: 'RequestVoteReply' },
+  } as const;
+  if (request.term < state.term) return { ...shared, text: strings.refusesOldTerm(process, candidate, state.term) };
+  if (!isLogGoodEnough(state, request))
+    return { ...shared, text: strings.refusesOldLog(process, candidate), title: strings.titleOldLog, weight: 'turn' };
+  return { ...shared, text: strings.refusesSecondVote(process, candidate, state.term) };
 }
 
 function ofLeader(told: Told, term: number): Telling {
@@ -144,8 +180,11 @@ function ofLeader(told: Told, term: number): Telling {
   const votes = { type: 'RequestVoteReply', to: process, where };
   const focus = { counted: votes, context: [votes], chain: 2, effects: false };
   const other = world().processes.find(
-    ({ id, snapshot }) =>
-      id !== process && snapshot.value === 'leader' && stateOf(raftProcess, snapshot)?.term === term,
+    ({ id, status, snapshot }) =>
+      id !== process &&
+      status !== 'crashed' &&
+      snapshot.value === 'leader' &&
+      stateOf(raftProcess, snapshot)?.term === term,
   );
   if (other !== undefined)
     return { text: strings.twoLeaders(other.id, term, process), title: strings.titleTwoLeaders, weight: 'harm', focus };
@@ -160,10 +199,10 @@ function ofLeader(told: Told, term: number): Telling {
   };
 }
 
-export function ofVote(told: Told, from: ProcessId): Telling | undefined {
+export function ofVote(told: Told, from: ProcessId, vote: RequestVoteReply): Telling | undefined {
   const state = serverOf(told);
   // The vote that made it leader is told by its new role.
-  if (!state.votes.includes(from) || state.leader === told.process) return undefined;
+  if (!vote.granted || vote.term !== state.term || roleIn(told.world(), told.process) !== 'candidate') return undefined;
   const { granted, needed } = votesOf(state);
   const text = strings.getsVote(from, told.process, granted.length, needed);
   return {

@@ -1,15 +1,34 @@
 /** The sentence of the moment: who does what now and why, with its numbers. */
+
 import { own } from '../../base/own.ts';
+import { joined } from '../../base/words.ts';
 import { isInForce } from '../../scene/partitions.ts';
 import type { StepSpecs } from '../../sim/define/messages.ts';
 import type { Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
-import { entryAt } from './log.ts';
+import { tellRetry } from '../common/retries.ts';
+import { entryAt, termAt } from './log.ts';
 import { type AppendEntriesReply, steps } from './messages.ts';
 import { missedWrite } from './outcome.ts';
-import { configurationAt, configurationOf, isMajority, isVoter, previousConfiguration } from './quorum.ts';
+import {
+  configurationAt,
+  configurationOf,
+  isMajority,
+  isVoter,
+  previousConfiguration,
+  reachedByMajority,
+} from './quorum.ts';
 import * as strings from './strings.ts';
-import { minorityOf, ofHeartbeat, ofRole, ofVote, roleChanges, serverOf, type Told } from './tell-election.ts';
+import {
+  minorityOf,
+  ofHeartbeat,
+  ofRefusal,
+  ofRole,
+  ofVote,
+  roleChanges,
+  serverOf,
+  type Told,
+} from './tell-election.ts';
 
 type Detail = Extract<TraceEvent, { kind: 'step' }>['detail'];
 
@@ -19,7 +38,13 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const { process } = event;
   if (process === undefined) return undefined;
   const told = { event, process, world, scenario, past };
+  const retry = tellRetry(event, world, past);
+  if (retry !== undefined) return retry;
   switch (event.kind) {
+    case 'send':
+      return event.type === 'RequestVoteReply' && !Object(event.payload).granted
+        ? ofRefusal(told, event.to)
+        : undefined;
     case 'step':
       return ofStep(told, event.name, event.detail);
     case 'timer':
@@ -31,7 +56,8 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         return { text: strings.tellsToStand(event.from, process), title: strings.titleHandOver };
       if (event.type === 'PreVoteReply' && !Object(event.payload).granted)
         return { text: strings.refusesPreVote(event.from, process), title: strings.titleRefused, weight: 'key' };
-      return event.type === 'RequestVoteReply' ? ofVote(told, event.from) : undefined;
+      if (event.type === 'AppendEntriesReply') return ofOldEntry(told, Object(event.payload));
+      return event.type === 'RequestVoteReply' ? ofVote(told, event.from, Object(event.payload)) : undefined;
     default:
       return undefined;
   }
@@ -135,6 +161,29 @@ function ofCommit(told: Told, index: number): Telling | undefined {
   };
 }
 
+/** The leader learns that a majority has an entry of an older term, which is not enough (§5.4.2). */
+function ofOldEntry(told: Told, { success, match }: AppendEntriesReply): Telling | undefined {
+  const { past, event, process } = told;
+  // The request that this reply answers rules out most replies without a replay.
+  const request = past.cause(past.cause(past.cause(event.id)));
+  const { term, commit, entries = [], prevTerm } = Object(past.extra(request));
+  if (entries.length === 0 && past.kind(past.cause(request)) === 'timer') return undefined;
+  if (!success || match <= commit || (entries.at(-1)?.term ?? prevTerm) === term) return undefined;
+  const state = serverOf(told);
+  const index = reachedByMajority(state, state.matchIndex, state.commitIndex);
+  if (state.leader !== process || index === 0 || termAt(state.log, index) === state.term) return undefined;
+  return {
+    text: strings.keepsOldEntry(index, termAt(state.log, index), process),
+    // As in figure 8, the leader has spread the entry itself.
+    weight: entries.length > 0 && match === index ? 'key' : 'turn',
+    title: strings.titleOldEntry,
+    focus: {
+      ...LAST_MESSAGE,
+      counted: { type: 'AppendEntriesReply', where: (one: AppendEntriesReply) => one.success && one.term === term },
+    },
+  };
+}
+
 function ofAppend(told: Told, index: number, value: unknown): Telling | undefined {
   const { process, scenario } = told;
   if (typeof value !== 'string') return undefined;
@@ -145,7 +194,7 @@ function ofAppend(told: Told, index: number, value: unknown): Telling | undefine
     if (minority !== undefined) {
       const weight = scenario.faults.some(({ kind }) => kind === 'crash') ? 'turn' : 'key';
       return {
-        text: strings.cannotCommit(process, value, ...minority),
+        text: joined([strings.cannotCommit(process, value), minority]),
         title: strings.titleCannotCommit,
         weight,
         focus,

@@ -1,0 +1,130 @@
+/** Work, waits and reasons for servers whose leader needs a majority. A working leader is up and in touch with one. */
+import * as strings from '#strings/cluster.ts';
+import {
+  type Fault,
+  inReach,
+  isCut,
+  operationText,
+  type ProcessId,
+  type RunSoFar,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { type Instant, outageJobs } from './outages.ts';
+import { currentOperation } from './retries.ts';
+
+/** The groups of which a server needs a majority each. There are two in joint consensus. */
+export type Groups = readonly (readonly ProcessId[])[];
+
+export interface Cluster {
+  readonly world: World;
+  /** The newest term or ballot first. */
+  readonly servers: readonly ProcessId[];
+  groupsOf(server: ProcessId): Groups;
+}
+
+function shortGroup(groups: Groups, reached: readonly ProcessId[]): readonly ProcessId[] | undefined {
+  return groups.find((group) => 2 * group.filter((id) => reached.includes(id)).length <= group.length);
+}
+
+export function roleIn({ processes }: World, process: ProcessId): unknown {
+  return processes.find(({ id }) => id === process)?.snapshot.value;
+}
+
+export function workingLeader({ world, servers, groupsOf }: Cluster): ProcessId | undefined {
+  return servers.find((id) => {
+    const reached = inReach(world, id, servers);
+    return roleIn(world, id) === 'leader' && reached.includes(id) && !shortGroup(groupsOf(id), reached);
+  });
+}
+
+/** The working leader, or else the running voter that is in touch with the most. */
+function bestPlaced(cluster: Cluster): ProcessId | undefined {
+  const { world, servers, groupsOf } = cluster;
+  const running = withStatus(world, 'up', servers).filter((id) => groupsOf(id).flat().includes(id));
+  // A leader that is heard but hears nobody keeps the others from electing another.
+  const isHeard = (id: ProcessId) => roleIn(world, id) === 'leader' && running.every((to) => !isCut(world, id, to));
+  const score = (id: ProcessId) =>
+    inReach(world, id, servers).length + (isHeard(id) ? servers.length : roleIn(world, id) === 'candidate' ? 0.5 : 0);
+  return workingLeader(cluster) ?? running.toSorted((a, b) => score(b) - score(a))[0];
+}
+
+/** undefined if the server is in touch with a majority. */
+export function lackOfMajority({ world, servers, groupsOf }: Cluster, server: ProcessId): Wait | undefined {
+  const needs = shortGroup(groupsOf(server), inReach(world, server, servers));
+  return needs?.includes(server)
+    ? { text: strings.lacksMajority(server, inReach(world, server, needs).length, needs.length), needs }
+    : undefined;
+}
+
+/** `groupsAt` and the `steps` that it reads are needed where the voters change. */
+export function leaderWork(
+  cluster: Cluster,
+  run: RunSoFar,
+  groupsAt: (server: ProcessId, instant: Instant) => Groups = cluster.groupsOf,
+  steps: readonly string[] = [],
+): Work {
+  return {
+    id: 'leader',
+    isOngoing: true,
+    jobs: outageJobs(run, ['role', ...steps], bestPlaced(cluster), (now) =>
+      now.running.some(
+        (id) => now.latest(id, 'role').role === 'leader' && !shortGroup(groupsAt(id, now), now.reach(id)),
+      ),
+    ),
+    tell: ({ waiting }) => (waiting > 0 ? strings.noLeader : strings.hadLeader),
+    wait: strings.leaderWait,
+  };
+}
+
+/** `ofServer` tells what a candidate or a leader waits for. A client waits because the best placed server does. */
+export function clusterWait(
+  cluster: Cluster,
+  process: ProcessId,
+  ofServer: (server: ProcessId) => Wait | undefined,
+): Wait | undefined {
+  const { world, servers, groupsOf } = cluster;
+  const leader = workingLeader(cluster);
+  const forLeader = leader === undefined ? undefined : { text: strings.leaderIs(process, leader), needs: [leader] };
+  const isLed = inReach(world, process, forLeader?.needs ?? []).length > 0;
+  if (servers.includes(process)) {
+    if (roleIn(world, process) !== 'follower') return lackOfMajority(cluster, process) ?? ofServer(process);
+    if (isLed || !groupsOf(process).flat().includes(process)) return undefined;
+    return lackOfMajority(cluster, process) ?? { text: strings.waitsForLeader(process), needs: servers };
+  }
+  const operation = currentOperation(world, process);
+  if (operation === undefined) return undefined;
+  if (forLeader && !isLed) return forLeader;
+  const via = bestPlaced(cluster);
+  const wait = via && clusterWait(cluster, via, ofServer);
+  return wait ? { ...wait, via } : { text: strings.waitsForAnswer(process, operationText(operation)), needs: servers };
+}
+
+/** For a fault that takes servers out of reach. The cluster is that just after the fault. */
+export function whyMajority(cluster: Cluster, fault: Fault): string | undefined {
+  const { world, groupsOf } = cluster;
+  const best = bestPlaced(cluster);
+  if (best === undefined || lackOfMajority(cluster, best)) return undefined;
+  const [voters = []] = groupsOf(best);
+  const reached = inReach(world, best, voters);
+  if (
+    !takesAway(
+      fault,
+      voters.filter((id) => !reached.includes(id)),
+    )
+  )
+    return undefined;
+  return best === workingLeader(cluster)
+    ? strings.leaderKeepsMajority(best, reached.length, voters.length)
+    : strings.majorityRemains(reached.length, voters.length);
+}
+
+/** Whether the fault stops one of the processes, or cuts one of its links. */
+export function takesAway(fault: Fault, processes: readonly ProcessId[]): boolean {
+  const { kind } = fault;
+  if (kind === 'crash' || kind === 'pause' || kind === 'isolate') return processes.includes(fault.process);
+  const ends = kind === 'cut' ? [fault.from, fault.to] : kind === 'partition' ? fault.groups.flat() : [];
+  return ends.some((id) => processes.includes(id));
+}

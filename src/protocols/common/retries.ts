@@ -1,0 +1,54 @@
+/** Sentences for clients made by `retryingClient`. */
+import * as strings from '#strings/cluster.ts';
+import { asSentence } from '../../base/words.ts';
+import { tellGiveUp } from '../../sim/define/tell.ts';
+import {
+  type Fault,
+  type OperationInput,
+  operationText,
+  type ProcessId,
+  type RunSoFar,
+  type Telling,
+  type TraceEvent,
+  type World,
+} from '../../sim/define.ts';
+import { findSend } from '../../sim/trace/find-send.ts';
+import type { Trace } from '../../sim/trace/trace.ts';
+
+/** The operation that a client waits for; undefined for an idle client and for a server. */
+export function currentOperation(world: World, process: ProcessId): OperationInput | undefined {
+  return (
+    Object(world.processes.find(({ id, client }) => client && id === process)?.snapshot.context).current ?? undefined
+  );
+}
+
+export function tellRetry(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {
+  const { process = '', cause } = event;
+  if (event.kind === 'step' && event.name === 'give-up')
+    return { text: asSentence(tellGiveUp(process)), title: strings.titleGivesUp(process) };
+  if (event.kind !== 'send' || cause === undefined || past.word(cause) !== 'requestTimeout') return undefined;
+  const operation = currentOperation(world(), process);
+  // After giving up, the send belongs to the next operation.
+  return operation && past.steps('give-up', cause).length === 0
+    ? {
+        text: strings.retries(process, operationText(operation)),
+        title: strings.titleRetries(process),
+        weight: 'detail',
+      }
+    : undefined;
+}
+
+/** The type of the message that a fault loses or delays; empty for any other fault. */
+export function missedType(fault: Fault, { trace }: RunSoFar): string {
+  const send = fault.kind === 'drop' || fault.kind === 'delay' ? findSend(trace, fault.message) : undefined;
+  return send === undefined ? '' : trace.word(send);
+}
+
+/** Why a lost request or reply only costs time. */
+export function whyRetried(fault: Fault, effect: string, run: RunSoFar): string | undefined {
+  return fault.kind === 'drop' &&
+    effect === 'slower' &&
+    ['Request', 'Reply', 'Redirect'].includes(missedType(fault, run))
+    ? strings.clientsRetry
+    : undefined;
+}

@@ -1,0 +1,88 @@
+/** What a Raft cluster is for, what its processes wait for, and why it survives a fault. */
+import { waitsForAnswer } from '#strings/cluster.ts';
+import { present } from '../../base/assert.ts';
+import {
+  type Fault,
+  operationText,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { type Cluster, clusterWait, type Groups, leaderWork, roleIn, whyMajority } from '../common/leader.ts';
+import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
+import { votesOf } from './describe.ts';
+import { compactedIndex, lastIndex, termAt } from './log.ts';
+import { raftProcess } from './machine.ts';
+import type { Configuration } from './messages.ts';
+import { configurationAt, configurationOf, isVoter, missingFromMajority, otherVoters } from './quorum.ts';
+import type { RaftContext } from './state.ts';
+import * as strings from './strings.ts';
+
+export function serverIn(world: World, id: ProcessId): RaftContext {
+  return present(stateIn(raftProcess, world, id), 'server');
+}
+
+const groupsIn = ({ voters, old = voters }: Configuration): Groups => [voters, old];
+
+export function clusterOf(world: World): Cluster {
+  const states = statesIn(raftProcess, world).sort((a, b) => b.term - a.term);
+  return {
+    world,
+    servers: states.map(({ self }) => self.id),
+    groupsOf: (id) => groupsIn(configurationOf(serverIn(world, id))),
+  };
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const hasChanges = statesIn(raftProcess, world).some(({ log }) => log.configured !== null);
+  const leader = leaderWork(
+    clusterOf(world),
+    run,
+    (id, { latest }) => {
+      const state = serverIn(world, id);
+      return groupsIn(
+        configurationAt(state, Math.max(Number(latest(id, 'append').index ?? 0), compactedIndex(state.log))),
+      );
+    },
+    hasChanges ? ['append'] : [],
+  );
+  return [...operationWork(run), leader];
+}
+
+export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+  const operation = currentOperation(world, process);
+  // These reads need no majority.
+  if (operation?.op === 'read' && String(scenario.options.reads).endsWith('-follower'))
+    return { text: waitsForAnswer(process, operationText(operation)), needs: scenario.processes };
+  return clusterWait(clusterOf(world), process, (id) => {
+    const state = serverIn(world, id);
+    const { log, commitIndex, term, self, matchIndex, change } = state;
+    const without = (done: readonly ProcessId[]) => otherVoters(state).filter((one) => !done.includes(one));
+    if (roleIn(world, id) !== 'leader') {
+      const { granted, needed } = votesOf(state);
+      return { text: strings.hasVotes(id, granted.length, needed), needs: without(granted) };
+    }
+    const index = lastIndex(log);
+    const learners = change?.target.filter((one) => !isVoter(configurationOf(state), one)) ?? [];
+    if (index === commitIndex)
+      return learners.length > 0 ? { text: `${strings.catchesUp(id, learners)}.`, needs: learners } : undefined;
+    if (termAt(log, index) < term && !self.flaws.commitOldTerms) return { text: strings.needsOwnEntry(id, index) };
+    const holders = self.processes.filter((_, place) => matchIndex[place] === index);
+    const missing = missingFromMajority(configurationOf(state), holders);
+    return { text: strings.needsCopies(id, missing, index), needs: without(holders) };
+  });
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
+  if (effect === 'none') return undefined;
+  if (fault.kind === 'duplicate') return strings.copiesAreHarmless;
+  const type = missedType(fault, run);
+  if (type.startsWith('Append')) return strings.leaderRepeats;
+  if (type.includes('Vote')) return strings.candidateRepeats;
+  return whyRetried(fault, effect, run) ?? whyMajority(clusterOf(world), fault);
+}
