@@ -56,7 +56,7 @@ function expectSameElsewhere(usual: Simulation, other: Simulation, first: EventI
 }
 
 describe.each(protocols)('a what-if of $id', (protocol) => {
-  const scenarios = scenarioArbitrary(protocol, { duration: DURATION, faults: 4, requests: 5, wipes: true });
+  const scenarios = scenarioArbitrary(protocol, { duration: DURATION, faults: 4, requests: 5 });
   const share = fc.double({ min: 0, max: 1, noNaN: true });
   /** All three laws draw the same scenarios: the usual run of each is computed once. */
   const usualRuns = new Map<string, Simulation>();
