@@ -1,14 +1,16 @@
 /** The chain as an onlooker sees it. */
+
 import { stateOf, type World } from '../../sim/define.ts';
 import { type Configuration, UNCONFIGURED } from './configuration.ts';
 import { controlPlane } from './control-plane.ts';
+import { serverOf } from './server.ts';
 
-/** The latest chain that the control plane has decided; what a member of a group knew is lost with it. */
+/** The latest chain that the control plane has decided. Servers may know one that it has forgotten. */
 export function decidedChain({ processes }: World): Configuration {
-  return processes
-    .flatMap(({ status, snapshot }) => {
-      const state = stateOf(controlPlane, snapshot);
-      return state === undefined || (status === 'crashed' && state.member !== null) ? [] : [state.configuration];
-    })
-    .reduce((latest, one) => (one.epoch > latest.epoch ? one : latest), UNCONFIGURED);
+  const decided = processes.flatMap(({ status, snapshot }) => {
+    const state = stateOf(controlPlane, snapshot);
+    return state === undefined || (status === 'crashed' && state.member !== null) ? [] : [state.configuration];
+  });
+  const known = processes.flatMap(({ snapshot }) => serverOf(snapshot)?.configuration ?? []);
+  return [...decided, ...known].reduce((latest, one) => (one.epoch > latest.epoch ? one : latest), UNCONFIGURED);
 }

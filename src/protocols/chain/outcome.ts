@@ -1,30 +1,70 @@
 /** How a run ended for the clients of a chain. */
-import { count, lengthText } from '../../base/words.ts';
-import type { OutcomeTelling, RunSoFar, World } from '../../sim/define.ts';
+import { count, roundedLength } from '../../base/words.ts';
+import {
+  type Measure,
+  type OutcomeTelling,
+  operationJobs,
+  operationWork,
+  type RunSoFar,
+  type Trace,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { countStaleReads, harmCount, type Outage, serviceWork } from '../common/store-work.ts';
+import { chainOf, headOf } from './configuration.ts';
+import { decidedChain } from './decided-chain.ts';
+import { serverIn } from './server.ts';
+import { takesReads, tellBlockedWrites, tellNoLease } from './waits.ts';
 
-export function outcome(_: World, { trace, scenario }: RunSoFar): OutcomeTelling | undefined {
-  // With a rule broken, the claims tell what came of it.
-  if (scenario.flaws.length > 0) return undefined;
-  const { operations } = trace;
-  const done = operations.filter((one) => one.return !== null);
-  const givenUp = trace.steps('give-up').length;
-  if (givenUp > 0) {
-    const fault = `${givenUp} of ${count(operations.length, 'request')} got no answer in time`;
-    return { result: 'harm', text: `${fault}. A chain waits rather than give a wrong answer.`, phrases: { fault } };
-  }
-  if (operations.length === 0) return { result: 'open', text: 'No client has sent a request.' };
-  if (done.length < operations.length)
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const { trace, scenario } = run;
+  const jobs = operationJobs(run);
+  if (jobs.length === 0) return { result: 'open', text: 'No client has sent a request.' };
+  const lost = countLostWrites(world, trace);
+  if (lost > 0) {
+    const fault = `${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} missing`;
     return {
-      result: 'open',
-      text: `${done.length} of ${count(operations.length, 'request')} got an answer. The rest had none yet when the run ended.`,
+      result: 'harm',
+      text: `${fault} at ${headOf(decidedChain(world))}, the head of the chain.`,
+      phrases: { fault },
     };
-  const longest = done.reduce((most, one) => Math.max(most, (one.return ?? 0) - one.invoke), 0);
-  const queries = trace.steps('query').length;
-  const reads = done.filter(({ op }) => op === 'read').length;
+  }
+  const longest = jobs.reduce((most, { from, until = from }) => Math.max(most, until - from), 0);
+  const reads = jobs.filter(({ input }) => input.op === 'read').length;
   const settled = 'Every request was answered';
   const cost =
     scenario.protocol === 'craq' && reads > 0
-      ? `${count(reads, 'read')} needed ${count(queries, 'question')} to the tail`
-      : `The slowest took ${lengthText(Math.round(longest / 1000) * 1000)}`;
+      ? `${count(reads, 'read')} needed ${count(trace.steps('query').length, 'question')} to the tail`
+      : `The slowest took ${roundedLength(longest)}`;
   return { result: 'fine', text: `${settled}. ${cost}.`, phrases: { settled } };
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), serviceWork(world, outageOf(world, run.trace))];
+}
+
+function outageOf(world: World, { operations }: Trace): Outage | undefined {
+  const reason = tellBlockedWrites(world);
+  if (reason !== '') return { text: 'The chain is blocked.', reason };
+  const servers = chainOf(decidedChain(world)).flatMap((id) => serverIn(world, id) ?? []);
+  const reasons = servers.filter(takesReads).map((state) => tellNoLease(state, world));
+  const isBlocked = reasons.every(Boolean) && operations.some(({ op }) => op === 'read');
+  return isBlocked ? { text: 'Reads are blocked.', reason: reasons.at(-1) } : undefined;
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  return [
+    { name: 'The chain at the end', text: chainOf(decidedChain(world)).join(' → ') || 'not known' },
+    harmCount('acknowledged writes that the head lacks', countLostWrites(world, trace)),
+    harmCount('stale reads', countStaleReads(trace)),
+  ];
+}
+
+function countLostWrites(world: World, { operations }: Trace): number {
+  const head = serverIn(world, headOf(decidedChain(world)));
+  if (head === undefined) return 0;
+  const kept = new Set(head.history.slice(0).map(({ client, key, value }) => `${client} ${key}=${value}`));
+  return operations.filter(
+    ({ op, status, client, key, value }) => op === 'write' && status === 'ok' && !kept.has(`${client} ${key}=${value}`),
+  ).length;
 }

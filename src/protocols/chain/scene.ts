@@ -1,4 +1,5 @@
 /** The servers from head to tail, with what is committed and what is still dirty. Below them, who decides on the chain. */
+
 import {
   type Card,
   type ClientOperation,
@@ -9,6 +10,7 @@ import {
   type Scene,
 } from '../../scene/parts.ts';
 import {
+  isCut,
   operationText,
   type ProcessId,
   type ProcessState,
@@ -98,12 +100,13 @@ function serverCard(state: ServerState, process: ProcessState, world: World): Ca
 function noteOf(state: ServerState, { clock }: ProcessState, isOut: boolean, world: World): string | undefined {
   const place = placeOf(state);
   if (state.configuration.epoch === 0) return undefined;
-  if (place === 'outside') return 'copies the tail to rejoin';
+  if (place === 'outside') return state.ready > 0 ? 'waits to rejoin' : 'needs the tail’s data to rejoin';
   const isRival = state.configuration.epoch === decidedChain(world).epoch;
   if (isOut) return isRival ? 'in a second chain' : 'taken out, and does not know it';
   if (!isSynced(state)) return state.configuration.epoch > 1 ? 'fetches what it missed' : undefined;
   const next = world.processes.find(({ id }) => id === successorIn(state));
-  if (next !== undefined && next.status !== 'up') return 'writes are stuck here';
+  if (next !== undefined && (next.status !== 'up' || isCut(world, state.self.id, next.id)))
+    return inProcess(state).length > 0 ? 'writes are stuck here' : 'cannot pass writes on';
   const needsLease = (place === 'tail' || state.self.readsAnywhere) && !state.self.flaws.includes('no-lease');
   return needsLease && state.leaseUntil > 0 && clock.monotonic >= state.leaseUntil
     ? 'no lease: answers no reads'

@@ -1,5 +1,6 @@
 /** A server of the chain as a statechart: its states are its places, which the control plane gives it. */
-import { chart, type Snapshot, stateOf } from '../../sim/define.ts';
+
+import { chart, type ProcessId, type Snapshot, stateOf, type World } from '../../sim/define.ts';
 import { adopt, announce, handleAlive, handleFetch, handleState, isNewer, sendHeartbeat } from './membership.ts';
 import type { ChainEvent, Of } from './messages.ts';
 import { handleQuery, handleVersion, serveRead } from './reads.ts';
@@ -104,4 +105,8 @@ export const craqServer = serverMachine(true);
 /** undefined: a process of the control plane, or a client. */
 export function serverOf(snapshot: Snapshot): ServerState | undefined {
   return stateOf(chainServer, snapshot) ?? stateOf(craqServer, snapshot);
+}
+
+export function serverIn({ processes }: World, process: ProcessId | undefined): ServerState | undefined {
+  return processes.flatMap(({ id, snapshot }) => (id === process && serverOf(snapshot)) || [])[0];
 }

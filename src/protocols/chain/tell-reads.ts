@@ -1,14 +1,17 @@
 /** The sentences of reads: at the tail, and with CRAQ at any server. */
+
 import type { EventId, ProcessId, StepsOf, Telling, Trace, World } from '../../sim/define.ts';
+import { clientIn } from '../common/store-clients.ts';
 import { tailOf } from './configuration.ts';
-import { type Command, type steps, stepsIn } from './messages.ts';
+import { decidedChain } from './decided-chain.ts';
+import { type Command, type Query, type steps, stepsIn } from './messages.ts';
 import { serverOf } from './server.ts';
-import type { ServerState } from './state.ts';
+import { inProcess, type ServerState } from './state.ts';
 
 export function ofQuery({ process, detail: { key } }: Extract<StepsOf<typeof steps>, { name: 'query' }>): Telling {
   const now = 'asks the tail which version is committed';
   return {
-    text: `${key} is dirty at ${process}: a write is still under way. So it ${now}.`,
+    text: `${key} is dirty at ${process}: its newest write has no ack yet. So it ${now}.`,
     title: `${process} asks the tail`,
     weight: 'key',
     phrases: { now },
@@ -18,21 +21,26 @@ export function ofQuery({ process, detail: { key } }: Extract<StepsOf<typeof ste
 
 export function ofRead(
   { id, process, detail }: Extract<StepsOf<typeof steps>, { name: 'read' }>,
-  { processes }: World,
+  world: World,
   past: Trace,
 ): Telling | undefined {
   const { key, version, served } = detail;
-  const servers = processes.flatMap(({ snapshot, status }) => (status === 'up' && serverOf(snapshot)) || []);
+  const servers = world.processes.flatMap(({ snapshot, status }) => (status === 'up' && serverOf(snapshot)) || []);
   const state = servers.find(({ self }) => self.id === process);
   if (state === undefined || version === 0) return undefined;
   const update = state.objects.versions.get(key)?.get(version - 1);
-  const value = `${key}=${update?.value ?? 'nothing'}`;
+  // A flaw can leave a gap among the versions.
+  if (update?.version !== version) return undefined;
+  const value = `${key}=${update.value ?? 'nothing'}`;
   const reply = { type: 'Reply', from: process };
   const focus = { chain: 1, key: 'Reply', settled: reply };
   const settled = `answers with ${value}`;
   if (!state.self.readsAnywhere)
     return {
-      text: `Reads go to the tail. ${process} ${settled}.`,
+      text:
+        tailOf(decidedChain(world)) === process
+          ? `Reads go to the tail. ${process} ${settled}.`
+          : `${process} still acts as the tail and ${settled}.`,
       title: `${process} answers a read`,
       phrases: { settled },
       focus,
@@ -44,15 +52,21 @@ export function ofRead(
       phrases: { now: `version ${version} was committed`, settled },
       focus: { ...focus, chain: 3 },
     };
-  if (update !== undefined && update.seq > state.acked)
+  if (update.seq > state.acked)
     return {
       text: `${process} ${settled}, although that version is dirty.`,
       title: 'A dirty answer',
       phrases: { fault: settled },
       focus: { chain: 1, key: 'Reply', fault: reply },
     };
-  const asker = servers.find((other) => other !== state && other.asking.some((query) => query.key === key));
-  const client = asker?.asking.findLast((query) => query.key === key)?.client;
+  // A query that was lost stays in `asking` after its client has gone elsewhere.
+  const isOpen = (query: Query) => {
+    const reader = clientIn(world, query.client);
+    return query.key === key && reader?.current && reader.request === query.request && reader.tries === 1;
+  };
+  const isDirty = (other: ServerState) => inProcess(other).some((one) => one.key === key);
+  const asker = servers.find((other) => other !== state && other.asking.some(isOpen) && isDirty(other));
+  const client = asker?.asking.findLast(isOpen)?.client;
   if (asker !== undefined && client !== undefined) return ofBoth(id, process, asker, client, key, past);
   return {
     text: `${key} is clean at ${process}: it knows of no newer write. So it ${settled} at once.`,

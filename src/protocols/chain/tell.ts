@@ -1,6 +1,6 @@
 /** The sentence of the moment: where an update is, who mends the chain, and what stands still until then. */
 
-import { inMs, listOf } from '../../base/words.ts';
+import { inMs, joined, listOf } from '../../base/words.ts';
 import {
   type ProcessId,
   type ProcessState,
@@ -14,18 +14,22 @@ import {
 } from '../../sim/define.ts';
 import { chainOf, isController, positionOf, predecessorOf, successorOf } from './configuration.ts';
 import { controlPlane, leads } from './control-plane.ts';
-import { decidedChain } from './decided-chain.ts';
 import { type Command, stepOf, type steps, stepsIn, type Update } from './messages.ts';
-import { serverOf } from './server.ts';
+import { serverIn, serverOf } from './server.ts';
 import { inProcess, isSynced, placeOf, type ServerState } from './state.ts';
 import { ofQuery, ofRead } from './tell-reads.ts';
+import { ofCrash, ofReceive, ofSend } from './tell-trouble.ts';
+import { tellClient } from './waits.ts';
 
 const NO_MESSAGES = { chain: 0, effects: false };
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   const { process } = event;
   if (process === undefined) return undefined;
-  if (event.kind === 'crash') return ofCrash(process, world());
+  if (event.kind === 'crash') return ofCrash(process, world(), scenario);
+  if (event.kind === 'send') return ofSend(event, world, past);
+  if (event.kind === 'receive') return ofReceive(event, world);
+  if (scenario.clients.includes(process)) return tellClient(event, world, past);
   if (event.kind !== 'step') return undefined;
   if (event.name === 'role' && isController(process) && event.detail.role === 'leader')
     return {
@@ -33,18 +37,10 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       title: `${process} leads`,
       focus: NO_MESSAGES,
     };
-  if (event.name === 'give-up')
-    return {
-      text: `${process} gives up. It does not know whether its operation took effect.`,
-      title: `${process} gives up`,
-      weight: 'key',
-      phrases: { fault: 'gives up' },
-      focus: NO_MESSAGES,
-    };
   const step = stepOf(event);
   switch (step?.name) {
     case 'configure':
-      return isController(process) ? ofConfiguration(process, step.detail.epoch, world()) : undefined;
+      return isController(process) ? ofConfiguration(step, world(), scenario, past) : undefined;
     case 'update':
       return ofUpdate(step, world(), scenario);
     case 'clean':
@@ -67,27 +63,29 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   }
 }
 
-const STOPS = {
-  alone: 'It was the whole chain: nothing works until it is back.',
-  head: 'No write is accepted until the control plane makes its successor the head.',
-  middle: 'Updates stop there. No write is acknowledged until the control plane takes it out.',
-  tail: 'No write is acknowledged until the control plane makes its predecessor the tail.',
-};
-
-function ofCrash(process: ProcessId, world: World): Telling | undefined {
-  const place = positionOf(decidedChain(world), process);
-  if (place === 'outside') return undefined;
-  const fault = `${process}${place === 'head' || place === 'tail' ? `, the ${place},` : ''} crashes`;
-  return { text: `${fault}. ${STOPS[place]}`, weight: 'key', phrases: { fault } };
-}
-
-function ofConfiguration(process: ProcessId, epoch: number, world: World): Telling | undefined {
-  const configuration = decidedChain(world);
+function ofConfiguration(
+  { process, detail: { epoch } }: Extract<StepsOf<typeof steps>, { name: 'configure' }>,
+  world: World,
+  { faults }: Scenario,
+  past: Trace,
+): Telling | undefined {
   // A member of a group that only learns what its leader has decided is no news.
   const controller = stateIn(controlPlane, world, process);
-  if (controller === undefined || !leads(controller) || configuration.epoch !== epoch) return undefined;
+  if (controller === undefined || !leads(controller) || controller.configuration.epoch !== epoch) return undefined;
+  const { configuration } = controller;
+  const earlier = stepsIn('configure', past)
+    .filter((one) => isController(one.process))
+    .slice(0, -1);
+  const hasForgotten = controller.member === null && epoch === 1 && earlier.length > 0;
+  if (hasForgotten)
+    return { text: `${process} has forgotten its epochs and announces the first chain again.`, title: 'Epoch 1 again' };
   const chain = chainOf(configuration);
   const row = chain.join(' → ');
+  if (
+    controller.member !== null &&
+    earlier.some(({ detail }) => detail.epoch === epoch && detail.chain.join(' → ') === row)
+  )
+    return undefined;
   if (epoch === 1)
     return {
       text: `The servers form a chain. Writes enter at ${chain[0]}, the head, and travel to ${chain.at(-1)}, the tail.`,
@@ -95,19 +93,26 @@ function ofConfiguration(process: ProcessId, epoch: number, world: World): Telli
       focus: NO_MESSAGES,
     };
   const now = `The chain of epoch ${epoch} is ${row}`;
-  const joined = configuration.members.find(({ since }) => since === epoch);
+  const added = configuration.members.find(({ since }) => since === epoch);
   const focus = { ...NO_MESSAGES, also: [{ type: 'Configure', from: process, to: chain, since: world.at }] };
-  if (joined !== undefined)
+  if (added !== undefined)
     return {
-      text: `${joined.id} joins as the new tail. ${now}.`,
-      title: `${joined.id} joins`,
+      text: `${added.id} joins as the new tail. ${now}.`,
+      title: `${added.id} joins`,
       weight: 'key',
       phrases: { now },
       focus,
     };
-  const out = world.processes.flatMap(({ id, client }) =>
-    client || isController(id) || chain.includes(id) ? [] : [id],
+  const before = earlier.findLast(({ detail }) => detail.epoch === epoch - 1)?.detail.chain ?? [];
+  const out = before.filter((id) => !chain.includes(id));
+  // A controller that is made to suspect a server ignores its heartbeats.
+  const isSuspected = faults.some(
+    (one) => one.kind === 'trigger' && one.at <= world.at && out.some((id) => one.timer === `suspect${id}`),
   );
+  if (out.length === 0 || isSuspected) {
+    const text = joined([isSuspected && `${process} suspects ${listOf(out)}.`, `${now}.`]);
+    return { text, title: `New chain, epoch ${epoch}`, weight: 'key', phrases: { now }, focus };
+  }
   const fault = `no heartbeat from ${listOf(out)}`;
   const oldTail = world.processes.find((one) => out.includes(one.id) && isTailWithoutLease(one));
   return {
@@ -128,17 +133,14 @@ function isTailWithoutLease({ snapshot, status, clock }: ProcessState): boolean 
 }
 
 function ofSync(process: ProcessId, world: World): Telling | undefined {
-  const before = predecessorOf(decidedChain(world), process);
+  const state = serverIn(world, process);
+  const before = state && predecessorOf(state.configuration, process);
   if (before === undefined) return undefined;
   return {
-    text: `${process} has asked ${before} for the updates that it missed. Now it takes new ones again.`,
+    text: `${process} has asked ${before} for any updates that it missed. Now it takes new ones again.`,
     title: `${process} is ready`,
     focus: { chain: 2, effects: false },
   };
-}
-
-function serverIn({ processes }: World, process: ProcessId): ServerState | undefined {
-  return processes.flatMap(({ id, snapshot }) => (id === process && serverOf(snapshot)) || [])[0];
 }
 
 /** The request, and each hop of its update as far as it has come. */
@@ -172,13 +174,13 @@ function ofUpdate(
   const next = successorOf(state.configuration, process);
   const focus = { chain: 0, also: wayOf(state, detail.seq), key: 'Update', settled: { type: ['Ack', 'Reply'] } };
   if (detail.state === 'clean') {
-    const [now, settled] = [`${update} has reached the tail`, 'it is committed'];
-    const rest =
-      positionOf(state.configuration, process) === 'alone'
-        ? ''
-        : ' An ack travels back to the head, which answers the client.';
+    const isAlone = placeOf(state) === 'alone';
+    const now = isAlone ? `${process} is the whole chain` : `${update} has reached the tail`;
+    const settled = isAlone ? `commits ${update}` : 'it is committed';
     return {
-      text: `${now}, so every server has it and ${settled}.${rest}`,
+      text: isAlone
+        ? `${now}, so it ${settled} at once.`
+        : `${now}, so ${tellCopies(state, detail.seq, world)}${settled}. ${tellAck(state)}`,
       title: 'The tail commits',
       weight: isAboutWrites(scenario) ? 'key' : 'turn',
       phrases: { now, settled },
@@ -203,6 +205,19 @@ function ofUpdate(
     phrases: { now },
     focus,
   };
+}
+
+/** Says that all have the update, if that is so. */
+function tellCopies({ history }: ServerState, seq: number, { processes }: World): string {
+  const update = history.get(seq - 1);
+  const copies = processes.flatMap(({ snapshot }) => serverOf(snapshot) ?? []).map((one) => one.history.get(seq - 1));
+  const isEverywhere = copies.every((copy) => copy && copy.key === update?.key && copy.value === update.value);
+  return isEverywhere ? 'every server has it and ' : '';
+}
+
+function tellAck({ self: { options, flaws } }: ServerState): string {
+  const answers = options.reply === 'tail' && !flaws.includes('reply-from-head');
+  return `The tail ${answers ? 'answers the client and ' : ''}sends an ack back up the chain.`;
 }
 
 /** A write that has passed a middle server whose links to both neighbours are slow. */
@@ -244,9 +259,13 @@ function ofClean(
   if (state === undefined || positionOf(state.configuration, process) !== 'head') return undefined;
   const slow = ofSlowWrite(state, detail.seq, world, scenario, past);
   if (slow !== undefined) return slow;
-  const settled = `${detail.key}=${state.history.get(detail.seq - 1)?.value} is committed`;
+  const update = state.history.get(detail.seq - 1);
+  if (update?.seq !== detail.seq) return undefined;
+  const settled = `${update.key}=${update.value} is committed`;
+  const { options, flaws } = state.self;
+  const answers = options.reply === 'head' && !flaws.includes('reply-from-head');
   return {
-    text: `The ack is back at the head. Now every server knows that ${settled}.`,
+    text: `The ack is back at the head. Now it knows that ${settled}${answers ? `, and answers ${update.client}` : ''}.`,
     title: 'The ack is back',
     weight: isAboutWrites(scenario) ? 'turn' : 'detail',
     phrases: { settled },

@@ -1,0 +1,74 @@
+/** Work and measures that replicated data stores share. */
+import { countWhile } from '../../base/count-while.ts';
+import type { Measure, Work } from '../../sim/protocol/work.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
+import { findSend } from '../../sim/trace/find-send.ts';
+import type { Trace } from '../../sim/trace/trace.ts';
+import type { Operation } from '../../sim/trace/trace-event.ts';
+import type { World } from '../../sim/world.ts';
+
+export interface Outage {
+  /** "Writes are blocked at the end." */
+  readonly text: string;
+  readonly reason?: string | undefined;
+}
+
+/** Being in service at the end, whether or not a client still asks. An outage that ends by itself does not count. */
+export function serviceWork({ at }: World, outage: Outage | undefined): Work {
+  return {
+    id: 'service',
+    isOngoing: true,
+    jobs: [
+      { id: 'service', process: undefined, from: at, status: outage ? 'waiting' : 'done', reason: outage?.reason },
+    ],
+    tell: () => outage?.text ?? 'The system is in service at the end.',
+    wait: 'The outage',
+  };
+}
+
+/** `things`: a plural, such as "stale reads". */
+export function harmCount(things: string, value: number): Measure {
+  return { name: `The number of ${things}`, text: String(value), cost: { value, kind: 'harm' } };
+}
+
+/** The type of the message that a fault aims at. */
+export function aimedType(fault: Fault, trace: Trace): string | undefined {
+  const send = 'message' in fault ? findSend(trace, fault.message) : undefined;
+  return send === undefined ? undefined : trace.word(send);
+}
+
+/** The process that a fault takes away, and until when. */
+export function stoppedBy(fault: Fault): { readonly process: ProcessId; readonly until: TrueTime } | undefined {
+  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate') return undefined;
+  return { process: fault.process, until: fault.until ?? Infinity };
+}
+
+/** Whether a timer was made to fire at this step's process and time, so that it proves no silence. */
+export function isForced({ faults }: Scenario, step: { readonly process: ProcessId; readonly at: TrueTime }): boolean {
+  return faults.some((one) => one.kind === 'trigger' && one.process === step.process && one.at === step.at);
+}
+
+export function isUp({ processes }: World, process: ProcessId): boolean {
+  return processes.some(({ id, status }) => id === process && status === 'up');
+}
+
+/** Reads of a value that a finished write had replaced before they began. Keys with other operations are skipped. */
+export function countStaleReads({ operations }: Trace): number {
+  const byKey = new Map<string, Operation[]>();
+  for (const one of operations) byKey.get(one.key)?.push(one) ?? byKey.set(one.key, [one]);
+  return [...byKey.values()]
+    .filter((all) => all.every(({ op }) => op === 'read' || op === 'write'))
+    .reduce((sum, all) => sum + countStale(all), 0);
+}
+
+function countStale(operations: readonly Operation[]): number {
+  const endOf = (one: Operation) => one.return ?? Number.MAX_SAFE_INTEGER;
+  const writes = operations.filter(({ op }) => op === 'write').sort((a, b) => endOf(a) - endOf(b));
+  const ends = new Map<unknown, number>(writes.map((one) => [one.value, endOf(one)]));
+  const latestStarts = [-1];
+  for (const { invoke } of writes) latestStarts.push(Math.max(invoke, latestStarts.at(-1) ?? -1));
+  return operations.filter(({ op, status, invoke, result }) => {
+    const finished = countWhile(writes, (write) => endOf(write) < invoke);
+    return op === 'read' && status === 'ok' && (latestStarts[finished] ?? -1) >= (ends.get(result) ?? 0);
+  }).length;
+}
