@@ -1,4 +1,5 @@
 /** One partition of Apache Kafka: a leader, followers that fetch from it, and a controller that says who is in sync. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { broker } from './broker.ts';
 import { client } from './client.ts';
@@ -13,10 +14,11 @@ import {
   uncleanElection,
 } from './monitors.ts';
 import { flaws, isController, options } from './options.ts';
-import { outcome } from './outcome.ts';
+import { measures, outcome, work } from './outcome.ts';
 import { storedOf } from './replica.ts';
 import { scene } from './scene.ts';
 import { sceneCaption, tell } from './tell.ts';
+import { waitsFor, whyHarmless } from './waits.ts';
 
 export const kafka = defineProtocol({
   id: 'kafka',
@@ -72,6 +74,10 @@ export const kafka = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   sceneCaption,
   options,
   operations: ['write', 'read'],

@@ -1,32 +1,48 @@
 /** How a run ends for producers and consumers: records lost, doubled, waiting or safe. */
-import { count } from '../../base/words.ts';
-import { type EndedRun, type OutcomeTelling, statesIn, type Trace, type World } from '../../sim/define.ts';
+
+import { count, joined, listOf } from '../../base/words.ts';
+import {
+  type EndedRun,
+  type Measure,
+  type OutcomeTelling,
+  operationWork,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type Work,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { harmCount, isUp, serviceWork } from '../common/store-work.ts';
 import { broker } from './broker.ts';
 import { controller } from './controller.ts';
 import { isSameRecord, type LogRecord } from './log.ts';
 import { payloadAt, stepsIn } from './messages.ts';
 import { type ExposedRecord, exposedRecords, latestLeader, missingFrom, namesOf } from './records.ts';
-import type { Replica } from './replica.ts';
+import { type Replica, storedOf } from './replica.ts';
+import { outageOf } from './waits.ts';
 
 export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | undefined {
   const leader = latestLeader(world, trace);
   if (leader === undefined) return undefined;
-  const lost = missingFrom(leader, exposedRecords('acknowledge', trace));
   const isBroken = verdicts.some(({ holds }) => holds === false);
   if (isBroken) return undefined;
-  // A leader that has restarted without its unflushed records may yet be replaced by a broker that has them.
   const isLeading = leader.partition.leader === leader.settings.id;
-  const gone = isLeading ? lost : statesIn(broker, world).reduce((rest, one) => missingFrom(one, rest), lost);
+  const gone = lostRecords(leader, world, trace);
   if (gone.length > 0) {
     const loss =
-      gone.length === 1
+      new Set(gone.map(({ value }) => value)).size === 1
         ? `Record ${namesOf(gone)} was acknowledged and is lost.`
         : `Records ${namesOf(gone)} were acknowledged and are lost.`;
     return harm('Acked, but lost', loss, whyLost(leader, gone, trace));
   }
   const vanished = isLeading ? missingFrom(leader, exposedRecords('serve', trace)) : [];
   if (vanished.length > 0)
-    return harm('Read, but lost', `The log has lost ${namesOf(vanished)}.`, 'A consumer had already read that far.');
+    return harm(
+      'Read, but lost',
+      `The log has lost ${namesOf(vanished)}.`,
+      'A leader had already sent that to a consumer.',
+    );
   const records = leader.log.slice(0);
   const offsets = new Map(records.map((record, offset) => [idOf(record), offset]));
   const doubled = records.filter((record, offset) => offsets.get(idOf(record)) !== offset);
@@ -41,30 +57,69 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
   const dropped = absent.filter(
     ({ send }) => ![...world.flights, ...world.undelivered].some((flight) => flight.send === send),
   );
-  const isPaused = world.processes.some(({ status }) => status === 'paused');
-  if (leader.settings.options.acks === '0' && dropped.length > 0 && isLeading && !isPaused)
+  if (
+    leader.settings.options.acks === '0' &&
+    dropped.length > 0 &&
+    isLeading &&
+    !world.processes.some(({ id, status }) => id === leader.settings.id && status === 'paused')
+  )
     return harm(
       'Lost unnoticed',
       `The log lacks ${namesOf(dropped)}.`,
       'The producer never finds out: acks=0 allows that.',
     );
-  if (statesIn(controller, world)[0]?.partition.leader === null)
-    return harm('Offline', 'The partition is offline.', 'The controller has no broker that it may elect.');
+  const safe = 'No acknowledged record is lost.';
   const waiting = [...records.slice(leader.highWatermark), ...absent];
-  if (waiting.length > 0) return { result: 'open', text: `The run ends with ${namesOf(waiting)} not committed.` };
+  if (waiting.length > 0) return { result: 'open', text: `The run ends with ${namesOf(waiting)} not committed.`, safe };
   if (records.length === 0) return { result: 'open', text: 'No record was produced.' };
-  const copies = statesIn(broker, world).filter(({ log }) => isSameRecord(log.get(records.length - 1), records.at(-1)));
+  const copies = survivingLogs(world).filter(({ log }) => isSameRecord(log.get(records.length - 1), records.at(-1)));
   const settled = `Every record is committed, on ${count(copies.length, 'broker')}.`;
   return {
     result: 'fine',
     title: 'Nothing is lost',
+    safe,
     text: `${settled} None is lost or doubled.`,
     phrases: { settled },
   };
 }
 
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), serviceWork(world, outageOf(world))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const leader = latestLeader(world, trace);
+  const partition = statesIn(controller, world)[0]?.partition;
+  if (leader === undefined || partition === undefined) return [];
+  const kept = new Set(leader.log.slice(0).map(idOf));
+  const absent = leader.settings.options.acks === '0' ? producedIn(trace).filter((one) => !kept.has(idOf(one))) : [];
+  const lost = new Set([...lostRecords(leader, world, trace), ...absent].map(({ value }) => value));
+  return [
+    harmCount('missing records', lost.size),
+    harmCount('duplicates in the log', leader.log.length - kept.size),
+    { name: 'The elected leader at the end', text: partition.leader ?? 'nobody' },
+    { name: 'The in-sync set at the end', text: listOf(partition.isr) || 'empty' },
+  ];
+}
+
+/** A leader that has restarted without its unflushed records may yet be replaced by a broker that has them. */
+function lostRecords(leader: Replica, world: World, trace: Trace): readonly ExposedRecord[] {
+  const { id } = leader.settings;
+  const acknowledged = exposedRecords('acknowledge', trace);
+  if (leader.partition.leader === id && isUp(world, id)) return missingFrom(leader, acknowledged);
+  const nowhere = survivingLogs(world).reduce((rest, one) => missingFrom(one, rest), acknowledged);
+  return [...new Set([...(leader.partition.leader === id ? missingFrom(leader, acknowledged) : []), ...nowhere])];
+}
+
+/** A broker that is down has only what it had flushed. */
+function survivingLogs(world: World): readonly Replica[] {
+  return statesIn(broker, world).map((one) =>
+    withStatus(world, 'crashed', [one.settings.id]).length > 0 ? { ...one, ...storedOf(one) } : one,
+  );
+}
+
 function harm(title: string, fault: string, reason: string): OutcomeTelling {
-  return { result: 'harm', title, text: `${fault} ${reason}`, phrases: { fault } };
+  return { result: 'harm', title, text: joined([fault, reason]), phrases: { fault } };
 }
 
 function whyLost({ settings }: Replica, lost: readonly ExposedRecord[], trace: Trace): string {
@@ -73,9 +128,10 @@ function whyLost({ settings }: Replica, lost: readonly ExposedRecord[], trace: T
   const isUnclean = stepsIn('elect', trace).some(
     ({ detail }) => detail.from === 'unclean' && lost.some(({ epoch }) => epoch < detail.epoch),
   );
-  return allowsUnclean && isUnclean
-    ? 'An unclean election allows that, even with acks=all.'
-    : 'Even acks=all allows that if brokers lose power before they flush.';
+  if (allowsUnclean && isUnclean) return 'An unclean election allows that, even with acks=all.';
+  return settings.options['flush.messages'] > 1
+    ? 'Even acks=all allows that if brokers lose power before they flush.'
+    : '';
 }
 
 type Produced = Pick<LogRecord, 'producer' | 'sequence' | 'value'>;

@@ -1,13 +1,16 @@
 /** The sentence of the moment: what happens to the records, and to the in-sync replicas. */
-import { listOf } from '../../base/words.ts';
+
+import { joined, listOf } from '../../base/words.ts';
 import type { EventId, RunSoFar, Scenario, StepsOf, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
 import { stateIn } from '../../sim/define.ts';
+import { isForced } from '../common/store-work.ts';
 import { broker } from './broker.ts';
 import { type Controller, controller } from './controller.ts';
 import { isDuplicate, valuesOf, valuesText } from './log.ts';
 import { type Fetch, type Of, payloadAt, stepOf, type steps, stepsIn } from './messages.ts';
 import { exposedRecords, listed, missingFrom, namesOf } from './records.ts';
 import type { Replica } from './replica.ts';
+import { tellClient } from './waits.ts';
 
 type Step<Name = string> = Extract<StepsOf<typeof steps>, { readonly name: Name }>;
 
@@ -16,16 +19,18 @@ const ARRIVAL = { chain: 1, effects: false };
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   if (event.kind === 'lost') return ofLoss(past.cause(event.id), scenario, past);
   const step = stepOf(event);
-  if (step === undefined || step.name === 'match' || step.name === 'watermark') return undefined;
+  if (step === undefined) return tellClient(event, world, past);
+  if (step.name === 'match' || step.name === 'watermark') return undefined;
   const control = stateIn(controller, world(), step.process);
-  if (control !== undefined) return ofController(step, control);
+  if (control !== undefined) return ofController(step, control, isForced(scenario, step), past);
   const state = stateIn(broker, world(), step.process);
   if (state === undefined) return undefined;
   // The first record shows the way, and the third shows it in a log. With faults, their effects matter more.
   const isCalm = scenario.faults.length === 0;
   if (step.name === 'lead') return ofTakeover(step, state, past);
   if (step.name === 'append') return ofAppend(step, state, isCalm);
-  if (step.name === 'acknowledge') return ofAck(step, state, isCalm);
+  if (step.name === 'acknowledge') return ofLateAck(step, state, past) ?? ofAck(step, state, isCalm);
+  if (step.name === 'propose') return ofProposal(step, state.partition, scenario);
   return ofBroker(step, state, isCalm);
 }
 
@@ -45,38 +50,52 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
   return partition?.leader ? `${partition.leader} leads` : undefined;
 }
 
-function ofLoss(send: EventId, { options }: Scenario, past: Trace): Telling | undefined {
+function ofLoss(send: EventId, { options, faults, network }: Scenario, past: Trace): Telling | undefined {
   const produce = send < 0 ? undefined : payloadAt('Produce', past, send);
   if (produce === undefined || String(options.acks) !== '0') return undefined;
+  // Another copy may arrive.
+  if (network.duplicate > 0 || faults.some((one) => one.kind === 'duplicate' && one.message === past.address(send)))
+    return undefined;
   const fault = `Record ${produce.value} is lost on its way.`;
   const text = `${fault} With acks=0 the producer expects no ack, so it never retries.`;
   return { text, title: `${produce.value} is lost`, weight: 'harm', phrases: { fault }, focus: ARRIVAL };
 }
 
 const ELECTIONS = {
-  isr: 'It is in sync, so it should have every committed record.',
-  elr: 'Nothing was committed since it fell out of sync.',
-  unclean: 'It may lack committed records: this is an unclean election.',
+  isr: 'A broker in sync should have every committed record.',
+  elr: 'Nothing was committed since that broker fell out of sync.',
+  unclean: 'This is an unclean election: committed records may be missing.',
 };
 
-function ofController(step: Step, { partition }: Controller): Telling | undefined {
+function ofController(step: Step, { partition }: Controller, isEarly: boolean, past: Trace): Telling | undefined {
   if (step.name === 'elect') {
     const { leader, from } = step.detail;
-    const now = `The controller elects ${leader}.`;
+    const [fence] = stepsIn('fence', past, { latest: 1 });
+    const silence =
+      fence?.at === step.at && !isEarly ? `has no heartbeat from ${fence.detail.broker} in time, and ` : '';
+    const now = `elects ${leader}`;
     const focus = { chain: 0, effects: false, also: [{ type: 'LeaderAndIsr', to: leader }] };
     const weight = from === 'elr' ? 'key' : 'turn';
-    return { text: `${now} ${ELECTIONS[from]}`, title: `${leader} is elected`, weight, phrases: { now }, focus };
+    return {
+      text: `The controller ${silence}${now}. ${ELECTIONS[from]}`,
+      title: `${leader} is elected`,
+      weight,
+      phrases: { now },
+      focus,
+    };
   }
   if (step.name === 'fence') {
     const { broker: from } = step.detail;
-    const fault = `no heartbeat from ${from}`;
+    const fault = isEarly ? `ends the session of ${from}` : `hears no heartbeat from ${from} in time`;
     const result =
       partition.leader === null ? 'It has no broker that it may elect.' : `${from} no longer counts as in sync.`;
     return {
-      text: `The controller hears ${fault}. ${result}`,
+      text: `The controller ${fault}. ${result}`,
       title: partition.leader === null ? 'No leader' : `${from} is out`,
       phrases: { fault },
-      focus: { effects: false, missing: { type: 'BrokerHeartbeat', from, since: step.at, words: 'no heartbeat' } },
+      focus: isEarly
+        ? undefined
+        : { effects: false, missing: { type: 'BrokerHeartbeat', from, since: step.at, words: 'no heartbeat' } },
     };
   }
   if (step.name !== 'isr') return undefined;
@@ -88,8 +107,14 @@ function ofTakeover({ process: who, detail: { epoch } }: Step<'lead'>, state: Re
   const title = `${who} leads`;
   if (epoch === 0)
     return { text: `${who} is the leader. Producers and consumers talk only to the leader.`, title, weight: 'detail' };
-  const now = `${who} is the new leader`;
-  const since = stepsIn('lead', past, { latest: 2 })[0]?.detail.epoch ?? 0;
+  if ((stepsIn('elect', past, { latest: 1 })[0]?.detail.epoch ?? 0) > epoch)
+    return {
+      text: `${who} learns of its election too late: epoch ${epoch} is already over.`,
+      title: 'An outdated election',
+    };
+  const [previous] = stepsIn('lead', past, { latest: 2 });
+  const now = previous?.process === who ? `${who} leads again` : `${who} is the new leader`;
+  const since = previous?.detail.epoch ?? 0;
   const lacked = (how: 'acknowledge' | 'serve') =>
     missingFrom(state, exposedRecords(how, past)).filter((one) => one.epoch >= since);
   const read = lacked('serve');
@@ -108,7 +133,7 @@ function ofTakeover({ process: who, detail: { epoch } }: Step<'lead'>, state: Re
     offset === last.offset || nextOffset === last.offset + 1;
   const told = { type, from: last.broker, where };
   return {
-    text: `${now}, but ${fault}. That data is lost, although ${read.length > 0 ? 'a consumer has read' : `${last.broker} had acknowledged`} it.`,
+    text: `${now}, but ${fault}. That data is lost, although ${read.length > 0 ? 'a consumer was sent' : `${last.broker} had acknowledged`} it.`,
     title: `Lost: ${namesOf(lost)}`,
     weight: 'harm',
     phrases: { now, fault },
@@ -125,7 +150,7 @@ function ofAppend(
   const now = `${who} appends ${record}`;
   if (!settings.isIdempotent && isDuplicate(log, offset)) {
     const fault = `${who} appends record ${record} again.`;
-    const text = `${fault} Without idempotence, it cannot tell a retry from a new record.`;
+    const text = `${fault} Without idempotence, it cannot tell a repeated request from a new record.`;
     return { text, title: `${record} is doubled`, weight: 'harm', phrases: { fault }, focus: ARRIVAL };
   }
   const waits = settings.options.acks === 'all' ? ' The ack must wait until every in-sync replica has it.' : '';
@@ -135,6 +160,33 @@ function ofAppend(
     weight: (isCalm ? offset === 0 || offset === 2 : offset === 1) ? 'turn' : 'detail',
     phrases: { now },
     focus: { chain: 1, effects: !isCalm },
+  };
+}
+
+/** An ack that follows neither the record's arrival nor a fetch of the next one. */
+function ofLateAck(
+  { id, process: who, detail }: Step<'acknowledge'>,
+  state: Replica,
+  past: Trace,
+): Telling | undefined {
+  const record = listed(detail.values);
+  const cause = past.cause(id);
+  if (payloadAt('Produce', past, cause) !== undefined) {
+    if (past.steps('append', cause).length > 0) return undefined;
+    const text = `${who} already has ${record} and knows it by its sequence number. It only sends the ack.`;
+    return { text, title: 'No second copy', focus: { chain: 1 } };
+  }
+  if (payloadAt('Fetch', past, cause)?.fetchOffset === detail.offset + 1) return undefined;
+  const { isr, leader } = state.partition;
+  const settled = `${who} commits ${record}`;
+  const set = leader === who && `The in-sync set is ${listOf(isr)}.`;
+  const text = joined([set, `Every replica in sync has confirmed ${record}, so ${settled} and sends the ack.`]);
+  return {
+    text,
+    title: `${record} is committed`,
+    weight: detail.offset === 1 ? 'key' : 'turn',
+    phrases: { settled },
+    focus: { chain: 1 },
   };
 }
 
@@ -152,7 +204,9 @@ function ofAck(
   if (settings.options.acks === '1' || followers.length === 0) {
     const now = `${who} acknowledges ${record}`;
     const reason =
-      followers.length > 0 ? 'at once: acks=1 waits for no follower' : 'alone: it is the only replica in sync';
+      followers.length > 0 || partition.leader !== who
+        ? 'at once: acks=1 waits for no follower'
+        : 'alone: it is the only replica in sync';
     return {
       text: `${now} ${reason}.`,
       title: `${record} is acked`,
@@ -184,7 +238,7 @@ function ofAck(
   };
 }
 
-function ofBroker(step: Step, { settings, partition, highWatermark }: Replica, isCalm: boolean): Telling | undefined {
+function ofBroker(step: Step, { settings, highWatermark }: Replica, isCalm: boolean): Telling | undefined {
   const who = step.process;
   switch (step.name) {
     case 'replicate': {
@@ -196,11 +250,11 @@ function ofBroker(step: Step, { settings, partition, highWatermark }: Replica, i
     }
     case 'serve': {
       const { values, offset, client } = step.detail;
-      const now = `${client} reads ${listed(values)}`;
+      const now = `${who} sends ${listed(values)} to ${client}`;
       const isEarly = offset + values.length > highWatermark;
       const rest = isEarly
         ? ', past the high watermark.'
-        : '. It gets only committed records, and they stay in the log.';
+        : '. A read returns committed records, and does not remove them from the log.';
       return {
         text: now + rest,
         title: `Read of ${valuesText(values)}`,
@@ -235,15 +289,15 @@ function ofBroker(step: Step, { settings, partition, highWatermark }: Replica, i
         focus: ARRIVAL,
       };
     }
-    case 'propose':
-      return ofProposal(step, partition);
     default:
       return undefined;
   }
 }
 
-function ofProposal(step: Step<'propose'>, partition: Replica['partition']): Telling {
+function ofProposal(step: Step<'propose'>, partition: Replica['partition'], { faults }: Scenario): Telling | undefined {
   const who = step.process;
+  // After a pause, it may learn in the same instant that it was replaced.
+  if (partition.leader !== who || partition.isr.join() === step.detail.isr.join()) return undefined;
   const gone = partition.isr.filter((one) => !step.detail.isr.includes(one));
   const added = listOf(step.detail.isr.filter((one) => !partition.isr.includes(one)));
   if (gone.length === 0)
@@ -252,7 +306,8 @@ function ofProposal(step: Step<'propose'>, partition: Replica['partition']): Tel
       title: `${added} is back`,
       focus: { chain: 1 },
     };
-  const fault = `waited too long for ${listOf(gone)}`;
+  const isEarly = faults.some((one) => one.kind === 'trigger' && one.timer === 'lag' && one.at <= step.at);
+  const fault = `${isEarly ? 'stopped waiting' : 'waited too long'} for ${listOf(gone)}`;
   return {
     text: `${who} has ${fault}. It asks the controller to shrink the in-sync set (ISR).`,
     title: 'The ISR shrinks',

@@ -1,15 +1,17 @@
 /** Primary-backup replication: one server takes the writes and ships its log, and a monitor replaces it when it fails. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { client } from './client.ts';
 import { monitor, monitorStorage } from './failover.ts';
 import { messages, steps } from './messages.ts';
 import { acknowledgedSurvives, linearizable, onePrimaryAnEpoch, readsInOrder, situations } from './monitors.ts';
 import { flaws, isMonitor, options } from './options.ts';
-import { outcome } from './outcome.ts';
+import { measures, outcome, work } from './outcome.ts';
 import { scene } from './scene.ts';
 import { server } from './server.ts';
 import { DURABLE } from './state.ts';
 import { tell } from './tell.ts';
+import { waitsFor, whyHarmless } from './waits.ts';
 
 export const primaryBackup = defineProtocol({
   id: 'primary-backup',
@@ -65,6 +67,10 @@ export const primaryBackup = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   operations: ['read', 'write'],
   roles: {

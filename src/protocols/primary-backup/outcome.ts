@@ -1,17 +1,25 @@
 /** What the clients are left with: lost writes, stale reads, or neither. */
+
 import { count, listOf } from '../../base/words.ts';
 import {
   type EndedRun,
   type EventId,
+  type Measure,
   type OutcomeTelling,
+  operationWork,
+  type RunSoFar,
   statesIn,
   type Trace,
+  type Work,
   type World,
 } from '../../sim/define.ts';
+import { countStaleReads, harmCount, serviceWork } from '../common/store-work.ts';
+import { monitor } from './failover.ts';
 import { contains } from './log.ts';
 import { misses, type Of, pairText, stepsIn } from './messages.ts';
 import { server } from './server.ts';
 import type { Server } from './state.ts';
+import { outageOf } from './waits.ts';
 
 type Answer = Of<'Reply'>['payload'];
 
@@ -36,16 +44,28 @@ export function outcome(world: World, { trace, matches, verdicts }: EndedRun): O
       phrases: { fault },
     };
   }
-  const { operations } = trace;
-  const open = operations.filter(({ status }) => status !== 'ok').length;
-  if (open > 0)
-    return {
-      result: 'open',
-      text: `No write with an ok is lost, but ${open} of ${count(operations.length, 'request')} got no ok.`,
-    };
-  if (operations.length === 0) return { result: 'open', text: 'No client sent a request.' };
+  if (trace.operations.length === 0) return { result: 'open', text: 'No client sent a request.' };
   const settled = 'Every request is answered, and no write is lost.';
-  return { result: 'fine', title: 'Nothing is lost', text: settled, phrases: { settled } };
+  return {
+    result: 'fine',
+    title: 'Nothing is lost',
+    text: settled,
+    phrases: { settled },
+    safe: 'No write with an ok is lost.',
+  };
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), serviceWork(world, outageOf(world))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const newest = newestLog(world);
+  return [
+    harmCount('lost writes', newest ? lostWrites(newest, trace).length : 0),
+    harmCount('stale reads', countStaleReads(trace)),
+    { name: 'The monitor’s choice of primary at the end', text: statesIn(monitor, world)[0]?.primary ?? 'nobody' },
+  ];
 }
 
 /** The server with the log of the newest primary, which may be down or fenced by now. */

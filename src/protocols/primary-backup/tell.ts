@@ -1,7 +1,18 @@
 /** The sentence of the moment: what becomes of a write, and each step of a failover. */
+
 import { count, listOf } from '../../base/words.ts';
-import type { Scenario, StepsOf, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { stateIn } from '../../sim/define.ts';
+import {
+  inReach,
+  type Scenario,
+  type StepsOf,
+  stateIn,
+  type Telling,
+  type Trace,
+  type TraceEvent,
+  tellObstacles,
+  type World,
+} from '../../sim/define.ts';
+import { isForced } from '../common/store-work.ts';
 import { type Monitor, monitor } from './failover.ts';
 import { entryAt } from './log.ts';
 import { type Of, pairText, stepOf, type steps, stepsIn } from './messages.ts';
@@ -9,6 +20,7 @@ import { copiesNeeded } from './options.ts';
 import { lostWrites, missedWrite, writesText } from './outcome.ts';
 import { server } from './server.ts';
 import type { Server } from './state.ts';
+import { tellClient } from './waits.ts';
 
 type Step = StepsOf<typeof steps>;
 
@@ -24,8 +36,21 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       title: `${process} syncs`,
       weight: 'key',
     };
+  if (event.kind === 'send' && event.type === 'Rejected')
+    return {
+      text: `${process} rejects the log of ${event.to}, the primary of an older epoch.`,
+      title: 'An old epoch is rejected',
+      focus: { chain: 1 },
+    };
+  if (event.kind === 'send' && event.type === 'Mismatch')
+    return {
+      text: `${process} lacks a part of the log of ${event.to}, and asks for it.`,
+      title: `${process} finds a gap`,
+      weight: 'detail',
+      focus: { chain: 1 },
+    };
   const step = stepOf(event);
-  if (step === undefined) return undefined;
+  if (step === undefined) return tellClient(event, world, past);
   if (step.name === 'seen') {
     if (step.detail.op !== 'read') return undefined;
     const now = `${process} reads ${pairText(step.detail)}`;
@@ -40,7 +65,9 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const stall = state && step.name === 'append' ? ofStall(state, pairText(step.detail), world()) : undefined;
   if (stall !== undefined) return stall;
   const watcher = stateIn(monitor, world(), process);
-  return state ? ofServer(step, state, scenario.faults.length === 0) : watcher && ofMonitor(step, watcher);
+  return state
+    ? ofServer(step, state, scenario.faults.length === 0)
+    : watcher && ofMonitor(step, watcher, isForced(scenario, step));
 }
 
 function ofTakeover(state: Server | undefined, epoch: number, past: Trace): Telling | undefined {
@@ -53,7 +80,8 @@ function ofTakeover(state: Server | undefined, epoch: number, past: Trace): Tell
       text: `${id} takes itself for the primary of epoch ${epoch}. It does not know that it was replaced.`,
       title: 'An old primary',
     };
-  if (epoch === 1) return { text: `${id} is the primary: it takes the writes.`, title, weight: 'detail' };
+  const isPromoted = epoch > 1 && past.kind(past.cause(past.length - 1)) === 'receive';
+  if (!isPromoted) return { text: `${id} acts as the primary: it takes the writes.`, title, weight: 'detail' };
   const now = `${id} is the new primary`;
   const lost = lostWrites(state, past);
   if (lost.length === 0)
@@ -78,12 +106,11 @@ function ofTakeover(state: Server | undefined, epoch: number, past: Trace): Tell
   };
 }
 
-function ofStall({ id, members, options }: Server, write: string, { processes }: World): Telling | undefined {
+function ofStall({ id, members, options }: Server, write: string, world: World): Telling | undefined {
   const needed = copiesNeeded(options.ack, members.length);
-  const down = processes.filter((one) => one.status === 'crashed' && members.includes(one.id)).length;
-  if (members.length - down >= needed) return undefined;
-  const fault = `${count(down, 'server')} ${down === 1 ? 'is' : 'are'} down`;
-  const text = `${id} appends ${write}, but the ok must wait: it needs ${needed} copies, and ${fault}.`;
+  if (inReach(world, id, members).length >= needed) return undefined;
+  const fault = tellObstacles(world, id, members);
+  const text = `${id} appends ${write}, but the ok must wait: it needs ${needed} copies. ${fault}`;
   return { text, title: 'A write waits', weight: 'key', phrases: { fault }, focus: { chain: 1 } };
 }
 
@@ -128,7 +155,10 @@ function ofServer({ process: who, name, detail }: Step, state: Server, isCalm: b
     }
     case 'hold':
       return {
-        text: `${who} is behind. It holds the read of ${detail.client} until it has caught up.`,
+        text:
+          state.primary === who
+            ? `${who} holds the read of ${detail.client} until more of its log is committed.`
+            : `${who} is behind. It holds the read of ${detail.client} until it has caught up.`,
         title: 'A read waits',
         weight: 'key',
       };
@@ -145,10 +175,10 @@ function ofCommit({ id, options, peers, members, log }: Server, index: number, i
   const ok = { type: 'Reply', from: id, to: entry.client };
   const head = { title: `Ok for write ${index}`, weight: isCalm && index === 3 ? 'key' : 'turn' } as const;
   if (needed === 1) {
-    const text = `${id} stores ${pairText(entry)} and ${settled}${peers.length === 0 ? '' : ', without waiting for a backup'}.`;
+    const text = `${id} ${options.ack === 'primary' ? 'stores' : 'commits'} ${pairText(entry)} and ${settled}${peers.length === 0 ? '' : ', without waiting for a backup'}.`;
     return { ...head, text, phrases: { settled }, focus: { chain: 1, key: 'Reply', settled: ok } };
   }
-  const now = `${needed === members.length ? `All ${needed}` : `At least ${needed} of ${members.length}`} servers have stored ${pairText(entry)}`;
+  const now = `${needed === members.length ? (needed === 2 ? 'Both' : `All ${needed}`) : `At least ${needed} of ${members.length}`} ${members.length > peers.length ? '' : 'remaining '}servers have stored ${pairText(entry)}`;
   const counted = { type: 'Ack', where: ({ length }: Of<'Ack'>['payload']) => length >= index };
   return {
     ...head,
@@ -158,19 +188,26 @@ function ofCommit({ id, options, peers, members, log }: Server, index: number, i
   };
 }
 
-function ofMonitor({ process: who, name, detail, at }: Step, { flaws, answers, epoch }: Monitor): Telling | undefined {
+function ofMonitor(
+  { process: who, name, detail, at }: Step,
+  { flaws, answers, epoch }: Monitor,
+  isEarly: boolean,
+): Telling | undefined {
   switch (name) {
     case 'suspect': {
+      const begins = `It begins epoch ${detail.epoch} and asks the servers how far their logs go.`;
+      if (isEarly)
+        return { text: `${who} suspects ${detail.process}. ${begins}`, title: 'Failover begins', weight: 'key' };
       const fault = `no heartbeat from ${detail.process}`;
       const missing = { type: 'Heartbeat', from: detail.process, since: at, words: 'no heartbeat' };
-      const text = `${who} hears ${fault}. It begins epoch ${detail.epoch} and asks each server how far its log goes.`;
+      const text = `${who} hears ${fault} in time. ${begins}`;
       return { text, title: 'Failover begins', weight: 'key', phrases: { fault }, focus: { missing } };
     }
     case 'promote': {
       const now = `${who} promotes ${detail.process}`;
       const reason = flaws.includes('promote-behind')
         ? ', which answered first. It compares no logs'
-        : ` after it has compared ${count(answers.length, 'log')}`;
+        : ` after it has ${answers.length === 1 ? 'seen' : 'compared'} ${count(answers.length, 'log')}`;
       const counted = { type: 'Position', where: (position: Of<'Position'>['payload']) => position.epoch === epoch };
       return {
         text: `${now}${reason}.`,

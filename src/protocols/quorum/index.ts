@@ -6,11 +6,12 @@ import { entryText } from './entry.ts';
 import { messages, steps } from './messages.ts';
 import { anomalies, linearizable, replicasConverge, seesLastWrite } from './monitors.ts';
 import { flaws, isStandIn, options } from './options.ts';
-import { outcome } from './outcome.ts';
+import { measures, outcome, work } from './outcome.ts';
 import { replica, replicaStorage } from './replica.ts';
 import { scene } from './scene.ts';
 import { standIn } from './stand-in.ts';
 import { tell } from './tell.ts';
+import { waitsFor, whyHarmless } from './waits.ts';
 
 export const quorum = defineProtocol({
   id: 'quorum',
@@ -68,6 +69,10 @@ export const quorum = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   operations: ['read', 'write'],
   roles: { replica: 'following', 'stand-in': { title: 'stand-in', tone: 'neutral' } },

@@ -1,8 +1,25 @@
 /** How a run ended for its readers and writers. */
-import { count } from '../../base/words.ts';
-import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../sim/define.ts';
+
+import { listOf } from '../../base/words.ts';
+import {
+  type EndedRun,
+  type Measure,
+  type OutcomeTelling,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  tellObstacles,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { countStaleReads, harmCount, isUp, type Outage, serviceWork } from '../common/store-work.ts';
 import { client } from './client.ts';
+import { isNewer } from './entry.ts';
 import { isStandIn, replicasOf } from './options.ts';
+import { replica } from './replica.ts';
+import { outageOf } from './waits.ts';
 
 const HARMS: Readonly<Record<string, string>> = {
   'stale-read': 'A read missed a finished write',
@@ -16,15 +33,43 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (harm !== undefined && fault !== undefined)
     return { result: 'harm', text: `${fault}.${excuseFor(harm, world, run)}`, phrases: { fault } };
   const { operations } = run.trace;
-  const open = operations.filter(({ status }) => status !== 'ok').length;
   if (operations.length === 0) return { result: 'open', text: 'Nobody has read or written.' };
-  if (open > 0)
-    return {
-      result: run.trace.steps('give-up').length > 0 ? 'harm' : 'open',
-      text: `${open} of ${count(operations.length, 'operation')} did not finish: too few replicas had answered.`,
-    };
-  const settled = operations.some(({ op }) => op === 'read') ? 'No read missed a finished write' : 'No write was lost';
-  return { result: 'fine', text: `Every operation reached its quorum. ${settled}.`, phrases: { settled } };
+  if (!operations.some(({ op, status }) => op === 'read' && status === 'ok'))
+    return { result: 'fine', text: 'Every write reached its quorum.' };
+  const settled = 'No read missed a finished write';
+  return {
+    result: 'fine',
+    text: `Every operation reached its quorum. ${settled}.`,
+    phrases: { settled },
+    safe: `${settled}.`,
+  };
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), serviceWork(world, outageOf(world) ?? failedAntiEntropy(world, run))];
+}
+
+function failedAntiEntropy(world: World, { scenario }: RunSoFar): Outage | undefined {
+  const running = replicasOf(scenario.processes).filter((id) => isUp(world, id));
+  const [first, ...more] = statesIn(replica, world)[0]?.options.antiEntropy ? behindAmong(running, world) : [];
+  if (first === undefined) return undefined;
+  return {
+    text: `Anti-entropy has not brought ${listOf([first, ...more])} up to date.`,
+    reason: tellObstacles(world, first, running),
+  };
+}
+
+export function measures(world: World, { trace, scenario }: RunSoFar): readonly Measure[] {
+  const behind = behindAmong(replicasOf(scenario.processes), world);
+  return [
+    harmCount('stale reads', countStaleReads(trace)),
+    { name: 'The number of replicas that are behind at the end', text: String(behind.length) },
+  ];
+}
+
+function behindAmong(ids: readonly ProcessId[], world: World): readonly ProcessId[] {
+  const all = ids.flatMap((id) => stateIn(replica, world, id)?.entries.entries() ?? []);
+  return ids.filter((id) => all.some(([key, entry]) => isNewer(entry, stateIn(replica, world, id)?.entries.get(key))));
 }
 
 /** The setting that allows the harm, if there is one. */

@@ -1,5 +1,6 @@
 /** The sentence of the moment: who has answered, which value wins, and who is repaired. */
-import { listOf } from '../../base/words.ts';
+
+import { joined, listOf } from '../../base/words.ts';
 import {
   type MessageQuery,
   type ProcessId,
@@ -9,6 +10,7 @@ import {
   type Telling,
   type Trace,
   type TraceEvent,
+  tellObstacles,
   type World,
 } from '../../sim/define.ts';
 import { client } from './client.ts';
@@ -16,12 +18,13 @@ import { type Entry, entryText, isNewer, newestOf } from './entry.ts';
 import { isLeaf, ROOT } from './merkle.ts';
 import { type Route, stepOf, type steps, stepsIn } from './messages.ts';
 import { isStandIn, replicasOf } from './options.ts';
+import { waitsFor } from './waits.ts';
 
 const STORED: Readonly<Record<Route, (who: ProcessId, entry: string) => string>> = {
   write: (who, entry) => `${who} stores ${entry} and acknowledges it.`,
   repair: (who, entry) => `Read repair: ${who} answered with an older value, and now gets ${entry}.`,
   handoff: (who, entry) => `Hinted handoff: ${who} gets ${entry}, which a stand-in kept for it.`,
-  'anti-entropy': (who, entry) => `Anti-entropy: ${who} gets ${entry}, although no client has asked for it.`,
+  'anti-entropy': (who, entry) => `Anti-entropy: ${who} gets ${entry} from another replica.`,
 };
 
 const TITLES: Readonly<Record<Route, string>> = {
@@ -36,7 +39,7 @@ const RECENT = 16;
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   const step = stepOf(event);
-  if (step === undefined) return undefined;
+  if (step === undefined) return ofTimeout(event, world);
   const { name, detail, process: who } = step;
   switch (name) {
     case 'begin':
@@ -44,7 +47,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
     case 'version': {
       const now = `sends ${entryText(detail.entry)} to every replica`;
       return {
-        text: `${who} ${now}, and waits until W = ${stateIn(client, world(), who)?.setup.writeQuorum} of them have it.`,
+        text: `${who} ${now}, and waits for W = ${stateIn(client, world(), who)?.setup.writeQuorum} of them.`,
         title: `${who} sends v${detail.entry.version}`,
         phrases: { now },
         focus: { chain: 0 },
@@ -74,14 +77,14 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       return ofRead(step, world(), scenario, past);
     case 'hint':
       return {
-        text: `${detail.hint} has not answered. ${who} keeps ${entryText(detail.entry)} in its place, with a hint.`,
+        text: `The client timed out waiting for ${detail.hint}. ${who} keeps ${entryText(detail.entry)} in its place, with a hint.`,
         title: 'A stand-in helps',
         weight: 'key',
         focus: { chain: 1 },
       };
     case 'handed-off':
       return {
-        text: `${detail.hint} has the write now, so ${who} deletes its copy.`,
+        text: `${detail.hint} has confirmed the write, so ${who} deletes its copy.`,
         title: 'The hint is deleted',
         weight: 'detail',
       };
@@ -97,6 +100,22 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         focus: { chain: 1 },
       };
   }
+}
+
+function ofTimeout(event: TraceEvent, world: () => World): Telling | undefined {
+  const { process: who = '' } = event;
+  if (event.kind === 'step' && event.name === 'give-up')
+    return {
+      text: `${who} gives up: too few answers have arrived.`,
+      title: `${who} gives up`,
+      weight: 'key',
+      focus: { chain: 0, effects: false },
+    };
+  if (event.kind !== 'timer' || event.timer !== 'requestTimeout') return undefined;
+  const wait = waitsFor(who, world());
+  if (wait === undefined || stateIn(client, world(), who)?.round?.tries === 1) return undefined;
+  const text = joined([wait.text, 'It asks again.', tellObstacles(world(), who, wait.needs ?? [])]);
+  return { text, title: `${who} has no quorum`, focus: { chain: 0 } };
 }
 
 function ofWrite({ process: who, detail }: Extract<StepsOf<typeof steps>, { name: 'write' }>): Telling {
@@ -137,7 +156,7 @@ function ofBegin(who: ProcessId, op: string, key: string, world: World): Telling
     };
   if (setup?.options.singleWriter) return undefined;
   return {
-    text: `Before writing, ${who} reads the newest version of ${key}.`,
+    text: `Before writing, ${who} asks for the newest version of ${key}.`,
     title: `${who} reads first`,
     weight: 'key',
     focus,
@@ -165,7 +184,8 @@ function ofRead(
   const also = written === null ? [] : [writeOf(written)];
   const focus = { chain: 0, effects: false, counted, key: 'Value', settled: { type: 'Write' } };
   const now = `${who} reads ${entryText(result)}`;
-  const got = `${now} from ${listOf(quorum)}`;
+  const isUnanimous = !answers.some(({ entry }) => isNewer(result, entry));
+  const got = isUnanimous ? `${now} from ${listOf(quorum)}` : now;
   if (isNewer(written, result)) {
     const settled = `the write of ${entryText(written)} is done`;
     return {
@@ -185,7 +205,7 @@ function ofRead(
       focus: { ...focus, fault: counted },
     };
   const title = `${who} gets ${result === null ? 'nothing' : `v${result.version}`}`;
-  if (!answers.some(({ entry }) => isNewer(result, entry))) return { text: `${got}.`, title, phrases: { now }, focus };
+  if (isUnanimous) return { text: `${got}.`, title, phrases: { now }, focus };
   const { readQuorum = 0, writeQuorum = 0 } = stateIn(client, world, who)?.setup ?? {};
   const replicas = replicasOf(scenario.processes).length;
   const mustMeet = readQuorum + writeQuorum > replicas && replicas === scenario.processes.length;
@@ -197,7 +217,7 @@ function ofRead(
       focus,
     };
   const [settled, asked] = [
-    `${written.writer} wrote to ${writeQuorum} of ${replicas} replicas`,
+    `${written.writer} has acks from ${writeQuorum} of ${replicas} replicas`,
     `${who} reads ${readQuorum} of ${replicas}`,
   ];
   return {

@@ -1,0 +1,61 @@
+/** The answers that a client still needs, and why a quorum survives a fault. */
+import { count, listOf } from '../../base/words.ts';
+import {
+  inReach,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  tellObstacles,
+  type Wait,
+  type World,
+} from '../../sim/define.ts';
+import type { Fault } from '../../sim/scenario.ts';
+import { aimedType, type Outage, stoppedBy } from '../common/store-work.ts';
+import { client } from './client.ts';
+import { standIn } from './stand-in.ts';
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const owners = [...new Set(stateIn(standIn, world, process)?.hints.map(({ hint }) => hint))];
+  if (owners.length > 0) return { text: `${process} waits to hand data over to ${listOf(owners)}.`, needs: owners };
+  const state = stateIn(client, world, process);
+  if (!state?.round) return undefined;
+  const { setup, round } = state;
+  const needed =
+    round.entry === null ? `R = ${count(setup.readQuorum, 'answer')}` : `W = ${count(setup.writeQuorum, 'ack')}`;
+  const needs = [...setup.replicas, ...setup.standIns].filter((id) => !round.heard.includes(id));
+  return { text: `${process} needs ${needed} and has ${round.heard.length}.`, needs };
+}
+
+export function outageOf(world: World): Outage | undefined {
+  const clients = statesIn(client, world);
+  const [first] = clients;
+  if (first === undefined) return undefined;
+  const { readQuorum, writeQuorum, replicas, standIns, id } = first.setup;
+  const all = [...replicas, ...standIns];
+  const most = Math.max(...clients.map(({ setup }) => inReach(world, setup.id, all).length));
+  if (most >= Math.max(readQuorum, writeQuorum)) return undefined;
+  const which = most >= readQuorum ? 'write ' : most >= writeQuorum ? 'read ' : '';
+  return { text: `No client can reach a ${which}quorum.`, reason: tellObstacles(world, id, all) };
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
+  if (fault.kind === 'skew') return 'Versions are counters, not clock readings.';
+  const clients = statesIn(client, world);
+  const setup = clients[0]?.setup;
+  if (setup === undefined || effect !== 'absorbed') return undefined;
+  const { readQuorum, writeQuorum, replicas } = setup;
+  const type = aimedType(fault, trace) ?? '';
+  const needed = { Read: readQuorum, Value: readQuorum, Write: writeQuorum, Ack: writeQuorum }[type];
+  if (needed !== undefined && fault.kind === 'duplicate') return 'A client counts each replica only once.';
+  if (needed !== undefined && needed < replicas.length)
+    return `The client needs only ${needed} of ${replicas.length} answers.`;
+  if (
+    !replicas.includes(stoppedBy(fault)?.process ?? '') &&
+    fault.kind !== 'cut' && fault.kind !== 'partition'
+  )
+    return undefined;
+  const least = Math.min(...clients.map((one) => inReach(world, one.setup.id, replicas).length));
+  if (least === replicas.length || least < Math.max(readQuorum, writeQuorum)) return undefined;
+  return `At that time each client reaches at least ${least} of ${replicas.length} replicas, enough for R = ${readQuorum} and W = ${writeQuorum}.`;
+}
