@@ -1,6 +1,8 @@
 /** How a run ended for the clients of a chain. */
+
 import { count, roundedLength } from '../../base/words.ts';
 import {
+  type EndedRun,
   type Measure,
   type OutcomeTelling,
   operationJobs,
@@ -16,8 +18,11 @@ import { decidedChain } from './decided-chain.ts';
 import { serverIn } from './server.ts';
 import { takesReads, tellBlockedWrites, tellNoLease } from './waits.ts';
 
-export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   const { trace, scenario } = run;
+  // Two chains have two heads. The broken claim says that.
+  if (scenario.flaws.includes('two-configurations') && run.verdicts.some(({ holds }) => holds === false))
+    return undefined;
   const jobs = operationJobs(run);
   if (jobs.length === 0) return { result: 'open', text: 'No client has sent a request.' };
   const lost = countLostWrites(world, trace);

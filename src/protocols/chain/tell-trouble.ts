@@ -42,12 +42,14 @@ export function ofSend(event: TraceEvent & { kind: 'send' }, world: () => World,
     return {
       text: `${process} refuses a message from ${to}: it is of an old epoch. It sends back the chain of epoch ${message.payload.epoch}.`,
       title: 'An old epoch is refused',
+      weight: 'detail',
       focus: { chain: 1 },
     };
   if (message?.type === 'Reply' && !message.payload.done)
     return {
       text: `${process} turns ${to} away: ${message.payload.configuration.epoch === 0 ? 'it knows no chain' : 'in the chain that it knows, this request belongs to another server'}.`,
       title: 'The wrong server',
+      weight: 'detail',
       focus: { chain: 1 },
     };
   if (message?.type !== 'Update' || past.kind(past.cause(id)) !== 'timer') return undefined;
@@ -58,7 +60,7 @@ export function ofSend(event: TraceEvent & { kind: 'send' }, world: () => World,
       `${process} has ${fault}, so it sends it to ${to} again.`,
       state && tellGap(world(), restOfChain(state)),
     ]),
-    title: 'An update is resent',
+    title: 'A write must wait',
     phrases: { fault },
     focus: { chain: 0, effects: false, sends: [id] },
   };
@@ -73,5 +75,11 @@ export function ofReceive(event: TraceEvent & { kind: 'receive' }, world: () => 
   const reason = isSynced(state) ? tellNoLease(state, world()) : tellUnready(state, world());
   if (reason === '') return undefined;
   const text = `A read of ${message.payload.client} must wait. ${reason}`;
-  return { text, title: 'A read must wait', phrases: { fault: 'must wait' }, focus: { chain: 1 } };
+  return {
+    text,
+    title: isSynced(state) ? 'A read must wait' : 'A read comes too early',
+    weight: isSynced(state) ? 'turn' : 'detail',
+    phrases: { fault: 'must wait' },
+    focus: { chain: 1 },
+  };
 }

@@ -2,6 +2,7 @@
 
 import { count, joined, listOf, roundedLength } from '../../base/words.ts';
 import {
+  type Fault,
   inReach,
   isCut,
   type ProcessId,
@@ -12,7 +13,6 @@ import {
   type World,
   withStatus,
 } from '../../sim/define.ts';
-import type { Fault } from '../../sim/scenario.ts';
 import { type Call, clientIn, storeClients, tellUnreachable } from '../common/store-clients.ts';
 import { aimedType, isUp, stoppedBy } from '../common/store-work.ts';
 import { type Configuration, chainOf, isController, predecessorOf, tailOf } from './configuration.ts';
@@ -22,7 +22,12 @@ import { stepsIn } from './messages.ts';
 import { serverIn } from './server.ts';
 import { inProcess, isSynced, placeOf, type ServerState, successorIn } from './state.ts';
 
-export const { tellClient, clientWait } = storeClients({ isServer: (id) => !isController(id), hindrance });
+export const { tellClient, clientWait } = storeClients({
+  isServer: (id) => !isController(id),
+  hindrance,
+  // The servers' sentences on a wait have the same titles, so a story tells it once.
+  retryTitle: ({ op }) => `A ${op === 'read' ? op : 'write'} must wait`,
+});
 
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
   const state = serverIn(world, process);

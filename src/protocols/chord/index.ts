@@ -1,4 +1,5 @@
 /** Chord: lookups on a ring in which each node knows only a few others, with Zave's corrections to its maintenance. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { client } from './client.ts';
 import { checkNames, fingerStart, usualNames } from './identifiers.ts';
@@ -6,10 +7,11 @@ import { messages, steps } from './messages.ts';
 import { oneRing, rightOwner, ringHeals, situations } from './monitors.ts';
 import { node } from './node.ts';
 import { checkBits, flaws, options, ownOperations, STOICA, ZAVE } from './options.ts';
-import { outcome } from './outcome.ts';
+import { measures, outcome, work } from './outcome.ts';
 import { scene } from './scene.ts';
 import type { Stored } from './state.ts';
 import { tell } from './tell.ts';
+import { waitsFor, whyHarmless } from './waits.ts';
 
 export const chord = defineProtocol({
   id: 'chord',
@@ -46,6 +48,10 @@ export const chord = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   prompts: () => [{ name: 'join', title: 'Join the ring', event: { type: 'join' } }],
   options,
   ownOperations,

@@ -58,4 +58,4 @@ export const steps = {
 
 export type ChordEvent = EventsOf<typeof messages>;
 export type Of<Type extends ChordEvent['type']> = Extract<ChordEvent, { type: Type }>;
-export const { messageOf, send, step, stepOf, stepsIn } = vocabularyOf(messages, steps);
+export const { messageOf, payloadAt, send, step, stepOf, stepsIn } = vocabularyOf(messages, steps);

@@ -1,29 +1,44 @@
 /** Whether the lookups found their owners, and whether the ring is whole. */
+
 import { count } from '../../base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../sim/define.ts';
-import { stepsIn } from './messages.ts';
-import { membersAmong, ringDefect, withWrongSuccessor } from './ring.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Job,
+  type Measure,
+  type OutcomeTelling,
+  operationJobs,
+  type RunSoFar,
+  type Tally,
+  tellObstacles,
+  type Work,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { harmCount, type Outage, serviceWork } from '../common/store-work.ts';
+import { ownerOf } from './identifiers.ts';
+import { payloadAt, stepsIn } from './messages.ts';
+import { liveSuccessor, type Members, membersAmong, ringDefect, withWrongSuccessor } from './ring.ts';
+import type { ChordNode } from './state.ts';
 import { hopsOf } from './tell.ts';
+
+const BROKEN = 'The ring is broken';
 
 export function outcome(world: World, { trace, matches }: EndedRun): OutcomeTelling {
   const members = membersAmong(world.processes);
-  const defect = members.size === 0 ? 'no node is left on it' : ringDefect(members);
-  if (defect !== undefined) {
-    const fault = 'The ring is broken';
-    return { result: 'harm', text: `${fault}: ${defect}.`, phrases: { fault }, isKey: true };
-  }
+  const defect = tellDefect(members);
+  if (defect !== undefined) return { result: 'harm', text: defect, phrases: { fault: BROKEN }, isKey: true };
   if (matches.some(({ situation }) => situation === 'wrong-owner')) {
     const fault = 'a node that did not own the key';
     return { result: 'harm', text: `A lookup named ${fault}.`, phrases: { fault } };
   }
   const calls = trace.calls(0, trace.length);
-  const unanswered = calls.length - 2 * calls.filter((id) => trace.kind(id) === 'respond').length;
-  if (unanswered > 0) return { result: 'open', text: `The run ends with ${count(unanswered, 'lookup')} unanswered.` };
-  const wrong = withWrongSuccessor(members);
+  const running = runningMembers(world);
+  const wrong = withWrongSuccessor(running);
   if (wrong !== undefined)
     return { result: 'open', text: `The run ends before ${wrong.id} has found its right successor.` };
   const last = stepsIn('found', trace).findLast(({ detail }) => detail.purpose === 'client')?.detail;
-  const nodes = count(members.size, 'node');
+  const nodes = count(running.size, running.size < members.size ? 'running node' : 'node');
   if (last === undefined) {
     const settled = 'The ring is whole';
     return {
@@ -32,7 +47,7 @@ export function outcome(world: World, { trace, matches }: EndedRun): OutcomeTell
       phrases: { settled },
     };
   }
-  const settled = `${last.owner}, the owner of key ${last.key}`;
+  const settled = `${last.owner}, ${ownerOf(last.key, [...members.keys()]) === last.owner ? '' : 'then '}the owner of key ${last.key}`;
   const now = count(last.hops, 'hop');
   return {
     result: 'fine',
@@ -40,4 +55,72 @@ export function outcome(world: World, { trace, matches }: EndedRun): OutcomeTell
     phrases: { settled, now },
     focus: hopsOf(last),
   };
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [
+    { id: 'lookup', jobs: operationJobs(run), tell: tellLookups, wait: 'The wait for one lookup' },
+    { id: 'join', jobs: joinJobs(world, run), tell: tellJoins, wait: 'The time for one node to join' },
+    serviceWork(world, outageOf(world)),
+  ];
+}
+
+export function measures(world: World, { trace, matches }: EndedRun): readonly Measure[] {
+  const members = membersAmong(world.processes);
+  const last = stepsIn('found', trace).findLast(({ detail }) => detail.purpose === 'client')?.detail;
+  const stranded = [...members.keys()].filter((id) => liveSuccessor(members, id) === undefined);
+  return [
+    harmCount('wrong answers', matches.filter(({ situation }) => situation === 'wrong-owner').length),
+    harmCount('nodes without a live successor', stranded.length),
+    ...(last ? [{ name: `The last route to key ${last.key}`, text: [...last.path, last.owner].join(' → ') }] : []),
+    { name: 'The number of running members', text: String(runningMembers(world).size) },
+  ];
+}
+
+function tellLookups({ planned, done }: Tally): string {
+  if (planned === 1) return done === 1 ? 'The lookup was answered.' : 'The lookup got no answer.';
+  return done === planned ? 'Every lookup was answered.' : `${planned - done} of ${planned} lookups got no answer.`;
+}
+
+function tellJoins({ planned, done }: Tally): string {
+  if (planned === 1) return `The join is ${done === 1 ? '' : 'not '}complete.`;
+  return `${done} of ${planned} joins ${done === 1 ? 'is' : 'are'} complete.`;
+}
+
+/** From a node's first request until it has joined. Nothing is owed to a node that has crashed. */
+function joinJobs(world: World, { trace }: RunSoFar): readonly Job[] {
+  const joins = stepsIn('join', trace);
+  const jobs = new Map<number | string, Job>();
+  for (const id of eventsOfKind(trace, 'send')) {
+    const lookup = payloadAt('Lookup', trace, id);
+    if (lookup?.purpose !== 'join' || lookup.path.length > 0) continue;
+    const process = lookup.origin;
+    const join = joins.find((one) => one.process === process && one.id > id);
+    const key = join?.id ?? process;
+    if (jobs.has(key) || (join === undefined && withStatus(world, 'crashed', [process]).length > 0)) continue;
+    jobs.set(key, { process, from: trace.at(id), until: join?.at, status: join ? 'done' : 'waiting' });
+  }
+  return [...jobs.values()];
+}
+
+function tellDefect(members: Members): string | undefined {
+  const defect = members.size === 0 ? 'no node is left on it' : ringDefect(members);
+  return defect && `${BROKEN}: ${defect}.`;
+}
+
+function outageOf(world: World): Outage | undefined {
+  // The outcome tells a broken ring as harm.
+  if (tellDefect(membersAmong(world.processes)) !== undefined) return undefined;
+  const running = runningMembers(world);
+  if (running.size === 0) return { text: 'No member is running.' };
+  const obstacleOf = ({ id, successors }: ChordNode) => tellObstacles(world, id, successors.slice(0, 1));
+  const wrong = withWrongSuccessor(running);
+  if (wrong !== undefined)
+    return { text: `${wrong.id} has not found its right successor.`, reason: obstacleOf(wrong) || undefined };
+  const reason = [...running.values()].map(obstacleOf).find(Boolean);
+  return reason === undefined ? undefined : { text: 'The ring is cut.', reason };
+}
+
+function runningMembers({ processes }: World): Members {
+  return membersAmong(processes.filter(({ status }) => status === 'up'));
 }

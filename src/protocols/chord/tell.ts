@@ -1,10 +1,13 @@
 /** The sentence of the moment: where a lookup goes and why, and which pointer is repaired. */
+
 import { count, listOf } from '../../base/words.ts';
 import {
   type FocusSpec,
   type ProcessId,
+  type Scenario,
   stateIn,
   type Telling,
+  type Trace,
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
@@ -12,11 +15,12 @@ import { ownerOf, placeOf } from './identifiers.ts';
 import { type Answer, type Lookup, messageOf, stepOf } from './messages.ts';
 import { node } from './node.ts';
 import { membersAmong, ringsOf } from './ring.ts';
+import { tellClient } from './waits.ts';
 
-export function tell(event: TraceEvent, world: () => World): Telling | undefined {
-  if (event.kind === 'send') return ofRequest(event);
+export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+  if (event.kind === 'send') return ofRequest(event, past);
   const step = stepOf(event);
-  if (step === undefined) return undefined;
+  if (step === undefined) return tellClient(event, world, past);
   const who = step.process;
   switch (step.name) {
     case 'forward':
@@ -40,9 +44,9 @@ export function tell(event: TraceEvent, world: () => World): Telling | undefined
         focus: { chain: 0, effects: false, also: [{ type: 'Notify', from: step.detail.node, to: who }] },
       };
     case 'suspect': {
-      const fault = `${step.detail.node} has not answered`;
+      const fault = `no answer from ${step.detail.node}`;
       return {
-        text: `${fault}, so ${who} takes it for dead.`,
+        text: `${who} has ${fault} when its timer fires, so it takes that node for dead.`,
         title: `${step.detail.node} is silent`,
         phrases: { fault },
         focus: unanswered(who, step.detail.node),
@@ -56,15 +60,20 @@ function unanswered(from: ProcessId, to: ProcessId): FocusSpec {
   return { chain: 0, also: [question], fault: question };
 }
 
-function ofRequest(event: TraceEvent): Telling | undefined {
+function ofRequest(event: TraceEvent, past: Trace): Telling | undefined {
   const message = event.kind === 'send' ? messageOf(event) : undefined;
   if (message?.type !== 'Lookup' || message.payload.path.length > 0) return undefined;
   const { origin, key, purpose } = message.payload;
+  const cause = past.cause(event.id);
+  const timer = cause >= 0 && past.kind(cause) === 'timer' ? past.word(cause) : undefined;
+  if (timer === 'requestTimeout') return undefined;
+  if (timer === 'retryJoin')
+    return { text: `${origin} has not joined yet, and asks again who owns key ${key}.`, title: `${origin} asks again` };
   const now = `asks who owns key ${key}`;
   return {
     text:
       purpose === 'join'
-        ? `${origin} wants to join. It ${now}: that node will be its successor.`
+        ? `${origin} wants to join. It ${now}: it needs that node as its successor.`
         : `${origin} ${now}. The owner is the first node at or after the key, clockwise.`,
     title: `Who owns ${key}?`,
     phrases: { now },
@@ -108,7 +117,7 @@ function ofAnswer(who: ProcessId, answer: Answer, world: World): Telling {
     const weight = purpose === 'client' ? 'harm' : 'turn';
     return {
       ...shared,
-      text: `${fault}, which lies beyond key ${key}. But ${settled}.`,
+      text: `${fault}, which lies ${placeOf(owner) === key ? 'at' : 'beyond'} key ${key}. But ${settled}.`,
       weight,
       phrases: { fault, settled },
     };
@@ -135,7 +144,10 @@ function ofSuccessors(
     const fault = `${who} has no successor left`;
     const focus = before === null ? undefined : unanswered(who, before);
     return {
-      text: `${fault}, and cannot find the ring again.`,
+      text:
+        before === null
+          ? `${fault}.`
+          : `With no answer from ${before}, ${fault}. A node without one drops every lookup.`,
       title: 'The ring breaks',
       weight: 'harm',
       phrases: { fault },
@@ -164,11 +176,11 @@ function ofSuccessors(
       },
     };
   }
-  const fault = `${before} has not answered`;
+  const fault = `no answer from ${before}`;
   const now = `goes on with ${first}`;
   const rings = ringsOf(membersAmong(world().processes)).length;
   return {
-    text: `${fault}, so ${who} ${now}, the next in its successor list.${rings > 1 ? ` There are now ${rings} separate rings.` : ''}`,
+    text: `${who} has ${fault}, so it ${now}, the next in its successor list.${rings > 1 ? ` There are now ${rings} separate rings.` : ''}`,
     title: rings > 1 ? 'The ring splits' : `${who} skips ${before}`,
     weight: rings > 1 ? 'harm' : 'key',
     phrases: { fault, now },

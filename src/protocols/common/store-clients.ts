@@ -7,7 +7,7 @@ import type { Wait } from '../../sim/protocol/work.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import { operationText } from '../../sim/trace/operation-text.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
-import type { OperationInput, TraceEvent } from '../../sim/trace/trace-event.ts';
+import type { EventId, OperationInput, TraceEvent } from '../../sim/trace/trace-event.ts';
 import type { World } from '../../sim/world.ts';
 
 /** A client's open operation. */
@@ -16,6 +16,8 @@ export interface Call {
   readonly operation: OperationInput;
   /** The server that it asked last, if any. */
   readonly server: ProcessId | undefined;
+  /** A sentence if that request or its answer was lost, and else empty. */
+  readonly loss: string;
 }
 
 interface ClientWords {
@@ -23,6 +25,7 @@ interface ClientWords {
   readonly isServer?: (process: ProcessId) => boolean;
   /** The object of "retries". */
   readonly name?: (operation: OperationInput) => string;
+  readonly retryTitle?: (operation: OperationInput) => string;
   /** What keeps the call from an answer now. By default, that its server is down or out of reach. */
   readonly hindrance?: (call: Call, world: World) => string;
   /** Why no server can take a write. It says more than the state of the one that a client happens to try. */
@@ -38,6 +41,7 @@ const NO_MESSAGES = { chain: 0, effects: false };
 
 export function storeClients({
   isServer,
+  retryTitle,
   outage,
   name = nameOf,
   hindrance = tellUnreachable,
@@ -50,15 +54,25 @@ export function storeClients({
       if (call === undefined) return undefined;
       const { client, operation } = call;
       if (givesUp) {
-        const doubt = operation.op !== 'read' && 'It does not know whether that took effect.';
-        const text = joined([`${client} gives up on ${name(operation)}.`, tellUnreachable(call, world()) || doubt]);
+        const doubt = operation.op !== 'read' && 'It does not know whether the operation took effect.';
+        const text = joined([
+          `${client} gives up on ${name(operation)}.`,
+          tellUnreachable(call, world()) || call.loss,
+          doubt,
+        ]);
         return { text, title: `${client} gives up`, weight: 'key', phrases: { fault: 'gives up' }, focus: NO_MESSAGES };
       }
       const state = clientIn(world(), client);
       if (!state?.current || state.tries < 2) return undefined;
-      // It may have been redirected or refused, so "no answer" could be false.
-      const text = joined([`${client} times out and retries ${name(operation)}.`, hindrance(call, world())]);
-      return { text, title: `${client} retries`, phrases: { fault: 'times out' }, focus: { chain: 0 } };
+      const why = hindrance(call, world());
+      return {
+        text: joined([`${client} times out and retries ${name(operation)}.`, why || call.loss]),
+        title: retryTitle?.(operation) ?? `${client} retries`,
+        // The fault's own sentence has said that a server is out of reach.
+        weight: why !== '' && why === tellUnreachable(call, world()) ? 'detail' : 'turn',
+        phrases: { fault: 'times out' },
+        focus: { chain: 0 },
+      };
     },
     clientWait(process, world, trace) {
       const call = clientIn(world, process)?.current ? lastCall(trace, process, isServer) : undefined;
@@ -66,7 +80,9 @@ export function storeClients({
       const why = (call.operation.op !== 'read' && outage?.(world)) || hindrance(call, world);
       const what = `${call.server === undefined ? 'an answer to' : `${call.server} to answer`} ${name(call.operation)}`;
       // A reason of the protocol's own leaves no room for the request in an outcome.
-      return { text: why === tellUnreachable(call, world) ? joined([`${process} waits for ${what}.`, why]) : why };
+      return {
+        text: why === tellUnreachable(call, world) ? joined([`${process} waits for ${what}.`, why || call.loss]) : why,
+      };
     },
   };
 }
@@ -88,11 +104,24 @@ function nameOf(operation: OperationInput): string {
 function lastCall(trace: Trace, client: ProcessId, isServer: ClientWords['isServer'] = () => true): Call | undefined {
   const lane = trace.lanes.indexOf(client);
   let server: ProcessId | undefined;
+  let loss = '';
   for (let id = trace.length - 1; id >= 0; id -= 1) {
     if (trace.lane(id) !== lane) continue;
-    if (trace.kind(id) === 'invoke') return { client, server, operation: trace.asked(trace.subject(id)) };
+    if (trace.kind(id) === 'invoke') return { client, server, loss, operation: trace.asked(trace.subject(id)) };
     const to = trace.kind(id) === 'send' ? trace.lanes[trace.to(id)] : undefined;
-    if (to !== undefined && isServer(to)) server ??= to;
+    if (server !== undefined || to === undefined || !isServer(to)) continue;
+    server = to;
+    loss = tellLoss(trace, id);
   }
   return undefined;
+}
+
+function tellLoss(trace: Trace, request: EventId): string {
+  for (let id = trace.next('lost', request); id < trace.length; id = trace.next('lost', id + 1)) {
+    const send = trace.cause(id);
+    if (send === request) return 'The request was lost.';
+    const isBack = send > request && trace.to(send) === trace.from(request) && trace.cause(send) > request;
+    if (isBack && trace.cause(trace.cause(send)) === request) return 'The answer was lost.';
+  }
+  return '';
 }

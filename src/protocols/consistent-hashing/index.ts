@@ -1,15 +1,17 @@
 /** A key-value store that is partitioned by hash, on a ring or mod n, and whose keys move while clients go on. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { client } from './client.ts';
 import { controller, prompts } from './controller.ts';
 import { messages, steps } from './messages.ts';
 import { nothingLost, oneOwner, situations } from './monitors.ts';
 import { flaws, isController, options } from './options.ts';
-import { outcome } from './outcome.ts';
+import { measures, outcome, work } from './outcome.ts';
 import { percentOf, positionsOf } from './placement.ts';
 import { scene } from './scene.ts';
 import { entriesOf, server } from './server.ts';
 import { tell } from './tell.ts';
+import { waitsFor, whyHarmless } from './waits.ts';
 
 export const consistentHashing = defineProtocol({
   id: 'consistent-hashing',
@@ -64,6 +66,10 @@ export const consistentHashing = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   prompts,
   options,
   operations: ['read', 'write'],

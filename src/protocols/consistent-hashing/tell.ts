@@ -1,4 +1,5 @@
 /** The sentence of the moment: which keys move, and why. */
+
 import { listOf } from '../../base/words.ts';
 import {
   type ProcessId,
@@ -6,6 +7,7 @@ import {
   stateIn,
   statesIn,
   type Telling,
+  type Trace,
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
@@ -14,10 +16,17 @@ import { changeText, type Entry, keysText, stepOf } from './messages.ts';
 import { type Change, hashOf, movesOf, ownerAmong, percentOf } from './placement.ts';
 import { keysOf } from './scene.ts';
 import { server, serves } from './server.ts';
+import { handoverWait, tellClient } from './waits.ts';
 
-export function tell(event: TraceEvent, world: () => World, { clients }: Scenario): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, { clients }: Scenario, past: Trace): Telling | undefined {
   const step = stepOf(event);
-  if (step === undefined) return undefined;
+  if (event.kind === 'timer' && event.timer === 'resend') {
+    const wait = handoverWait(event.process ?? '', world());
+    return (
+      wait && { text: `${wait.text} The order is sent again.`, title: 'The order is repeated', focus: { chain: 0 } }
+    );
+  }
+  if (step === undefined) return tellClient(event, world, past);
   const who = step.process;
   switch (step.name) {
     case 'change': {
@@ -34,7 +43,7 @@ export function tell(event: TraceEvent, world: () => World, { clients }: Scenari
     }
     case 'take': {
       const now = `${keysText(step.detail.keys)} from ${step.detail.from}`;
-      const text = `${who} stores ${now}, and serves those hashes from now on.`;
+      const text = `${who} stores ${now}, and now serves those hashes.`;
       return { text, title: `${who} takes over`, phrases: { now }, focus: { chain: 1, effects: false } };
     }
     case 'delete': {

@@ -1,4 +1,5 @@
 /** Conflict-free replicated data types: a counter, registers, a set and a text, replicated by state or by operations. */
+
 import { defineProtocol, kind, readRuns, retryingClient } from '../../sim/define.ts';
 import { messages, send, steps } from './messages.ts';
 import {
@@ -10,11 +11,12 @@ import {
   sameUpdatesSameState,
 } from './monitors.ts';
 import { flaws, options, ownOperations, SHAPIRO } from './options.ts';
-import { outcome } from './outcome.ts';
+import { measures, outcome, work } from './outcome.ts';
 import { replica } from './replica.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
 import { LETTERS, tagText } from './types/ids.ts';
+import { waitsFor, whyHarmless } from './waits.ts';
 import { valuesOf } from './words.ts';
 
 const REPLICA_NAMES = LETTERS.map((letter, index) => [`S${index + 1}`, `Replica ${letter.toUpperCase()}`]);
@@ -58,6 +60,10 @@ export const crdt = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   operations: ['read', 'write'],
   ownOperations,

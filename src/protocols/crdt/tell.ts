@@ -1,4 +1,5 @@
 /** The sentence of the moment: what a replica does with an update or a state, and what follows. */
+
 import { listOf } from '../../base/words.ts';
 import {
   type MessageQuery,
@@ -10,12 +11,13 @@ import {
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
-import { areConcurrent, type Data, type Update } from './data.ts';
+import { areConcurrent, type Data, merge as mergeData, type Update } from './data.ts';
 import { lastMerge, type Merge } from './last-merge.ts';
-import { payloadAt, stepOf, stepsIn, updateText } from './messages.ts';
+import { payloadAt, requestText, stepOf, stepsIn, updateText } from './messages.ts';
 import { hasApplied, isByState, type Replica, replica } from './replica.ts';
 import { counterValue } from './types/counter.ts';
 import { covers, type Tag, tagText, unseenIn } from './types/ids.ts';
+import { tellClient } from './waits.ts';
 import { changeText, contentOf } from './words.ts';
 
 /** Only so many of the latest updates are searched, and so many of their requests are drawn. */
@@ -23,9 +25,10 @@ const LOOKED_AT = 16;
 const MOST_DRAWN = 3;
 
 export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+  if (event.kind === 'send' && payloadAt('Reply', past, event.id)?.ok === false) return ofRefusal(event, past);
   const step = stepOf(event);
   const state = step && stateIn(replica, world(), step.process);
-  if (step === undefined || state === undefined) return undefined;
+  if (step === undefined || state === undefined) return tellClient(event, world, past);
   const who = step.process;
   switch (step.name) {
     case 'update': {
@@ -44,13 +47,24 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
     case 'apply':
       return ofApplied(who, step.detail.update, state, past);
     case 'merge':
-      if (step.detail.changed) return ofMerge(who, step.detail.from, state, past);
+      if (step.detail.changed) return ofMerge(who, step.detail, state, past);
       return {
         text: `${who} merges the state of ${step.detail.from}. It knew all of it, so nothing changes.`,
         title: 'Nothing new',
         focus: { chain: 1 },
       };
   }
+}
+
+function ofRefusal({ id, process }: TraceEvent, past: Trace): Telling | undefined {
+  const operation = payloadAt('Request', past, past.cause(id))?.operation;
+  if (operation === undefined) return undefined;
+  const why = operation.args?.text === undefined ? 'it found no such item' : 'the text is full';
+  return {
+    text: `${process} turns down “${requestText(operation)}”: ${why}.`,
+    title: `${process} refuses`,
+    focus: { chain: 1 },
+  };
 }
 
 function ofEarly(who: ProcessId, update: Update, missing: readonly Tag[], isHeld: boolean, past: Trace): Telling {
@@ -94,15 +108,26 @@ function ofApplied(who: ProcessId, update: Update, state: Replica, past: Trace):
   };
 }
 
-function ofMerge(who: ProcessId, from: ProcessId, state: Replica, past: Trace): Telling {
-  const merge = lastMerge(who, state, past);
-  const settled = `now has ${contentOf(state.data)}`;
+function ofMerge(
+  who: ProcessId,
+  { from, content }: { readonly from: ProcessId; readonly content: string },
+  latest: Replica,
+  past: Trace,
+): Telling {
+  const merge = lastMerge(who, latest, past);
+  // After a pause, more messages may have changed the replica in the same instant.
+  const state = merge ? { ...latest, data: mergeData(merge.own, merge.arrived, latest.setup.flaws) } : latest;
+  const settled = `now has ${content}`;
   const plain = {
     text: `${who} merges the state of ${from} and ${settled}.`,
     title: `${who} merges`,
     phrases: { settled },
   };
-  if (merge === undefined || unseenIn(merge.own.seen, merge.arrived.seen).length === 0)
+  if (
+    merge === undefined ||
+    contentOf(state.data) !== content ||
+    unseenIn(merge.own.seen, merge.arrived.seen).length === 0
+  )
     return { ...plain, title: `${who} catches up`, focus: { chain: 1 } };
   const counted = ofCounters(who, merge, state);
   const matters = (one: Update): boolean =>

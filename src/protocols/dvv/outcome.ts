@@ -1,28 +1,54 @@
 /** The values that are left at the end, and whether any was lost or kept by mistake. */
-import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../sim/define.ts';
+
+import { abridged } from '../../base/words.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Measure,
+  type OutcomeTelling,
+  operationWork,
+  type RunSoFar,
+  stateIn,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../common/replication.ts';
+import { harmCount, ignoredWrite } from '../common/store-work.ts';
+import { judge, noHistory } from './history.ts';
 import { type Version, valuesText } from './messages.ts';
 import { type Replica, replica } from './replica.ts';
+import { replicationOf } from './waits.ts';
 
 const HARMS = [
   ['no-lost-update', 'A write was lost', 'a replica discarded a value that the next writer had not seen'],
   ['no-false-conflict', 'A false conflict arose', 'a replica kept a value that a client had seen and replaced'],
 ] as const;
 
-export function outcome(world: World, { verdicts }: EndedRun): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const { verdicts } = run;
+  const replication = replicationOf(run);
+  const damage =
+    wipeHarm(world, replication) ??
+    ignoredWrite(
+      run.trace,
+      replication.updates.map(({ name }) => name),
+    );
+  if (damage !== undefined) return damage;
   for (const [id, fault, cause] of HARMS)
     if (verdicts.some(({ claim, holds }) => claim === id && holds === false))
       return { text: `${fault}: ${cause}.`, result: 'harm', phrases: { fault } };
-  const states = statesIn(replica, world);
+  const states = survivingStates(world);
   const keys = [...new Set(states.flatMap((state) => Object.keys(state.keys)))].sort();
   const [first] = states;
-  if (first === undefined || keys[0] === undefined) return { text: 'No write has reached a replica.', result: 'open' };
+  if (first === undefined || keys[0] === undefined) return { text: 'No running replica has a write.', result: 'open' };
+  const safe = 'No acknowledged write is lost.';
   const idsOf = (state: Replica): string =>
     keys
       .flatMap((key) => siblingsOf(state, key).map(({ id }) => id))
       .sort()
       .join();
   if (new Set(states.map(idsOf)).size > 1)
-    return { text: 'The replicas still differ. No write was lost so far.', result: 'open' };
+    return { text: 'The replicas still differ. No write was lost so far.', result: 'open', safe };
   const key = keys.find((one) => siblingsOf(first, one).length > 1) ?? keys[0];
   const siblings = siblingsOf(first, key);
   const settled = 'No write was lost';
@@ -30,7 +56,46 @@ export function outcome(world: World, { verdicts }: EndedRun): OutcomeTelling {
     siblings.length > 1
       ? `${valuesText(siblings)} for ${key}, until a client reads and merges them`
       : `${key}=${valuesText(siblings)}, with no conflict left`;
-  return { text: `${settled}. All replicas keep ${kept}.`, result: 'fine', phrases: { settled } };
+  return {
+    text: `${settled}. ${survivorsDo(world, 'keeps', 'keep')} ${kept}.`,
+    result: 'fine',
+    phrases: { settled },
+    safe,
+  };
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), ...replicationWork(world, replicationOf(run))];
+}
+
+export function measures(world: World, { trace, verdicts }: EndedRun): readonly Measure[] {
+  const contentOf = (state: Replica) =>
+    Object.keys(state.keys)
+      .sort()
+      .map(
+        (key) =>
+          `${key}={${siblingsOf(state, key)
+            .map(({ value }) => value)
+            .sort()
+            .join(', ')}}`,
+      );
+  const wrong = { lost: new Set<string>(), 'false-sibling': new Set<string>() };
+  let history = noHistory;
+  // Judging costs as much as the run, and finds nothing where the claims hold.
+  for (const id of verdicts.some(({ holds }) => holds === false) ? eventsOfKind(trace, 'step') : []) {
+    const [next, mistakes] = judge(history, trace.seen(id));
+    for (const one of mistakes) if (one.answers) wrong[one.kind].add(one.id);
+    history = next;
+  }
+  return [
+    harmCount('writes discarded by mistake', wrong.lost.size),
+    harmCount('writes kept by mistake', wrong['false-sibling'].size),
+    ...finalValue(survivingStates(world).map((state) => abridged(contentOf(state).join(', '), 60) || 'empty')),
+  ];
+}
+
+function survivingStates(world: World): readonly Replica[] {
+  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
 }
 
 function siblingsOf({ keys, schemes }: Replica, key: string): readonly Version[] {

@@ -1,15 +1,27 @@
 /** The sentence of the moment: which values a write replaces, and which stay as its siblings. */
-import type { MessageQuery, ProcessId, Scenario, Telling, Trace, TraceEvent } from '../../sim/define.ts';
+
+import {
+  type EventId,
+  eventsOfKind,
+  type MessageQuery,
+  type ProcessId,
+  type Scenario,
+  type Telling,
+  type Trace,
+  type TraceEvent,
+  type World,
+} from '../../sim/define.ts';
 import { type Get, type Put, type StateDetail, stepOf, stepsIn, type Version, valuesText } from './messages.ts';
+import { tellClient } from './waits.ts';
 
 /** Only so many of the latest steps are searched. */
 const LOOKED_AT = 60;
 /** The latest writes that a moment draws. */
 const MOST_DRAWN = 3;
 
-export function tell(event: TraceEvent, _world: unknown, _: Scenario, past: Trace): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
   const step = stepOf(event);
-  if (step?.name !== 'state') return undefined;
+  if (step?.name !== 'state') return tellClient(event, world, past);
   const { process, detail } = step;
   const { key, because, siblings } = detail;
   const values = valuesText(siblings) || 'nothing';
@@ -63,22 +75,17 @@ function ofWrite(
   const kept = siblings.filter((one) => one.id !== id);
   const gone = (states.at(-2)?.siblings ?? []).filter((one) => !has(siblings, one));
   const wasSeen = (one: Version): boolean => basis[stamps]?.includes(one.id) === true;
-  const request = Number(id.slice(id.lastIndexOf('#') + 1));
-  const lastAnswer = {
-    type: 'Answer',
-    to: client,
-    where: (answer: Get) => answer.key === key && answer.request < request,
-  };
   const focus = {
     chain: 1,
     effects: false,
-    also: [...writesOf([...gone, ...kept].filter((one) => !wasSeen(one))), lastAnswer],
+    also: [...writesOf([...gone, ...kept].filter((one) => !wasSeen(one))), lastAnswerTo(client, key, id)],
   };
+  const hasForgotten = !basis[stamps]?.length && hasLostAnswers(write.id, past);
   const lost = named(gone.filter((one) => !wasSeen(one)));
   const stale = named(kept.filter(wasSeen));
   if (lost !== '' || stale !== '') {
     const fault = lost === '' ? `keeps ${stale}: a false conflict` : `discards ${lost}: a lost write`;
-    const cause = lost === '' ? `had seen ${stale}` : `had not seen ${lost}`;
+    const cause = lost === '' ? `had seen ${stale}` : `${hasForgotten ? 'did not know' : 'had not seen'} ${lost}`;
     const title = lost === '' ? 'A false conflict' : 'A write is lost';
     return {
       text: `${client} ${cause} when it wrote ${value}. But ${process} ${fault}.`,
@@ -104,7 +111,10 @@ function ofWrite(
     };
   const settled = `keeps ${named(siblings)} as concurrent siblings`;
   if (gone.length === 0) {
-    const text = `${client} writes ${value} without having seen ${named(kept)}. So ${process} ${settled}.`;
+    const how = hasForgotten
+      ? 'with no context: a restart has erased it'
+      : `without having seen ${named(kept) === value ? 'the other ' : ''}${named(kept)}`;
+    const text = `${client} writes ${value} ${how}. So ${process} ${settled}.`;
     return { text, title: `${value} joins ${named(kept)}`, weight: 'key', phrases: { settled }, focus };
   }
   const isFirst = states.filter((one) => one.because === 'put' && one.siblings.length > 1).length <= 2;
@@ -115,6 +125,13 @@ function ofWrite(
     phrases: { now, settled },
     focus,
   };
+}
+
+/** Whether the writer had got an answer and then restarted. */
+function hasLostAnswers(write: EventId, past: Trace): boolean {
+  const isOwn = (event: EventId) => event < write && past.lane(event) === past.lane(write);
+  const restart = eventsOfKind(past, 'restart').findLast(isOwn) ?? 0;
+  return past.calls(0, restart).some((call) => isOwn(call) && past.kind(call) === 'respond');
 }
 
 function dotOf(versions: readonly Version[]): string {
@@ -128,4 +145,9 @@ function has(versions: readonly Version[], { id }: Version): boolean {
 
 function writesOf(versions: readonly Version[]): readonly MessageQuery[] {
   return versions.slice(-MOST_DRAWN).map(({ id }) => ({ type: 'Put', where: (put: Put) => put.id === id }));
+}
+
+function lastAnswerTo(client: ProcessId, key: string, write: string): MessageQuery {
+  const request = Number(write.slice(write.lastIndexOf('#') + 1));
+  return { type: 'Answer', to: client, where: (answer: Get) => answer.key === key && answer.request < request };
 }

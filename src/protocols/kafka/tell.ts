@@ -178,6 +178,7 @@ function ofLateAck(
   }
   if (payloadAt('Fetch', past, cause)?.fetchOffset === detail.offset + 1) return undefined;
   const { isr, leader } = state.partition;
+  if (isr.join() === who) return undefined;
   const settled = `${who} commits ${record}`;
   const set = leader === who && `The in-sync set is ${listOf(isr)}.`;
   const text = joined([set, `Every replica in sync has confirmed ${record}, so ${settled} and sends the ack.`]);

@@ -1,6 +1,8 @@
 /** What a record waits for, and why some faults do not stop it. */
+
 import { joined, listOf, roundedLength } from '../../base/words.ts';
 import {
+  type Fault,
   inReach,
   type ProcessId,
   type RunSoFar,
@@ -10,7 +12,6 @@ import {
   type Wait,
   type World,
 } from '../../sim/define.ts';
-import type { Fault } from '../../sim/scenario.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
 import { aimedType, isUp, type Outage, stoppedBy } from '../common/store-work.ts';
 import { broker } from './broker.ts';

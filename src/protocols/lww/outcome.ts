@@ -1,15 +1,67 @@
 /** Whether the replicas agree at the end, and which accepted writes were lost. */
+
 import { count, listOf } from '../../base/words.ts';
-import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../sim/define.ts';
+import {
+  type EndedRun,
+  type Measure,
+  type OutcomeTelling,
+  operationWork,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../common/replication.ts';
+import { harmCount, ignoredWrite } from '../common/store-work.ts';
 import { happenedBefore, writeText } from './losses.ts';
 import { stepsIn } from './messages.ts';
-import { replica } from './replica.ts';
+import { type Replica, replica } from './replica.ts';
+import { replicationOf } from './waits.ts';
 
 const MOST_NAMED = 2;
 
-export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const { trace, verdicts } = run;
+  const replication = replicationOf(run);
+  const damage =
+    wipeHarm(world, replication) ??
+    ignoredWrite(
+      run.trace,
+      replication.updates.map(({ name }) => name),
+    );
+  if (damage !== undefined) return damage;
+  if (stepsIn('accept', trace, { latest: 1 }).length === 0)
+    return { text: 'No write has reached a replica.', result: 'open' };
+  const lost = lostWrites(trace);
+  const [kept, ...others] = survivingStates(world).map(contentOf);
+  const agree = kept !== undefined && others.every((other) => other.join() === kept.join());
+  const differ = kept ? 'The replicas still differ' : 'Every replica is down';
+  const ending = agree ? `${survivorsDo(world, 'has', 'agree on')} ${named(kept, 'key') || 'an empty store'}` : differ;
+  const phrases = agree ? { settled: ending } : {};
+  if (lost.size === 0)
+    return { text: `${ending}. No write was lost${agree ? '' : ' so far'}.`, result: agree ? 'fine' : 'open', phrases };
+  const isHeld = survivingStates(world).some(({ store }) => store.entries().some(([, { write }]) => lost.has(write)));
+  const fate = isHeld ? 'discarded by a replica' : lost.size === 1 ? 'is lost' : 'are lost';
+  const fault = `${named([...lost.values()], 'write')} ${lost.size === 1 ? 'was' : 'were'} accepted and ${fate}`;
+  const why = verdicts.some(({ claim, holds }) => claim !== 'converges' && holds === false)
+    ? 'The clocks gave a later write the lower timestamp.'
+    : 'Last write wins allows that for concurrent writes.';
+  return { text: `${ending}. ${fault}. ${why}`, result: 'harm', phrases: { ...phrases, fault } };
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), ...replicationWork(world, replicationOf(run))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const values = survivingStates(world).map((state) => named(contentOf(state), 'key') || 'empty');
+  return [harmCount('lost writes', lostWrites(trace).size), ...finalValue(values)];
+}
+
+/** By name, the writes that were discarded only for writes that did not know of them. */
+function lostWrites(trace: Trace): ReadonlyMap<string, string> {
   const writes = stepsIn('accept', trace);
-  if (writes.length === 0) return { text: 'No write has reached a replica.', result: 'open' };
   const byName = new Map(writes.map((write) => [write.detail.write, write]));
   const lost = new Map<string, string>();
   const replaced = new Set<string>();
@@ -19,20 +71,15 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
     else lost.set(detail.loser, writeText(detail));
   }
   for (const name of replaced) lost.delete(name);
-  const agree = verdicts.some(({ claim, holds }) => claim === 'converges' && holds);
-  const kept =
-    statesIn(replica, world)[0]
-      ?.store.entries()
-      .map(([, version]) => writeText(version)) ?? [];
-  const ending = agree ? `All replicas agree on ${named(kept, 'key')}` : 'The replicas still differ';
-  const phrases = agree ? { settled: ending } : {};
-  if (lost.size === 0)
-    return { text: `${ending}. No write was lost${agree ? '' : ' so far'}.`, result: agree ? 'fine' : 'open', phrases };
-  const fault = `${named([...lost.values()], 'write')} ${lost.size === 1 ? 'was accepted and is' : 'were accepted and are'} lost`;
-  const why = verdicts.some(({ holds }) => holds === false)
-    ? 'The clocks gave a later write the lower timestamp.'
-    : 'Last write wins allows that for concurrent writes.';
-  return { text: `${ending}. ${fault}. ${why}`, result: 'harm', phrases: { ...phrases, fault } };
+  return lost;
+}
+
+function contentOf({ store }: Replica): readonly string[] {
+  return store.entries().map(([, version]) => writeText(version));
+}
+
+function survivingStates(world: World): readonly Replica[] {
+  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
 }
 
 function named(texts: readonly string[], noun: string): string {

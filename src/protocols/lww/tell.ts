@@ -1,4 +1,5 @@
 /** The sentence of the moment: which write gets which timestamp, and which one is lost for it. */
+
 import {
   type MessageQuery,
   type ProcessId,
@@ -12,6 +13,7 @@ import {
 import { type Accepted, happenedBefore, LOOKED_AT, writeText } from './losses.ts';
 import { type Discard, type Of, stepOf, stepsIn } from './messages.ts';
 import { type Replica, replica, timestampText } from './replica.ts';
+import { tellClient } from './waits.ts';
 
 /** Events after a write that are searched for the loss of its copy. */
 const MOST_READ = 200;
@@ -19,7 +21,7 @@ const MOST_READ = 200;
 export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
   const step = stepOf(event);
   const state = step && stateIn(replica, world(), step.process);
-  if (step === undefined || state === undefined) return undefined;
+  if (step === undefined || state === undefined) return tellClient(event, world, past);
   const { process, name, detail } = step;
   if (name === 'discard') return ofDiscard(detail, state, past);
   const now = `${process} accepts ${writeText(detail)}`;

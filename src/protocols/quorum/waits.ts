@@ -1,6 +1,8 @@
 /** The answers that a client still needs, and why a quorum survives a fault. */
+
 import { count, listOf } from '../../base/words.ts';
 import {
+  type Fault,
   inReach,
   type ProcessId,
   type RunSoFar,
@@ -10,7 +12,6 @@ import {
   type Wait,
   type World,
 } from '../../sim/define.ts';
-import type { Fault } from '../../sim/scenario.ts';
 import { aimedType, type Outage, stoppedBy } from '../common/store-work.ts';
 import { client } from './client.ts';
 import { standIn } from './stand-in.ts';
@@ -50,10 +51,7 @@ export function whyHarmless(fault: Fault, effect: string, world: World, { trace 
   if (needed !== undefined && fault.kind === 'duplicate') return 'A client counts each replica only once.';
   if (needed !== undefined && needed < replicas.length)
     return `The client needs only ${needed} of ${replicas.length} answers.`;
-  if (
-    !replicas.includes(stoppedBy(fault)?.process ?? '') &&
-    fault.kind !== 'cut' && fault.kind !== 'partition'
-  )
+  if (!replicas.includes(stoppedBy(fault)?.process ?? '') && fault.kind !== 'cut' && fault.kind !== 'partition')
     return undefined;
   const least = Math.min(...clients.map((one) => inReach(world, one.setup.id, replicas).length));
   if (least === replicas.length || least < Math.max(readQuorum, writeQuorum)) return undefined;

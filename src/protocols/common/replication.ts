@@ -1,0 +1,136 @@
+import { countWhile } from '../../base/count-while.ts';
+import type {
+  Fault,
+  Job,
+  Measure,
+  OutcomeTelling,
+  ProcessId,
+  Scenario,
+  Tally,
+  TrueTime,
+  Wait,
+  Work,
+  World,
+} from '../../sim/define.ts';
+import { isUp, serviceWork, stoppedBy } from './store-work.ts';
+
+/** From `at` on, a replica needs no update of `stream` up to `rank` any more. */
+export interface Progress {
+  readonly process: ProcessId;
+  readonly at: TrueTime;
+  readonly stream: string;
+  readonly rank: number;
+}
+
+export interface Replication {
+  readonly updates: readonly (Progress & { readonly name: string })[];
+  /** What replicas have learnt from each other. */
+  readonly arrivals: readonly Progress[];
+  readonly scenario: Scenario;
+}
+
+export function replicationWork(world: World, replication: Replication): readonly Work[] {
+  const all = replicasIn(world);
+  const owed = survivors(world);
+  const arrivalOf = arrivalsOf(replication, world);
+  const jobs = (owed.length === 0 || wipeHarm(world, replication) ? [] : replication.updates).map((update): Job => {
+    const process = owed.find((id) => arrivalOf(update, id) === Infinity);
+    const times = all.map((id) => arrivalOf(update, id)).filter(Number.isFinite);
+    // Lags are compared only if they cover the same replicas, or a crash would seem to help.
+    const skipped = all.filter((id) => !owed.includes(id) && arrivalOf(update, id) === Infinity);
+    const job = { id: `${update.process} ${update.at} ${skipped}`, process, from: update.at };
+    if (process !== undefined) return { ...job, status: 'waiting' };
+    return { ...job, status: 'done', until: Math.max(update.at, ...times) };
+  });
+  const every = `every ${owed.length < all.length ? 'remaining ' : ''}replica`;
+  const tell = ({ planned, waiting }: Tally): string => {
+    if (waiting === 0) return `No ${owed.length < all.length ? 'remaining ' : ''}replica is behind.`;
+    const which = planned === 1 ? 'The accepted update' : `${waiting} of ${planned} accepted updates`;
+    return `${which} ${waiting === 1 ? 'has' : 'have'} not reached ${every}.`;
+  };
+  return [
+    { id: 'replication', jobs, tell, wait: 'The replication lag of one update' },
+    serviceWork(world, all.some((id) => isUp(world, id)) ? undefined : { text: 'No replica is running.' }),
+  ];
+}
+
+/** An update that went with a disk, or an id that was given twice after that. */
+export function wipeHarm(world: World, replication: Replication): OutcomeTelling | undefined {
+  const { updates } = replication;
+  const arrivalOf = arrivalsOf(replication, world);
+  const gone = updates.find((one) => replicasIn(world).every((id) => arrivalOf(one, id) === Infinity));
+  if (gone)
+    return {
+      result: 'harm',
+      text: `${gone.process} accepted ${gone.name}. After the loss of a disk, no replica has it.`,
+    };
+  const ids = new Set<string>();
+  const reused = updates.find(({ stream, rank }) => ids.size === ids.add(`${stream} ${rank}`).size);
+  return (
+    reused && { result: 'harm', text: `After the loss of a disk, ${reused.name} got the same id as an earlier update.` }
+  );
+}
+
+/** The oldest update that a replica lacks, and those who could send it. */
+export function replicaWait(process: ProcessId, world: World, replication: Replication): Wait | undefined {
+  const all = replicasIn(world);
+  const arrivalOf = arrivalsOf(replication, world);
+  const update = all.includes(process) && replication.updates.find((one) => arrivalOf(one, process) === Infinity);
+  if (!update) return undefined;
+  return { text: `${process} lacks ${update.name}.`, needs: all.filter((id) => arrivalOf(update, id) < Infinity) };
+}
+
+/** For a fault between replicas that costs their clients nothing. */
+export function whyStillAvailable(fault: Fault, effect: string, world: World): string | undefined {
+  const all = replicasIn(world);
+  const isBetween =
+    fault.kind === 'partition'
+      ? fault.groups.filter((group) => group.some((id) => all.includes(id))).length > 1
+      : fault.kind === 'cut' && all.includes(fault.from) && all.includes(fault.to);
+  const isAway = effect === 'absorbed' && all.includes(stoppedBy(fault)?.process ?? '');
+  return effect !== 'none' && (isBetween || isAway)
+    ? 'A replica answers its clients without asking the others.'
+    : undefined;
+}
+
+/** The replicas that have not crashed. Nothing is owed to the others. */
+export function survivors({ processes }: World): readonly ProcessId[] {
+  return processes.filter(({ client, status }) => !client && status !== 'crashed').map(({ id }) => id);
+}
+
+/** The survivors with a verb: "All replicas have" or "S2, the only replica left, has". */
+export function survivorsDo(world: World, singular: string, plural: string): string {
+  const left = survivors(world);
+  const areAll = left.length === replicasIn(world).length;
+  if (left.length === 1) return `${left[0]}${areAll ? '' : ', the only replica left,'} ${singular}`;
+  return `${left.length === 2 ? 'Both' : 'All'} ${areAll ? '' : 'remaining '}replicas ${plural}`;
+}
+
+/** `values`: what each survivor holds. */
+export function finalValue(values: readonly string[]): readonly Measure[] {
+  const [first, other] = new Set(values);
+  return first === undefined ? [] : [{ name: 'The final value', text: other === undefined ? first : 'unsettled' }];
+}
+
+function replicasIn({ processes }: World): readonly ProcessId[] {
+  return processes.filter(({ client }) => !client).map(({ id }) => id);
+}
+
+/** When a replica got an update; Infinity if it has not. */
+function arrivalsOf(
+  { updates, arrivals, scenario }: Replication,
+  { at }: World,
+): (update: Progress, replica: ProcessId) => TrueTime {
+  const wipes = scenario.faults.filter((fault) => fault.kind === 'wipe');
+  const rises = new Map<string, Progress[]>();
+  for (const one of [...updates, ...arrivals].sort((a, b) => a.at - b.at)) {
+    if (wipes.some((wipe) => wipe.process === one.process && one.at < wipe.at && wipe.at <= at)) continue;
+    const own = rises.get(`${one.process} ${one.stream}`) ?? [];
+    if (one.rank > (own.at(-1)?.rank ?? 0)) own.push(one);
+    rises.set(`${one.process} ${one.stream}`, own);
+  }
+  return ({ stream, rank }, replica) => {
+    const own = rises.get(`${replica} ${stream}`) ?? [];
+    return own[countWhile(own, (one) => one.rank < rank)]?.at ?? Infinity;
+  };
+}

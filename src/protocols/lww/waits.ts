@@ -1,0 +1,57 @@
+/** Which replica still lacks which update, and why a fault costs little. */
+import { eventsOfKind, type Fault, type ProcessId, type RunSoFar, type Wait, type World } from '../../sim/define.ts';
+import { type Progress, type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
+import { storeClients } from '../common/store-clients.ts';
+import { aimedType } from '../common/store-work.ts';
+import { writeText } from './losses.ts';
+import { isLater, payloadAt, stepsIn, type Version } from './messages.ts';
+
+export const { tellClient, clientWait } = storeClients();
+
+export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
+  return clientWait(process, world, run.trace) ?? replicaWait(process, world, replicationOf(run));
+}
+
+/** A version makes all those of its key with a lower timestamp needless. */
+export function replicationOf({ trace, scenario }: RunSoFar): Replication {
+  const writes = stepsIn('accept', trace);
+  const ordered = writes.map(({ detail }) => detail).sort((a, b) => (isLater(a.stamp, b.stamp) ? 1 : -1));
+  const ranks = new Map(ordered.map(({ write }, index) => [write, index + 1]));
+  const progress = (id: number, { key, write }: Version): Progress => ({
+    process: trace.lanes[trace.lane(id)] ?? '',
+    at: trace.at(id),
+    stream: key,
+    rank: ranks.get(write) ?? 0,
+  });
+  return {
+    scenario,
+    updates: writes.map(({ id, detail }) => ({ ...progress(id, detail), name: writeText(detail) })),
+    arrivals: eventsOfKind(trace, 'receive').flatMap(
+      (id) => payloadAt('Spread', trace, id)?.versions.map((version) => progress(id, version)) ?? [],
+    ),
+  };
+}
+
+export function whyHarmless(
+  fault: Fault,
+  effect: string,
+  world: World,
+  { trace, scenario }: RunSoFar,
+): string | undefined {
+  if (fault.kind === 'skew') {
+    if (scenario.clients.includes(fault.process)) return 'Only replicas make timestamps.';
+    if (
+      effect === 'none' &&
+      !stepsIn('accept', trace).some(({ process, at }) => process === fault.process && at >= fault.at)
+    )
+      return `${fault.process} makes no timestamp after the jump.`;
+    if (scenario.flaws.includes('wall-clock-stamps')) return undefined;
+    return scenario.options.stamps === 'hybrid'
+      ? 'A hybrid timestamp stays above all that its replica has seen.'
+      : 'Lamport timestamps do not use the time of day.';
+  }
+  if (effect === 'none' || aimedType(fault, trace) !== 'Spread') return whyStillAvailable(fault, effect, world);
+  return fault.kind === 'duplicate'
+    ? 'A second copy has the same timestamps, so it replaces nothing.'
+    : 'Each round of gossip sends all data again.';
+}
