@@ -7,10 +7,10 @@ const crash = (process: string, at: number) => ({ faults: [{ kind: 'crash', at, 
 
 it.each([
   ['chord/lookup', {}, 'fine', 'N56, the owner of key 54, in 2 hops'],
-  ['chord/lookup', { duration: 150_000 }, 'open', '1 lookup unanswered'],
+  ['chord/lookup', { duration: 150_000 }, 'open', 'The lookup got no answer'],
   ['chord/two-rings', {}, 'allowed', 'two separate rings'],
   ['consistent-hashing/hash-mod-n', {}, 'fine', '9 keys'],
-  ['consistent-hashing/add-a-server', crash('S1', 1000), 'allowed', 'nobody serves its share'],
+  ['consistent-hashing/add-a-server', crash('S1', 1000), 'allowed', 'of all hashes are out of service'],
   ['consistent-hashing/serve-while-moving', {}, 'broken', 'fox=new is lost'],
   ['mutex/lamport', {}, 'fine', '12 messages for 2 turns'],
   ['mutex/lamport', { duration: 20_000 }, 'open', 'S1 and S2 still wait'],

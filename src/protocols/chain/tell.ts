@@ -46,7 +46,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
     case 'clean':
       return ofClean(step, world(), scenario, past);
     case 'sync':
-      return step.detail.epoch > 1 ? ofSync(process, world()) : undefined;
+      return step.detail.epoch > 1 || step.detail.last > 0 ? ofSync(process, world()) : undefined;
     case 'copy':
       return {
         text: `${process} has copied the data of the tail. It can join the chain as the new tail.`,

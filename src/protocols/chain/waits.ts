@@ -168,6 +168,12 @@ export function whyHarmless(fault: Fault, effect: string, world: World, { trace 
   const changes = stepsIn('configure', trace).filter(({ process, at }) => isController(process) && at > world.at);
   if (fault.kind === 'drop' && effect === 'absorbed' && (type === 'Heartbeat' || type === 'Alive'))
     return 'Heartbeats repeat, and each one that is answered renews the lease.';
+  if (fault.kind === 'wipe') {
+    const sync = stepsIn('sync', trace, { process: fault.process }).find(({ at }) => at > fault.at);
+    return sync?.detail.last
+      ? `${fault.process} gets ${count(sync.detail.last, 'update')} from the chain before it serves again.`
+      : undefined;
+  }
   const stop = stoppedBy(fault);
   if (stop === undefined) return undefined;
   const { process, until } = stop;

@@ -32,10 +32,12 @@ export interface Replication {
 export function replicationWork(world: World, replication: Replication): readonly Work[] {
   const all = replicasIn(world);
   const owed = survivors(world);
-  const arrivalOf = arrivalsOf(replication, world);
+  const arrivalOf = arrivalsOf(replication, world.at);
+  // A replica that loses its disk later has not lagged until then.
+  const firstArrivalOf = arrivalsOf(replication, 0);
   const jobs = (owed.length === 0 || wipeHarm(world, replication) ? [] : replication.updates).map((update): Job => {
     const process = owed.find((id) => arrivalOf(update, id) === Infinity);
-    const times = all.map((id) => arrivalOf(update, id)).filter(Number.isFinite);
+    const times = all.map((id) => firstArrivalOf(update, id)).filter(Number.isFinite);
     // Lags are compared only if they cover the same replicas, or a crash would seem to help.
     const skipped = all.filter((id) => !owed.includes(id) && arrivalOf(update, id) === Infinity);
     const job = { id: `${update.process} ${update.at} ${skipped}`, process, from: update.at };
@@ -57,7 +59,7 @@ export function replicationWork(world: World, replication: Replication): readonl
 /** An update that went with a disk, or an id that was given twice after that. */
 export function wipeHarm(world: World, replication: Replication): OutcomeTelling | undefined {
   const { updates } = replication;
-  const arrivalOf = arrivalsOf(replication, world);
+  const arrivalOf = arrivalsOf(replication, world.at);
   const gone = updates.find((one) => replicasIn(world).every((id) => arrivalOf(one, id) === Infinity));
   if (gone)
     return {
@@ -67,14 +69,17 @@ export function wipeHarm(world: World, replication: Replication): OutcomeTelling
   const ids = new Set<string>();
   const reused = updates.find(({ stream, rank }) => ids.size === ids.add(`${stream} ${rank}`).size);
   return (
-    reused && { result: 'harm', text: `After the loss of a disk, ${reused.name} got the same id as an earlier update.` }
+    reused && {
+      result: 'harm',
+      text: `${reused.process} lost its disk and accepted ${reused.name} without knowing all its earlier updates, so ids can collide.`,
+    }
   );
 }
 
 /** The oldest update that a replica lacks, and those who could send it. */
 export function replicaWait(process: ProcessId, world: World, replication: Replication): Wait | undefined {
   const all = replicasIn(world);
-  const arrivalOf = arrivalsOf(replication, world);
+  const arrivalOf = arrivalsOf(replication, world.at);
   const update = all.includes(process) && replication.updates.find((one) => arrivalOf(one, process) === Infinity);
   if (!update) return undefined;
   return { text: `${process} lacks ${update.name}.`, needs: all.filter((id) => arrivalOf(update, id) < Infinity) };
@@ -116,10 +121,10 @@ function replicasIn({ processes }: World): readonly ProcessId[] {
   return processes.filter(({ client }) => !client).map(({ id }) => id);
 }
 
-/** When a replica got an update; Infinity if it has not. */
+/** When a replica got an update; Infinity if it has not. Disks lost up to `at` erase what came before. */
 function arrivalsOf(
   { updates, arrivals, scenario }: Replication,
-  { at }: World,
+  at: TrueTime,
 ): (update: Progress, replica: ProcessId) => TrueTime {
   const wipes = scenario.faults.filter((fault) => fault.kind === 'wipe');
   const rises = new Map<string, Progress[]>();

@@ -1,6 +1,5 @@
 /** Work and measures that replicated data stores share. */
 import { countWhile } from '../../base/count-while.ts';
-import type { OutcomeTelling } from '../../sim/protocol/telling.ts';
 import type { Measure, Work } from '../../sim/protocol/work.ts';
 import type { Fault, ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
 import { findSend } from '../../sim/trace/find-send.ts';
@@ -30,17 +29,6 @@ export function serviceWork({ at }: World, outage: Outage | undefined): Work {
 /** `things`: a plural, such as "stale reads". */
 export function harmCount(things: string, value: number): Measure {
   return { name: `The number of ${things}`, text: String(value), cost: { value, kind: 'harm' } };
-}
-
-/** A client that has lost its disk uses request numbers again, so a server may take a new write for a retry. */
-export function ignoredWrite(
-  { operations }: Trace,
-  stored: readonly string[],
-  nameOf: (write: Operation) => string = ({ key, value }) => `${key}=${value}`,
-): OutcomeTelling | undefined {
-  const names = new Set(stored);
-  const write = operations.find((one) => one.op === 'write' && one.status === 'ok' && !names.has(nameOf(one)));
-  return write && { result: 'harm', text: `${write.client} got an ok for ${nameOf(write)}, but it was never stored.` };
 }
 
 /** The type of the message that a fault aims at. */

@@ -18,18 +18,13 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
-import { harmCount, ignoredWrite, isUp, type Outage, serviceWork } from '../common/store-work.ts';
+import { harmCount, isUp, type Outage, serviceWork } from '../common/store-work.ts';
 import { controller } from './controller.ts';
 import { changeText, stepsIn } from './messages.ts';
 import { hashOf, ownerAmong, percentOf, SIZE } from './placement.ts';
 import { server, serves } from './server.ts';
 
 export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
-  const ignored = ignoredWrite(
-    trace,
-    stepsIn('write', trace).map(({ detail }) => `${detail.key}=${detail.value}`),
-  );
-  if (ignored !== undefined) return ignored;
   const [lost] = lostWrites(world, trace);
   if (lost !== undefined) {
     const fault = `The write ${lost.write} is lost`;
@@ -39,6 +34,9 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
       phrases: { fault },
     };
   }
+  const served = statesIn(server, world).flatMap(({ hashes }) => hashes);
+  const doubled = served.length - new Set(served).size;
+  if (doubled > 0) return { result: 'harm', text: `${percentOf(doubled)} of all hashes have two owners.` };
   const most = Math.max(0, ...statesIn(server, world).map(({ hashes }) => hashes.length));
   const settled = 'nothing is lost';
   return {
@@ -103,7 +101,8 @@ function outageOf(world: World): Outage | undefined {
     hashes.length > 0 && !isUsable(world, id) ? [id] : [],
   );
   const why = tellObstacles(world, undefined, away) || `No other process can reach ${listOf(away)}.`;
-  const reason = away.length === 0 ? undefined : `${why} Hashing alone makes no copies.`;
+  const reason =
+    away.length === 0 ? 'No server takes itself for their owner.' : `${why} Hashing alone makes no copies.`;
   return { text: `${percentOf(unserved)} of all hashes are out of service.`, reason };
 }
 

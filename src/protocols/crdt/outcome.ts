@@ -34,8 +34,6 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const damage = wipeHarm(world, replicationOf(run));
   if (damage !== undefined) return damage;
   const updates = stepsIn('update', trace).map(({ detail }) => detail.update);
-  if (trace.operations.filter(({ op, status }) => op !== 'read' && status === 'ok').length > updates.length)
-    return { text: 'A client got an ok for an update that was never applied.', result: 'harm' };
   const [first, ...others] = survivingStates(world);
   if (first === undefined) return { text: 'Every replica is down.', result: 'open' };
   if (updates.length === 0) return { text: 'No update has been made.', result: 'open' };

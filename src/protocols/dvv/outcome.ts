@@ -13,7 +13,7 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../common/replication.ts';
-import { harmCount, ignoredWrite } from '../common/store-work.ts';
+import { harmCount } from '../common/store-work.ts';
 import { judge, noHistory } from './history.ts';
 import { type Version, valuesText } from './messages.ts';
 import { type Replica, replica } from './replica.ts';
@@ -26,17 +26,11 @@ const HARMS = [
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const { verdicts } = run;
-  const replication = replicationOf(run);
-  const damage =
-    wipeHarm(world, replication) ??
-    ignoredWrite(
-      run.trace,
-      replication.updates.map(({ name }) => name),
-    );
-  if (damage !== undefined) return damage;
   for (const [id, fault, cause] of HARMS)
     if (verdicts.some(({ claim, holds }) => claim === id && holds === false))
       return { text: `${fault}: ${cause}.`, result: 'harm', phrases: { fault } };
+  const damage = wipeHarm(world, replicationOf(run));
+  if (damage !== undefined) return damage;
   const states = survivingStates(world);
   const keys = [...new Set(states.flatMap((state) => Object.keys(state.keys)))].sort();
   const [first] = states;

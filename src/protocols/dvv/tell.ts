@@ -19,7 +19,7 @@ const LOOKED_AT = 60;
 /** The latest writes that a moment draws. */
 const MOST_DRAWN = 3;
 
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, { faults }: Scenario, past: Trace): Telling | undefined {
   const step = stepOf(event);
   if (step?.name !== 'state') return tellClient(event, world, past);
   const { process, detail } = step;
@@ -34,7 +34,10 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
       focus: { chain: 1, key: 'Answer' },
     };
   }
+  const isWipe = (id: EventId) => past.lane(id) === past.lane(step.id) && past.word(id) === 'wiped';
+  const wipe = faults.some(({ kind }) => kind === 'wipe') ? eventsOfKind(past, 'restart').findLast(isWipe) : undefined;
   const states = stepsIn('state', past, { process, latest: LOOKED_AT })
+    .filter(({ id }) => id > (wipe ?? -1))
     .map((one) => one.detail)
     .filter((one) => one.key === key);
   if (because === 'put') return ofWrite(process, detail, states, past);

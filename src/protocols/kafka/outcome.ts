@@ -13,7 +13,7 @@ import {
   type World,
   withStatus,
 } from '../../sim/define.ts';
-import { harmCount, ignoredWrite, isUp, serviceWork } from '../common/store-work.ts';
+import { harmCount, isUp, serviceWork } from '../common/store-work.ts';
 import { broker } from './broker.ts';
 import { controller } from './controller.ts';
 import { isSameRecord, type LogRecord } from './log.ts';
@@ -27,10 +27,6 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
   if (leader === undefined) return undefined;
   const isBroken = verdicts.some(({ holds }) => holds === false);
   if (isBroken) return undefined;
-  const appended = stepsIn('append', trace).flatMap(({ detail }) => detail.values);
-  const ignored =
-    leader.settings.options.acks === '0' ? undefined : ignoredWrite(trace, appended, ({ value = '' }) => value);
-  if (ignored !== undefined) return ignored;
   const isLeading = leader.partition.leader === leader.settings.id;
   const gone = lostRecords(leader, world, trace);
   if (gone.length > 0) {

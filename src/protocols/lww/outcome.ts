@@ -8,14 +8,15 @@ import {
   operationWork,
   type RunSoFar,
   stateIn,
+  statesIn,
   type Trace,
   type Work,
   type World,
 } from '../../sim/define.ts';
-import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../common/replication.ts';
-import { harmCount, ignoredWrite } from '../common/store-work.ts';
+import { finalValue, replicationWork, survivors, survivorsDo } from '../common/replication.ts';
+import { harmCount } from '../common/store-work.ts';
 import { happenedBefore, writeText } from './losses.ts';
-import { stepsIn } from './messages.ts';
+import { stepsIn, type Version } from './messages.ts';
 import { type Replica, replica } from './replica.ts';
 import { replicationOf } from './waits.ts';
 
@@ -23,17 +24,9 @@ const MOST_NAMED = 2;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const { trace, verdicts } = run;
-  const replication = replicationOf(run);
-  const damage =
-    wipeHarm(world, replication) ??
-    ignoredWrite(
-      run.trace,
-      replication.updates.map(({ name }) => name),
-    );
-  if (damage !== undefined) return damage;
   if (stepsIn('accept', trace, { latest: 1 }).length === 0)
     return { text: 'No write has reached a replica.', result: 'open' };
-  const lost = lostWrites(trace);
+  const lost = lostWrites(world, trace);
   const [kept, ...others] = survivingStates(world).map(contentOf);
   const agree = kept !== undefined && others.every((other) => other.join() === kept.join());
   const differ = kept ? 'The replicas still differ' : 'Every replica is down';
@@ -47,7 +40,11 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const why = verdicts.some(({ claim, holds }) => claim !== 'converges' && holds === false)
     ? 'The clocks gave a later write the lower timestamp.'
     : 'Last write wins allows that for concurrent writes.';
-  return { text: `${ending}. ${fault}. ${why}`, result: 'harm', phrases: { ...phrases, fault } };
+  return {
+    text: `${ending}. ${fault}. ${wipedWrites(world, trace).length > 0 ? 'A lost disk held the last copy of a write.' : why}`,
+    result: 'harm',
+    phrases: { ...phrases, fault },
+  };
 }
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -56,14 +53,14 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   const values = survivingStates(world).map((state) => named(contentOf(state), 'key') || 'empty');
-  return [harmCount('lost writes', lostWrites(trace).size), ...finalValue(values)];
+  return [harmCount('lost writes', lostWrites(world, trace).size), ...finalValue(values)];
 }
 
-/** By name, the writes that were discarded only for writes that did not know of them. */
-function lostWrites(trace: Trace): ReadonlyMap<string, string> {
+/** By name, the writes that went with a disk, or were discarded only for writes that did not know of them. */
+function lostWrites(world: World, trace: Trace): ReadonlyMap<string, string> {
   const writes = stepsIn('accept', trace);
   const byName = new Map(writes.map((write) => [write.detail.write, write]));
-  const lost = new Map<string, string>();
+  const lost = new Map(wipedWrites(world, trace).map((version) => [version.write, writeText(version)]));
   const replaced = new Set<string>();
   for (const { detail } of stepsIn('discard', trace)) {
     const [winner, loser] = [detail.winner, detail.loser].map((name) => byName.get(name));
@@ -72,6 +69,13 @@ function lostWrites(trace: Trace): ReadonlyMap<string, string> {
   }
   for (const name of replaced) lost.delete(name);
   return lost;
+}
+
+/** The writes that no replica holds, and that none has discarded. */
+function wipedWrites(world: World, trace: Trace): readonly Version[] {
+  const held = statesIn(replica, world).flatMap(({ store }) => store.entries().map(([, { write }]) => write));
+  const known = new Set([...held, ...stepsIn('discard', trace).map(({ detail }) => detail.loser)]);
+  return stepsIn('accept', trace).flatMap(({ detail }) => (known.has(detail.write) ? [] : [detail]));
 }
 
 function contentOf({ store }: Replica): readonly string[] {

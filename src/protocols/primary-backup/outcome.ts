@@ -13,7 +13,7 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
-import { countStaleReads, harmCount, ignoredWrite, serviceWork } from '../common/store-work.ts';
+import { countStaleReads, harmCount, serviceWork } from '../common/store-work.ts';
 import { monitor } from './failover.ts';
 import { contains } from './log.ts';
 import { misses, type Of, pairText, stepsIn } from './messages.ts';
@@ -29,11 +29,6 @@ const RECALLED = 32;
 export function outcome(world: World, { trace, matches, verdicts }: EndedRun): OutcomeTelling | undefined {
   const newest = newestLog(world);
   if (newest === undefined || verdicts.some(({ holds }) => holds === false)) return undefined;
-  const ignored = ignoredWrite(
-    trace,
-    stepsIn('append', trace).map(({ detail }) => pairText(detail)),
-  );
-  if (ignored !== undefined) return ignored;
   const lost = lostWrites(newest, trace);
   if (lost.length > 0) {
     const fault = `${writesText(lost)} got an ok and ${lost.length === 1 ? 'is' : 'are'} lost.`;

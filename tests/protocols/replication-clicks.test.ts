@@ -1,0 +1,58 @@
+/** What the replicated stores say about faults that no gallery run has. */
+import { expect, it } from 'vitest';
+import { explainRun } from '../../src/api/explain.ts';
+import { countStaleReads } from '../../src/protocols/common/store-work.ts';
+import { galleryRun, runText, textOf } from '../support/gallery-run.ts';
+
+it.each([
+  [
+    'chain/one-write',
+    '@341ms cut S2-S3',
+    'allowed',
+    /None of the 9 writes.*still hears all its servers, so it repairs nothing/,
+  ],
+  ['chain/one-write', '@363ms crash S3', 'fine', /ack of x=1 is already under way/],
+  ['chain/one-write', '@1s crash M1', 'allowed', /Server 3 has no lease, so it answers no reads. Controller is down/],
+  ['chain/one-write', '@1s crash S2\n@2s crash S3', 'fine', /no heartbeat from Server 3 in time/],
+  ['chain/one-write', '@1s trigger M1 timer=suspectS2', 'fine', /Controller suspects Server 2/],
+  ['craq/clean-and-dirty', '@627ms partition M1,S2/S1,S3', 'fine', /Server 2 is the whole chain, so it commits x=2/],
+  ['craq/clean-and-dirty', '@1.4s cut S1-S2', 'allowed', /The chain is blocked/],
+  ['primary-backup/failover', '@100ms trigger M1 timer=failoverTimeout', 'fine', /Monitor suspects Server 1/],
+  ['primary-backup/failover', '@1.2s crash S2\n@1.2s crash S3', 'allowed', /Monitor needs to see 2 logs/],
+  ['kafka/produce-and-consume', '@200ms isolate K1', 'fine', /Every record is committed/],
+  ['kafka/produce-and-consume', '@200ms crash B3', 'fine', /The in-sync set is Broker 1 and Broker 2/],
+  ['kafka/produce-and-consume', '@0s drop B1-C1.1', 'fine', /Broker 1 already has a/],
+  ['kafka/produce-and-consume', '@600ms crash B2\n@600ms crash K1', 'allowed', /waits for the controller/],
+  ['quorum/overlap', '@300ms crash S1\n@300ms crash S2', 'allowed', /Bob needs R = 2 answers and has 1/],
+  ['crdt/counter', '@900ms crash S2', 'fine', /Replica A, the only replica left, has the count 3/],
+  ['crdt/counter', '@100ms wipe S1', 'allowed', /ids can collide/],
+  [
+    'dvv/one-replica',
+    '@417ms..1.512s crash S1',
+    'allowed',
+    /4 of 6 writes got no answer.*No acknowledged write is lost/,
+  ],
+  ['dvv/answer-lost', '', 'allowed', /gives up on x=first. The answer was lost/],
+  ['lww/last-write-lost', '@604ms partition S1,S2/S3', 'allowed', /but not all. Replica 3 is cut off/],
+  ['lww/last-write-lost', '@1.5s wipe S1', 'allowed', /x=3 was accepted and is lost/],
+  ['consistent-hashing/add-a-server', '@10ms crash M1', 'allowed', /not complete. Controller is down/],
+  ['consistent-hashing/add-a-server', '@300ms wipe S2', 'allowed', /25 % of all hashes have two owners/],
+  ['chord/lookup', '@140ms drop N51-C1.1', 'open', /times out and retries the lookup of key 54/],
+])('%s with %j ends %s', (path, faults, result, sentence) => {
+  const { moments, outcome } = explainRun(runText(`${textOf(path)}\n${faults}`));
+  expect(moments.map(({ text }) => text).join('\n')).toMatch(sentence);
+  expect(outcome.result).toBe(result);
+});
+
+it('does not count a crashed replica as faster replication', () => {
+  const { effects } = explainRun(runText(`${textOf('dvv/one-replica')}\n@500ms crash S2`));
+  expect(effects[0].kind).toBe('absorbed');
+});
+
+it.each([
+  ['quorum/too-small', 1],
+  ['quorum/new-then-old', 0],
+  ['chain/start-up', 0],
+])('counts the stale reads of %s', (path, count) => {
+  expect(countStaleReads(galleryRun(path).trace)).toBe(count);
+});
