@@ -1,35 +1,134 @@
-/** Whether the loyal generals do the same. */
-import { count, listOf } from '../../base/words.ts';
-import { type OutcomeTelling, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
+/** Whether the loyal generals decide, and do the same. */
+
+import { own } from '../../base/own.ts';
+import { count, joined, listOf } from '../../base/words.ts';
+import {
+  type Fault,
+  type Job,
+  type Measure,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
 import { traitorsIn } from './lies.ts';
 import { general } from './machine.ts';
-import type { Value } from './messages.ts';
+import { keyOf, stepsIn, type Value } from './messages.ts';
+import { hasOnlyLies, reportsOf } from './reports.ts';
+import { pathsTo } from './tree.ts';
 
-export function outcome(world: World, { scenario }: RunSoFar): OutcomeTelling {
-  const traitors = traitorsIn(scenario, world.at);
-  const loyal = world.processes.flatMap(({ id, status, snapshot }) =>
-    traitors.has(id) || status === 'crashed' ? [] : (stateOf(general, snapshot) ?? []),
-  );
-  const [first] = loyal;
-  if (first === undefined) return { result: 'open', text: 'No loyal general is left to decide.' };
-  const those = (value?: Value) => loyal.filter(({ decision }) => decision === value).map(({ id }) => id);
-  const doing = (value: Value) => `${listOf(those(value))} ${value}${those(value).length === 1 ? 's' : ''}`;
-  if (those('attack').length > 0 && those('retreat').length > 0) {
+/** The loyal generals that have decided on a value, or on none. A decision outlasts a crash. */
+export function loyalWith(
+  value: Value | undefined,
+  { at }: World,
+  { scenario, trace }: RunSoFar,
+): readonly ProcessId[] {
+  const decisions = new Map(stepsIn('decide', trace).map(({ process, detail }) => [process, detail.value]));
+  return scenario.processes.filter((id) => !traitorsIn(scenario, at).has(id) && decisions.get(id) === value);
+}
+
+export function tellDeed(generals: readonly ProcessId[], value: Value): string {
+  return `${listOf(generals)} ${value}${generals.length === 1 ? 's' : ''}`;
+}
+
+export function tellUndecided(generals: readonly ProcessId[]): string {
+  return `${listOf(generals)} ${generals.length === 1 ? 'has' : 'have'} not decided.`;
+}
+
+/** Each loyal general decides. One that has crashed owes nothing, as long as another is left. */
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const traitors = traitorsIn(run.scenario, world.at);
+  const decisions = stepsIn('decide', run.trace);
+  const all = world.processes
+    .filter(({ id }) => !traitors.has(id))
+    .map(({ id, status, snapshot }): Job => {
+      const until = decisions.find(({ process }) => process === id)?.at;
+      const job = { process: id, from: 0, until };
+      if (until !== undefined) return { ...job, status: 'done' };
+      const isOut = status === 'crashed' || snapshot.value === 'absent';
+      return isOut
+        ? { ...job, status: 'abandoned', reason: 'A general that has crashed takes no further part.' }
+        : { ...job, status: 'waiting' };
+    });
+  const left = all.filter(({ status }) => status !== 'abandoned');
+  const tell: Work['tell'] = ({ done }) => `${done} of ${count(all.length, 'loyal general')} decided.`;
+  return [{ id: 'decision', jobs: left.length > 0 ? left : all, tell, wait: 'The wait for one decision' }];
+}
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const { scenario, trace } = run;
+  const traitors = traitorsIn(scenario, world.at).size;
+  const all = scenario.processes.length;
+  const attack = loyalWith('attack', world, run);
+  const retreat = loyalWith('retreat', world, run);
+  if (attack.length > 0 && retreat.length > 0) {
     const fault = 'The loyal generals disagree';
-    const needed = 3 * traitors.size + 1;
-    const isTooFew = !first.signed && scenario.processes.length < needed;
-    const reason = isTooFew ? ` It takes ${needed} generals to outvote ${count(traitors.size, 'traitor')}.` : '';
+    const isTooFew = !scenario.options.signed && all <= 3 * traitors;
+    const isMissed = [...reportsOf(trace, trace.length).values()].some(
+      ({ outcome }) => outcome === 'late' || outcome === 'lost',
+    );
+    const reason = hasOnlyLies(trace)
+      ? isTooFew && `It takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}.`
+      : isMissed && 'Not every message arrived in its round.';
     return {
       result: 'harm',
-      text: `${fault}: ${doing('attack')}, but ${doing('retreat')}.${reason}`,
+      text: joined([`${fault}: ${tellDeed(attack, 'attack')}, but ${tellDeed(retreat, 'retreat')}.`, reason]),
       phrases: { fault },
     };
   }
-  if (those().length > 0) return { result: 'open', text: `The run ends without a decision from ${listOf(those())}.` };
-  const settled = `All loyal generals ${first.decision}`;
-  const despite =
-    traitors.size === 0
-      ? ''
-      : `, despite ${count(traitors.size, 'traitor')} among ${scenario.processes.length} generals`;
-  return { result: 'fine', text: `${settled}${despite}.`, phrases: { settled } };
+  const decided = [...attack, ...retreat];
+  if (decided.length === 0) return { result: 'open', text: 'No loyal general has decided.' };
+  const value = attack.length > 0 ? 'attack' : 'retreat';
+  const out = loyalWith(undefined, world, run);
+  const settled = out.length > 0 ? tellDeed(decided, value) : `All loyal generals ${value}`;
+  const despite = traitors === 0 ? '' : `, despite ${count(traitors, 'traitor')} among ${all} generals`;
+  const text = joined([
+    `${settled}${out.length > 0 ? '' : despite}.`,
+    out.length > 0 && `${listOf(out)} crashed before deciding.`,
+  ]);
+  return { result: 'fine', text, safe: `${settled}.`, phrases: { settled } };
+}
+
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const attack = loyalWith('attack', world, run).length;
+  const retreat = loyalWith('retreat', world, run).length;
+  return [
+    {
+      name: 'The count among loyal generals',
+      text: `${attack} for attack and ${retreat} for retreat`,
+      cost: { value: Math.min(attack, retreat), kind: 'harm' },
+    },
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const state = stateIn(general, world, process);
+  if (state === undefined || state.hasCrashed || state.decision !== undefined) return undefined;
+  const missing = state.signed
+    ? []
+    : pathsTo(state, state.round + 1).filter((path) => own(state.heard, keyOf(path)) === undefined);
+  const needs = [...new Set(missing.flatMap((path) => path.slice(-1)))];
+  return {
+    text: joined([
+      `${process} waits for the end of its round.`,
+      needs.length > 0 && `It has yet to hear from ${listOf(needs)}.`,
+    ]),
+    needs,
+  };
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
+  if (stepsIn('decide', run.trace).filter(({ at }) => at < fault.at).length === world.processes.length)
+    return 'Every general has already decided.';
+  if (fault.kind === 'duplicate') return 'A general counts each report only once.';
+  const reports = [...reportsOf(run.trace, run.trace.length).values()];
+  if (effect === 'none' || fault.kind === 'corrupt') return undefined;
+  if (hasOnlyLies(run.trace)) return 'Every message that is sent still arrives in time.';
+  const isMissed = reports.some(({ outcome }) => outcome === 'late' || outcome === 'lost');
+  return isMissed && !run.scenario.options.signed
+    ? 'A general waits only until its round ends, and counts a missing message as retreat.'
+    : undefined;
 }

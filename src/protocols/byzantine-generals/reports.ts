@@ -19,9 +19,10 @@ export interface Told {
 export function reportsOf(trace: Trace, events: number): ReadonlyMap<string, Told> {
   const all = new Map<string, Told>();
   const addresses = new Map<string, string>();
-  const change = (key: string, changed: Partial<Told>) => {
+  const change = (key: string, changed: Partial<Told>, cause?: EventId) => {
     const told = all.get(key);
-    if (told !== undefined) all.set(key, { ...told, ...changed });
+    // The first arrival decides: a late or lost copy changes nothing.
+    if (told !== undefined && (told.heard < 0 || told.heard === cause)) all.set(key, { ...told, ...changed });
   };
   for (let id = 0; id < events; id += 1) {
     const event = trace.event(id);
@@ -30,8 +31,9 @@ export function reportsOf(trace: Trace, events: number): ReadonlyMap<string, Tol
     if (step?.name === 'relay') {
       const { path, to, value } = step.detail;
       all.set(reportKey(path, to), { from: process, to, path, value, isLie: false, outcome: 'sent', heard: -1 });
-    } else if (step?.name === 'late') change(reportKey(step.detail.path, process), { outcome: 'late' });
-    else if (step?.name === 'refuse') change(reportKey(step.detail.path, process), { outcome: 'rejected' });
+    } else if (step?.name === 'late') change(reportKey(step.detail.path, process), { outcome: 'late' }, event.cause);
+    else if (step?.name === 'refuse')
+      change(reportKey(step.detail.path, process), { outcome: 'rejected' }, event.cause);
     else if (event.kind === 'lost') change(addresses.get(event.message) ?? '', { outcome: 'lost' });
     if (event.kind !== 'send' && event.kind !== 'receive') continue;
     const report = messageOf(event)?.payload;
@@ -51,4 +53,12 @@ export function reportsOf(trace: Trace, events: number): ReadonlyMap<string, Tol
 
 export function reportKey(path: Path, to: ProcessId): string {
   return `${keyOf(path)}>${to}`;
+}
+
+/** Whether lies are all that went wrong: every report arrived in time, and no general stopped before it decided. */
+export function hasOnlyLies(trace: Trace): boolean {
+  const decided = trace.steps('decide')[0] ?? trace.length;
+  if (trace.next('crash', 0) < decided || trace.next('pause', 0) < decided) return false;
+  const reports = [...reportsOf(trace, trace.length).values()];
+  return reports.every(({ value, outcome }) => value === undefined || outcome === 'heard' || outcome === 'rejected');
 }

@@ -1,9 +1,11 @@
 /** The sentence of the moment: who tells whom what, which reports contradict each other, and what the generals make of it. */
+
 import { own } from '../../base/own.ts';
-import { count, listOf } from '../../base/words.ts';
+import { count, joined, listOf } from '../../base/words.ts';
 import {
   type FocusSpec,
   type ProcessId,
+  type RunSoFar,
   type Scenario,
   statesIn,
   type Telling,
@@ -13,20 +15,22 @@ import {
 } from '../../sim/define.ts';
 import { traitorsIn } from './lies.ts';
 import { general } from './machine.ts';
-import { DEFAULT_VALUE, keyOf, messageOf, type Report, stepOf, type Value } from './messages.ts';
-import { reportKey, reportsOf } from './reports.ts';
+import { DEFAULT_VALUE, keyOf, messageOf, type Report, stepOf, stepsIn, type Value } from './messages.ts';
+import { loyalWith, tellDeed, tellUndecided } from './outcome.ts';
+import { hasOnlyLies, reportKey, reportsOf } from './reports.ts';
 import { commands, type General } from './state.ts';
-import { treeOf } from './tree.ts';
+import { pathsTo, treeOf } from './tree.ts';
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   if (event.kind === 'receive') {
     const message = messageOf(event);
     if (message?.type !== 'Relay' || event.process === undefined) return undefined;
+    const traitors = traitorsIn(scenario, event.at);
     const text = ofReport(
       message.payload,
       generalsIn(world()).find(({ id }) => id === event.process),
+      past,
     );
-    const traitors = traitorsIn(scenario, event.at);
     if (text === undefined || traitors.has(event.process)) return undefined;
     return { text, title: 'The reports differ', focus: heardBy(event.process, past) };
   }
@@ -37,8 +41,10 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         ? ofOrders(step.process, world())
         : ofRelays(world(), step.detail.path.length);
     case 'late':
+      if (reportsOf(past, past.length).get(reportKey(step.detail.path, step.process))?.outcome !== 'late')
+        return undefined;
       return {
-        text: `${step.detail.from}'s report reaches ${step.process} after the round. It counts as not sent.`,
+        text: `${step.detail.from}'s ${step.detail.path.length === 1 ? 'order' : 'report'} reaches ${step.process} after the round. It counts as not sent.`,
         title: 'A late report',
         weight: 'key',
         phrases: { fault: 'after the round' },
@@ -53,7 +59,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         focus: heardBy(step.process, past),
       };
     case 'decide':
-      return ofDecisions(generalsIn(world()), traitorsIn(scenario, event.at), past);
+      return ofDecisions(step.process, world(), { scenario, trace: past });
     default:
       return undefined;
   }
@@ -79,11 +85,13 @@ function generalsIn(world: World): readonly General[] {
   return statesIn(general, world);
 }
 
-/** What is on its way, with who told whom. */
+/** The reports that are sent at this instant. */
 function reportsIn(world: World, type: 'Order' | 'Relay') {
   return world.flights.flatMap((flight) => {
     const message = messageOf(flight);
-    return message?.type === type ? [{ ...message.payload, from: flight.from, to: flight.to }] : [];
+    return message?.type === type && flight.sentAt === world.at && flight.copy === 1
+      ? [{ ...message.payload, from: flight.from, to: flight.to }]
+      : [];
   });
 }
 
@@ -103,13 +111,21 @@ function ofOrders(commander: string, world: World): Telling {
   return { text: `${commander} orders ${attack || retreat} ${now}.`, title: 'The order', phrases: { now } };
 }
 
-function ofRelays(world: World, round: number): Telling {
+function ofRelays(world: World, round: number): Telling | undefined {
+  const senders = [...new Set(reportsIn(world, 'Relay').map(({ from }) => from))];
+  if (senders.length === 0) return undefined;
   const states = new Map(generalsIn(world).map((one) => [one.id, one]));
   const lies = reportsIn(world, 'Relay').filter((report) => isLie(report, states.get(report.from)));
   const [first] = lies;
+  const unordered = senders.filter((id) => lacksOrder(states.get(id)));
   if (first === undefined)
     return {
-      text: 'The lieutenants tell each other what they have heard.',
+      text: joined([
+        senders.length === states.size - 1
+          ? 'The lieutenants tell each other what they have heard.'
+          : `${listOf(senders)} ${senders.length === 1 ? 'reports what it has' : 'report what they have'} heard.`,
+        round === 2 && unordered.length > 0 && `${listOf(unordered)} got no order in time, which counts as retreat.`,
+      ]),
       title: `Round ${round}: reports`,
       focus: { chain: 0, effects: false, also: [{ type: 'Relay', since: world.at }] },
     };
@@ -132,61 +148,90 @@ function isLie({ path, value }: Report, sender: General | undefined): boolean {
 }
 
 /** Worth a word only where it contradicts what the general was told itself. */
-function ofReport({ path, value }: Report, state: General | undefined): string | undefined {
-  const [commander = '', witness] = path;
+function ofReport({ path, value }: Report, state: General | undefined, past: Trace): string | undefined {
+  const [commander = '', witness = ''] = path;
   if (state === undefined || state.decision !== undefined) return undefined;
+  if (state.orders.length > 1 && !state.checksSignatures)
+    return `${state.id} checks no signatures, and now holds two different orders in the name of ${commander}.`;
   if (state.signed)
     return state.orders.length > 1
       ? `${state.id} holds two orders signed by ${commander}: ${commander} is a traitor.`
       : undefined;
   const said = own(state.heard, commander);
   if (path.length > 2 || said === undefined || said === value) return undefined;
-  return `${commander} told ${state.id}: ${said}. ${witness} says ${commander} said ${value}. One of them lies, but which?`;
+  const reports = reportsOf(past, past.length);
+  const hasLie = [reportKey([commander], witness), reportKey([commander], state.id), reportKey(path, state.id)].some(
+    (key) => reports.get(key)?.isLie && reports.get(key)?.outcome === 'heard',
+  );
+  const reason = hasLie ? 'One of them lies, but which?' : `${witness} got no order in time.`;
+  return `${commander} told ${state.id}: ${said}. ${witness} says ${commander} said ${value}. ${reason}`;
 }
 
-/** All decide at the same moment. What a traitor decides means nothing, so only loyal generals are named. */
-function ofDecisions(generals: readonly General[], traitors: ReadonlySet<ProcessId>, past: Trace): Telling | undefined {
-  const loyal = generals.filter(({ id }) => !traitors.has(id));
-  const first = loyal.find(({ decision }) => decision !== undefined);
-  if (first === undefined) return undefined;
-  const { decision: order, signed, orders, processes } = first;
-  const those = (wanted: Value | undefined) => loyal.flatMap(({ id, decision }) => (decision === wanted ? [id] : []));
-  const odd = loyal.find(({ decision }) => decision !== undefined && decision !== order);
-  const [agreeing, silent] = [those(order), those(undefined)];
-  const lieutenant = odd ?? loyal.find((one) => !commands(one)) ?? first;
-  const focus = heardBy(lieutenant.id, past);
+/** Told by the last decision of an instant. What a traitor decides means nothing, so only loyal generals are named. */
+function ofDecisions(who: ProcessId, world: World, run: RunSoFar): Telling | undefined {
+  const { trace, scenario } = run;
+  const steps = stepsIn('decide', trace);
+  const decided = generalsIn(world).filter(
+    ({ id, decision }) => decision !== undefined && !traitorsIn(scenario, world.at).has(id),
+  );
+  const timeOf = ({ id }: General) => steps.find(({ process }) => process === id)?.at;
+  const [first] = decided;
+  if (
+    first?.decision === undefined ||
+    !decided.some(({ id }) => id === who) ||
+    decided.some((one) => timeOf(one) === undefined)
+  )
+    return undefined;
+  const order = first.decision;
+  const agreeing = loyalWith(order, world, run);
+  const silent = loyalWith(undefined, world, run);
+  const odd = decided.find(({ decision }) => decision !== order);
+  const lieutenant = odd ?? decided.find((one) => !commands(one) && timeOf(one) === world.at);
+  const reason = lieutenant && reasonOf(lieutenant, timeOf(lieutenant) === world.at);
+  const focus = heardBy(lieutenant?.id ?? who, trace);
   if (odd !== undefined) {
-    const lie = [...reportsOf(past, past.length).values()].find(
-      (one) => one.to === odd.id && one.isLie && one.heard >= 0,
+    const lie = [...reportsOf(trace, trace.length).values()].find(
+      ({ to, isLie, outcome, value }) => to === odd.id && isLie && outcome === 'heard' && value === odd.decision,
     );
-    const fault = lie && `${lie.from} lied.`;
-    const text = `${fault ?? ''} ${reasonOf(odd)} ${listOf(agreeing)} ${agreeing.length === 1 ? `${order}s alone` : order}.`;
-    return { text: text.trim(), title: 'No agreement', weight: 'harm', phrases: fault ? { fault } : {}, focus };
+    const fault = lie && hasOnlyLies(trace) ? `${lie.from} lied.` : undefined;
+    const text = joined([
+      fault,
+      reason,
+      `${tellDeed(agreeing, order)}${agreeing.length === 1 && silent.length === 0 ? ' alone' : ''}.`,
+    ]);
+    return { text, title: 'No agreement', weight: 'harm', phrases: fault ? { fault } : {}, focus };
   }
-  if (silent.length > 0) {
-    const text = `${listOf(silent)} ${silent.length === 1 ? 'has' : 'have'} not decided. The other loyal generals ${order}.`;
-    return { text, title: 'Some decide' };
+  if (agreeing.length < scenario.processes.length - traitorsIn(scenario, world.at).size) {
+    const isSaid = agreeing.length === 1 && reason !== undefined;
+    return {
+      text: joined([reason, !isSaid && `${tellDeed(agreeing, order)}.`, silent.length > 0 && tellUndecided(silent)]),
+      title: 'Some decide',
+    };
   }
   const settled = `All loyal generals ${order}`;
-  const reason =
-    signed && !commands(first)
-      ? `${first.id} holds ${count(orders.length, 'order')} signed by ${processes[0]}.`
-      : reasonOf(lieutenant);
-  return {
-    text: commands(lieutenant) ? `${settled}.` : `${reason} ${settled}.`,
-    title: 'They agree',
-    weight: 'key',
-    phrases: { settled },
-    focus,
-  };
+  return { text: joined([reason, `${settled}.`]), title: 'They agree', weight: 'key', phrases: { settled }, focus };
 }
 
-function reasonOf(state: General): string {
-  const { id, decision, signed, orders, processes } = state;
-  if (signed) return `${id} holds ${count(orders.length, 'order')} signed by ${processes[0]}, so it ${decision}s.`;
+function lacksOrder(state: General | undefined): boolean {
+  return state?.signed === false && own(state.heard, keyOf(state.processes.slice(0, 1))) === undefined;
+}
+
+function reasonOf(state: General, isNow: boolean): string {
+  const { id, decision, signed, orders, processes, heard } = state;
+  const deed = isNow ? `${decision}s` : `decided to ${decision}`;
+  if (signed)
+    return `${id} holds ${count(orders.length, 'order')} ${state.checksSignatures ? 'signed by' : 'in the name of'} ${processes[0]}, so it ${deed}.`;
   const { votes } = treeOf(state, processes.slice(0, 1));
   const attacks = votes.filter((vote) => vote === 'attack').length;
-  if (votes.length === 1) return `${id} has heard ${processes[0]} alone, so it ${decision}s.`;
+  if (votes.length === 1)
+    return `${id} ${lacksOrder(state) ? 'got no order in time' : `has heard ${processes[0]} alone`}, so it ${deed}.`;
+  const isShort = pathsTo(state, 2).some((path) => own(heard, keyOf(path)) === undefined);
+  const gap = lacksOrder(state)
+    ? `No order reached ${id} in time, which counts as retreat.`
+    : isShort && 'A missing report counts as retreat.';
   const tie = 2 * attacks === votes.length ? ': no majority' : '';
-  return `${id} counts ${attacks} attack, ${votes.length - attacks} retreat${tie}. So it ${decision}s.`;
+  return joined([
+    gap,
+    `${id} ${isNow ? 'counts' : 'counted'} ${attacks} attack, ${votes.length - attacks} retreat${tie}. So it ${deed}.`,
+  ]);
 }

@@ -7,6 +7,7 @@ import {
   operationText,
   type ProcessId,
   type RunSoFar,
+  type Trace,
   type Wait,
   type Work,
   type World,
@@ -79,10 +80,11 @@ export function leaderWork(
   };
 }
 
-/** `ofServer` tells what a candidate or a leader waits for. A client waits because the best placed server does. */
+/** `ofServer` tells a candidate's or leader's wait. A client shares that of the leader it asked, or of the best placed. */
 export function clusterWait(
   cluster: Cluster,
   process: ProcessId,
+  trace: Trace,
   ofServer: (server: ProcessId) => Wait | undefined,
 ): Wait | undefined {
   const { world, servers, groupsOf } = cluster;
@@ -97,8 +99,11 @@ export function clusterWait(
   const operation = currentOperation(world, process);
   if (operation === undefined) return undefined;
   if (forLeader && !isLed) return forLeader;
-  const via = bestPlaced(cluster);
-  const wait = via && clusterWait(cluster, via, ofServer);
+  let send = trace.length - 1;
+  while (send > 0 && (trace.kind(send) !== 'send' || trace.lanes[trace.lane(send)] !== process)) send -= 1;
+  const asked = (id: ProcessId) => id === trace.lanes[trace.to(send)] && roleIn(world, id) === 'leader';
+  const via = inReach(world, process, servers).find(asked) ?? bestPlaced(cluster);
+  const wait = via && clusterWait(cluster, via, trace, ofServer);
   return wait ? { ...wait, via } : { text: strings.waitsForAnswer(process, operationText(operation)), needs: servers };
 }
 

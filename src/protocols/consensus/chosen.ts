@@ -18,8 +18,9 @@ export function chosenValues(
   const quorum = quorumOf(those('acceptor', scenario.processes).length, scenario.flaws);
   const ballots = new Map<string, Chosen>();
   for (const { process, detail } of stepsIn('accept', trace, among)) {
-    const key = ballotText(detail.ballot);
-    ballots.set(key, { value: detail.value, of: [...(ballots.get(key)?.of ?? []), process] });
+    // A proposer that has lost its disk can use a ballot twice.
+    const key = `${ballotText(detail.ballot)} ${detail.value}`;
+    ballots.set(key, { value: detail.value, of: [...new Set([...(ballots.get(key)?.of ?? []), process])] });
   }
   const won = [...ballots.values()].filter(({ of }) => of.length >= quorum);
   return won.filter(({ value }, index) => won.findIndex((other) => other.value === value) === index);

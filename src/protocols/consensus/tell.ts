@@ -1,6 +1,8 @@
 /** The sentence of the moment: what a proposer may propose and why, and when a value is chosen. */
-import { count, listOf } from '../../base/words.ts';
+
+import { count, joined, listOf } from '../../base/words.ts';
 import {
+  inReach,
   type MessageQuery,
   type OutcomeTelling,
   type ProcessId,
@@ -10,8 +12,10 @@ import {
   type Telling,
   type Trace,
   type TraceEvent,
+  tellObstacles,
   type World,
 } from '../../sim/define.ts';
+import { tellRetry } from '../common/retries.ts';
 import { type Ballot, ballotText, isBelow, isSame } from './ballot.ts';
 import { majorityOf, those } from './cast.ts';
 import { chosenValues } from './chosen.ts';
@@ -24,11 +28,14 @@ type Proposed = Proposal & { readonly adopted: Ballot | null };
 const RECENT = { latest: 200 };
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, trace: Trace): Telling | undefined {
+  const retry = tellRetry(event, world, trace);
+  if (retry !== undefined) return retry;
+  const hasTimedOut = event.cause !== undefined && trace.word(event.cause) === 'timeout';
   const started = ballotStartedBy(event);
   if (started !== undefined)
     return (
       ofMinority(started, scenario, world) ?? {
-        text: `${event.process} starts an attempt, ballot ${ballotText(started)}. It asks the acceptors to promise to refuse all lower ballots.`,
+        text: `${event.process} ${hasTimedOut ? 'times out and starts another' : 'starts an'} attempt, ballot ${ballotText(started)}. It asks the acceptors to promise to refuse all lower ballots.`,
         title: `${event.process} ${started.round === 1 ? 'prepares' : 'tries again'}`,
         phrases: { now: 'asks the acceptors' },
         focus: { chain: 0 },
@@ -69,29 +76,34 @@ export function outcome(_world: World, run: RunSoFar): OutcomeTelling {
   const values = chosenValues(run).map(({ value }) => value);
   const [value] = values;
   const { operations } = run.trace;
-  if (value === undefined) return { result: 'open', text: 'No value is chosen by the end of the run.' };
+  if (value === undefined)
+    return { result: 'open', text: 'No value is chosen by the end of the run.', safe: 'No value is chosen.' };
   if (values.length > 1)
     return { result: 'harm', text: `More than one value was chosen: ${listOf(values)}. There is no consensus.` };
   if (!operations.some((one) => one.value === value))
     return { result: 'harm', text: `The chosen value is ${value}, which no client asked for.` };
-  const waiting = operations.filter(({ status }) => status !== 'ok').length;
   const settled = `Only ${value} is chosen`;
-  return waiting > 0
-    ? { result: 'open', text: `${settled}, but ${count(waiting, 'request')} got no answer.` }
-    : { result: 'fine', text: `${settled}, and every client that asked is told so.`, phrases: { settled } };
+  return {
+    result: 'fine',
+    text: `${settled}, and every client that asked is told so.`,
+    safe: `${settled}.`,
+    phrases: { settled },
+  };
 }
 
-/** The proposer tries again, while it is cut off from a majority. */
+/** The proposer tries again, while it is not in touch with a majority. */
 function ofMinority({ process, round }: Ballot, scenario: Scenario, world: () => World): Telling | undefined {
   if (round === 1 || scenario.faults.length === 0) return undefined;
   const acceptors = those('acceptor', scenario.processes);
-  const cut = world().links.filter((link) => link.cut && link.from === process);
-  const reached = acceptors.filter((id) => !cut.some(({ to }) => to === id)).length;
+  const reached = inReach(world(), process, acceptors).length;
   const needed = quorumOf(acceptors.length, scenario.flaws);
   if (reached >= needed) return undefined;
-  const fault = `reaches only ${reached} of ${acceptors.length} acceptors`;
+  const fault = `is in touch with ${reached > 0 ? 'only ' : ''}${reached} of ${count(acceptors.length, 'acceptor')}`;
   return {
-    text: `${process} ${fault}, and needs ${needed} promises. It tries again, but a minority cannot choose a value.`,
+    text: joined([
+      `${process} ${fault}, and needs ${count(needed, 'promise')}. It tries again, but a minority cannot choose a value.`,
+      tellObstacles(world(), undefined, acceptors),
+    ]),
     title: 'No majority',
     weight: 'harm',
     phrases: { fault },
@@ -105,7 +117,7 @@ function inBallot(type: string, ballot: Ballot): MessageQuery {
 
 function ofProposal(who: ProcessId, { ballot, value, adopted }: Proposed, world: World): Telling | undefined {
   const state = stateIn(proposer, world, who);
-  if (state === undefined) return undefined;
+  if (state === undefined || !isSame(ballot, state.ballot)) return undefined;
   const { requested, promises, acceptors, highestAccepted } = state;
   const majority = majorityOf(acceptors.length);
   const told = { title: `${who} proposes`, focus: { chain: 0, key: 'Promise', counted: inBallot('Promise', ballot) } };
@@ -148,7 +160,13 @@ function ofAccepted(who: ProcessId, { ballot, value }: Proposal, run: RunSoFar):
   const all = those('acceptor', run.scenario.processes).length;
   const quorum = quorumOf(all, run.scenario.flaws);
   const accepts = stepsIn('accept', run.trace, RECENT);
-  const voters = accepts.filter(({ detail }) => isSame(detail.ballot, ballot)).map(({ process }) => process);
+  const voters = [
+    ...new Set(
+      accepts
+        .filter(({ detail }) => isSame(detail.ballot, ballot) && detail.value === value)
+        .map(({ process }) => process),
+    ),
+  ];
   const focus = { chain: 1, effects: false, also: [{ ...inBallot('Accept', ballot), to: voters }] };
   const promised = stepsIn('promise', run.trace, { process: who, latest: 1 })[0]?.detail.ballot;
   if (promised && isBelow(ballot, promised))
@@ -159,6 +177,10 @@ function ofAccepted(who: ProcessId, { ballot, value }: Proposal, run: RunSoFar):
       phrases: { fault: 'breaks its promise' },
       focus,
     };
+  const other = chosenValues(run, RECENT).find((one) => one.value !== value);
+  const replaced =
+    other === undefined ? tellReplacement(voters.length < quorum ? [who] : voters, { ballot, value }, run) : undefined;
+  if (voters.length < quorum && replaced) return { text: replaced, title: 'A value is replaced', focus };
   if (voters.length < quorum)
     return {
       text: `${who} accepts ${value}. It needs ${quorum} acceptors in one ballot, and has ${voters.length}.`,
@@ -167,7 +189,6 @@ function ofAccepted(who: ProcessId, { ballot, value }: Proposal, run: RunSoFar):
       focus,
     };
   const now = `${voters.length} of ${all} acceptors have accepted ${value}`;
-  const other = chosenValues(run, RECENT).find((one) => one.value !== value);
   if (other !== undefined) {
     const fault = `${other.value} was chosen before`;
     return {
@@ -179,12 +200,28 @@ function ofAccepted(who: ProcessId, { ballot, value }: Proposal, run: RunSoFar):
     };
   }
   const settled = `${value} is chosen`;
-  const isFirst = accepts.length === voters.length;
+  const isFirst = !accepts.some(({ detail }) => isBelow(detail.ballot, ballot));
   return {
-    text: `${now} in ballot ${ballotText(ballot)}: ${settled}.`,
+    text: joined([`${now} in ballot ${ballotText(ballot)}: ${settled}.`, replaced]),
     title: isFirst ? 'A value is chosen' : 'A later ballot wins',
     weight: isFirst ? 'key' : 'turn',
     phrases: { now, settled },
     focus,
   };
+}
+
+/** One of the acceptors gives up another value at this instant. The caller has seen that no other value is chosen. */
+function tellReplacement(
+  acceptors: readonly ProcessId[],
+  { ballot, value }: Proposal,
+  { trace }: RunSoFar,
+): string | undefined {
+  for (const process of acceptors) {
+    const [before, now] = stepsIn('accept', trace, { process, latest: 2 });
+    if (before === undefined || now?.at !== trace.at(trace.length - 1)) continue;
+    const old = before.detail;
+    if (old.value !== value && isBelow(old.ballot, ballot))
+      return `${process} accepts ${value} after ${old.value}. It may: the ballot is higher, and ${old.value} was not chosen.`;
+  }
+  return undefined;
 }

@@ -1,4 +1,5 @@
 /** Leader election by rank: the Bully algorithm and the ring of Chang and Roberts. */
+
 import { fail } from '../../base/result.ts';
 import { inMs } from '../../base/words.ts';
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
@@ -8,7 +9,8 @@ import { node } from './node.ts';
 import { flaws, options, SOURCE } from './options.ts';
 import { phasesScene } from './phases-scene.ts';
 import { scene } from './scene.ts';
-import { outcome, tell } from './tell.ts';
+import { tell } from './tell.ts';
+import { measures, outcome, waitsFor, whyHarmless, work } from './work.ts';
 
 export const election = defineProtocol({
   id: 'election',
@@ -41,6 +43,10 @@ export const election = defineProtocol({
   steps,
   tell,
   outcome,
+  measures,
+  waitsFor,
+  whyHarmless,
+  work,
   options,
   prompts: () => [{ name: 'elect', title: 'Start an election', event: { type: 'elect' } }],
   withoutTime: () =>

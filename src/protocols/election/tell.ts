@@ -1,18 +1,8 @@
 /** The sentence of the moment: who starts an election, who yields, and who wins. */
-import { count, listOf } from '../../base/words.ts';
-import {
-  type EndedRun,
-  type OutcomeTelling,
-  type Scenario,
-  stateIn,
-  statesIn,
-  type Telling,
-  type TraceEvent,
-  type World,
-} from '../../sim/define.ts';
+import { joined } from '../../base/words.ts';
+import { type Scenario, stateIn, type Telling, type TraceEvent, tellObstacles, type World } from '../../sim/define.ts';
 import type { FocusSpec } from '../../sim/protocol/telling.ts';
 import { type Round, stepOf } from './messages.ts';
-import { twoLeaders } from './monitors.ts';
 import { node } from './node.ts';
 import { livingNodes } from './scene.ts';
 import { electionTime, higherThan, type Node } from './state.ts';
@@ -23,7 +13,7 @@ export function tell(event: TraceEvent, world: () => World, { options }: Scenari
     const { process, detail } = step;
     const now = options.algorithm === 'ring' ? 'sends its own number round the ring' : 'asks all higher nodes';
     return {
-      text: `${process} gets no answer from its leader, ${detail.leader}. It starts an election and ${now}.`,
+      text: `${process} gets no answer in time from its leader, ${detail.leader}. It starts an election and ${now}.`,
       title: `${process} notices`,
       weight: 'key',
       phrases: { now, fault: 'no answer' },
@@ -34,7 +24,7 @@ export function tell(event: TraceEvent, world: () => World, { options }: Scenari
     const { successor } = step.detail;
     const unanswered = { type: ['Candidate', 'Elected'], from: step.process, to: successor };
     return {
-      text: `${successor} does not acknowledge, so ${step.process} skips it.`,
+      text: `${step.process} gets no acknowledgement from ${successor} in time, and skips it.`,
       title: `${successor} is skipped`,
       focus: { also: [unanswered], fault: unanswered },
     };
@@ -45,10 +35,15 @@ export function tell(event: TraceEvent, world: () => World, { options }: Scenari
   const state = isPassing || isRole ? stateIn(node, world(), event.process) : undefined;
   if (state === undefined) return undefined;
   if (isRole) return ofRole(state, event.detail.role, world());
-  if (state.passed === null) return undefined;
+  if (!isPassing || state.passed === null) return undefined;
+  const { id } = Object(event.payload);
+  const isHigher = higherThan(state).includes(id);
+  if (id === state.id) return undefined;
   return {
-    text: `${state.passed} is the highest that ${state.id} has heard of.`,
-    title: `${state.passed} goes round`,
+    text: isHigher
+      ? `${state.id} has passed on the number of ${id}, which is higher than its own.`
+      : `${state.id} discards the lower number of ${id}.`,
+    title: isHigher ? `${id} goes round` : `${id} is discarded`,
     focus: { chain: 1 },
   };
 }
@@ -58,10 +53,10 @@ function ofFollower(who: string, leader: string, world: World): Telling {
   const living = livingNodes(world);
   const since = world.at - Math.max(0, ...living.map(({ wait }) => wait));
   const focus = { chain: 1, effects: false, also: [{ type: 'Coordinator', from: leader, since }] };
-  return living.every((state) => state.leader === leader)
+  return living.some(({ id }) => id === leader) && living.every((state) => state.leader === leader)
     ? { text: `Every living node now knows that ${settled}.`, title: 'All agree', phrases: { settled }, focus }
     : {
-        text: `${who} learns that ${settled}.`,
+        text: `${who} is told that ${settled}.`,
         title: `${who} follows`,
         weight: 'detail',
         phrases: { settled },
@@ -71,7 +66,7 @@ function ofFollower(who: string, leader: string, world: World): Telling {
 
 function ofRole(state: Node, role: unknown, world: World): Telling | undefined {
   const { id, answers, passed, wait } = state;
-  if (role === 'leader') return ofLeader(state, world);
+  if (role === 'leader') return state.leader === id ? ofLeader(state, world) : undefined;
   if (role === 'candidate') {
     const text = `${id} asks all higher nodes whether they are alive. Any that answers OK takes the election over.`;
     const wasAsked = world.processes.find((one) => one.id === id)?.lastEvent?.type === 'Election';
@@ -94,7 +89,7 @@ function ofRole(state: Node, role: unknown, world: World): Telling | undefined {
   if (role !== 'participant' || passed === null) return undefined;
   const text =
     passed === id
-      ? `${id} has heard of no higher node, so it sends its own number on.`
+      ? `${id} proposes itself: it sends its own number round the ring.`
       : `${passed} is higher, so ${id} passes that number on.`;
   return { text, title: `${passed} is proposed`, focus: { chain: 1 } };
 }
@@ -115,7 +110,7 @@ function ofLeader(state: Node, world: World): Telling {
       };
   const rival = livingNodes(world).find((other) => other.id !== id && other.leader === other.id);
   const higher = higherThan(state);
-  const fault = higher.length === 1 ? `${higher[0]} does not answer in time` : 'none answers in time';
+  const fault = higher.length === 1 ? `gets no OK from ${higher[0]} in time` : 'gets no OK in time';
   const reason =
     isRing && sent > 0
       ? `Each node passes on only the higher number. ${id} gets its own number back`
@@ -125,7 +120,7 @@ function ofLeader(state: Node, world: World): Telling {
   if (rival !== undefined) {
     const clash = `${rival.id} still leads too`;
     return {
-      text: `${reason}. It takes over, but ${clash}.`,
+      text: joined([`${reason}. It takes over, but ${clash}.`, tellObstacles(world, undefined, [rival.id])]),
       title: 'Two leaders',
       weight: 'harm',
       phrases: { fault: clash },
@@ -140,31 +135,4 @@ function ofLeader(state: Node, world: World): Telling {
     phrases: { settled, ...(reason.includes(fault) && { fault }) },
     focus,
   };
-}
-
-export function outcome(world: World, { matches }: EndedRun): OutcomeTelling {
-  const living = livingNodes(world);
-  const leaders = living.filter(({ id, leader }) => id === leader).map(({ id }) => id);
-  if (leaders.length > 1) {
-    const fault = `${listOf(leaders)} lead at the same time`;
-    return {
-      result: 'harm',
-      text: `${fault}. These elections cannot tell a silent node from a crashed one.`,
-      phrases: { fault },
-    };
-  }
-  if (leaders.length === 0 || living.some(({ leader }) => leader !== leaders[0]))
-    return { result: 'open', text: 'The run ends before all living nodes follow a living leader.' };
-  if (matches.some(({ situation }) => situation === twoLeaders.id)) {
-    const fault = 'two nodes led at the same time';
-    return {
-      result: 'harm',
-      text: `All follow ${leaders[0]} in the end, but for a while ${fault}.`,
-      phrases: { fault },
-    };
-  }
-  const sent = statesIn(node, world).reduce((sum, state) => sum + state.sent, 0);
-  const settled = `${leaders[0]} leads`;
-  const cost = sent === 0 ? 'No election was held.' : `That took ${count(sent, 'election message')}.`;
-  return { result: 'fine', text: `${settled}, and every living node knows it. ${cost}`, phrases: { settled } };
 }

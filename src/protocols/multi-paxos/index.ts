@@ -1,4 +1,5 @@
 /** Multi-Paxos: one instance of Paxos for each slot of a log, and a stable leader that runs phase 1 once for all. */
+
 import { present } from '../../base/assert.ts';
 import { defineProtocol, kind, nextServer, type ProcessId, readRuns, retryingClient } from '../../sim/define.ts';
 import { ballotText } from '../consensus/ballot.ts';
@@ -9,7 +10,8 @@ import { flaws, options } from './options.ts';
 import { scene } from './scene.ts';
 import { server } from './server.ts';
 import { DURABLE } from './state.ts';
-import { outcome, sceneCaption, tell } from './tell.ts';
+import { sceneCaption, tell } from './tell.ts';
+import { measures, outcome, waitsFor, whyHarmless, work } from './work.ts';
 
 /** Its memory is the server to ask first: the one that answered last, or after a timeout the next one. */
 const client = retryingClient<ProcessId, typeof messages>({
@@ -58,6 +60,10 @@ export const multiPaxos = defineProtocol({
   steps,
   tell,
   outcome,
+  measures,
+  waitsFor,
+  whyHarmless,
+  work,
   sceneCaption,
   options,
   operations: ['read', 'write', 'append'],

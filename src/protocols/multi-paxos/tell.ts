@@ -1,33 +1,31 @@
-/** The two phases, what a new leader does with each open slot, and how the run ends. */
-import { count } from '../../base/words.ts';
-import type {
-  EndedRun,
-  EventId,
-  OutcomeTelling,
-  ProcessId,
-  RunSoFar,
-  Scenario,
-  Telling,
-  Trace,
-  TraceEvent,
-  World,
-} from '../../sim/define.ts';
-import { stateIn, statesIn } from '../../sim/define.ts';
+/** The two phases, and what a new leader does with each open slot. */
+
+import { joined } from '../../base/words.ts';
+import type { EventId, ProcessId, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import { stateIn, tellObstacles } from '../../sim/define.ts';
+import { lackOfMajority } from '../common/leader.ts';
+import { tellRetry } from '../common/retries.ts';
 import { isBelow } from '../consensus/ballot.ts';
 import { commandText, type Entry, type Proposal, payloadAt, type Reason, stepOf, stepsIn } from './messages.ts';
 import { server } from './server.ts';
 import { openSlots, type Server } from './state.ts';
+import { clusterOf } from './work.ts';
 
 /** How many of the latest proposals are searched. */
 const RECALLED = 20;
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  const { process } = event;
-  if (event.kind === 'step' && event.name === 'role' && event.detail.role === 'candidate') {
-    const now = 'starts phase 1';
-    const text = `${process} hears from no leader and ${now}: one prepare covers all open slots.`;
-    return { text, title: `${process} prepares`, phrases: { now } };
-  }
+  const { process = '' } = event;
+  const retry = tellRetry(event, world, past);
+  if (retry !== undefined) return retry;
+  if (event.kind === 'step' && event.name === 'role') return ofRole(process, event.detail.role, world(), past);
+  if (event.kind === 'send' && event.type === 'CatchUp')
+    return {
+      text: `A heartbeat shows ${process} that it lacks chosen values. It asks ${event.to} for them.`,
+      title: `${process} is behind`,
+      weight: 'detail',
+      focus: { chain: 1 },
+    };
   const step = stepOf(event);
   if (step === undefined || step.name === 'accept' || step.name === 'apply') return undefined;
   const state = stateIn(server, world(), process);
@@ -35,7 +33,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   switch (step.name) {
     case 'lead': {
       const now = 'a majority of promises';
-      const text = `${process} has ${now}, so it leads ballot ${step.detail.ballot.round}. From now on it needs only phase 2.`;
+      const text = `${process} has ${now}, so it leads ballot ${step.detail.ballot.round}. While it leads, it needs only phase 2.`;
       return {
         text,
         title: `${process} leads`,
@@ -44,15 +42,29 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         focus: { counted: promisesFor(step.detail), effects: false },
       };
     }
-    case 'propose':
-      return step.detail.reason === 'reported' && hasFilledHole(event.at, past)
+    case 'propose': {
+      const { reason, command, slot } = step.detail;
+      const stuck =
+        reason === 'request' && ofMinority(process, `proposes ${commandText(command)} for slot ${slot}`, world());
+      // A leader that is only cut off is not the news: the others replace it.
+      const areAllUp = world().processes.every(({ status }) => status === 'up');
+      if (stuck) return areAllUp ? { ...stuck, title: `Slot ${slot} is proposed` } : stuck;
+      return reason === 'reported' && hasFilledHole(event.at, past)
         ? undefined
         : ofProposal(step.process, step.detail, state);
+    }
     case 'learn':
       return ofChoice(state, step.detail, scenario, past);
     default: {
+      const { slot, command } = step.detail;
+      if (command && state.machine.sessions.get(command.client)?.request !== command.request)
+        return {
+          text: `${process} skips ${commandText(command)} in slot ${slot}: it has applied that request of ${command.client} or a later one.`,
+          title: 'An old request is skipped',
+          focus: { effects: false },
+        };
       const settled = `${process} applies it only once`;
-      const text = `A retry has put ${commandText(step.detail.command)} into slot ${step.detail.slot} too. ${settled}: it remembers each client’s last request.`;
+      const text = `A repeated request has put ${commandText(command)} into slot ${slot} too. ${settled}: it remembers each client’s last request.`;
       const weight = state.promised?.round === 1 ? 'key' : 'turn';
       return { text, title: 'A retry is skipped', weight, phrases: { settled }, focus: { effects: false } };
     }
@@ -129,18 +141,31 @@ function ofChoice(state: Server, { slot, command }: Entry, { faults }: Scenario,
   return { text, title: `Slot ${slot} is chosen`, weight: isPoint ? 'key' : 'turn', phrases: { now, settled }, focus };
 }
 
-export function outcome(world: World, { trace }: EndedRun): OutcomeTelling {
-  const { operations } = trace;
-  const open = operations.filter(({ status }) => status === 'unknown').length;
-  if (open > 0)
-    return {
-      result: 'open',
-      text: `The run ends with no answer to ${open} of ${count(operations.length, 'command')}.`,
-    };
-  if (operations.length === 0) return { result: 'open', text: 'No client sent a command.' };
-  const slots = Math.max(0, ...statesIn(server, world).map(({ applied }) => applied));
-  const leaders = stepsIn('lead', trace).length;
-  const settled = 'Every command is answered, and each slot has one chosen value.';
-  const text = `${settled} Phase 1 was completed ${leaders === 1 ? 'once' : `${leaders} times`} for ${count(slots, 'slot')}.`;
-  return { result: 'fine', title: 'One log', text, phrases: { settled } };
+function ofRole(process: ProcessId, role: unknown, world: World, past: Trace): Telling | undefined {
+  if (role === 'candidate') {
+    const now = 'starts phase 1';
+    const text = `${process} times out and ${now}: one prepare covers all open slots.`;
+    return (
+      ofMinority(process, `times out and ${now}`, world) ?? { text, title: `${process} prepares`, phrases: { now } }
+    );
+  }
+  const event = past.length - 1;
+  const before = past.steps('role', 0, event).findLast((id) => past.lane(id) === past.lane(event));
+  const hasLed = before !== undefined && Object(past.extra(before)).role === 'leader';
+  if (!hasLed || past.kind(past.cause(event)) !== 'receive') return undefined;
+  return {
+    text: `${process} hears of a higher ballot and stops leading.`,
+    title: `${process} steps down`,
+    focus: { chain: 1, effects: false },
+  };
+}
+
+function ofMinority(process: ProcessId, deed: string, world: World): Telling | undefined {
+  const wait = lackOfMajority(clusterOf(world), process);
+  return (
+    wait && {
+      text: joined([`${process} ${deed}.`, wait.text, tellObstacles(world, undefined, wait.needs ?? [])]),
+      title: 'No majority',
+    }
+  );
 }

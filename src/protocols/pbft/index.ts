@@ -1,4 +1,5 @@
 /** Practical Byzantine Fault Tolerance: a replicated state machine of 3f + 1 replicas, of which f may lie. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { stateText } from '../smr/state-machine.ts';
 import { client } from './client.ts';
@@ -6,12 +7,13 @@ import { behaviours, lie } from './lies.ts';
 import { commandText, entryText, messages, steps } from './messages.ts';
 import { agreement, linearizable, situations } from './monitors.ts';
 import { flaws, options } from './options.ts';
-import { outcome } from './outcome.ts';
+import { measures, outcome } from './outcome.ts';
 import { phasesScene } from './phases-scene.ts';
 import { replica } from './replica.ts';
 import { scene } from './scene.ts';
 import { openSlots } from './state.ts';
 import { tell } from './tell.ts';
+import { waitsFor, whyHarmless } from './waits.ts';
 
 export const pbft = defineProtocol({
   id: 'pbft',
@@ -49,6 +51,9 @@ export const pbft = defineProtocol({
   steps,
   tell,
   outcome,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   operations: ['read', 'write', 'append'],
   roles: { backup: 'following', changing: { title: 'changing view', tone: 'seeking' }, primary: 'leading' },

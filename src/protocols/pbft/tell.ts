@@ -1,14 +1,18 @@
 /** The sentence of the moment: the three phases, and each stage of a view change. */
+
 import { count } from '../../base/words.ts';
+import { isInForce } from '../../scene/partitions.ts';
 import {
   type ProcessId,
   type Scenario,
+  stateIn,
   statesIn,
   type Telling,
   type Trace,
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
+import { tellRetry } from '../common/retries.ts';
 import { FAKE, liarsAt } from './lies.ts';
 import {
   commandText,
@@ -41,6 +45,8 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const { process: who = '' } = event;
   const quorum = quorumOf(processes.length, flaws);
   const context = { who, event, scenario, past, quorum, liars: liarsAt(scenario, event.at) };
+  const retry = tellRetry(event, world, past);
+  if (retry !== undefined) return retry;
   if (event.kind === 'respond') return ofAnswer(context);
   const fault = event.kind === 'fault' && event.phase === 'begin' ? scenario.faults[event.fault] : undefined;
   if (fault?.kind === 'corrupt')
@@ -58,10 +64,11 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         ? ofProposal(context, step.detail)
         : ofPrePrepare(context, step.detail, world());
     case 'prepared':
-      return ofPrepared(context, step.detail);
+      return ofPrepared(context, step.detail, world());
     case 'execute':
       return ofExecution(context, step.detail);
     case 'view-change': {
+      if (isSilent(context)) return undefined;
       const { view, reason } = step.detail;
       const why = reason === 'timeout' ? 'times out' : 'joins the others';
       return {
@@ -89,6 +96,12 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   }
 }
 
+function isSilent({ who, scenario, event }: Context): boolean {
+  return scenario.faults.some(
+    (one) => one.kind === 'corrupt' && one.process === who && one.behaviour === 'silent' && isInForce(one, event.at),
+  );
+}
+
 function triggerOf({ event, past }: Context): ReturnType<typeof messageOf> {
   const cause = event.cause === undefined ? undefined : past.seen(event.cause);
   return cause?.kind === 'receive' ? messageOf(cause) : undefined;
@@ -104,16 +117,18 @@ function ofProposal({ who }: Context, { seq, command }: Proposal): Telling {
   };
 }
 
-function ofPrePrepare(context: Context, { view, seq, command }: Proposal, world: World): Telling {
-  const { who, past } = context;
+function ofPrePrepare(context: Context, { view, seq, command }: Proposal, world: World): Telling | undefined {
+  const { who, past, liars, scenario } = context;
+  // A loyal primary that has lost its disk can also give a number twice.
+  const deed = liars.includes(primaryOf(scenario.processes, view)) ? 'lies' : 'contradicts itself';
   for (const other of statesIn(replica, world)) {
     const { proposal } = slotOf(other, seq);
     if (proposal?.view === view && !isPrimary(other) && !isSameCommand(proposal.command, command))
       return {
-        text: `The primary lies: it tells ${other.self.id} that number ${seq} is ${commandText(proposal.command)}, and ${who} that it is ${commandText(command)}.`,
-        title: 'Primary lies',
+        text: `The primary ${deed}: it tells ${other.self.id} that number ${seq} is ${commandText(proposal.command)}, and ${who} that it is ${commandText(command)}.`,
+        title: `Primary ${deed}`,
         weight: 'harm',
-        phrases: { fault: 'The primary lies' },
+        phrases: { fault: `The primary ${deed}` },
         focus: {
           chain: 0,
           effects: false,
@@ -121,6 +136,7 @@ function ofPrePrepare(context: Context, { view, seq, command }: Proposal, world:
         },
       };
   }
+  if (liars.includes(who)) return undefined;
   const now = 'tells the others what it heard';
   return {
     text: `${who} hears that ${commandText(command)} is number ${seq}. The primary might lie, so it ${now}.`,
@@ -141,11 +157,14 @@ function isFollowed(
   return backups.find((id) => steps.some(({ process, at }) => process === id && at === event.at)) === who;
 }
 
-function ofPrepared(context: Context, proposal: Proposal): Telling {
+function ofPrepared(context: Context, proposal: Proposal, world: World): Telling {
   const { who, quorum, past } = context;
-  const now = `${who} has at least ${quorum} votes`;
+  const state = stateIn(replica, world, who);
+  const slot = state && slotOf(state, proposal.seq);
+  const isAlone = slot?.committed === null && slot.commits.every((vote) => vote.replica === who);
+  const now = `${who} has at least ${count(quorum, 'vote')}`;
   return {
-    text: `${now} for ${commandText(proposal.command)} as number ${proposal.seq}. It is prepared, but does not know who else is.`,
+    text: `${now} for ${commandText(proposal.command)} as number ${proposal.seq}. It is prepared${isAlone ? ', but does not know who else is' : ''}.`,
     title: 'First vote',
     weight: isFollowed(context, proposal.view, stepsIn('prepared', past, RECENT)) ? 'turn' : 'detail',
     phrases: { now },
@@ -187,7 +206,7 @@ function ofExecution(context: Context, { seq, command }: Entry): Telling {
       focus,
     };
   }
-  const now = `${who} has at least ${quorum} commit votes`;
+  const now = `${who} has at least ${count(quorum, 'commit vote')}`;
   const f = toleratedLiars(scenario.processes.length);
   const reason =
     quorum === 2 * f + 1 && f > 0
@@ -205,12 +224,13 @@ function ofExecution(context: Context, { seq, command }: Entry): Telling {
   };
 }
 
-function ofNewView({ who, quorum }: Context, view: number, kept: number): Telling {
+function ofNewView({ who, quorum, past }: Context, view: number, kept: number): Telling {
+  const since = past.steps('stable').length > 0 ? ' after their last checkpoint' : '';
   const now = `${quorum} replicas ask for view ${view}`;
   const report =
     kept === 0
-      ? 'None reports a prepared request'
-      : `They report ${count(kept, 'prepared request')}, which it must keep in place`;
+      ? `None reports a prepared request${since}`
+      : `They report ${count(kept, 'prepared request')}${since}, which it must keep in place`;
   return {
     text: `${now}, so ${who} is the new primary. ${report}.`,
     title: `${who} takes over`,

@@ -54,12 +54,12 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
   return [...operationWork(run), leader];
 }
 
-export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
   const operation = currentOperation(world, process);
   // These reads need no majority.
   if (operation?.op === 'read' && String(scenario.options.reads).endsWith('-follower'))
     return { text: waitsForAnswer(process, operationText(operation)), needs: scenario.processes };
-  return clusterWait(clusterOf(world), process, (id) => {
+  return clusterWait(clusterOf(world), process, trace, (id) => {
     const state = serverIn(world, id);
     const { log, commitIndex, term, self, matchIndex, change } = state;
     const without = (done: readonly ProcessId[]) => otherVoters(state).filter((one) => !done.includes(one));

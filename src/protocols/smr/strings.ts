@@ -40,14 +40,13 @@ export const replicasAgree = 'The same state';
 export const replicasDiffer = 'The replicas differ';
 export const appliedTwice = 'Applied twice';
 export const appliesAgain = (process: string, command: string, index: number) =>
-  `${process} applies ${command} again at index ${index}. The client asked for it only once.`;
+  `${process} applies ${command} again at index ${index}. The client wanted it done only once.`;
 export const appliesAnother = (process: string, command: string, index: number, other: string, theirs: string) =>
-  `${process} applies ${command} at index ${index}, where ${other} has ${theirs}. The order is no longer the same.`;
+  `${process} applies ${command} at index ${index}, where ${other} applied ${theirs}. The order is no longer the same.`;
 export const readsOwnClock = (process: string) =>
   `${process} reads its own clock while it applies a command. The same log now gives a different state.`;
-export const unanswered = (count: number) => `The run ends with no answer to ${counted(count, 'command')}.`;
 export const putsAtIndex = (process: string, command: string, index: number) =>
-  `${process}, the sequencer, puts ${command} at index ${index}. Every replica will apply it in that place.`;
+  `${process}, the sequencer, puts ${command} at index ${index}. That is its place for every replica.`;
 export const changesNothing = (process: string, command: string, index: number) =>
   `${process} has applied ${command} before. At index ${index} it changes nothing.`;
 export const replays = (process: string, index: number) =>
@@ -70,8 +69,32 @@ export const takesEffectTwice = (process: string, command: string, index: number
 export const allInSameState = () => 'At the end all replicas are up and in the same state.';
 export const behindAtEnd = (names: string) => `Behind at the end: ${names}.`;
 export const fallsBehind = (process: string, count: number) =>
-  `${process} is ${count} entries behind. Its state is old but not wrong: the others had the same state at that index.`;
+  `${process} is ${count} entries behind. Its state is old but not wrong: the sequencer had the same state at that index.`;
 export const titleBehind = (process: string) => `${process} is behind`;
 export const sequencerIsDown = (process: string) =>
   `${process}, the sequencer, is down. No new command gets an index, so the clients must wait.`;
 export const noSequencer = 'No sequencer';
+export const ignoresEntry = (process: string, index: number, missing: number) =>
+  `${process} gets entry ${index} but lacks entry ${missing}. It ignores the message: entries must be applied in order.`;
+export const titleGap = 'A gap in the log';
+export const isOutdated = (process: string, command: string, index: number) =>
+  `${process} skips ${command} at index ${index}: it is not newer than that client’s last command.`;
+
+export const lackEntries = (names: readonly string[], count: number) =>
+  `${listOf(names)} ${count === 1 ? 'lacks' : 'lack'} part of the log.`;
+export const haveWholeLog = (names: readonly string[], count: number) =>
+  `${listOf(names)} ${count === 1 ? 'has' : 'have'} applied the whole log.`;
+export const entriesSpread = 'No running replica stays behind.';
+export const nothingIsOrdered = 'Without the sequencer, no new command gets an index.';
+export const sequencerRan = 'The sequencer was in service.';
+export const endsDifferently = 'The replicas end in different states.';
+export const longestLag = 'The longest wait of a replica for an entry';
+export const longestStop = 'The longest time without a sequencer';
+export const astrayCount = 'The number of replicas that reach a wrong state';
+export const repeatCount = 'The number of times that a command is applied again';
+export const logLength = 'The length of the log';
+export const needsSequencer = (process: string, sequencer: string) =>
+  `${process} waits for entries from ${sequencer}, the sequencer.`;
+export const appliesOnce = 'A replica applies each command only once.';
+export const fetchesMissing = 'Replicas keep asking the sequencer for missing entries.';
+export const needsNoReplica = 'The sequencer waits for no other replica.';

@@ -1,7 +1,9 @@
-/** Which place a command gets, what the replicas make of the log, and how the run ends. */
+/** Which place a command gets, and what the replicas make of the log. */
+
 import { abridged } from '../../base/words.ts';
-import type { EndedRun, OutcomeTelling, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import type { Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
 import { stateIn, stateOf, statesIn } from '../../sim/define.ts';
+import { tellRetry } from '../common/retries.ts';
 import { type Applied, type Command, commandText, nameOf, stepOf, stepsIn } from './messages.ts';
 import { type Replica, replica } from './replica.ts';
 import { BEHIND } from './scene.ts';
@@ -21,8 +23,10 @@ export function tell(
   past: Trace,
 ): Telling | undefined {
   if (event.kind === 'lost') return ofLoss(past.cause(event.id), world, past);
+  if (event.kind === 'receive' && event.type === 'Entries' && !flaws.includes('apply-as-they-come'))
+    return ofGap(event.process ?? '', Object(event.payload).after, world());
   const step = stepOf(event);
-  if (step === undefined || step.name === 'give-up') return undefined;
+  if (step === undefined || step.name === 'give-up') return tellRetry(event, world, past);
   const { process, name, detail } = step;
   const { index } = detail;
   if (name === 'append') {
@@ -38,18 +42,24 @@ export function tell(
   }
   const harm = ofHarm(process, detail, past);
   if (harm !== undefined) return { ...harm, weight: 'harm', focus: ARRIVAL };
+  if (detail.replayed && flaws.includes('operation-reads-local-clock')) return undefined;
   if (detail.replayed)
     return { text: strings.replays(process, index), title: strings.replay, weight: 'key', focus: ARRIVAL };
   if (!detail.effective)
     return {
-      text: strings.changesNothing(process, detail.what, index),
+      text: (isRepeat(process, detail, past) ? strings.changesNothing : strings.isOutdated)(
+        process,
+        detail.what,
+        index,
+      ),
       title: strings.retrySkipped,
       weight: 'key',
       focus: { effects: false },
     };
   const replicas = running(world());
   const late = replicas.find(({ applied }) => applied === index - BEHIND);
-  if (late === undefined || flaws.length > 0) return ofLevel(index, replicas, faults.length === 0);
+  if (late === undefined || flaws.length > 0 || statesIn(replica, world())[0]?.applied !== index)
+    return ofLevel(index, replicas, faults.length === 0);
   return {
     text: strings.fallsBehind(late.id, BEHIND),
     title: strings.titleBehind(late.id),
@@ -76,15 +86,18 @@ function ofHarm(
   if (first !== undefined && first.detail.command !== command)
     return { title, text: strings.appliesAnother(who, what, index, first.process, first.detail.what) };
   if (first?.detail.log === log && first.detail.state !== state) return { title, text: strings.readsOwnClock(who) };
-  const isRepeat = earlier.some(
-    ({ process, detail }) => process === who && detail.command === command && detail.index < index,
-  );
-  return effective && isRepeat
+  return effective && isRepeat(who, { command, index }, past)
     ? { title: strings.appliedTwice, text: strings.appliesAgain(who, what, index) }
     : undefined;
 }
 
-function running({ processes }: World): readonly Replica[] {
+function isRepeat(process: string, { command, index }: Pick<Applied, 'command' | 'index'>, past: Trace): boolean {
+  return stepsIn('apply', past, { process, latest: RECALLED }).some(
+    ({ detail }) => detail.effective && detail.command === command && detail.index < index,
+  );
+}
+
+export function running({ processes }: World): readonly Replica[] {
   return processes.flatMap(({ status, snapshot }) => (status === 'crashed' ? [] : (stateOf(replica, snapshot) ?? [])));
 }
 
@@ -114,13 +127,9 @@ function ofLevel(index: number, replicas: readonly Replica[], isCalm: boolean): 
   };
 }
 
-export function outcome(world: World, { trace }: EndedRun): OutcomeTelling | undefined {
-  const [sequencer] = statesIn(replica, world);
-  if (sequencer === undefined) return undefined;
-  const open = trace.operations.filter(({ status }) => status === 'unknown').length;
-  if (open > 0) return { result: 'open', text: strings.unanswered(open) };
-  const level = running(world).filter(({ applied }) => applied === sequencer.log.length);
-  const behind = statesIn(replica, world).filter((one) => !level.includes(one));
-  if (behind.length > 0) return { result: 'open', text: strings.behindAtEnd(behind.map(({ id }) => id).join(', ')) };
-  return { result: 'fine', text: strings.allInSameState() };
+/** Entries arrive before an earlier one. */
+function ofGap(process: string, after: number, world: World): Telling | undefined {
+  const length = stateIn(replica, world, process)?.log.length ?? after;
+  if (after <= length) return undefined;
+  return { text: strings.ignoresEntry(process, after + 1, length + 1), title: strings.titleGap, focus: ARRIVAL };
 }

@@ -1,0 +1,82 @@
+/** What a fault can change in Paxos, what its processes wait for, and why it survives. */
+
+import { count, listOf } from '../../base/words.ts';
+import {
+  type Fault,
+  inReach,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { roleIn, takesAway } from '../common/leader.ts';
+import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
+import { ballotText } from './ballot.ts';
+import { those } from './cast.ts';
+import { chosenValues } from './chosen.ts';
+import { stepsIn } from './messages.ts';
+import { quorumOf } from './options.ts';
+import { proposer } from './proposer.ts';
+
+export function measures(_world: World, run: RunSoFar): readonly Measure[] {
+  const values = chosenValues(run).map(({ value }) => value);
+  const informed = new Set(stepsIn('decide', run.trace).map(({ process }) => process));
+  return [
+    {
+      name: 'The choice',
+      text: listOf(values) || 'no value',
+      cost: { value: Math.max(1, values.length), kind: 'harm' },
+    },
+    { name: 'The number of proposers and learners that learn the result', text: String(informed.size) },
+    { name: 'The number of ballots that propose a value', text: String(stepsIn('propose', run.trace).length) },
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+  const { processes } = scenario;
+  if (currentOperation(world, process) !== undefined) {
+    const proposers = those('proposer', processes);
+    const [wait] = inReach(world, process, proposers)
+      .filter((id) => stateIn(proposer, world, id)?.waiting.some(({ client }) => client === process))
+      .flatMap((id) => proposerWait(id, world) ?? []);
+    return wait ?? { text: `${process} waits for an answer from a proposer.`, needs: proposers };
+  }
+  if (roleIn(world, process) !== 'learning') return proposerWait(process, world);
+  return { text: `${process} waits to hear that a value is chosen.`, needs: those('acceptor', processes) };
+}
+
+function proposerWait(via: ProcessId, world: World): Wait | undefined {
+  const state = stateIn(proposer, world, via);
+  if (!state?.ballot) return undefined;
+  const role = roleIn(world, via);
+  const ballot = `ballot ${ballotText(state.ballot)}`;
+  if (role === 'refused') return { text: `${via} was refused in ${ballot}, and waits before it tries again.`, via };
+  if (role !== 'preparing' && role !== 'proposing') return undefined;
+  const answers = role === 'preparing' ? state.promises : state.acceptances;
+  return {
+    text: `${via} has ${count(answers.length, role === 'preparing' ? 'promise' : 'acceptance')} for ${ballot}, and needs ${state.quorum}.`,
+    needs: state.acceptors.filter((id) => !answers.includes(id)),
+    via,
+  };
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
+  if (effect === 'none') return undefined;
+  const { processes, flaws } = run.scenario;
+  const acceptors = those('acceptor', processes);
+  const quorum = quorumOf(acceptors.length, flaws);
+  if (fault.kind === 'duplicate') return 'Paxos counts no request, promise or acceptance twice.';
+  if (['Prepare', 'Promise', 'Accept', 'Accepted'].includes(missedType(fault, run)))
+    return `A ballot needs ${quorum} of ${count(acceptors.length, 'acceptor')}, and a proposer that fails tries again.`;
+  if (takesAway(fault, those('learner', processes)) && fault.kind !== 'partition') return 'A learner has no vote.';
+  const reaches = withStatus(world, 'up', those('proposer', processes)).map(
+    (id) => inReach(world, id, acceptors).length,
+  );
+  const fewest = Math.min(...reaches);
+  if (takesAway(fault, acceptors) && fewest >= quorum && fewest < acceptors.length)
+    return `It leaves each running proposer at least ${fewest} of ${acceptors.length} acceptors, and a ballot needs ${quorum}.`;
+  return whyRetried(fault, effect, run);
+}

@@ -1,0 +1,109 @@
+/** What the servers are for, how a run ends, and what its processes wait for. */
+
+import { lastLeader, nobody, noLeader } from '#strings/cluster.ts';
+import { count } from '../../base/words.ts';
+import {
+  type EndedRun,
+  type Fault,
+  type Measure,
+  type OutcomeTelling,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { type Cluster, clusterWait, leaderWork, roleIn, whyMajority, workingLeader } from '../common/leader.ts';
+import { missedType, whyRetried } from '../common/retries.ts';
+import { compareBallots } from '../consensus/ballot.ts';
+import { votesFor } from './leader.ts';
+import { commandText, stepsIn } from './messages.ts';
+import { server } from './server.ts';
+import { majorityOf, openSlots } from './state.ts';
+
+const NO_BALLOT = { round: 0, process: '' };
+
+export function clusterOf(world: World): Cluster {
+  const states = statesIn(server, world).sort((a, b) =>
+    compareBallots(b.promised ?? NO_BALLOT, a.promised ?? NO_BALLOT),
+  );
+  const servers = states.map(({ self }) => self.id);
+  return { world, servers, groupsOf: () => [servers] };
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), leaderWork(clusterOf(world), run)];
+}
+
+export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
+  const [disputed] = disputedSlots(trace);
+  if (disputed !== undefined && verdicts.every(({ holds }) => holds !== false))
+    return { result: 'harm', text: `Two values were chosen for slot ${disputed}.` };
+  const safe = 'No slot has two chosen values.';
+  const leader = workingLeader(clusterOf(world));
+  if (leader === undefined) return { result: 'open', text: noLeader, safe };
+  if (trace.operations.length === 0)
+    return { result: 'fine', text: `${leader} leads. No client sent a command.`, safe };
+  const slots = Math.max(0, ...statesIn(server, world).map(({ applied }) => applied));
+  const leaders = stepsIn('lead', trace).length;
+  const settled = 'Every command is answered, and no slot has two chosen values.';
+  const text = `${settled} Phase 1 was completed ${leaders === 1 ? 'once' : `${leaders} times`} for ${count(slots, 'slot')}.`;
+  return { result: 'fine', title: 'One log', text, safe, phrases: { settled } };
+}
+
+function disputedSlots(trace: Trace): readonly number[] {
+  const learned = stepsIn('learn', trace).map(({ detail }) => [detail.slot, commandText(detail.command)] as const);
+  const last = new Map(learned);
+  return [...new Set(learned.flatMap(([slot, value]) => (last.get(slot) === value ? [] : slot)))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const harm = (name: string, value: number): Measure => ({ name, text: String(value), cost: { value, kind: 'harm' } });
+  const writes = new Map(
+    stepsIn('apply', trace).flatMap(({ detail: { slot, command } }) =>
+      command && command.op !== 'read' ? [[slot, `${command.client} ${command.request}`] as const] : [],
+    ),
+  );
+  return [
+    harm('The number of slots with two values', disputedSlots(trace).length),
+    harm('The number of times that a write is applied again', writes.size - new Set(writes.values()).size),
+    { name: lastLeader, text: workingLeader(clusterOf(world)) ?? nobody },
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
+  return clusterWait(clusterOf(world), process, trace, (id) => {
+    const state = stateIn(server, world, id);
+    if (state === undefined) return undefined;
+    const { peers } = state.self;
+    const has = (answers: readonly ProcessId[], what: string): Wait => ({
+      text: `${id} has ${answers.length} of the ${majorityOf(peers.length + 1)} ${what}.`,
+      needs: peers.filter((peer) => !answers.includes(peer)),
+    });
+    if (roleIn(world, id) === 'candidate')
+      return has(
+        state.promises.map(({ from }) => from),
+        'promises that it needs',
+      );
+    const [slot] = openSlots(state, state.next);
+    if (slot === undefined) return undefined;
+    const votes = votesFor(state, slot);
+    return votes.length > 0
+      ? has(votes, `acceptances that slot ${slot} needs`)
+      : { text: `${id} has proposed nothing for slot ${slot}, and cannot apply later slots before it.` };
+  });
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
+  if (effect === 'none') return undefined;
+  const type = missedType(fault, run);
+  if (type.startsWith('Accept'))
+    return 'A slot needs only a majority, and a leader repeats a proposal that stays open.';
+  if (type === 'Chosen') return 'A server that misses a chosen value asks for it when it gets a heartbeat.';
+  if (type === 'Prepare' || type === 'Promise') return 'Phase 1 needs only a majority, and is repeated if it fails.';
+  return whyRetried(fault, effect, run) ?? whyMajority(clusterOf(world), fault);
+}

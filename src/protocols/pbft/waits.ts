@@ -1,0 +1,102 @@
+/** What replicas and clients wait for, and why PBFT survives a fault. */
+
+import { count, joined, listOf } from '../../base/words.ts';
+import {
+  type Fault,
+  inReach,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { takesAway } from '../common/leader.ts';
+import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
+import { liarsAt } from './lies.ts';
+import { commandText } from './messages.ts';
+import { votesFor } from './phases.ts';
+import { primaryOf, quorumOf, replyQuorumOf } from './quorums.ts';
+import { replica } from './replica.ts';
+import { isPrimary, type Replica, slotOf } from './state.ts';
+
+export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+  const state = stateIn(replica, world, process);
+  if (state !== undefined) return replicaWait(state);
+  if (currentOperation(world, process) === undefined) return undefined;
+  const { processes, flaws } = scenario;
+  const needed = replyQuorumOf(processes.length, flaws);
+  const reached = inReach(world, process, processes);
+  const liars = liarsAt(scenario, world.at);
+  const holder = statesIn(replica, world).find(
+    ({ self, pending }) =>
+      reached.includes(self.id) && !liars.includes(self.id) && pending.some(({ client }) => client === process),
+  );
+  const wait = reached.length >= needed && holder && replicaWait(holder);
+  if (!wait)
+    return { text: `${process} waits for ${needed === 1 ? 'a reply' : `${needed} equal replies`}.`, needs: processes };
+  const faulty = [...new Set(liars)];
+  return {
+    ...wait,
+    text: joined([
+      wait.text,
+      faulty.length > 0 && `${listOf(faulty)} ${faulty.length === 1 ? 'is' : 'are'} not loyal.`,
+    ]),
+  };
+}
+
+function replicaWait(state: Replica): Wait | undefined {
+  const { id, processes, quorum } = state.self;
+  const { view, executed, checkpoint } = state;
+  const primary = primaryOf(processes, view);
+  const wait = (text: string, needs = processes): Wait => ({ text: `${id} ${text}.`, needs, via: id });
+  if (state.isChanging) {
+    const calls = state.viewChanges.filter((one) => one.view === view).length;
+    return calls < quorum
+      ? wait(`has ${calls} of the ${quorum} calls that view ${view} needs`)
+      : wait(`waits for ${primary} to start view ${view}`, [primary]);
+  }
+  if (executed < checkpoint) return wait(`waits for the requests up to checkpoint ${checkpoint}`);
+  const { proposal, prepared, prepares, commits } = slotOf(state, executed + 1);
+  if (proposal?.view !== view)
+    return state.pending.length === 0 || isPrimary(state)
+      ? undefined
+      : wait(`waits to hear from ${primary}, the primary, which request is number ${executed + 1}`);
+  const isPrepared = prepared?.view === view;
+  const votes = isPrepared ? votesFor(proposal, commits) : 1 + votesFor(proposal, prepares);
+  return wait(
+    `has ${votes} of the ${quorum} ${isPrepared ? 'commit' : 'prepare'} votes that ${commandText(proposal.command)} needs`,
+  );
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
+  if (effect === 'none') return undefined;
+  const { processes, flaws } = run.scenario;
+  const all = processes.length;
+  const quorum = quorumOf(all, flaws);
+  const liars = liarsAt(run.scenario, world.at);
+  const type = missedType(fault, run);
+  if (fault.kind === 'duplicate') return 'Each request, vote and reply counts only once.';
+  if (type === 'Request') return whyRetried(fault, effect, run);
+  if (effect === 'absorbed' && type === 'Reply')
+    return `A client needs only ${replyQuorumOf(all, flaws)} of ${all} replies.`;
+  if (effect === 'absorbed' && type !== '' && quorum < all) return `Each vote needs only ${quorum} of ${all} replicas.`;
+  const loyal = withStatus(world, 'up', processes).filter((id) => !liars.includes(id));
+  const isConnected = (group: readonly ProcessId[]) =>
+    group.every((id) => inReach(world, id, group).length === group.length);
+  const [group = []] = loyal
+    .map((id) => inReach(world, id, loyal))
+    .filter(isConnected)
+    .sort((a, b) => b.length - a.length);
+  if (
+    group.length < quorum ||
+    (fault.kind !== 'corrupt' &&
+      !takesAway(
+        fault,
+        processes.filter((id) => !group.includes(id)),
+      ))
+  )
+    return undefined;
+  return `It leaves ${count(group.length, 'loyal replica')} in touch, and a quorum takes ${quorum}.`;
+}
