@@ -94,7 +94,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   // It runs before the language is known, so it cannot use `#language`.
   'app/entry.ts': { rooms: ['strings', 'app'], packages: [] },
   api: {
-    rooms: ['base', 'sim', 'scenario', 'protocols', 'check', 'interop', 'explore', 'verify'],
+    rooms: ['base', 'sim', 'scenario', 'model', 'protocols', 'check', 'interop', 'explore', 'verify'],
     packages: ['node:*'],
   },
   cli: {

@@ -9,7 +9,7 @@ import { type FaultMark, groupOf } from './fault-marks.ts';
 import { firstThatFits } from './fit.ts';
 import type { Moment } from './moment-type.ts';
 import { withNames } from './names.ts';
-import { isAction } from './origin.ts';
+import { isAction, originOf } from './origin.ts';
 import { tellFault } from './tell-fault.ts';
 
 type Told = (event: EventId) => Moment | undefined;
@@ -42,7 +42,9 @@ export function faultMoment(
     [listTitles(run, changes), group, next?.text ?? last?.text],
   );
   const phrases = Object.fromEntries(Object.entries(main.phrases ?? {}).filter(([, one]) => text.includes(one)));
-  return { ...main, text, phrases, faults, weight: main.weight === 'detail' && first ? 'turn' : main.weight };
+  const isClick = main.weight === 'turn' && changes.some(({ index }) => originOf(run).ownFaults.includes(index));
+  const { title } = (isClick && first) || main;
+  return { ...main, title, text, phrases, faults, weight: main.weight === 'detail' && first ? 'turn' : main.weight };
 }
 
 /** A single fault is told in the protocol's words, if it has any. Several are listed. */

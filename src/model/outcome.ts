@@ -13,8 +13,8 @@ import { marksAt } from './fault-marks.ts';
 import { faultsOf, tellMarks } from './fault-moment.ts';
 import { firstThatFits } from './fit.ts';
 import { type Moment, shortened } from './moment.ts';
-import { countOf, shownClaims } from './standing.ts';
-import { tellEntries, tellLater, tellWhy } from './tell-account.ts';
+import { countOf, findingOf, shownClaims } from './standing.ts';
+import { tellEntries, tellHindrance, tellLater, tellWhy } from './tell-account.ts';
 
 export type Outcome = Moment & Required<Pick<Moment, 'result'>>;
 type Ending = Sentence & Pick<Outcome, 'result'>;
@@ -80,6 +80,9 @@ function ofAccount(account: Account): Ending {
   }
   if (told === undefined) {
     const { text, result } = ofClaims(run);
+    const isUnchecked = result === 'fine' && amount === '' && run.verdicts.every(({ type }) => type === 'safety');
+    const trouble = isUnchecked ? tellHindrance(run, undefined, run.reached) : '';
+    if (trouble !== '') return { text: joined([trouble, strings.progressUnchecked]), result: 'open' };
     return { text: joined([amount, text]), result };
   }
   const then = told.result === 'open' && later !== undefined ? toldOutcome(later) : undefined;
@@ -107,8 +110,9 @@ function checkedClaims(run: Simulation): ReturnType<typeof shownClaims> {
 }
 
 /** Code of one's own has only its findings to tell the end, so a second one is added. */
-function ofBroken({ protocol, verdicts }: Simulation): string {
-  const findings = verdicts.filter(({ holds }) => holds === false).map((one) => one.translation ?? one.message);
+function ofBroken(run: Simulation): string {
+  const { protocol, verdicts } = run;
+  const findings = verdicts.filter(({ holds }) => holds === false).map((one) => findingOf(run, one));
   const [first = '', second] = findings;
   if (second === undefined || protocol.tell !== undefined) return strings.isBroken(shortened(first));
   return shortened(strings.areBroken(findings.length, first.replace(/\.$/, ''), second));

@@ -45,7 +45,7 @@ function tellJob(run: Simulation, { process, reason, from, until = run.reached }
 }
 
 /** What the process waits for, or else all that is out of order. */
-function tellHindrance(run: Simulation, process: ProcessId | undefined, at: TrueTime): string {
+export function tellHindrance(run: Simulation, process: ProcessId | undefined, at: TrueTime): string {
   const world = passingWorld(run, at);
   const own = process && (tellObstacles(world, undefined, [process]) || tellWait(run, process, at));
   return own || joined([tellObstacles(world, undefined, run.scenario.processes), tellWorstCut(world)]);

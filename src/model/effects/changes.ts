@@ -30,18 +30,26 @@ export function changedMeasures(run: Simulation, without: Simulation): readonly 
   });
 }
 
-/** Code of one's own is measured by the state in which its running processes end. */
+/** Code of one's own is measured by how often a process takes a leading role, and by the state in which its running processes end. */
 function measuresOf(run: Simulation): readonly Measure[] {
   const { protocol, reached } = run;
   const world = passingWorld(run, reached);
   if (protocol.measures !== undefined || protocol.tell !== undefined) return protocol.measures?.(world, run) ?? [];
-  return world.processes
+  const taken = run.trace.steps('role').map((id) => run.trace.seen(id));
+  const roles = protocol.roles
+    .filter(({ tone }) => tone === 'leading')
+    .map(({ id, title }) => ({
+      name: strings.timesInRole(title),
+      text: String(taken.filter((step) => step.kind === 'step' && step.detail.role === id).length),
+    }));
+  const values = world.processes
     .filter(({ client, status }) => !client && status !== 'crashed')
     .flatMap(({ id, snapshot }) =>
       protocol
         .describe(snapshot)
         .facts.map(({ name, value }) => ({ name: strings.finalValue(name, id), text: abridged(value, LONGEST_VALUE) })),
     );
+  return [...roles, ...values];
 }
 
 /** The first read, or operation of code, that is answered in both runs and differently. */

@@ -1,7 +1,7 @@
 /** Says how a run differs, for its users, from the run without some change. */
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../base/pieces.ts';
-import { asSentence, joined, roundedLength } from '../../base/words.ts';
+import { joined, roundedLength } from '../../base/words.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { Verdict } from '../../sim/protocol/claims.ts';
 import type { Job } from '../../sim/protocol/work.ts';
@@ -11,6 +11,7 @@ import type { EventKind } from '../../sim/trace/trace-event.ts';
 import { type Account, accountOf, type Entry, isClearlyLonger, longestWait, waitOf } from '../account.ts';
 import type { Allowance } from '../extra-run.ts';
 import { shortened } from '../moment.ts';
+import { findingOf } from '../standing.ts';
 import { tellEntries, tellLater, tellWhy } from '../tell-account.ts';
 import { type Change, changedMeasures, changedResult } from './changes.ts';
 import type { Effect } from './effect.ts';
@@ -42,7 +43,7 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
 /** The worst thing that only this run has. */
 function ofLoss(now: Account, other: Account, changes: readonly Change[]): Effect | undefined {
   const broken = onlyBrokenIn(now, other);
-  if (broken !== undefined) return { kind: 'broken', text: strings.breaksClaim(findingOf(broken)) };
+  if (broken !== undefined) return { kind: 'broken', text: strings.breaksClaim(findingOf(now.run, broken)) };
   const entries = lessDoneIn(now, other);
   if (now.told?.result === 'harm' && other.told?.result !== 'harm' && !isBroken(other)) {
     const amount = tellEntries(entries);
@@ -81,7 +82,7 @@ function ofGain(now: Account, other: Account): Effect | undefined {
 /** The damage that only the other run has. */
 function tellAvoided(now: Account, other: Account): string {
   const broken = onlyBrokenIn(other, now);
-  if (broken !== undefined) return strings.savesClaim(findingOf(broken));
+  if (broken !== undefined) return strings.savesClaim(findingOf(other.run, broken));
   const isAvoided = other.told?.result === 'harm' && now.told?.result !== 'harm' && !isBroken(now);
   return isAvoided ? strings.withoutIt(other.told.text) : '';
 }
@@ -94,7 +95,7 @@ function tellSame(now: Account, other: Account, changes: readonly Change[]): str
   if (short.length > 0) return joined([tellEntries(short), strings.shortAnyway]);
   const planned = now.entries.filter(({ work }) => !work.isOngoing);
   const text = tellEntries(planned.length > 0 ? planned : now.entries) || strings.noClaimBreaks;
-  return changes.length === 0 ? joined([strings.noDamage, text]) : text;
+  return changes.length === 0 && now.entries.length > 0 ? joined([strings.noDamage, text]) : text;
 }
 
 /** For each kind of work, the wait that has grown most, or else the one that has shrunk most. */
@@ -143,10 +144,6 @@ function isBroken({ run }: Account): boolean {
 function onlyBrokenIn({ run }: Account, other: Account): Verdict | undefined {
   const isShared = (claim: string) => other.run.verdicts.some((one) => one.claim === claim && one.holds === false);
   return run.verdicts.find(({ claim, holds }) => holds === false && !isShared(claim));
-}
-
-function findingOf({ translation, message }: Verdict): string {
-  return translation ?? asSentence(message);
 }
 
 /** Whether the runs differ only in the records of their faults. */

@@ -28,3 +28,4 @@ export const timersIgnoreJumps = 'Timers use the monotonic clock, which does not
 export const noTimerFires = (process: string) => `No timer of ${process} fires at another time.`;
 export const noTraffic = 'It stops no message.';
 export const wouldBeIdle = (process: string) => `${process} would have done nothing in that time.`;
+export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;

@@ -48,3 +48,5 @@ export const allHold = 'The run has ended, and every claim holds.';
 export const sendsType = (process: string, type: string) => `${process} sends ${type}`;
 export const setsField = (process: string, field: string) => `${process} sets ${field}`;
 export const noSuchMoment = (wanted: number) => `This run has no moment ${wanted}. Its last moment is shown.`;
+export const doesNotHold = (claim: string) => `“${claim}” does not hold.`;
+export const progressUnchecked = 'No claim is broken, but no claim or operation shows whether the system still works.';
