@@ -12,6 +12,7 @@ import { type Account, accountOf, toldOutcome } from './account.ts';
 import { marksAt } from './fault-marks.ts';
 import { faultsOf, tellMarks } from './fault-moment.ts';
 import { firstThatFits } from './fit.ts';
+import { findDiskNotes } from './lost-disk.ts';
 import { type Moment, shortened } from './moment.ts';
 import { countOf, findingOf, shownClaims } from './standing.ts';
 import { tellEntries, tellHindrance, tellLater, tellWhy } from './tell-account.ts';
@@ -36,9 +37,11 @@ export function* findOutcome(simulation: Simulation): Pieces<Outcome | undefined
 function* conclude(run: Simulation): Pieces<Outcome> {
   const told = run.status === 'finished' ? toldOutcome(run) : undefined;
   let ending: Ending = { text: strings.stoppedEarly, result: 'open' };
-  if (run.verdicts.some(({ holds }) => holds === false))
-    ending = { ...(told?.result === 'harm' ? told : { text: ofBroken(run) }), result: 'broken' };
-  else if (run.status === 'finished') ending = ofAccount(yield* accountOf(run));
+  const broken = run.verdicts.find(({ holds }) => holds === false);
+  if (broken !== undefined) {
+    const said = told?.result === 'harm' ? told : { text: ofBroken(run) };
+    ending = { ...said, text: joined([said.text, (yield* findDiskNotes(run)).get(broken.claim)]), result: 'broken' };
+  } else if (run.status === 'finished') ending = ofAccount(yield* accountOf(run));
   const { title = strings.outcome, phrases, focus, result } = ending;
   const end = { at: Math.max(run.reached, 0), event: undefined, process: undefined };
   return {
