@@ -55,7 +55,7 @@ export interface Picture {
 export interface FaultHandle {
   /** The fault's index in the scenario. */
   readonly index: number;
-  /** The mark on its lane, and then its label. */
+  /** The mark on its lane, and then what else can be grabbed, such as its label. */
   readonly boxes: readonly Box[];
   stops(): readonly FaultStop[];
 }

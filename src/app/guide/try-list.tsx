@@ -2,12 +2,16 @@
 
 import { Check, Play } from 'lucide-react';
 import { useId } from 'react';
+import { normalEdit } from '../../scenario/normal.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import { refusalText } from '../../store/edits.ts';
 import { langOf } from '../../views/ui/english-only.tsx';
+import { session } from '../shell/session.ts';
 import { useNames } from '../shell/use-names.ts';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
 import { pressTry } from './press-try.ts';
-import { isAsWritten } from './tries.ts';
+import { isAsWritten, scenarioAfter, type Try } from './tries.ts';
 import { useScenario, useTries } from './use-guide.ts';
 
 export function TryList() {
@@ -21,21 +25,24 @@ export function TryList() {
       {tries.map((one, index) => {
         const isDone = isApplied(scenario, one);
         const Icon = isDone ? Check : Play;
+        const obstacle = isDone ? undefined : obstacleTo(one, tries, scenario);
+        const note = obstacle ?? (hasOutcomes ? named(one.outcome) : undefined);
         return (
           <li key={one.action}>
             <button
               type="button"
               className={styles.action}
               aria-pressed={isDone}
-              aria-describedby={hasOutcomes ? `${id}-${index}` : undefined}
+              disabled={obstacle !== undefined}
+              aria-describedby={note !== undefined ? `${id}-${index}` : undefined}
               onClick={() => pressTry(one, tries, named(one.action))}
             >
               <Icon size={13} aria-hidden="true" />
               {named(one.action)}
             </button>
-            {hasOutcomes && (
+            {note !== undefined && (
               <p id={`${id}-${index}`} className={styles.outcome}>
-                {named(one.outcome)}
+                {note}
               </p>
             )}
           </li>
@@ -43,4 +50,11 @@ export function TryList() {
       })}
     </ul>
   );
+}
+
+/** After other edits, a try may need a process that is gone or a fault that the model excludes. */
+function obstacleTo(one: Try, tries: readonly Try[], scenario: Scenario): string | undefined {
+  const tried = scenarioAfter(scenario, one, tries);
+  const result = normalEdit(scenario, tried, session.getState().simulation.protocol);
+  return result.ok ? undefined : refusalText(result.error, tried, one.action);
 }

@@ -20,8 +20,9 @@ export function PictureFooter({ hasTimeline = false }: { readonly hasTimeline?: 
   return (
     <div className={styles.footer}>
       <p className={controls.hint}>
-        {mayPartition && <span className={styles.sliceHint}>{strings.howToPartition} </span>}
-        {hasTimeline && strings.howToCompare}
+        {hasTimeline
+          ? strings.howToCompare
+          : mayPartition && <span className={styles.sliceHint}>{strings.howToPartition}</span>}
       </p>
       {(min < max || takesClients(protocol)) && (
         <button

@@ -22,6 +22,8 @@ export interface RoutedArrow extends FocusArrow {
 export interface FocusMark extends RoutedArrow {
   /** The hit area: the label, or else the middle of the line. */
   readonly box: Box;
+  /** The cross at which a lost message ends. */
+  readonly cross?: Box | undefined;
   readonly arrow: readonly Shape[];
   /** The label. Parallel arrows with the same text share one. */
   readonly shapes: readonly Shape[];
@@ -44,15 +46,22 @@ export function drawFocus(
 ): readonly FocusMark[] {
   const unit = fontSize / FONTS.strong.size;
   const isNumbered = arrows.some(({ step = 1 }) => step > 1);
-  const routed = arrows.map((arrow) => ({ arrow, track: trackThrough(arrow.points), end: endOf(arrow, occupied) }));
+  const routed = arrows.map((arrow) => {
+    const track = trackThrough(arrow.points);
+    const end = endOf(arrow, occupied);
+    const isLost = arrow.fate === 'lost' || arrow.fate === 'crashed';
+    const cross = isLost
+      ? boxAt(pointOn(track, end), { width: 2 * CROSS * unit, height: 2 * CROSS * unit })
+      : undefined;
+    return { arrow, track, end, cross };
+  });
   const keys = arrows.filter(({ weight, words }) => weight === 'key' && words !== '');
   const key = keys.find(({ fate }) => fate === 'missing') ?? keys.findLast(({ fate }) => fate !== 'lost') ?? keys[0];
   const labels = new Map<string, Label>();
-  for (const { arrow, track, end } of routed) {
+  for (const { arrow, track, cross } of routed) {
     occupied.arrows.push(track.points);
     const { weight, step, words, fate } = arrow;
-    if (fate === 'lost' || fate === 'crashed')
-      occupied.labels.push(boxAt(pointOn(track, end), { width: 2 * CROSS * unit, height: 2 * CROSS * unit }));
+    if (cross !== undefined) occupied.labels.push(cross);
     const isDuplicateLabel =
       weight === 'sibling' &&
       fate !== 'lost' &&
@@ -71,12 +80,13 @@ export function drawFocus(
     labels.set(id, { ...known, tracks: [...known.tracks, track] });
   }
   const placed = placeLabels([...labels.values()], occupied);
-  return routed.map(({ arrow, track, end }) => {
+  return routed.map(({ arrow, track, end, cross }) => {
     const label = [...labels.values()].find(({ tracks }) => tracks.includes(track));
     const place = label && placed.get(label);
     const own = place?.track === track ? place : undefined;
     return {
       ...arrow,
+      cross,
       color: colorOf(arrow),
       box: own?.box ?? boxAt(pointOn(track, 0.5), { width: 14, height: 14 }),
       arrow: drawLine(arrow, track, end, unit),

@@ -1,6 +1,8 @@
 /** Where a crash or a pause can be dragged. The axis is phases, not time, so only some places stand for a time. */
 import type { Box } from '../../base/geometry.ts';
+import { fateOf } from '../../model/find-messages.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
+import type { FocusMark } from '../draw/focus.ts';
 import type { FaultHandle, FaultStop } from '../picture.ts';
 import type { Story } from './story.ts';
 
@@ -19,6 +21,19 @@ export function handlesOf(
   const cause = trace.cause(event);
   if (cause < 0 || trace.kind(cause) !== 'fault' || trace.word(cause) !== 'begin') return [];
   return [{ index: trace.subject(cause), boxes, stops: () => stopsOf(story, event, xBefore) }];
+}
+
+/** A message that finds its receiver down ends in a cross like the crash's own, so that cross moves the crash too. */
+export function withLostMessages(handle: FaultHandle, story: Story, arrows: readonly FocusMark[]): FaultHandle {
+  const { trace, scenario } = story.still.run;
+  const fault = scenario.faults[handle.index];
+  if (fault?.kind !== 'crash') return handle;
+  const crosses = arrows.flatMap(({ fate, to, message, cross }) => {
+    const end = fate === 'crashed' && to === fault.process && message ? fateOf(trace, message.send) : undefined;
+    const isDuring = end !== undefined && trace.at(end) >= fault.at && trace.at(end) <= (fault.until ?? Infinity);
+    return isDuring && cross ? [cross] : [];
+  });
+  return { ...handle, boxes: [...handle.boxes, ...crosses] };
 }
 
 /** Of the times that share a place, the nearest to the present one. */

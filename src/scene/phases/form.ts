@@ -12,6 +12,7 @@ import { largestIn } from '../room.ts';
 import { circle } from '../shapes.ts';
 import { textFloor } from '../text.ts';
 import { drawProgress, routeArrows } from './arrows.ts';
+import { withLostMessages } from './fault-handles.ts';
 import { drawBands, drawHeadings } from './headings.ts';
 import { drawFooter, drawLane, drawNames, drawPartitions, namesWidth } from './lanes.ts';
 import { gridOf, headingsHeight, LANE } from './layout.ts';
@@ -89,7 +90,7 @@ function drawPhases(story: Story, size: Size, names: number): Picture {
     ground: [...drawBands(story, grid), ...lines.flatMap(({ ground }) => ground)],
     cards: [...cards, ...footer.cards],
     focus,
-    handles: lines.flatMap(({ handles = [] }) => handles),
+    handles: lines.flatMap(({ handles = [] }) => handles).map((handle) => withLostMessages(handle, story, focus)),
     labels: [
       ...(story.still.isFilmed ? drawProgress(arrows, story.still.world.at) : []),
       ...footer.labels,

@@ -92,6 +92,8 @@ function pick(
   if (card !== undefined) return { kind: 'process', process: card.content.id };
   const [onRing] = nearest([...dots], DOT_RADIUS + REACH.card / scale, ([, place]) => distance(point, place)) ?? [];
   if (onRing !== undefined) return { kind: 'process', process: onRing };
+  const lost = nearest(focus, REACH.words / scale, ({ cross }) => (cross ? distanceToBox(point, cross) : Infinity));
+  if (lost?.message !== undefined) return messageTarget(lost.message);
   const dot = nearest(moving, REACH.dot / scale, ({ place }) => distance(point, place));
   if (dot !== undefined) return messageTarget(dot.message);
   const travelling = focus.filter(({ fate, message }) => fate === 'under way' && message?.sentAt !== times[0]);

@@ -81,8 +81,8 @@ export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: S
       return { target, grip, start, anchor: anchorOf(target, event, surface, svg.current) };
     },
     onLongPress: ({ target, anchor }) => target && (() => open(target, anchor)),
-    onMove: ({ target, grip, start }, by, event) => {
-      if (grip !== undefined) return setMoved(draggedBy(grip, by.x));
+    onMove: ({ target, grip, start }, _by, event) => {
+      if (grip !== undefined) return setMoved(draggedTo(grip, spotOf(event)));
       if (target !== undefined && target.kind !== 'link') return;
       const point = spotOf(event);
       if (surface.timeAt?.(start) !== undefined) return seek({ ...start, x: point.x });
@@ -114,8 +114,8 @@ export function useStagePointer(svg: RefObject<SVGSVGElement | null>, surface: S
   return { stroke, moved, hover, handlers: { ...drag.handlers, onPointerMove, onPointerLeave, onContextMenu } };
 }
 
-function draggedBy(grip: FaultGrip, by: number): FaultDrag | undefined {
-  const [stop] = grip.stops.toSorted((a, b) => Math.abs(a.x - grip.x - by) - Math.abs(b.x - grip.x - by));
+function draggedTo(grip: FaultGrip, { x }: Point): FaultDrag | undefined {
+  const [stop] = grip.stops.toSorted((a, b) => Math.abs(a.x - x) - Math.abs(b.x - x));
   return stop && { ...grip, stop };
 }
 
