@@ -2,6 +2,7 @@
  * Rejects faults that the scenario's process or timing model excludes. Such a run would say nothing about the model, so
  * the error names both model and fault (docs/adr/system-model.md).
  */
+import { type ProtocolRuntime, promptNamed, promptsOf } from '../sim/protocol/runtime.ts';
 import type { Fault, Network, ProcessId, Scenario, SystemModel, TrueTime } from '../sim/scenario.ts';
 import { formatMicros, printDuration } from './units.ts';
 
@@ -14,10 +15,13 @@ export interface Exclusion {
   readonly message: string;
 }
 
-type Modelled = Pick<Scenario, 'model' | 'network' | 'faults'>;
+type Modelled = Pick<Scenario, 'model' | 'network' | 'faults' | 'processes'>;
 
 /** All faults that the model excludes, in scenario order. */
-export function exclusionsOf({ model, network, faults }: Modelled): readonly Exclusion[] {
+export function exclusionsOf(
+  { model, network, faults, processes }: Modelled,
+  protocol: Pick<ProtocolRuntime, 'prompts'> = {},
+): readonly Exclusion[] {
   const strictFrom = boundedFrom(model);
   const timingText = describeTiming(model);
   const pauseStarts = mergedPauseStarts(faults);
@@ -26,6 +30,12 @@ export function exclusionsOf({ model, network, faults }: Modelled): readonly Exc
     const path = `faults[${index}]`;
     const process = excludedByProcesses(fault, model);
     if (process !== undefined) found.push({ path: `${path}.kind`, message: process });
+    if (fault.kind === 'trigger' && strictFrom < Number.POSITIVE_INFINITY) {
+      const { delay = 0 } = promptNamed(promptsOf(protocol, fault.process, processes), fault.timer) ?? {};
+      const message = `${timingText} excludes this message: it would take longer than the network's ${formatMicros(network.delay[1])}${after(model)}`;
+      if (fault.at + delay > Math.max(fault.at, strictFrom) + network.delay[1])
+        found.push({ path: `${path}.kind`, message });
+    }
     if (strictFrom === Number.POSITIVE_INFINITY || endOf(fault) <= strictFrom) continue;
     if (fault.kind === 'pause') {
       const error = excludedPause(fault, pauseStarts.get(fault) ?? fault.at, { model, network });

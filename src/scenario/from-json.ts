@@ -51,7 +51,8 @@ function readScenario(json: CheckedJson, protocol: ProtocolDefinition, problems:
   const names = readNames(json.names ?? {}, cast, problems);
   const workload = readWorkload(json.workload ?? [], protocol, cast, problems);
   checkFaults(faults, { protocol, cast, problems });
-  for (const { path, message } of exclusionsOf({ model, network, faults })) problems.add(path, message);
+  for (const { path, message } of exclusionsOf({ model, network, faults, ...cast }, protocol))
+    problems.add(path, message);
   const settings: Scenario = {
     protocol: protocol.id,
     processes: cast.processes,

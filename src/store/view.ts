@@ -21,9 +21,11 @@ export interface ViewState {
   readonly isEven: boolean;
   /** How many evenly spaced moments the timeline has room for. */
   readonly room: number;
+  /** The run from before the user began to draw. Its spacing is kept, so that everything stays where it was put. */
+  readonly spacedAs?: Simulation | undefined;
 }
 
-interface TimelineView extends Pick<ViewState, 'window' | 'isEven' | 'room'> {
+interface TimelineView extends Pick<ViewState, 'window' | 'isEven' | 'room' | 'spacedAs'> {
   readonly simulation: Simulation;
   readonly dragBase?: Simulation | undefined;
   readonly reference?: unknown;
@@ -33,8 +35,15 @@ interface TimelineView extends Pick<ViewState, 'window' | 'isEven' | 'room'> {
  * The run whose moments are spaced evenly; undefined: true time. During a drag it is the run from before, so that
  * nothing moves under the pointer. The two runs of a what-if are aligned by true time.
  */
-export function spacedRun({ simulation, isEven, dragBase, reference }: Omit<TimelineView, 'window' | 'room'>) {
-  return isEven && reference === undefined ? (dragBase ?? simulation) : undefined;
+export function spacedRun({
+  simulation,
+  isEven,
+  dragBase,
+  reference,
+  spacedAs,
+}: Omit<TimelineView, 'window' | 'room'>) {
+  if (!isEven || reference !== undefined) return undefined;
+  return spacedAs?.scenario.duration === simulation.scenario.duration ? spacedAs : (dragBase ?? simulation);
 }
 
 export function spacingIn(view: Omit<TimelineView, 'window' | 'room'>): Spacing | undefined {
@@ -45,7 +54,13 @@ export function spacingIn(view: Omit<TimelineView, 'window' | 'room'>): Spacing 
 /** The spacing that the protocol asks for, and a window that fits it. */
 export function firstView(simulation: Simulation, cursor: TrueTime, shows: Micros | undefined, room: number) {
   const isEven = simulation.protocol.trueTime !== true;
-  return { isEven, room, isWindowChosen: false, ...fittedView({ simulation, isEven, room }, cursor, shows) };
+  return {
+    isEven,
+    room,
+    isWindowChosen: false,
+    spacedAs: undefined,
+    ...fittedView({ simulation, isEven, room }, cursor, shows),
+  };
 }
 
 /** Like `fitted`. With even spacing the view holds as many moments as have room, two thirds of them before `cursor`. */

@@ -14,7 +14,7 @@ test('a process does what its panel is asked for', async ({ page }) => {
   await expect(page.locator('[data-fault="1"]')).toHaveAccessibleName(/Process A: Send to Process B, at 0\.200 s/);
 });
 
-test('a line drawn from lane to lane sends a message; along the lane it pans as ever', async ({ page }) => {
+test('a line drawn from lane to lane sends a message; one along the lane does not', async ({ page }) => {
   await open(page, BY_HAND, 0);
   const before = await eventCount(page);
   const plot = page.getByRole('application', { name: /./ });

@@ -11,6 +11,7 @@ import { useSession } from '../shell/session.ts';
 import { useNames } from '../shell/use-names.ts';
 import styles from './guide.module.css';
 import { ideaOf } from './idea.ts';
+import { BLANK_SHEET, SheetLink } from './sheet-link.tsx';
 import { hasTour, Tour } from './tour.tsx';
 import { TryList } from './try-list.tsx';
 import { useGalleryRun, useIsEdited } from './use-guide.ts';
@@ -21,6 +22,7 @@ export function Guide() {
   const notes = useSession((state) => state.simulation.scenario.notes);
   const warning = useSession((state) => state.simulation.verdicts.find(isWarning)?.message);
   const protocol = useSession((state) => state.simulation.protocol.id);
+  const gallery = useSession((state) => state.simulation.protocol.gallery);
   const subject = `protocol:${protocol}` as const;
   const hasPremise = run !== undefined && run.look !== '' && !hasTour(run);
   return (
@@ -39,6 +41,7 @@ export function Guide() {
         <h3 className={styles.heading}>{strings.thingsToTry}</h3>
         <TryList />
       </section>
+      {run?.path !== BLANK_SHEET && <SheetLink protocol={protocol} runs={gallery} className={styles.compare} />}
       <Dials />
       {hasPremise && run.beside !== undefined && (
         <a className={styles.compare} href={compareAddress(`${protocol}/${run.path}`, run.beside)}>

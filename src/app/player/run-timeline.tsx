@@ -5,17 +5,19 @@ import { descriptionOf } from '../../model/description.ts';
 import { spacingOf } from '../../model/spacing.ts';
 import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
 import type { ProcessDescription } from '../../sim/protocol/presentation.ts';
-import { promptsOf } from '../../sim/protocol/runtime.ts';
 import type { ClockKind } from '../../sim/trace/logical-clock.ts';
+import { strokesOf } from '../../sim/trace/strokes.ts';
 import { spacedRun } from '../../store/view.ts';
 import { captionerOf } from '../../views/timeline/captions.ts';
 import type { Change } from '../../views/timeline/change.ts';
 import { firstRolesOf } from '../../views/timeline/first-roles.ts';
 import { Timeline } from '../../views/timeline/timeline.tsx';
-import { dropFault, moveFault, moveGst, prompt } from '../popover/fault-actions.ts';
+import { dropFault, moveFault, moveGst } from '../popover/fault-actions.ts';
+import { usePage } from '../shell/page.ts';
 import { playhead, session, useCursor, useIsHeld, useLiveSimulation, useSession } from '../shell/session.ts';
 import { offerFaultAt, openPopover, usePageTheme, useUi } from '../shell/ui.ts';
 import { useFindings } from '../shell/use-findings.ts';
+import { draw, tidy } from './sheet-actions.ts';
 import { useSpotlight } from './use-spotlight.ts';
 
 interface RunTimelineProps {
@@ -46,6 +48,7 @@ export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) 
   const isAsked = asking !== undefined && asking !== 'event';
   // While the run is held, the user chooses what happens next, and moves are listed elsewhere.
   const isHeld = useIsHeld() && !isBare;
+  const sheet = useSheet(simulation, !isBare && !isHeld);
   return (
     <Timeline
       {...(name === undefined ? {} : { name })}
@@ -83,7 +86,8 @@ export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) 
       onChangeFault={moveFault}
       onRemoveFault={dropFault}
       onAddFaultAt={isBare || isHeld ? undefined : offerFaultAt}
-      onDrawMessage={drawMessage}
+      onDraw={draw}
+      {...sheet}
       onMoveGst={moveGst}
     />
   );
@@ -94,11 +98,15 @@ function useSpacing(simulation: Simulation) {
   return useMemo(() => run && spacingOf(run), [run]);
 }
 
-/** Adds the prompt that makes `from` send to `to`, at the start of the drawn line. */
-function drawMessage(from: string, to: string, at: number): void {
-  const { protocol, scenario } = session.getState().simulation;
-  const found = promptsOf(protocol, from, scenario.processes).find((one) => one.to === to);
-  if (found !== undefined) prompt(from, found.name, at);
+/** The timeline of a logical clock is a sheet to draw on, unless its future is hidden or it is only a picture. */
+function useSheet(simulation: Simulation, isEditable: boolean) {
+  const isSheet =
+    useUi((state) => state.asking === undefined) && isEditable && simulation.protocol.logicalClock !== undefined;
+  const strokes = useMemo(() => (isSheet ? strokesOf(simulation) : undefined), [isSheet, simulation]);
+  const isForked = useSession((state) => state.reference !== undefined);
+  const isUntidy = useSession((state) => state.spacedAs !== undefined);
+  const isWorkbench = usePage().kind === 'workbench';
+  return { strokes, hasSheetBar: isSheet && isWorkbench && !isForked, onTidy: isUntidy ? tidy : undefined };
 }
 
 function chooseClocks(clocks: ClockKind | 'none'): void {

@@ -10,6 +10,7 @@ import { useSession } from '../shell/session.ts';
 import { closePopover, type PopoverTarget, useUi } from '../shell/ui.ts';
 import { AddFault } from './add-fault.tsx';
 import { CastControls } from './cast-controls.tsx';
+import { DeleteStroke } from './delete-stroke.tsx';
 import { EventControls } from './event-controls.tsx';
 import { FaultControls } from './fault-controls.tsx';
 import { LinkControls, MessageControls } from './link-controls.tsx';
@@ -43,6 +44,9 @@ export function TargetPopover() {
           <Controls target={popover.target} />
           {popover.target.kind === 'process' && <ProcessWait process={popover.target.process} />}
           {popover.target.kind === 'fault' && <EffectOfFault index={popover.target.fault} />}
+          {(popover.target.kind === 'event' || popover.target.kind === 'message') && (
+            <DeleteStroke target={popover.target} />
+          )}
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>

@@ -4,6 +4,9 @@
  */
 
 import * as strings from '#strings/logical-clocks.ts';
+import { fail, ok } from '../../base/result.ts';
+import { formatMicros, readDuration } from '../../scenario/units.ts';
+import { sendWithDelay } from '../../sim/define/effects.ts';
 import type { Kind } from '../../sim/define/kind.ts';
 import { senderOf } from '../../sim/define/messages.ts';
 import type {
@@ -32,6 +35,7 @@ import {
   startTimer,
   step,
 } from '../../sim/define.ts';
+import type { Micros } from '../../sim/scenario.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../sim/trace/logical-clock.ts';
 import type { Stamped } from './recent-stamps.ts';
 import { measures, tellMishap, whyHarmless, work } from './stamped-faults.ts';
@@ -84,10 +88,22 @@ const options = defineOptions({
 /** A local step, and a message to each other process. */
 function prompts(process: ProcessId, processes: readonly ProcessId[]): readonly Prompt[] {
   const peers = processes.filter((to) => to !== process);
-  return [
-    { name: 'local', title: strings.localStep, event: { type: 'local' } },
-    ...peers.map((to) => ({ name: `to${to}`, title: strings.sendTo(to), to, event: { type: 'tell', to } })),
-  ];
+  return [{ name: 'local', title: strings.localStep, event: { type: 'local' } }, ...peers.map(sendPrompt)];
+}
+
+/** An hour, which keeps the time of arrival an exact integer. */
+const MAX_DELAY = 3_600_000 * MS;
+
+/** `toS2` takes as long as the network decides, and `toS2:250ms` exactly that long. */
+function sendPrompt(to: ProcessId): Prompt {
+  const event = { type: 'tell', to };
+  const parse = (value: string) => {
+    const read = readDuration(value);
+    if (!read.ok || read.value < 0 || read.value > MAX_DELAY) return fail('the delay must be a time from 0s to 60min');
+    const delay = read.value;
+    return ok({ title: strings.sendWithDelay(to, formatMicros(delay)), delay, event: { ...event, delay } });
+  };
+  return { name: `to${to}`, title: strings.sendTo(to), to, event, takes: { example: '250ms', parse } };
 }
 
 type Words = Pick<ProtocolSpec, 'id' | 'title' | 'source' | 'summary' | 'figures' | 'flaws' | 'runs' | 'outcome'>;
@@ -165,7 +181,7 @@ export function talkingProtocol<Value extends ClockValue>(
 type Messages<Value extends ClockValue> = { readonly Message: ReturnType<typeof message<{ readonly stamp: Value }>> };
 type TalkerEvent<Value extends ClockValue> =
   | { readonly type: 'pace' | 'local' }
-  | { readonly type: 'tell'; readonly to: ProcessId }
+  | { readonly type: 'tell'; readonly to: ProcessId; readonly delay?: Micros }
   | EventsOf<Messages<Value>>;
 
 function talker<Value extends ClockValue>(
@@ -182,10 +198,12 @@ function talker<Value extends ClockValue>(
   const local = (state: State): Next =>
     stamp(state, { value: rules.next(state.counter, state), of: 'local', before: state.counter });
   /** A send is an event: it is counted, and its message carries that very count. */
-  const tell = (state: State, to: ProcessId): Next => {
+  const tell = (state: State, to: ProcessId, delay?: Micros): Next => {
     const value = rules.next(state.counter, state);
     const [next, effects] = stamp(state, { value, of: 'send', to, before: state.counter });
-    return [next, [...effects, send(to, 'Message', { stamp: value })]];
+    const payload = { stamp: value };
+    const sent = delay === undefined ? send(to, 'Message', payload) : sendWithDelay(to, 'Message', payload, delay);
+    return [next, [...effects, sent]];
   };
   /** Two times out of three it sends, to any of the others. */
   const atRandom = (state: State): Next => {
@@ -211,7 +229,7 @@ function talker<Value extends ClockValue>(
     on: {
       pace: atRandom,
       local,
-      tell: (state, { to }) => tell(state, to),
+      tell: (state, { to, delay }) => tell(state, to, delay),
       Message: (state, { from, payload: { stamp: received } }) => {
         const value = rules.receive(state.counter, received, state);
         return stamp(state, { value, of: 'receive', from, before: state.counter, received });

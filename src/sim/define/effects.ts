@@ -8,6 +8,11 @@ export function send(to: ProcessId, type: string, payload: Json): Effect {
   return { type: 'send', params: { to, type, payload } };
 }
 
+/** Like `send`, with a delay in place of the network's. Only for a prompt that declares this `delay`. */
+export function sendWithDelay(to: ProcessId, type: string, payload: Json, delay: Micros): Effect {
+  return { type: 'send', params: { to, type, payload, delay } };
+}
+
 /** Records a local step. It appears in the timeline, and claims can subscribe to it by name. */
 export function step(name: string, detail: Readonly<Record<string, Json>> = {}): Effect {
   return { type: 'step', params: { name, detail } };

@@ -19,7 +19,12 @@ import { cancelTimer, refreshNext, setTimer } from './timers.ts';
 export type ProcessEffect =
   | {
       readonly type: 'send';
-      readonly params: { readonly to: ProcessId; readonly type: string; readonly payload: Json };
+      readonly params: {
+        readonly to: ProcessId;
+        readonly type: string;
+        readonly payload: Json;
+        readonly delay?: Micros;
+      };
     }
   | {
       readonly type: 'step';
@@ -121,7 +126,7 @@ function recordStep(
 function sendMessage(
   state: SimulationState,
   record: ProcessRecord,
-  { to, type, payload: original }: ParamsOf<'send'>,
+  { to, type, payload: original, delay }: ParamsOf<'send'>,
   cause: EventId,
 ): void {
   const lane = present(state.laneOf.get(to), 'process that is sent to');
@@ -132,9 +137,10 @@ function sendMessage(
     return;
   }
   const sendOverLink = state.scenario.network.transport === 'datagram' ? send : sendReliably;
-  if (record.corrupting.length === 0) return sendOverLink(state, record, lane, type, payload, record.lane, cause);
+  if (record.corrupting.length === 0)
+    return sendOverLink(state, record, lane, type, payload, record.lane, cause, delay);
   const lie = lieOf(state, record, lane, type, payload);
-  if (lie.payload !== undefined) sendOverLink(state, record, lane, type, lie.payload, lie.claimedSender, cause);
+  if (lie.payload !== undefined) sendOverLink(state, record, lane, type, lie.payload, lie.claimedSender, cause, delay);
 }
 
 function slewClock(state: SimulationState, record: ProcessRecord, ppm: number, cause: EventId): void {

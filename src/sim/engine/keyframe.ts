@@ -16,7 +16,7 @@ export interface Keyframe {
 
 export function freeze(state: SimulationState): Keyframe {
   const { now, sequence, events, steps, effort, phases, requests, operations, handovers } = state;
-  const { weight, links, holds, appliedFaults } = state;
+  const { weight, links, holds, appliedFaults, fixedSends } = state;
   return {
     progress: {
       now,
@@ -32,6 +32,7 @@ export function freeze(state: SimulationState): Keyframe {
       links,
       holds,
       appliedFaults,
+      fixedSends,
     },
     records: state.records.map(copyRecord),
     sent: state.sent.slice(),

@@ -43,6 +43,8 @@ export interface Progress {
   holds: number;
   /** Indices of the faults that were applied, and so are not moot. */
   appliedFaults: ReadonlySet<number>;
+  /** The number of messages sent with a fixed delay, by link. */
+  fixedSends: ReadonlyMap<number, number>;
 }
 
 export interface SimulationState extends Progress {
@@ -92,6 +94,7 @@ export function newState(
     links: newLinks(lanes, scenario.network),
     holds: 0,
     appliedFaults: new Set(),
+    fixedSends: new Map(),
     records: lanes.map((id, lane) => newRecord(scenario, protocol, id, lane)),
     sent: new Int32Array(lanes.length ** 2),
     lastArrival: new Float64Array(lanes.length ** 2),

@@ -44,6 +44,10 @@ export interface MessageFaults {
   readonly extraCopies: number;
   readonly drops: readonly { readonly copy?: number }[];
   readonly delays: readonly { readonly copy?: number; readonly by: Micros }[];
+  /** Replaces the network's delay. Such a message is not lost or duplicated by chance either. */
+  readonly fixedDelay?: Micros | undefined;
+  /** The earlier messages of the link with a fixed delay. They use no draws, so adding one moves no other message. */
+  readonly fixedBefore?: number;
 }
 
 export type OutgoingMessage = Pick<

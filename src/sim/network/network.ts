@@ -23,6 +23,8 @@ export interface NetworkState extends Journal {
   readonly holds: number;
   /** Number of messages sent on each link, indexed by `from × lanes + to`. */
   readonly sent: Int32Array;
+  /** How many of them had a fixed delay, by link. */
+  fixedSends: ReadonlyMap<number, number>;
   /** The latest scheduled arrival on each link. On FIFO links, no later message may arrive before it. */
   readonly lastArrival: Float64Array;
   readonly inFlight: EventQueue;
@@ -45,8 +47,9 @@ export function send(
   payload: Json,
   claimedSender: number,
   cause: EventId,
+  fixedDelay?: Micros,
 ): void {
-  const { id, number, faults } = recordSend(state, sender, to, type, payload, cause);
+  const { id, number, faults } = recordSend(state, sender, to, type, payload, cause, fixedDelay);
   transmit(
     state,
     { from: sender.lane, to, number, type, payload, send: id, claimedSender, segment: undefined },
@@ -79,6 +82,7 @@ export function recordSend(
   type: string,
   payload: Json,
   cause: EventId,
+  fixedDelay?: Micros,
 ): { readonly id: EventId; readonly number: number; readonly faults: MessageFaults } {
   const link = sender.lane * state.lanes.length + to;
   const number = (state.sent[link] as number) + 1;
@@ -87,7 +91,10 @@ export function recordSend(
   const id = recordOn(state, 'send', sender, cause, type, payload, link, number);
   const faults =
     state.script.onMessage.size === 0 ? NO_FAULTS : faultsOn(state, `${state.links.names[link]}.${number}`, id);
-  return { id, number, faults };
+  if (fixedDelay === undefined && state.fixedSends.size === 0) return { id, number, faults };
+  const fixedBefore = state.fixedSends.get(link) ?? 0;
+  if (fixedDelay !== undefined) state.fixedSends = new Map(state.fixedSends).set(link, fixedBefore + 1);
+  return { id, number, faults: { ...faults, fixedDelay, fixedBefore } };
 }
 
 /** Puts the message and any duplicates on the wire. `earlier` counts the copies sent before. Returns the new total. */
@@ -100,18 +107,19 @@ export function transmit(
   const { from, to, segment } = message;
   const { seed, model } = state.scenario;
   const link = from * state.lanes.length + to;
-  const address = addressOf(state, link, message);
+  const { fixedDelay, fixedBefore = 0 } = faults;
+  const address = addressOf(state, link, message.number - fixedBefore, segment);
   const { duplicatePpm, lossPpm, delay } = state.links.figures[link] as Figures;
   if (segment !== undefined) state.writer?.noteStreams();
   const unboundedFor = unboundedUntil(model);
-  const hasChance = state.holds === 0;
+  const hasChance = state.holds === 0 && fixedDelay === undefined;
   const isDuplicated = hasChance && happens(seed, duplicatePpm, address, drawSuffix(earlier + 1, '/duplicate'));
   const last = earlier + 1 + (isDuplicated ? 1 : 0) + faults.extraCopies;
   for (let copy = earlier + 1; copy <= last; copy += 1) {
     const drawn = drawWithin(seed, address, delay, drawSuffix(copy, '/delay'));
     const usual = state.protocol.delayOf?.(from, to, drawn, delay) ?? drawn;
     const extra = state.now < unboundedFor ? heavyTail(state, address + drawSuffix(copy, '/tail'), delay[1]) : 0;
-    const arrivesAt = inLinkOrder(state, link, state.now + usual + extra + extraDelayOf(faults, copy));
+    const arrivesAt = inLinkOrder(state, link, state.now + (fixedDelay ?? usual + extra) + extraDelayOf(faults, copy));
     const dropReason = isDropped(faults, copy)
       ? 'dropped'
       : !state.links.open[link]
@@ -160,7 +168,7 @@ function drawSuffix(copy: number, purpose: string): string {
 }
 
 /** The draw address of a datagram. Acknowledgements are numbered separately from messages. */
-function addressOf({ links }: NetworkState, link: number, { number, segment }: OutgoingMessage): string {
+function addressOf({ links }: NetworkState, link: number, number: number, segment: OutgoingMessage['segment']): string {
   const name = links.names[link];
   return segment === undefined || segment.kind === 'data' ? `${name}.${number}` : `${name}/acknowledgement${number}`;
 }

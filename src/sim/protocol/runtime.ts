@@ -53,12 +53,14 @@ export interface Prompt {
   readonly title: string;
   /** The receiver, if the action sends a message. Dragging from lane to lane selects the prompt by it. */
   readonly to?: ProcessId;
+  /** The delay of that message, if the action's value fixes it. The timing model must allow it. */
+  readonly delay?: Micros;
   /** The action stands for a timeout: `verify` may fire it at any moment and counts it against the timeout budget. */
   readonly isTimeout?: boolean;
   /** A value that may follow the name after a colon, as in `timer=payS2:50`. */
   readonly takes?: {
     readonly example: string;
-    parse(value: string): Result<Pick<Prompt, 'title' | 'event'>, string>;
+    parse(value: string): Result<Pick<Prompt, 'title' | 'event' | 'delay'>, string>;
   };
   /** The event that the machine receives. */
   readonly event: { readonly type: string; readonly [field: string]: Json };

@@ -2,6 +2,7 @@
 
 export const localStep = 'Local step';
 export const sendTo = (process: string) => `Send to ${process}`;
+export const sendWithDelay = (process: string, delay: string) => `Send to ${process} (takes ${delay})`;
 export const countsLocal = (who: string, stamp: string) => `${who} counts ${stamp}: local step`;
 export const countsSend = (who: string, stamp: string, to: string) => `${who} counts ${stamp}: send to ${to}`;
 export const countsReceive = (who: string, stamp: string, from: string) =>

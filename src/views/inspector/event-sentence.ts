@@ -5,6 +5,7 @@ import { unreachable } from '../../base/assert.ts';
 import { abridged, lengthText, signed } from '../../base/words.ts';
 import { namedRun, withNames } from '../../model/names.ts';
 import { isTransportStep } from '../../sim/network/transport/steps.ts';
+import { promptNamed } from '../../sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { operationText } from '../../sim/trace/operation-text.ts';
@@ -63,7 +64,7 @@ export function promptedBy(
   const fault = trace.kind(id) === 'fault' ? scenario?.faults[trace.subject(id)] : undefined;
   if (fault?.kind !== 'trigger') return undefined;
   const offered = prompts?.(fault.process, trace.lanes.slice(0, trace.serverCount)) ?? [];
-  return offered.some(({ name }) => name === fault.timer) ? fault.process : undefined;
+  return promptNamed(offered, fault.timer) ? fault.process : undefined;
 }
 
 function genericSentence(
@@ -154,9 +155,7 @@ type Timeout = Extract<TraceEvent, { kind: 'timer' }>;
 function timerSentence(who: string, event: Timeout, trace: Trace, { timers, prompts }: Speaker): string {
   const { timer, cause } = event;
   const byHand = cause !== undefined && trace.kind(cause) === 'fault';
-  const prompt = byHand
-    ? prompts?.(who, trace.lanes.slice(0, trace.serverCount)).find(({ name }) => name === timer)
-    : undefined;
+  const prompt = byHand ? promptNamed(prompts?.(who, trace.lanes.slice(0, trace.serverCount)) ?? [], timer) : undefined;
   if (prompt !== undefined) return strings.promptedByHand(who, prompt.title);
   return strings.expires(who, timers.find(({ name }) => name === timer)?.title ?? timer);
 }

@@ -1,4 +1,4 @@
-/** The preview of a message that the user is dragging from one lane to another. */
+/** The preview of the message or event that the user is dragging. */
 import { type Arrows, addArrow, headPath, linePath } from '../../marks/arrow.ts';
 import styles from './overlay.module.css';
 import frame from './timeline.module.css';
@@ -13,11 +13,11 @@ interface DrawnLineProps {
 export function DrawnLine({ drawn, width, height }: DrawnLineProps) {
   const { from, to, receiver } = drawn;
   const arrows: Arrows = { lines: [], heads: [] };
-  addArrow(arrows, from.x, from.y, to.x, to.y, receiver === undefined ? 0 : 9);
+  if (to !== undefined) addArrow(arrows, from.x, from.y, to.x, to.y, receiver === undefined ? 0 : 9);
   return (
     <svg className={frame.overlay} width={width} height={height} aria-hidden="true" data-drawn={receiver ?? ''}>
       <g className={styles.proof} opacity={receiver === undefined ? 0.5 : 1}>
-        <circle className={styles.here} cx={from.x} cy={from.y} r={5} />
+        <circle className={styles.here} cx={from.x} cy={from.y} r={to === undefined ? 9 : 5} />
         <path className={styles.line} d={linePath(arrows.lines)} />
         <path className={styles.head} d={headPath(arrows.heads, true)} />
       </g>

@@ -30,7 +30,7 @@ interface GestureOptions {
   /** Called on a long press. */
   readonly onLongPress: (event: PointerEvent) => void;
   readonly onPointerHover: (event: PointerEvent | undefined) => void;
-  /** Handles mostly vertical drags that start on a lane. */
+  /** Handles drags that start on a lane. */
   readonly drawing: Drawing;
 }
 
@@ -57,7 +57,7 @@ export function useGestures(options: GestureOptions) {
     onLongPress: ({ event, onPlot }) => (onPlot ? () => onLongPress(event) : undefined),
     onStart: () => onPointerHover(undefined),
     onMove: (press, by, event) => {
-      press.mode ??= Math.abs(by.y) > Math.abs(by.x) && drawing.canStartAt(press.event) ? 'draw' : 'pan';
+      press.mode ??= press.onPlot && drawing.canStartAt(press.event, by) ? 'draw' : 'pan';
       if (press.mode === 'draw') return drawing.draw(press.event, event);
       slideBy((press.last.x - by.x) * screenScale(plot.current));
       if (body.current !== null) body.current.scrollTop -= by.y - press.last.y;

@@ -16,6 +16,9 @@ import { GstMarker } from './gst-marker.tsx';
 import { LaneLabels } from './lane-labels.tsx';
 import { Playhead } from './playhead.tsx';
 import { Plot } from './plot.tsx';
+import { selectedStroke } from './selected-stroke.ts';
+import { SheetBar } from './sheet-bar.tsx';
+import { isDeleteKey, SheetHandles } from './sheet-handles.tsx';
 import { SpacingSwitch } from './spacing-switch.tsx';
 import { summaryOf } from './summary.ts';
 import styles from './timeline.module.css';
@@ -27,18 +30,25 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const diagram = useDiagram(props);
   const { root, ready, narrow, labels, header, scale, rows, gestures } = diagram;
   const { trace, scenario, protocol, cursor, playhead, hover } = props;
+  const selected = selectedStroke(trace, props.strokes ?? [], props.selection);
+  const onDelete = selected && (() => props.onDraw?.({ erased: [selected.fault] }));
   return (
     <section
       ref={root}
       className={classes(styles.timeline, narrow && styles.narrow)}
       aria-label={props.name ?? strings.timeline}
       data-panning={gestures.isPanning ? '' : undefined}
+      data-sheet={props.strokes && ''}
+      onKeyDown={({ key, target }) => isDeleteKey(key) && target === diagram.plot.current && onDelete?.()}
       {...gestures.handlers}
     >
       {ready && (
         <>
           <Header {...props} diagram={diagram} />
           <Lanes {...props} diagram={diagram} />
+          {diagram.footer > 0 && (
+            <SheetBar drawing={diagram.drawing} height={diagram.footer} onDelete={onDelete} onTidy={props.onTidy} />
+          )}
           {props.veiled === true && (
             <Veil
               covers={props.behindVeil}
@@ -189,6 +199,7 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
         cursor={cursor ?? Infinity}
         spotlight={dimmed ? undefined : props.spotlight}
       />
+      <SheetHandles diagram={diagram} />
     </div>
   );
 }

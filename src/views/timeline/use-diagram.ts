@@ -14,6 +14,7 @@ import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import type { ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
 import type { ClockKind } from '../../sim/trace/logical-clock.ts';
 import { followScan } from '../../sim/trace/scan.ts';
+import type { Redrawing, TracedStroke } from '../../sim/trace/strokes.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
 import type { Narrator } from '../inspector/event-sentence.ts';
@@ -73,8 +74,14 @@ export interface TimelineProps extends UsedIntents {
   readonly laneNote?: (process: ProcessId) => string;
   /** The current role of a process that never reports one in the trace. Defaults to its initial role. */
   readonly laneRole?: (process: ProcessId) => string | undefined;
-  /** The user drew a line between two lanes, to make `from` send a message to `to`. */
-  readonly onDrawMessage?: (from: ProcessId, to: ProcessId, at: TrueTime) => void;
+  /** The user drew a line between two lanes, or changed one of `strokes`. */
+  readonly onDraw?: ((change: Redrawing) => void) | undefined;
+  /** Makes the timeline a sheet, on which these can be moved and deleted, and events can be added. */
+  readonly strokes?: readonly TracedStroke[] | undefined;
+  /** Shows the sheet's hint and buttons under the lanes. */
+  readonly hasSheetBar?: boolean;
+  /** Spaces the drawn events evenly. Without it the button is disabled. */
+  readonly onTidy?: (() => void) | undefined;
   /** Called on a double click on the fault track, or a click on its + button. Without it the track is hidden. */
   readonly onAddFaultAt: ((at: TrueTime, anchor: Anchor) => void) | undefined;
   /** The accessible name, if a page has two timelines. Defaults to `Timeline`. */
@@ -97,6 +104,8 @@ export const AXIS = 28;
 const DIVERGENCE_HEIGHT = 24;
 /** Below this width, lane labels omit their terms and notes, px. */
 const NARROW = 560;
+/** The height of the bar under a sheet, px. */
+const SHEET_BAR = { wide: 36, narrow: 48 } as const;
 const LABELS = { wide: 120, narrow: 52, widest: 190, widestNarrow: 160 } as const;
 /** The room beside a lane's name: for its padding and dot, and for its term or ballot, px. */
 const NAME = { rest: 36, epoch: 52 } as const;
@@ -104,7 +113,7 @@ const NAME = { rest: 36, epoch: 52 } as const;
 export type Diagram = ReturnType<typeof useDiagram>;
 
 export function useDiagram(props: TimelineProps) {
-  const { trace, scenario, protocol, window, selection, hover, reached, spacing, segments = false } = props;
+  const { trace, scenario, protocol, window, spacing, segments = false } = props;
   const { duration, processes } = scenario;
   const root = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
@@ -125,7 +134,8 @@ export function useDiagram(props: TimelineProps) {
   const hasTimes = protocol.logicalClock === undefined || spacing === undefined;
   const ticks = useMemo(() => (hasTimes ? ticksOf(scale, duration) : []), [hasTimes, scale, duration]);
   const intents = useIntents(props);
-  const targets = useTargets({ trace, rows, scale, reached, plot, body, selection, hover, segments, intents });
+  const [drawn, drawing] = useDrawing({ ...props, rows, scale, plot });
+  const targets = useTargets({ ...props, drawing, rows, scale, plot, body, segments, intents });
   const { onWindow } = intents;
   const view = useRef(window);
   view.current = window;
@@ -135,8 +145,6 @@ export function useDiagram(props: TimelineProps) {
     [onWindow, spacing, duration],
   );
   useRoom(props, size === undefined || size.width === 0 ? undefined : scale.width, rows);
-  const { onDrawMessage } = props;
-  const [drawn, drawing] = useDrawing({ protocol, processes, rows, scale, duration, plot, onDrawMessage });
   const ready = size !== undefined;
   const gestures = useGestures({ root, plot, body, scale, window, duration, ready, onWindow, ...targets, drawing });
   /** The logical clock that is shown. */
@@ -156,6 +164,7 @@ export function useDiagram(props: TimelineProps) {
     intents,
     onPan,
     drawn,
+    drawing,
     gestures,
     clock,
   };
@@ -197,7 +206,8 @@ function useGeometry(props: TimelineProps, size: Size | undefined) {
   );
   const track = useMemo(() => trackHeight(faults, duration), [faults, duration]);
   const header = AXIS + (onAddFaultAt === undefined ? 0 : track);
-  const room = (size?.height ?? 0) - header - (name === undefined ? 0 : DIVERGENCE_HEIGHT);
+  const footer = props.hasSheetBar === true ? SHEET_BAR[narrow ? 'narrow' : 'wide'] : 0;
+  const room = (size?.height ?? 0) - header - footer - (name === undefined ? 0 : DIVERGENCE_HEIGHT);
   const { lanes, serverCount } = trace;
   const isEven = spacing !== undefined;
   const rows = useMemo(
@@ -214,5 +224,5 @@ function useGeometry(props: TimelineProps, size: Size | undefined) {
     () => timeScale(window, width, trace.timeless, spacing),
     [window, width, trace.timeless, spacing],
   );
-  return { narrow, names, faults, labels, header, scale, rows };
+  return { narrow, names, faults, labels, header, footer, scale, rows };
 }

@@ -1,6 +1,7 @@
 /**
  * Pointer actions on the lanes: hovering previews an event, a tap selects it, and a tap on an arrow opens its message.
  */
+
 import type { RefObject } from 'react';
 import type { Selection, Target } from '../../model/selection.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
@@ -12,6 +13,7 @@ import type { TimeScale } from '../ui/scale.ts';
 import { timedEvent } from './endings.ts';
 import { type Hit, hitAt, REACH } from './hit.ts';
 import type { Rows } from './rows.ts';
+import type { Drawing } from './use-drawing.ts';
 
 interface TargetOptions {
   readonly trace: Trace;
@@ -23,16 +25,18 @@ interface TargetOptions {
   readonly selection: Selection;
   readonly hover: EventId | undefined;
   readonly segments: boolean;
+  readonly drawing: Pick<Drawing, 'stampAt' | 'press'>;
   readonly intents: Pick<Intents, 'onSelect' | 'onOpen' | 'onHover'>;
 }
 
 export function useTargets(options: TargetOptions) {
-  const { trace, plot, body, selection, hover, intents } = options;
+  const { trace, plot, body, selection, hover, intents, drawing } = options;
   const hit = (event: PointerEvent): Hit => {
     const { x, y } = pointIn(plot.current, event);
     if (plot.current === null || x < 0 || pointIn(body.current, event).y < 0) return undefined;
     const reach = event.pointerType === 'mouse' ? REACH.fine : REACH.coarse;
-    return hitAt(options, x, y, reach);
+    const stamp = drawing.stampAt(event);
+    return stamp === undefined ? hitAt(options, x, y, reach) : { kind: 'event', event: stamp };
   };
   const onPointerHover = (event: PointerEvent | undefined) => {
     const next = event === undefined ? undefined : eventOf(hit(event));
@@ -42,6 +46,7 @@ export function useTargets(options: TargetOptions) {
     const found = hit(event);
     // With Shift, Ctrl or ⌘, compare the tapped event with the selected one.
     const compares = event.shiftKey || event.ctrlKey || event.metaKey;
+    if (!compares && found?.kind !== 'event' && drawing.press(event)) return;
     const other = eventOf(found);
     if (compares && selection?.kind === 'event' && other !== undefined) {
       intents.onSelect({ kind: 'event', event: selection.event, other: timedEvent(trace, other) });

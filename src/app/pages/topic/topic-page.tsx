@@ -6,6 +6,7 @@ import { contents, type LessonContents, type TopicContents } from '../../../prot
 import { sectionOf } from '../../../protocols/sections.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
+import { SheetLink } from '../../guide/sheet-link.tsx';
 import { addressOf } from '../../lessons/lessons.ts';
 import { readProgress } from '../../lessons/stored-progress.ts';
 import { useEditedLink } from '../../player/page-player.tsx';
@@ -47,7 +48,9 @@ export function TopicPage({ id, part }: { readonly id: string; readonly part: st
           <p className={styles.idea} lang={langOf(`topic:${id}`)}>
             {topic.idea} <EnglishOnly of={`topic:${id}`} />
           </p>
-          <Actions run={`#/${id}/${topic.scene}`} lessons={lessons} progress={progress} />
+          <Actions run={`#/${id}/${topic.scene}`} lessons={lessons} progress={progress}>
+            <SheetLink protocol={id} runs={runs} className={controls.button} />
+          </Actions>
         </div>
         <LiveRun protocol={id} path={topic.scene} />
         <Facts topic={topic}>
@@ -71,9 +74,10 @@ interface ActionsProps {
   readonly run: string;
   readonly lessons: readonly LessonContents[];
   readonly progress: AllProgress;
+  readonly children: ReactNode;
 }
 
-function Actions({ run: original, lessons, progress }: ActionsProps) {
+function Actions({ run: original, lessons, progress, children }: ActionsProps) {
   const run = useEditedLink() ?? original;
   const lesson = lessons.find(({ name }) => progress.get(name)?.finished !== true) ?? lessons[0];
   return (
@@ -83,6 +87,7 @@ function Actions({ run: original, lessons, progress }: ActionsProps) {
           {lessonAction(lesson, progress)}
         </a>
       )}
+      {children}
       <a className={controls.button} href={run}>
         {strings.openInTheWorkbench}
       </a>

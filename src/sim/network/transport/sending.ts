@@ -27,8 +27,9 @@ export function sendReliably(
   payload: Json,
   claimedSender: number,
   cause: EventId,
+  fixedDelay?: Micros,
 ): void {
-  const { id, number, faults } = recordSend(state, record, to, type, payload, cause);
+  const { id, number, faults } = recordSend(state, record, to, type, payload, cause, fixedDelay);
   const sending = sendingTo(record.transport, to);
   const signs = state.scenario.network.transport === 'authenticated';
   const tagged = { to: state.lanes[to] as string, epoch: record.incarnation, number, type, payload };

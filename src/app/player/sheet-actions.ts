@@ -1,0 +1,69 @@
+/** Applies what the user draws on the timeline to the session. */
+import * as strings from '#strings/sheet.ts';
+import { holdAt } from '../../hand/play.ts';
+import { nameOf } from '../../model/names.ts';
+import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
+import { promptsOf } from '../../sim/protocol/runtime.ts';
+import { type Redrawing, type Spot, type Stroke, strokesOf } from '../../sim/trace/strokes.ts';
+import { redraw } from '../../store/redraw.ts';
+import { fittedView, spacedRun } from '../../store/view.ts';
+import { prompt } from '../popover/fault-actions.ts';
+import { session } from '../shell/session.ts';
+
+export function draw(change: Redrawing): void {
+  const state = session.getState();
+  const { simulation: run } = state;
+  const { stroke } = change;
+  if (stroke !== undefined) {
+    if (run.protocol.logicalClock === undefined || holdAt(run.scenario, stroke.from.at)) return promptFor(run, stroke);
+    if (!isUp(run, stroke.from)) return session.tell(strings.cannotAct(nameOf(run, stroke.from.process)));
+  }
+  session.play(false);
+  // The axis stays as it is. The selection cannot, because the edit renumbers events.
+  session.setState({ spacedAs: spacedRun(state), selection: undefined, comparing: undefined, hover: undefined });
+  session.setWindow(state.window);
+  session.edit(() => redraw(run, change), labelOf(run, change));
+  if (stroke === undefined || session.getState().simulation.scenario === run.scenario) return;
+  session.seek(Math.min((stroke.to ?? stroke.from).at, Math.floor(state.window.to)));
+  session.setWindow(state.window);
+  if (isHeldBack(run, change)) session.tell(strings.keepsOrder);
+}
+
+/** Spaces what was drawn evenly. */
+export function tidy(): void {
+  session.setState((state) => {
+    const view = { spacedAs: undefined, isEven: true, isWindowChosen: false };
+    return { ...view, ...fittedView({ ...state, ...view }, state.cursor) };
+  });
+}
+
+/** Only starts the action. The network, or the user's next moves, decide when its message arrives. */
+function promptFor({ protocol, scenario }: Simulation, { from, to }: Stroke): void {
+  const found = promptsOf(protocol, from.process, scenario.processes).find((one) => one.to === to?.process);
+  if (found !== undefined) prompt(from.process, found.name, from.at);
+}
+
+function isUp(run: Simulation, { process, at }: Spot): boolean {
+  return at > run.reached || worldAt(run, at).processes.find(({ id }) => id === process)?.status === 'up';
+}
+
+/** Whether the stroke crosses another on a link that keeps its order. */
+function isHeldBack(run: Simulation, { erased, stroke }: Redrawing): boolean {
+  const { fifo, transport } = run.scenario.network;
+  if (stroke?.to === undefined || (!fifo && transport === 'datagram')) return false;
+  const { from, to } = stroke;
+  return strokesOf(run).some(
+    (other) =>
+      !erased.includes(other.fault) &&
+      other.from.process === from.process &&
+      other.to?.process === to.process &&
+      (other.from.at - from.at) * (other.to.at - to.at) < 0,
+  );
+}
+
+function labelOf(run: Simulation, { erased, stroke }: Redrawing): string {
+  const old = strokesOf(run).find(({ fault }) => fault === erased[0]);
+  if (stroke === undefined) return old?.to === undefined ? strings.deleteEvent : strings.deleteMessage;
+  if (stroke.to === undefined) return old === undefined ? strings.addEvent : strings.moveEvent;
+  return old?.to === undefined ? strings.addMessage : strings.moveMessage;
+}

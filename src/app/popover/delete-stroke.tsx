@@ -1,0 +1,24 @@
+/** The button that deletes an event or a message of a clock's sheet. */
+import * as strings from '#strings/sheet.ts';
+import type { Target } from '../../model/selection.ts';
+import { strokesOf } from '../../sim/trace/strokes.ts';
+import { selectedStroke } from '../../views/timeline/selected-stroke.ts';
+import controls from '../../views/ui/controls.module.css';
+import { draw } from '../player/sheet-actions.ts';
+import { useSimulation } from '../shell/session.ts';
+import { closePopover } from '../shell/ui.ts';
+
+export function DeleteStroke({ target }: { readonly target: Target }) {
+  const run = useSimulation();
+  const stroke = run.protocol.logicalClock && selectedStroke(run.trace, strokesOf(run), target);
+  if (stroke === undefined) return null;
+  const erase = () => {
+    closePopover();
+    draw({ erased: [stroke.fault] });
+  };
+  return (
+    <button type="button" className={`${controls.button} ${controls.danger}`} onClick={erase}>
+      {stroke.to === undefined ? strings.deleteEvent : strings.deleteMessage}
+    </button>
+  );
+}

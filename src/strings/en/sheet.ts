@@ -1,0 +1,15 @@
+/** Drawing events and messages on the timeline of a logical clock. */
+
+export const drawYourOwn = 'Draw your own diagram';
+export const pointerHint = 'Press a lane to add an event. Drag from lane to lane to send. Drag an event to move it.';
+export const keysHint = 'The arrow keys move this event. The Delete key removes it.';
+export const addEvent = 'Add event';
+export const addMessage = 'Add message';
+export const deleteSelected = 'Delete';
+export const deleteEvent = 'Delete event';
+export const deleteMessage = 'Delete message';
+export const moveEvent = 'Move event';
+export const moveMessage = 'Move message';
+export const tidy = 'Tidy up';
+export const cannotAct = (process: string) => `${process} is down or paused at that time, so it cannot have an event.`;
+export const keepsOrder = 'The links of this run keep messages in order, so one cannot overtake another.';

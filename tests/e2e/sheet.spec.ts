@@ -1,0 +1,64 @@
+/** A student copies a diagram onto the blank sheet. */
+import AxeBuilder from '@axe-core/playwright';
+import { expect, known, test } from './lab.ts';
+
+test('events and messages are drawn, moved and deleted, and stay where they are put', async ({ page }) => {
+  await page.goto('./#/lamport/count-forward');
+  await page.getByRole('link', { name: 'Draw your own diagram' }).click();
+  const handles = page.locator('[data-handle]');
+  await expect(handles).toHaveCount(0);
+  await known(page);
+  const plot = page.getByRole('application');
+  const box = await plot.boundingBox();
+  const point = (lane: number, share: number) =>
+    [box.x + box.width * share, box.y + 4 + ((box.height - 12) * (lane + 0.5)) / 3] as const;
+  const drag = async (from, to) => {
+    await page.mouse.move(...from);
+    await page.mouse.down();
+    await page.mouse.move(...to, { steps: 3 });
+    await page.mouse.up();
+  };
+  const handle = (name: string) => handles.and(page.getByLabel(name));
+  const expectAt = async (name: string, [x, y]) => {
+    const distance = async () => {
+      const found = await handle(name).boundingBox();
+      return Math.hypot(found.x + found.width / 2 - x, found.y + found.height / 2 - y);
+    };
+    await expect.poll(distance).toBeLessThan(3);
+  };
+
+  await drag(point(0, 0.4), point(1, 0.45));
+  await expectAt('B counts 2: receive', point(1, 0.45));
+  await drag(point(0, 0.1), point(1, 0.8));
+  await expectAt('B counts 3: receive', point(1, 0.45));
+  await expectAt('B counts 4: receive', point(1, 0.8));
+
+  // Two local events become the ends of a message.
+  await page.mouse.click(...point(1, 0.6));
+  await page.mouse.click(...point(2, 0.7));
+  await expectAt('C counts 1: local', point(2, 0.7));
+  await drag(point(1, 0.6), point(2, 0.71));
+  await expectAt('C counts 5: receive', point(2, 0.7));
+  await expect(handles).toHaveCount(6);
+
+  await drag(point(1, 0.8), point(1, 0.3));
+  await expectAt('B counts 2: receive', point(1, 0.3));
+  await drag(point(0, 0.1), point(2, 0.2));
+  await expectAt('C counts 1: send', point(2, 0.2));
+  await expectAt('B counts 2: receive', point(1, 0.3));
+
+  await page.mouse.click(...point(2, 0.2));
+  await page.keyboard.press('Delete');
+  await expect(handles).toHaveCount(4);
+  await page.keyboard.press('Control+z');
+  await expectAt('C counts 1: send', point(2, 0.2));
+
+  await page.getByRole('button', { name: 'Add event' }).press('Enter');
+  await expect(handle('A counts 2: local')).toBeFocused();
+  await page.keyboard.press('ArrowDown');
+  await expect(handle('B counts 5: local')).toBeFocused();
+  await page.keyboard.press('Delete');
+  await expect(handles).toHaveCount(6);
+  expect(await plot.boundingBox()).toEqual(box);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});
