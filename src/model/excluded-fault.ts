@@ -1,8 +1,10 @@
 /** Faults that the system model excludes: why, in plain words, and how long they may last instead. */
+
 import * as strings from '#strings/faults.ts';
 import { lengthText } from '../base/words.ts';
 import { boundedFrom, exclusionsOf, MAX_DRIFT_PPM } from '../scenario/check-model.ts';
 import { FAULT_SHAPES } from '../scenario/shapes.ts';
+import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Fault, Scenario } from '../sim/scenario.ts';
 
 interface ExcludedFault {
@@ -10,9 +12,9 @@ interface ExcludedFault {
   readonly reason: string;
 }
 
-/** The first one, if the scenario has any. */
-export function excludedFault(scenario: Scenario): ExcludedFault | undefined {
-  const [first] = exclusionsOf(scenario);
+/** The first one, if the scenario has any. With `protocol`, the delays of drawn messages count too. */
+export function excludedFault(scenario: Scenario, protocol?: ProtocolDefinition): ExcludedFault | undefined {
+  const [first] = exclusionsOf(scenario, protocol);
   const fault = first && scenario.faults.find((_, index) => first.path.startsWith(`faults[${index}]`));
   return fault && { fault, reason: reasonFor(fault, scenario) };
 }

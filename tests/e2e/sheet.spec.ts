@@ -1,5 +1,5 @@
 /** A student copies a diagram onto the blank sheet. */
-import AxeBuilder from '@axe-core/playwright';
+import { objections } from './axe.ts';
 import { expect, known, test } from './lab.ts';
 
 test('events and messages are drawn, moved and deleted, and stay where they are put', async ({ page }) => {
@@ -47,6 +47,8 @@ test('events and messages are drawn, moved and deleted, and stay where they are 
   await expectAt('C counts 1: send', point(2, 0.2));
   await expectAt('B counts 2: receive', point(1, 0.3));
 
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+
   await page.mouse.click(...point(2, 0.2));
   await page.keyboard.press('Delete');
   await expect(handles).toHaveCount(4);
@@ -60,5 +62,7 @@ test('events and messages are drawn, moved and deleted, and stay where they are 
   await page.keyboard.press('Delete');
   await expect(handles).toHaveCount(6);
   expect(await plot.boundingBox()).toEqual(box);
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await page.getByRole('button', { name: 'Tidy up' }).click();
+  await expectAt('C counts 1: send', point(2, (10 + (box.width - 20) / 7) / box.width));
+  expect(await objections(page, {})).toEqual([]);
 });

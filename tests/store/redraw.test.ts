@@ -45,7 +45,7 @@ describe('drawing on a sheet', () => {
   it.each([
     `lamport ${QUIET}; network delay=200ms`,
     `vector ${QUIET}; network delay=10..200ms; ${SENDS}; @200ms delay S1-S2.2 by=300ms`,
-    'vector duration=2s; set pace=10..30ms; network delay=10..90ms loss=20% duplicate=20%; @1s drop S1-S2.9',
+    'vector duration=1s; set pace=20..60ms; network delay=10..90ms loss=20% duplicate=20%; @500ms drop S1-S2.4',
   ])('changes only what is drawn, moved or deleted in: %s', (text) => {
     const first = runOf(text);
     const property = fc.property(anyEdits, (edits) => {

@@ -7,11 +7,12 @@ import type { GalleryRun } from '../../sim/protocol/presentation.ts';
 import { EnglishOnly, langOf } from '../../views/ui/english-only.tsx';
 import { Dials } from '../inspector/dials.tsx';
 import { compareAddress } from '../pages/compare/compare-address.ts';
+import { BLANK_SHEET } from '../shell/gallery-runs.ts';
 import { useSession } from '../shell/session.ts';
 import { useNames } from '../shell/use-names.ts';
 import styles from './guide.module.css';
 import { ideaOf } from './idea.ts';
-import { BLANK_SHEET, SheetLink } from './sheet-link.tsx';
+import { SheetLink } from './sheet-link.tsx';
 import { hasTour, Tour } from './tour.tsx';
 import { TryList } from './try-list.tsx';
 import { useGalleryRun, useIsEdited } from './use-guide.ts';
@@ -54,7 +55,7 @@ export function Guide() {
 
 /** The description of a gallery run. */
 function Premise({ run }: { readonly run: GalleryRun }) {
-  const isEdited = useIsEdited(run);
+  const isEdited = useIsEdited(run) && run.path !== BLANK_SHEET;
   const named = useNames();
   return (
     <>

@@ -1,7 +1,6 @@
 /** The link to a protocol's blank sheet, if its gallery has one. */
 import * as strings from '#strings/sheet.ts';
-
-export const BLANK_SHEET = 'blank-sheet';
+import { BLANK_SHEET } from '../shell/gallery-runs.ts';
 
 interface SheetLinkProps {
   readonly protocol: string;

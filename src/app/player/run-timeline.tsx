@@ -14,6 +14,7 @@ import { firstRolesOf } from '../../views/timeline/first-roles.ts';
 import { Timeline } from '../../views/timeline/timeline.tsx';
 import { dropFault, moveFault, moveGst } from '../popover/fault-actions.ts';
 import { usePage } from '../shell/page.ts';
+import { usePresenting } from '../shell/presenting.ts';
 import { playhead, session, useCursor, useIsHeld, useLiveSimulation, useSession } from '../shell/session.ts';
 import { offerFaultAt, openPopover, usePageTheme, useUi } from '../shell/ui.ts';
 import { useFindings } from '../shell/use-findings.ts';
@@ -105,7 +106,8 @@ function useSheet(simulation: Simulation, isEditable: boolean) {
   const strokes = useMemo(() => (isSheet ? strokesOf(simulation) : undefined), [isSheet, simulation]);
   const isForked = useSession((state) => state.reference !== undefined);
   const isUntidy = useSession((state) => state.spacedAs !== undefined);
-  const isWorkbench = usePage().kind === 'workbench';
+  const isPresented = usePresenting((state) => state.on);
+  const isWorkbench = usePage().kind === 'workbench' && !isPresented;
   return { strokes, hasSheetBar: isSheet && isWorkbench && !isForked, onTidy: isUntidy ? tidy : undefined };
 }
 

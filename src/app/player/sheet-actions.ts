@@ -1,6 +1,8 @@
 /** Applies what the user draws on the timeline to the session. */
+
 import * as strings from '#strings/sheet.ts';
 import { holdAt } from '../../hand/play.ts';
+import { excludedFault } from '../../model/excluded-fault.ts';
 import { nameOf } from '../../model/names.ts';
 import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
 import { promptsOf } from '../../sim/protocol/runtime.ts';
@@ -18,12 +20,17 @@ export function draw(change: Redrawing): void {
     if (run.protocol.logicalClock === undefined || holdAt(run.scenario, stroke.from.at)) return promptFor(run, stroke);
     if (!isUp(run, stroke.from)) return session.tell(strings.cannotAct(nameOf(run, stroke.from.process)));
   }
+  const scenario = redraw(run, change);
+  const excluded = excludedFault(scenario, run.protocol);
+  if (excluded !== undefined) return session.tell(excluded.reason);
   session.play(false);
   // The axis stays as it is. The selection cannot, because the edit renumbers events.
   session.setState({ spacedAs: spacedRun(state), selection: undefined, comparing: undefined, hover: undefined });
   session.setWindow(state.window);
-  session.edit(() => redraw(run, change), labelOf(run, change));
+  session.editExactly(() => scenario, labelOf(run, change));
   if (stroke === undefined || session.getState().simulation.scenario === run.scenario) return;
+  // The sentence tells what was drawn. A notice would cover the last lane.
+  session.setState({ notice: undefined });
   session.seek(Math.min((stroke.to ?? stroke.from).at, Math.floor(state.window.to)));
   session.setWindow(state.window);
   if (isHeldBack(run, change)) session.tell(strings.keepsOrder);

@@ -16,7 +16,7 @@ import { returnSession, subscribeToWorkbench, workbenchState } from './borrowed-
 import { currentAddress, currentEntry, currentLink, currentRunId, type Entry, writeAddress } from './current-run.ts';
 import { noteEdits, stashUnsaved, unsaved } from './edited.ts';
 import { EMBEDDED } from './embed.ts';
-import { openGalleryRun } from './gallery-runs.ts';
+import { BLANK_SHEET, openGalleryRun } from './gallery-runs.ts';
 import { noteInput } from './input-notes.ts';
 import { currentPage, hasNewHash, PLAIN_PAGES, pageBeforeLog, show, WORKBENCH } from './page.ts';
 import { usePresenting } from './presenting.ts';
@@ -215,7 +215,7 @@ function openPath(text: string, hash: string): void {
   if (view.moment !== undefined) openAtMoment(view.moment, opened.run.shows);
   else if (view.at === undefined) startUnlessPresenting(opened.run.shows);
   useUi.setState(({ tab, writing }) => ({
-    pane: undefined,
+    pane: name === BLANK_SHEET ? 'timeline' : undefined,
     figure: opened.run.view,
     tab: writing ? tab : 'guide',
   }));

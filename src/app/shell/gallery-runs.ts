@@ -18,3 +18,6 @@ export function openGalleryRun(protocolId: string, path: string): OpenedRun | un
   const scenario = parseText(run.text, loaded);
   return scenario.ok ? { run, protocol, scenario: scenario.value } : undefined;
 }
+
+/** The path of a run that is empty, to be drawn on. */
+export const BLANK_SHEET = 'blank-sheet';

@@ -157,6 +157,6 @@ function GstItem({ gst }: { readonly gst: number | undefined }) {
 /** Explains which part of the scenario conflicts with the edit, or returns undefined if none does. */
 function obstacleTo(edit: Edit): string | undefined {
   const { scenario, protocol } = session.getState().simulation;
-  const excluded = excludedFault(edit(scenario));
+  const excluded = excludedFault(edit(scenario), protocol);
   return excluded && strings.notWithThisFault(faultLabels(protocol, scenario)(excluded.fault), excluded.reason);
 }

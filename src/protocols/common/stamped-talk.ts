@@ -38,6 +38,7 @@ import {
 import type { Micros } from '../../sim/scenario.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../sim/trace/logical-clock.ts';
 import type { Stamped } from './recent-stamps.ts';
+import { recentStamps } from './recent-stamps.ts';
 import { measures, tellMishap, whyHarmless, work } from './stamped-faults.ts';
 
 /** The rules of a logical clock, and how it speaks of itself. */
@@ -106,6 +107,12 @@ function sendPrompt(to: ProcessId): Prompt {
   return { name: `to${to}`, title: strings.sendTo(to), to, event, takes: { example: '250ms', parse } };
 }
 
+/** Letters, so that they are not taken for counts. */
+const NAMES = {
+  S: 'Process',
+  ...Object.fromEntries([...'ABCDEFGHI'].map((letter, index) => [`S${index + 1}`, `Process ${letter}`])),
+};
+
 type Words = Pick<ProtocolSpec, 'id' | 'title' | 'source' | 'summary' | 'figures' | 'flaws' | 'runs' | 'outcome'>;
 type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario'>;
 
@@ -125,20 +132,12 @@ export function talkingProtocol<Value extends ClockValue>(
   };
   return defineProtocol({
     ...spec,
+    outcome: (world, run) =>
+      run.scenario.faults.length === 0 && recentStamps(run.trace).length === 0
+        ? { result: 'fine', text: strings.noEvents }
+        : spec.outcome?.(world, run),
     processes: { usual: 3, min: 2 },
-    // Letters, so that they are not taken for counts.
-    names: {
-      S: 'Process',
-      S1: 'Process A',
-      S2: 'Process B',
-      S3: 'Process C',
-      S4: 'Process D',
-      S5: 'Process E',
-      S6: 'Process F',
-      S7: 'Process G',
-      S8: 'Process H',
-      S9: 'Process I',
-    },
+    names: NAMES,
     kinds: {
       process: kind({
         machine: talker(rules, senderOf(messages)),

@@ -35,3 +35,4 @@ export const standsStill = (process: string) =>
 export const lateIsHarmless = 'A late message cannot turn a clock back.';
 export const copyIsAnEvent = 'A second copy is only one more receive event.';
 export const lossOrdersNothing = 'A lost message causes nothing, so the timestamps stay right.';
+export const noEvents = 'There are no events yet. Press a lane of the timeline, or drag from one lane to another.';

@@ -140,7 +140,9 @@ function flightsTo(
     const length = Math.hypot(across, down);
     // Shorten the arrow to end at the mark: at a round mark's circumference, or a wide mark's top or bottom edge.
     const edge = (height / 2 + 1.5) * (mark.width > height ? 1 : Math.abs(down) / length);
-    const short = Math.max(edge - Math.abs(mark.y - y2), 0) / Math.abs(down);
+    const toEdge = Math.max(edge - Math.abs(mark.y - y2), 0) / Math.abs(down);
+    // A shallow arrow meets the side of a wide mark first.
+    const short = Math.min(toEdge, (mark.width / 2 + 1.5) / Math.abs(across));
     const side = (Math.sign(down) * BESIDE_ARROW) / length;
     const { received } = readClock(trace, event, kind, own) ?? {};
     return [
