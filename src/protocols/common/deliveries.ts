@@ -9,6 +9,7 @@ import { isTransportStep } from '../../sim/network/transport/steps.ts';
 export type Fate = 'under way' | 'lost' | 'missing' | 'held' | 'delivered' | 'late' | 'doubled' | 'refused';
 
 export interface Delivery {
+  readonly send: EventId;
   /** The field `number` of its payload. */
   readonly number: number;
   readonly fate: Fate;
@@ -28,6 +29,7 @@ export function deliveries(trace: Trace, from: ProcessId, to: ProcessId, most: n
   }
   const lastHeld = sends.findLast((send) => fates.get(send) === 'held') ?? -1;
   return [...fates].map(([send, fate]) => ({
+    send,
     number: (trace.extra(send) as { readonly number: number }).number, // both protocols number every message
     fate: fate === 'under way' && send < lastHeld ? 'missing' : fate,
   }));

@@ -4,46 +4,73 @@ import { count } from '../../base/words.ts';
 import {
   type OutcomeTelling,
   type RunSoFar,
+  type Scenario,
   stateIn,
   type Telling,
+  type Trace,
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
+import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { type Browser, browser } from './browser.ts';
-import { detailOf, stepOf, stepsIn, type Version } from './messages.ts';
+import { detailOf, messageAt, stepOf, type Version } from './messages.ts';
 import { blockedRows, latestPage } from './waterfall.ts';
 
 export const VERSIONS: Readonly<Record<Version, string>> = { http1: 'HTTP/1.1', http2: 'HTTP/2', http3: 'HTTP/3' };
 
-export function tell(event: TraceEvent, world: () => World): Telling | undefined {
-  const told = sentenceOf(event, world);
+export function tell(event: TraceEvent, world: () => World, scenario: Scenario, trace: Trace): Telling | undefined {
+  const told = ofPacket(event, world, { scenario, trace }) ?? ofBrowser(event, world, trace);
   return told && { ...told, focus: { chain: 1, effects: false } };
 }
 
-function sentenceOf(event: TraceEvent, world: () => World): Telling | undefined {
-  if (event.kind === 'lost')
-    return {
-      title: 'A packet is lost',
-      text: `A packet from ${event.message.replace(/^(\w+)-(\w+)\..*/, '$1 to $2')} is lost.`,
-      phrases: { fault: 'is lost' },
-    };
+/** Losses, and what is sent again. */
+function ofPacket(event: TraceEvent, world: () => World, run: RunSoFar): Telling | undefined {
+  const { trace } = run;
+  const { process = '', cause } = event;
+  if (cause === undefined) return undefined;
+  if (event.kind === 'lost') {
+    if (event.reason === 'crashed' || event.reason === 'cut') return undefined;
+    const type = messageAt(trace, cause)?.type;
+    const what = type === 'Data' ? 'A packet' : type === 'Get' ? 'A request' : 'An ack';
+    const text = `${what} from ${trace.lanes[trace.from(cause)]} to ${trace.lanes[trace.to(cause)]} is lost.`;
+    return { title: `${what} is lost`, text, phrases: { fault: 'is lost' } };
+  }
+  const isTimer = trace.kind(cause) === 'timer';
+  const timeout = (what: string) =>
+    tellOddTimeout(event, world(), run) ?? `${process} gets no acknowledgement for ${what} in time.`;
+  if (event.kind === 'send' && isTimer && trace.word(cause) === 'requestTimeout')
+    return { title: 'Asked again', text: `${timeout('a request')} It asks again.` };
+  if (detailOf('declare-lost', event) === undefined) return undefined;
+  return isTimer
+    ? { title: 'A packet times out', text: `${timeout('a packet')} It takes the packet for lost.` }
+    : {
+        title: 'Sent again',
+        text: `${process} gets acknowledgements for later packets only. It takes the earlier one for lost, and queues it again.`,
+      };
+}
+
+function ofBrowser(event: TraceEvent, world: () => World, trace: Trace): Telling | undefined {
   const { process = '' } = event;
   const delivered = detailOf('deliver', event);
   const disorder = delivered && ofDisorder(process, delivered);
   if (disorder) return { title: 'Out of order', text: disorder, weight: 'harm' };
   const name = stepOf(event)?.name ?? event.kind;
   if (!TOLD.includes(name)) return undefined;
-  if (name === 'declare-lost')
-    return {
-      title: 'Sent again',
-      text: `${process} gets acknowledgements for later packets only. It sends the missing packet again.`,
-    };
   const state = stateIn(browser, world(), process);
   if (state === undefined) return undefined;
   const version = VERSIONS[state.version];
   const who = `${version}:`;
-  if (name === 'respond') return { title: `${version} ends`, text: ofPage(who, state) };
-  if (name === 'hold') return { title: `${version} waits`, text: ofWaiting(who, process, state), weight: 'key' };
+  if (event.kind === 'respond')
+    return trace.answered(event.operation)?.status === 'ok'
+      ? {
+          title: `${version} ends`,
+          text: `${who} all ${state.resources + 1} resources are complete. The page is loaded.`,
+        }
+      : { title: `${version} gives up`, text: `${who} ${process} times out, and gives up the page.`, weight: 'key' };
+  if (name === 'hold') {
+    const text = ofWaiting(who, process, state);
+    return text === undefined ? undefined : { title: `${version} waits`, text, weight: 'key' };
+  }
   return {
     title: 'Requests go out',
     text: ofRequest(who, process, state),
@@ -60,19 +87,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   });
   const [worst, ...rest] = loads.toSorted((a, b) => b.blocked - a.blocked);
   if (worst === undefined) return undefined;
-  const isKey = true;
-  const [failure] = stepsIn('give-up', trace, { latest: 1 });
-  if (failure)
-    return {
-      result: 'harm',
-      title: 'A page is given up',
-      text: `${failure.process} gave up a page with ${count(failure.detail.complete, 'resource')} complete.`,
-      isKey,
-    };
-  const open = loads.find(({ until }) => until === null);
-  if (open)
-    return { result: 'open', title: 'Not loaded', text: `${open.client} has not finished loading its page.`, isKey };
-  const end = { result: 'fine', title: 'The page is loaded', isKey } as const;
+  const end = { result: 'fine', title: 'The page is loaded', isKey: true } as const;
   if (worst.blocked === 0) return { ...end, text: 'The page is loaded, and no packet had to wait for a missing one.' };
   const blocks = `blocked ${count(worst.blocked, 'resource')}`;
   const others = rest.slice(0, 2).map(({ version, blocked }) => `${blocked} over ${version}`);
@@ -85,7 +100,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
 }
 
 type Delivered = { readonly resource: number; readonly index: number; readonly expected: number };
-const TOLD: readonly string[] = ['discover', 'hold', 'declare-lost', 'respond'];
+const TOLD: readonly string[] = ['discover', 'hold', 'respond'];
 
 /** What only happens where a rule is left out. */
 function ofDisorder(process: string, { resource, index, expected }: Delivered): string | undefined {
@@ -94,27 +109,26 @@ function ofDisorder(process: string, { resource, index, expected }: Delivered): 
   return index > expected ? `${piece} before piece ${expected + 1}.` : `${piece} after a later one, or twice.`;
 }
 
-function ofPage(who: string, { complete, resources }: Browser): string {
-  return complete.length > resources
-    ? `${who} all ${complete.length} resources are complete. The page is loaded.`
-    : `${who} the browser gives up the page.`;
-}
-
 function ofRequest(who: string, process: string, { version, complete, resources, connections }: Browser): string {
   if (complete.length === 0) return `${who} ${process} asks for a page.`;
   const all = count(resources, 'resource');
   if (version !== 'http1') return `${who} ${process} asks for all ${all} at once, over one connection.`;
   const left = resources - connections;
   const rest = left > 0 ? ` ${left} must wait for a free connection.` : '';
-  return `${who} ${process} asks for one resource on each of ${count(connections, 'connection')}.${rest}`;
+  return `${who} ${process} asks for one resource on each of ${count(Math.min(connections, resources), 'connection')}.${rest}`;
 }
 
 /** Packets that are there and can't be used. */
-function ofWaiting(who: string, process: string, { version, buffers }: Browser): string {
+function ofWaiting(who: string, process: string, { version, buffers }: Browser): string | undefined {
   const held = Object.values(buffers).flatMap((buffer) => Object.values(buffer.held));
+  if (held.length === 0) return undefined;
+  const missing = Object.values(buffers).reduce((sum, buffer) => {
+    const places = Object.values(buffer.held).map(({ seq }) => seq + 1);
+    return sum + Math.max(buffer.next, ...places) - buffer.next - places.length;
+  }, 0);
   const waiting = new Set(held.map(({ resource }) => resource)).size;
-  const wait = `${count(waiting, 'resource')} ${waiting === 1 ? 'waits' : 'wait'} for one missing packet`;
+  const wait = `${count(waiting, 'resource')} ${waiting === 1 ? 'waits' : 'wait'} for ${missing === 1 ? 'one missing packet' : `${missing} missing packets`}`;
   return version === 'http2'
     ? `${who} ${wait}. ${process} has ${count(held.length, 'packet')} that it can't use yet.`
-    : `${who} ${wait}. The other resources go on.`;
+    : `${who} ${wait}. That blocks no other ${version === 'http3' ? 'stream' : 'connection'}.`;
 }

@@ -41,8 +41,7 @@ export const fillsHole = (number: number, process: string, last: number) =>
   `Item ${number} has arrived. ${process} gets it, and all up to item ${last} that waited for it.`;
 export const refusesForged = (forger: string, sender: string, receiver: string) =>
   `${forger} sends in the name of ${sender} without its key. ${receiver} refuses the message.`;
-export const lostForNow = (number: number) =>
-  `Item ${number} is lost on the way. Later items wait until it has arrived.`;
+export const lostForNow = (number: number) => `Item ${number} is lost on the way. Later items must wait for it.`;
 export const lostForGood = (number: number) => `Item ${number} is lost. Nobody sends it again.`;
 
 export const notReliable = 'these links are fair-loss, not reliable.';
@@ -79,3 +78,23 @@ export const resumes = (process: string, number: number) =>
   `${process} has restarted, and the stream goes on with item ${number}.`;
 
 export const twice = 'twice';
+
+export const outageEnd = (all: number, lost: number, doubled: number, late: number) =>
+  `Items sent: ${all}. Lost: ${lost}, duplicated: ${doubled}, reordered: ${late}. These links send nothing again.`;
+export const forgottenEnd = (sender: string, count: number) =>
+  `${sender} crashed with ${count} undelivered ${count === 1 ? 'item' : 'items'}. Even a reliable link loses what its sender forgets.`;
+export const gotNothingSince = (process: string, time: string) => `${process} has received no item since ${time}.`;
+export const hasItems = (process: string, count: number, all: number) =>
+  `${process} has ${count} of the ${all} items sent so far.`;
+export const longestWait = 'The longest wait for an item';
+export const awaitsItem = (process: string, number: number) => `${process} waits for item ${number}.`;
+export const awaitsNext = (process: string) => `${process} waits for the next item.`;
+export const lostCount = 'The number of lost items';
+export const wrongCount = 'The number of duplicated or reordered items';
+export const forgedCount = 'The number of accepted fakes';
+export const receivedCount = 'The number of received items';
+export const onlyOutsider = (outsider: string, receiver: string) =>
+  `It affects only ${outsider}, whose own items ${receiver} ignores.`;
+export const sendsAgain = 'A reliable link sends an item again until it is acknowledged.';
+export const discardsCopies = 'A reliable link discards copies by their sequence numbers.';
+export const lacksKey = 'An authenticated link refuses messages that lack the right key.';

@@ -1,14 +1,20 @@
 /** The moments of a stream: what the link has done to an item. */
-import type { EndedRun, OutcomeTelling, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+
+import type { Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
 import { stateIn } from '../../sim/define.ts';
-import { deliveries, type Fate } from '../common/deliveries.ts';
+import { deliveries } from '../common/deliveries.ts';
+import { hasJustResumed } from '../common/odd-timeout.ts';
 import { FORGED_FROM, payloadAt, stepOf, stepsIn } from './messages.ts';
 import { linkProcess } from './process.ts';
 import { SHOWN } from './scene.ts';
 import * as strings from './strings.ts';
+import { lastCrashOfSender } from './work.ts';
+
+/** Accepted items that are searched for one that seems to be missing. */
+const RECENT = 100;
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  if (event.kind === 'lost') return ofLoss(event, scenario, past);
+  if (event.kind === 'lost') return ofLoss(event, world, scenario, past);
   const step = stepOf(event);
   if (step?.name !== 'accept') return undefined;
   const { process, detail } = step;
@@ -18,7 +24,9 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   if (previous >= FORGED_FROM) return undefined;
   if (number === previous) return ofDuplicate(number, from, process, past);
   if (number < previous) return { text: strings.arrivesLate(number, previous, process), title: strings.outOfOrder };
-  if (previous > 0 && number > previous + 1)
+  const lacks = (item: number) =>
+    stepsIn('accept', past, { latest: RECENT }).every((one) => one.detail.number !== item);
+  if (previous > 0 && number > previous + 1 && lacks(number - 1))
     return { text: strings.leavesHole(process, number, previous), title: strings.gap };
   if (previous === 0 && stepsIn('accept', past, { latest: 2 }).length > 1)
     return { text: strings.resumes(process, number), title: strings.itemArrives(number), weight: 'key' };
@@ -26,7 +34,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const last = past.streams ? (stateIn(linkProcess, world(), process)?.last ?? 0) : 0;
   const isFirstOfInstant = stepsIn('accept', past, { latest: 2 }).at(-2)?.at !== event.at;
   if (!isFirstOfInstant) return undefined;
-  if (last > number && last < FORGED_FROM)
+  if (last > number && last < FORGED_FROM && !hasJustResumed(event, past))
     return { text: strings.fillsHole(number, process, last), title: strings.gapFilled, weight: 'key' };
   return {
     text: strings.acceptsFirst(process, number, from),
@@ -55,6 +63,7 @@ function ofDuplicate(number: number, sender: string, receiver: string, past: Tra
 
 function ofLoss(
   { id, reason }: Extract<TraceEvent, { kind: 'lost' }>,
+  world: () => World,
   { processes, flaws }: Scenario,
   past: Trace,
 ): Telling | undefined {
@@ -65,29 +74,12 @@ function ofLoss(
   const from = past.lanes[past.lane(send)] ?? '';
   if (reason === 'refused')
     return { text: strings.refusesForged(from, sender, receiver), title: strings.fakeRefused, weight: 'key' };
-  if (from !== sender) return undefined;
+  if (from !== sender || reason === 'crashed' || reason === 'cut') return undefined;
   // The loss of a second copy changes nothing.
   const fate = deliveries(past, sender, receiver, SHOWN).find((item) => item.number === number)?.fate;
   if (fate !== 'lost' && fate !== 'missing') return undefined;
-  const isRepeated = past.streams && !flaws.includes('no-retransmission');
+  const copies = [...world().flights, ...world().processes.flatMap(({ inbox }) => inbox)];
+  if (copies.some((copy) => copy.send === send)) return undefined;
+  const isRepeated = past.streams && send > lastCrashOfSender(past) && !flaws.includes('no-retransmission');
   return { text: (isRepeated ? strings.lostForNow : strings.lostForGood)(number), title: strings.itemLost };
-}
-
-export function outcome(_world: World, { trace, scenario, verdicts }: EndedRun): OutcomeTelling | undefined {
-  if (verdicts.some(({ holds }) => holds === false)) return undefined;
-  const [sender = '', receiver = ''] = scenario.processes;
-  const accepted = stepsIn('accept', trace);
-  if (accepted.some(({ detail }) => detail.number >= FORGED_FROM))
-    return { result: 'harm', text: strings.wasDeceived(receiver) };
-  const items = deliveries(trace, sender, receiver, Infinity);
-  const count = (fate: Fate) => items.filter((item) => item.fate === fate).length;
-  if (count('lost') + count('doubled') + count('late') > 0)
-    return trace.streams
-      ? undefined
-      : { result: 'harm', text: strings.fairLossEnd(items.length, count('lost'), count('doubled'), count('late')) };
-  if (accepted.length === 0) return { result: 'open', text: strings.gotNothing(receiver) };
-  return {
-    result: count('missing') + count('refused') > 0 ? 'open' : 'fine',
-    text: strings.inOrderEnd(receiver, accepted.length, items.length),
-  };
 }

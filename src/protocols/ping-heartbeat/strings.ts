@@ -31,7 +31,7 @@ export const tellTrust = (observer: string, subject: string) =>
 export const tellOldDeadline = (observer: string, subject: string, verdict: string) =>
   `The timeout of an earlier message runs out: ${observer} suspects ${subject}. ${verdict}`;
 export const tellNoPong = (subject: string, time: string, observer: string, verdict: string) =>
-  `${subject} did not answer a ping for ${time}: ${observer} suspects it. ${verdict}`;
+  `A ping to ${subject} gets no answer for ${time}: ${observer} suspects it. ${verdict}`;
 export const tellNoHeartbeat = (subject: string, time: string, observer: string, verdict: string) =>
   `No heartbeat from ${subject} for ${time}: ${observer} suspects it. ${verdict}`;
 export const rightCrashed = (subject: string) => `${subject} has indeed crashed.`;
@@ -57,5 +57,6 @@ export const mistakes = (count: number) =>
 export const noMistake = 'There was no false suspicion.';
 export const neverHeard = (observer: string, subject: string) =>
   `${subject} is down, but ${observer} does not suspect it: it starts a timeout only after a first message, and none came.`;
-export const unnoticed = (observer: string, subject: string) =>
-  `The run ends before ${observer} notices that ${subject} has crashed.`;
+export const mistakeCount = (count: number) => `False suspicions: ${count}.`;
+export const tellOddTimeout = (cause: string, subject: string, verdict: string) =>
+  `${cause} It suspects ${subject}. ${verdict}`;

@@ -1,11 +1,13 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
+
 import { msText } from '../../base/words.ts';
-import { stateIn, type Telling, type TraceEvent, type World } from '../../sim/define.ts';
+import { type Scenario, stateIn, type Telling, type Trace, type TraceEvent, type World } from '../../sim/define.ts';
+import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { detector, suspectsOf } from './detector.ts';
 import { stepOf } from './messages.ts';
 import * as strings from './strings.ts';
 
-export function tell(event: TraceEvent, world: () => World): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, scenario: Scenario, trace: Trace): Telling | undefined {
   if (event.kind !== 'step' || event.process === undefined) return undefined;
   const { process: observer, name } = event;
   const subject = stepOf(event)?.detail.process ?? '';
@@ -22,7 +24,9 @@ export function tell(event: TraceEvent, world: () => World): Telling | undefined
     status === 'crashed'
       ? { title: strings.suspects(observer, subject), weight: 'key' }
       : { title: strings.isSuspected(subject), weight: 'harm' };
-  if (state.flaws.includes('old-deadline'))
+  const odd = tellOddTimeout(event, now, { scenario, trace });
+  if (odd !== undefined) return { ...told, text: strings.tellOddTimeout(odd, subject, verdict) };
+  if (state.flaws.includes('old-deadline') && state.peers[subject]?.arrivals !== 0)
     return { ...told, text: strings.tellOldDeadline(observer, subject, verdict) };
   const isPing = state.style === 'ping';
   const time = msText(state.timeout);

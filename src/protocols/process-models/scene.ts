@@ -4,15 +4,15 @@ import type { EventId, ProcessState, RunSoFar, World } from '../../sim/define.ts
 import { payloadAt, stepsIn } from './messages.ts';
 import type { Counter } from './process.ts';
 import * as strings from './strings.ts';
-import { counters, lostAt } from './tell.ts';
+import { counters, truthBehind } from './tell.ts';
+import { lostAdditions } from './work.ts';
 
 export function scene(world: World, run: RunSoFar): Scene {
   const { server, client } = counters(world);
   if (server === undefined || client === undefined) return {};
   const told = stepsIn('acknowledged', run.trace, { latest: 1 })[0];
-  const added = stepsIn('add', run.trace, { latest: 1, events: told?.id ?? 0 })[0];
-  const isLie =
-    told !== undefined && told.detail.number === added?.detail.number && told.detail.count > added.detail.count;
+  const truth = told && truthBehind(told, run.trace);
+  const isLie = truth !== undefined;
   const isDown = world.processes.some(({ id, status }) => id === server.server && status === 'crashed');
   const isAsking = world.processes.some(({ id, status }) => id !== server.server && status === 'up');
   const waiting = isDown && isAsking ? strings.keepsAsking(client.asked) : undefined;
@@ -22,11 +22,13 @@ export function scene(world: World, run: RunSoFar): Scene {
     rows: [
       { label: strings.toldCount, cells: told ? [{ text: told.detail.count, color: isLie ? 'red' : 'green' }] : [] },
     ],
-    note: isLie ? strings.believesLie(added.detail.count) : waiting,
+    note: isLie ? strings.believesLie(truth) : waiting,
   };
   return {
     layout: { columns: run.scenario.processes.toReversed().map((id) => [id]) },
-    cards: cardsOf(world, (process) => (process.id === server.server ? serverCard(server, process, run) : clientCard)),
+    cards: cardsOf(world, (process) =>
+      process.id === server.server ? serverCard(server, process, world, run) : clientCard,
+    ),
   };
 }
 
@@ -39,6 +41,7 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
 function serverCard(
   { memory, disk, repliesFirst }: Counter,
   { status }: ProcessState,
+  world: World,
   { scenario, trace }: RunSoFar,
 ): Card {
   const isCrashed = status === 'crashed';
@@ -57,7 +60,7 @@ function serverCard(
     return card('fault', repliesFirst ? strings.repliedFirst(disk.count) : strings.wroteFirst(disk.count));
   }
   const [load] = stepsIn('load', trace, { latest: 1 });
-  const lost = load === undefined ? 0 : lostAt(load, trace);
+  const lost = load?.at ? lostAdditions(world, trace) : 0;
   if (lost > 0) return card('fault', strings.lostInCrash(lost));
   if (disk.count < memory.count) return card('seeking', strings.wouldLose(memory.count - disk.count));
   if (load?.at) return card('leading', strings.restarted(load.detail.count));

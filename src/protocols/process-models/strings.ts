@@ -65,7 +65,25 @@ export const endLost = (server: string) =>
   `${server} replied before it wrote to disk, so a crash erased additions that it had acknowledged.`;
 export const endLied = (server: string, client: string) =>
   `${server} told ${client} false counts. With arbitrary faults, a process may say anything.`;
-export const endStopped = (server: string, client: string) =>
-  `${server} never comes back, and ${client} gets no more answers. The crash-stop model allows that.`;
-export const endDown = (server: string) => `${server} is still down. A restart would find only what is on its disk.`;
-export const endCalm = (server: string, count: number) => `${server} has counted to ${count} without a crash.`;
+export const endStopped = (process: string) => `${process} never comes back. The crash-stop model allows that.`;
+export const endCalm = (server: string, count: number) => `${server} never crashed, and has counted to ${count}.`;
+
+export const endWiped = (server: string) => `${server} lost its disk, and with it additions that it had acknowledged.`;
+export const aRetry = 'A retry';
+export const asksAgain = (client: string, request: number) =>
+  `${client} has no reply to request ${request}, so it asks again.`;
+export const knownNumber = 'An old number';
+export const countsOnce = (server: string, request: number) =>
+  `The number of request ${request} is not new to ${server}, so it replies without counting.`;
+export const noAnswer = (client: string) => `${client} has had no answer.`;
+export const noAnswerSince = (client: string, time: string) => `${client} has had no answer since ${time}.`;
+export const getsAnswers = (client: string) => `${client} keeps getting answers.`;
+export const longestGap = 'The longest time without an answer';
+export const nothingLost = 'No acknowledged addition is lost.';
+export const lostCount = 'The number of lost additions';
+export const lieCount = 'The number of false counts';
+export const finalCount = 'The count at the end';
+export const awaitsReply = (client: string, request: number) => `${client} waits for the reply to request ${request}.`;
+export const goesOnFromDisk = (process: string) => `After its restart, ${process} goes on from what its disk holds.`;
+export const retriesAreSafe = 'Unanswered requests are repeated, and their numbers keep them from counting twice.';
+export const copiesAreSafe = 'Requests and replies have numbers, so a copy does not count twice.';

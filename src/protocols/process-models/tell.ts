@@ -1,7 +1,7 @@
 /** The moments of the counter: what the server has in memory and on disk, and what the client was told. */
-import type { EndedRun, OutcomeTelling, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import type { EventId, Fault, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
 import { stateOf } from '../../sim/define.ts';
-import { stepOf, stepsIn } from './messages.ts';
+import { payloadAt, stepOf, stepsIn } from './messages.ts';
 import { counterProcess } from './process.ts';
 import * as strings from './strings.ts';
 
@@ -10,6 +10,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const disk = () => counters(world()).server?.disk.count ?? 0;
   if (event.kind === 'crash' && event.process === server)
     return { text: strings.crashes(server, disk()), weight: 'key' };
+  if (event.kind === 'send') return ofRepetition(event, past);
   const step = stepOf(event);
   if (step === undefined) return undefined;
   const { count } = step.detail;
@@ -18,9 +19,10 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       if (event.at === 0) return { text: strings.keepsCount(server, client), title: strings.aCounter };
       const [text, title] = [strings.startsAgain(server, count), strings.restarts(server)];
       const lost = lostAt(step, past);
-      if (lost <= 0) return { text, title, weight: 'key' };
+      const covers = (one: Fault) => (one.kind === 'crash' || one.kind === 'restart') && one.process === server;
+      if (lost <= 0) return { text, title, covers, weight: 'key' };
       const fault = strings.additionsLost(lost);
-      return { text: `${text} ${fault}`, title, weight: 'harm', phrases: { fault } };
+      return { text: `${text} ${fault}`, title, covers, weight: 'harm', phrases: { fault } };
     }
     case 'add':
       return step.detail.written
@@ -29,10 +31,10 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
     case 'flush':
       return { text: strings.writes(server, count), title: strings.lateWrite };
     case 'acknowledged': {
-      const added = stepsIn('add', past, { latest: 1 })[0]?.detail;
-      if (added?.number !== step.detail.number || count <= added.count) return undefined;
+      const truth = truthBehind(step, past);
+      if (truth === undefined) return undefined;
       return {
-        text: strings.lies(server, added.count, client, count),
+        text: strings.lies(server, truth, client, count),
         title: strings.falseCount,
         weight: 'harm',
         focus: { fault: { type: 'Added' } },
@@ -57,26 +59,31 @@ export function lostAt(
   return (stepsIn('acknowledged', trace, { latest: 1, events: load.id })[0]?.detail.number ?? 0) - load.detail.done;
 }
 
-export function outcome(world: World, { scenario, trace }: EndedRun): OutcomeTelling {
-  const [server = '', client = ''] = scenario.processes;
-  const restarts = stepsIn('load', trace).slice(1);
-  const added = new Map(stepsIn('add', trace).map(({ detail }) => [detail.number, detail.count]));
-  const answers = stepsIn('acknowledged', trace);
-  const end = (result: OutcomeTelling['result'], text: string): OutcomeTelling => ({ result, text, isKey: true });
-  const isDown = world.processes[0]?.status === 'crashed';
-  // A reply may still be under way at the restart, so the end is checked too.
-  const { count = 0, done = 0 } = counters(world).server?.memory ?? {};
-  const initial = stepsIn('load', trace)[0]?.detail.count ?? 0;
-  if (restarts.some((load) => lostAt(load, trace) > 0) || count - initial < done)
-    return end('harm', strings.endLost(server));
-  if (answers.some(({ detail }) => detail.count > (added.get(detail.number) ?? Infinity)))
-    return end('harm', strings.endLied(server, client));
-  if (isDown)
-    return scenario.model.process === 'crash-stop'
-      ? end('harm', strings.endStopped(server, client))
-      : end('open', strings.endDown(server));
-  const restart = restarts.at(-1);
-  if (restart === undefined) return end('fine', strings.endCalm(server, count));
-  const phrases = { fault: strings.erasedMemory, settled: strings.diskKept(restart.detail.count) };
-  return { ...end('fine', strings.endRecovered(phrases.fault, phrases.settled, server)), phrases };
+/** The server's true count, if the reply that the client has accepted names a higher one. */
+export function truthBehind(
+  answer: { readonly id: EventId; readonly detail: { readonly count: number } },
+  trace: Trace,
+): number | undefined {
+  const send = trace.cause(trace.cause(answer.id));
+  const truth = stepsIn('add', trace, { latest: 1, events: send })[0]?.detail.count;
+  return truth !== undefined && answer.detail.count > truth ? truth : undefined;
+}
+
+/** The number of the last request that the client sent before the event `end`. */
+export function lastRequest(trace: Trace, end: EventId = trace.length): number | undefined {
+  for (let tick = trace.tickCount(1); tick > 0; tick -= 1) {
+    const id = trace.tick(1, tick);
+    if (id < end && trace.kind(id) === 'send') return payloadAt('Add', trace, id)?.number;
+  }
+  return undefined;
+}
+
+/** A request that is sent again, or a reply that counts nothing. */
+function ofRepetition({ id, process = '' }: TraceEvent, past: Trace): Telling | undefined {
+  const request = payloadAt('Add', past, id)?.number;
+  if (request !== undefined && request === lastRequest(past, id))
+    return { text: strings.asksAgain(process, request), title: strings.aRetry };
+  const reply = payloadAt('Added', past, id)?.number;
+  if (reply === undefined || past.steps('add', past.cause(id), id).length > 0) return undefined;
+  return { text: strings.countsOnce(process, reply), title: strings.knownNumber };
 }

@@ -1,18 +1,22 @@
 /** Tells whether the server works on requests that somebody still waits for. */
+import { count } from '../../base/words.ts';
 import { scanSince } from '../../scene/plot/parts.ts';
 import {
   type OutcomeTelling,
   type RunSoFar,
   type Scenario,
+  stateOf,
   statesIn,
   type Telling,
   type Trace,
   type TraceEvent,
   type TrueTime,
+  tellObstacles,
   type World,
+  withStatus,
 } from '../../sim/define.ts';
 import { type Slice, scanSlices } from './flow.ts';
-import { detailOf, stepsIn } from './messages.ts';
+import { detailOf, stepAt, stepsIn } from './messages.ts';
 import { port } from './port.ts';
 import { sender, surgeOf } from './sender.ts';
 
@@ -30,23 +34,53 @@ function hasRetried(trace: Trace): boolean {
 }
 
 function capacityOf(world: World): number {
-  return Math.round(1e6 / (statesIn(port, world)[0]?.service ?? 1));
+  const drift = world.processes.find(({ id }) => id === 'port')?.clock.drift ?? 0;
+  return Math.round((1e6 + drift) / (statesIn(port, world)[0]?.service ?? 1));
 }
 
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+/** Each sender times the surge by its own clock. The phase must have lasted for `margin` µs. */
+function surgePhase(world: World, margin: number): 'on' | 'over' | undefined {
+  const [start, end] = surgeOf(world);
+  const clocks = world.processes
+    .filter(({ snapshot, status }) => status === 'up' && stateOf(sender, snapshot))
+    .map(({ clock }) => clock.monotonic);
+  if (clocks.some((now) => now > start + margin && now < end)) return 'on';
+  return start < end && clocks.length > 0 && clocks.every((now) => now > end + margin) ? 'over' : undefined;
+}
+
+/** Whether the wait in the queue takes up most of a timeout. */
+function isQueueLong(world: World): boolean {
+  const { queue = [], service = 0 } = statesIn(port, world)[0] ?? {};
+  return statesIn(sender, world).some(({ options }) => 2 * queue.length * service > options.timeout);
+}
+
+export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   const served = detailOf('serve', event)?.served;
-  if (served === undefined || served % EVERY !== 0) return undefined;
+  if (served !== undefined) return served % EVERY === 0 ? ofLoad(event, served, world, past) : undefined;
+  return scenario.faults.some(({ at }) => at <= event.at) ? ofObstacle(event, world, past) : undefined;
+}
+
+/** What a sender does while the server is stopped or out of reach. */
+function ofObstacle({ id }: TraceEvent, world: () => World, past: Trace): Telling | undefined {
+  const step = stepAt(past, id);
+  if (step?.name !== 'retry' && step?.name !== 'give-up') return undefined;
+  const obstacle = tellObstacles(world(), step.process, ['port']);
+  if (obstacle === '') return undefined;
+  return step.name === 'retry'
+    ? { title: 'Retries in an outage', text: `${step.process} retries a request that has timed out. ${obstacle}` }
+    : { title: 'A request is given up', text: `${step.process} gives up a request after its last try. ${obstacle}` };
+}
+
+function ofLoad(event: TraceEvent, served: number, world: () => World, past: Trace): Telling | undefined {
   const { done = 0, late = 0, retries = 0, drops = 0 } = flowBefore(past, event.at, RECENT);
-  const [start, end] = surgeOf(world());
-  const isAfterSurge = start < end && event.at > end + 2 * RECENT;
-  if (late > 0 && done === 0 && retries > 0 && isAfterSurge)
+  if (late > 0 && done === 0 && retries > 0 && surgePhase(world(), 2 * RECENT) === 'over' && isQueueLong(world()))
     return {
       title: 'Retries take over',
       text: 'The surge is over, but retries keep the queue long. Still no reply is in time.',
       phrases: { now: 'surge', fault: 'retries keep the queue long' },
       weight: 'key',
     };
-  if (late > 0 && done === 0)
+  if (late > 0 && done === 0 && isQueueLong(world()))
     return {
       title: 'No reply in time',
       text: 'Every request times out before its reply comes. The server is busy, but all its work is wasted.',
@@ -56,17 +90,20 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
   if (late > 0)
     return {
       title: 'Some replies are late',
-      text: 'Some requests wait longer than the timeout. Their senders ignore the late replies.',
+      text: 'Some requests take longer than the timeout. Their senders ignore the late replies.',
       phrases: { fault: 'longer than the timeout' },
     };
-  if (done === 0 || (event.at > start && event.at < start + RECENT)) return undefined;
+  const isSurging = surgePhase(world(), RECENT) === 'on';
+  if (done === 0 || (!isSurging && surgePhase(world(), 0) === 'on')) return undefined;
+  // The sentences below speak of all senders.
+  if (world().links.some(({ cut, from, to }) => cut && [from, to].includes('port'))) return undefined;
   if (drops > 0)
     return {
       title: 'The queue is full',
       text: 'The full queue drops requests. Those that get in are answered in time.',
       phrases: { settled: 'answered in time' },
     };
-  if (event.at > start && event.at < end)
+  if (isSurging)
     return {
       title: 'The load surges',
       text: `New requests surge. The server can answer only ${capacityOf(world())} per second; any more must wait in its queue.`,
@@ -83,14 +120,18 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
   };
 }
 
-export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
+export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
   const { done = 0, late = 0, retries = 0, drops = 0, begun = 0 } = flowBefore(trace, world.at, 1e6);
-  const [start, end] = surgeOf(world);
+  const givenUp = stepsIn('give-up', trace).length;
+  const losses = givenUp > 0 && `The senders gave up ${count(givenUp, 'request')}.`;
   const isKey = true;
-  if (done + late + retries === 0)
-    return { result: 'open', text: 'No reply has arrived in the last second of the run.' };
-  if (done === 0 && late > 0 && retries > 0 && begun + retries > capacityOf(world)) {
-    const cause = start < end && end < world.at ? 'The surge is over, but retries' : 'Now retries';
+  if (done + late === 0)
+    return losses
+      ? { result: 'harm', text: losses, isKey }
+      : { result: 'open', text: 'No reply has arrived in the last second of the run.' };
+  const isOverloaded = withStatus(world, 'up', ['port']).length > 0 && isQueueLong(world);
+  if (isOverloaded && done === 0 && retries > 0 && begun + retries > capacityOf(world)) {
+    const cause = surgePhase(world, 0) === 'over' ? 'The surge is over, but retries' : 'Now retries';
     const text = `${cause} keep the server overloaded. Requests wait longer than the timeout, so no reply is in time.`;
     return {
       result: 'harm',
@@ -100,11 +141,18 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
       isKey,
     };
   }
-  if (done === 0 || late + drops > 0)
+  if (late + drops > 0)
     return {
       result: 'harm',
       title: 'Requests still fail',
-      text: `In the last second, ${done} replies came in time and ${late} too late. The queue dropped ${drops} requests.`,
+      text: `In the last second, ${done} ${done === 1 ? 'reply' : 'replies'} came in time and ${late} too late. The queue dropped ${count(drops, 'request')}.`,
+      isKey,
+    };
+  if (losses)
+    return {
+      result: 'harm',
+      title: 'Requests were given up',
+      text: `${losses} In the last second, no reply was late.`,
       isKey,
     };
   const phrases = { settled: 'every reply comes in time' };
@@ -119,18 +167,19 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   return {
     result: 'fine',
     title: 'Recovered',
-    text: `${reliefOf(world)} At the end, every reply comes in time.`,
+    text: `${reliefOf(world, scenario)} At the end, every reply comes in time.`,
     phrases,
     isKey,
   };
 }
 
-function reliefOf(world: World): string {
+function reliefOf(world: World, { faults }: Scenario): string {
   const senders = statesIn(sender, world).map(({ options }) => options);
-  const { capacity = 0, service = 0 } = statesIn(port, world)[0] ?? {};
-  if (senders.every(({ retry }) => retry === 'exponential'))
+  const { capacity = 0 } = statesIn(port, world)[0] ?? {};
+  // A fault may be what has emptied the queue.
+  if (faults.length === 0 && senders.every(({ retry }) => retry === 'exponential'))
     return 'The senders wait longer before each retry, so the queue drains.';
-  if (senders.every(({ timeout }) => capacity * service < timeout))
+  if (senders.every(({ timeout }) => (capacity * 1e6) / capacityOf(world) < timeout))
     return 'Even a full queue is served within the timeout.';
   return 'The retries did not keep the server overloaded.';
 }

@@ -1,20 +1,32 @@
 /** Tells how the congestion window grows and why it is cut. */
-import { count } from '../../base/words.ts';
-import type { OutcomeTelling, RunSoFar, Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
+
+import { count, inMs } from '../../base/words.ts';
+import type { OutcomeTelling, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import { eventsOfKind } from '../../sim/define.ts';
+import { tellOddTimeout } from '../common/odd-timeout.ts';
+import { tellBreakdown, tellReopening } from './breakdown-tell.ts';
 import { coursesOf } from './congestion-plot.ts';
-import { stepOf, stepsNamed, type TcpStep } from './messages.ts';
+import { stepOf, stepsIn, stepsNamed, type TcpStep } from './messages.ts';
 import { options } from './options.ts';
+import { tellProgress } from './work.ts';
 
 /** The standard term, the same in every sentence. */
 const WINDOW = 'congestion window';
 
-export function tellCongestion(event: TraceEvent, _world: () => World, scenario: Scenario): Telling | undefined {
+export function tellCongestion(
+  event: TraceEvent,
+  world: () => World,
+  scenario: Scenario,
+  trace: Trace,
+): Telling | undefined {
   const step = stepOf(event);
-  const told = step && ofStep(step, Number(scenario.options.mss ?? options.mss.fallback));
+  const told =
+    tellBreakdown(event) ?? tellReopening(event, trace) ?? (step && ofStep(step, world, { scenario, trace }));
   return told && { ...told, focus: { chain: 1, effects: false } };
 }
 
-function ofStep(step: TcpStep, mss: number): Telling | undefined {
+function ofStep(step: TcpStep, world: () => World, run: RunSoFar): Telling | undefined {
+  const mss = Number(run.scenario.options.mss ?? options.mss.fallback);
   const { process } = step;
   if (step.name === 'discard' && step.detail.reason === 'queue full')
     return {
@@ -46,17 +58,22 @@ function ofStep(step: TcpStep, mss: number): Telling | undefined {
         phrases: { now: 'one segment a round trip' },
         weight: cwnd < ssthresh + 3 * mss ? 'detail' : 'turn',
       };
-    case 'fast-retransmit':
+    case 'fast-retransmit': {
+      // The new size is half of what is in flight, which can be much less than the window.
+      const before = stepsIn('window', run.trace, { process, events: step.id, latest: 1 })[0]?.detail.cwnd ?? 0;
+      const isHalf = Math.abs(before - 2 * ssthresh) <= before / 5;
+      const fault = `${isHalf ? 'halves' : 'sets'} its ${WINDOW}`;
       return {
-        title: 'The window is halved',
-        text: `Three duplicate acknowledgements: ${process} thinks a segment is lost and halves its ${WINDOW} to ${ssthresh} bytes.`,
-        phrases: { fault: 'halves its congestion window' },
+        title: isHalf ? 'The window is halved' : 'Fast retransmit',
+        text: `Three duplicate acknowledgements: ${process} thinks a segment is lost and ${fault} to ${ssthresh} bytes.`,
+        phrases: { fault },
         weight: 'key',
       };
+    }
     case 'timeout':
       return {
         title: 'Timeout',
-        text: `No acknowledgement came in time: ${process} starts again with a ${WINDOW} of one segment.`,
+        text: `${tellOddTimeout(step, world(), run) ?? 'No acknowledgement came in time:'} ${process} starts again with a ${WINDOW} of one segment.`,
         phrases: { fault: 'starts again' },
         weight: 'key',
       };
@@ -69,26 +86,19 @@ export function congestionOutcome(world: World, { trace }: RunSoFar): OutcomeTel
   const courses = coursesOf(world, trace);
   const [first, second] = courses;
   if (first === undefined) return undefined;
-  const [abort] = stepsNamed(trace, 'abort');
-  if (abort)
-    return {
-      result: 'harm',
-      title: 'Connection aborted',
-      text: `${abort.process} aborted the connection: ${abort.detail.reason}.`,
-      isKey: true,
-    };
-  const received = ({ peer }: typeof first) => stepsNamed(trace, 'deliver', peer).at(-1);
-  const result = courses.every((course) => (received(course)?.detail.to ?? 0) >= course.total) ? 'fine' : 'open';
-  const end = { result, title: result === 'fine' ? 'All bytes arrive' : 'Not finished', isKey: true } as const;
+  const end = { result: 'fine', title: 'All bytes arrive', safe: tellProgress(world, trace), isKey: true } as const;
   if (second !== undefined) {
-    const rates = [first, second].map((course) => {
-      const last = received(course);
-      return `${course.id} got ${last ? Math.round((last.detail.to * 1e6) / Math.max(1, last.at)) : 0} bytes/s`;
+    const rates = [first, second].map(({ id, peer, total, roundTrip }) => {
+      const reads = stepsNamed(trace, 'deliver', peer);
+      const last = reads.at(-1);
+      const time = last?.detail.to === total ? last.at : world.at;
+      const rate = Math.round(
+        (1e6 * reads.reduce((sum, { detail }) => sum + detail.data.length, 0)) / Math.max(1, time),
+      );
+      return `${id} got ${rate} bytes/s${roundTrip === undefined ? '' : ` at ${inMs(roundTrip, 0)}`}`;
     });
-    return {
-      ...end,
-      text: `A ${WINDOW} grows once per round trip, so a short round trip helps. ${rates.join(', and ')}.`,
-    };
+    const text = `A window grows once per round trip. ${rates.join(', and ')}.`;
+    return { ...end, text, safe: text };
   }
   const { id, cuts } = first;
   const timeouts = cuts.filter(({ reason }) => reason === 'timeout').length;
@@ -106,8 +116,8 @@ export function congestionOutcome(world: World, { trace }: RunSoFar): OutcomeTel
   if (!cuts.some(({ lost }) => lost))
     return {
       ...end,
-      text: `No segment was lost, but duplicate acknowledgements made ${id} halve its ${WINDOW} ${count(cuts.length, 'time')}.`,
-      phrases: { fault: 'halve its congestion window' },
+      text: `${eventsOfKind(trace, 'lost').length === 0 ? 'No segment was lost, but duplicate' : 'Duplicate'} acknowledgements made ${id} cut its ${WINDOW} ${count(cuts.length, 'time')}.`,
+      phrases: { fault: 'cut its congestion window' },
     };
   return {
     ...end,

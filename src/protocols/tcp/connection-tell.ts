@@ -1,4 +1,5 @@
 /** The sentences of opening and closing a connection, and how the run ends. */
+
 import { count, inMs } from '../../base/words.ts';
 import type {
   OutcomeTelling,
@@ -10,7 +11,10 @@ import type {
   TraceEvent,
   World,
 } from '../../sim/define.ts';
+import { eventsOfKind } from '../../sim/define.ts';
+import { tellBreakdown } from './breakdown-tell.ts';
 import { bytes, stepOf, stepsIn } from './messages.ts';
+import { bytesRead, tellProgress } from './work.ts';
 
 const focus = { chain: 1 };
 
@@ -24,29 +28,14 @@ export function tellConnection(
   const { process: who = '' } = event;
   if (step?.name === 'segment' && (step.detail.again || trace.word(event.cause ?? event.id) === 'retransmit')) {
     const [flag = 'ACK'] = step.detail.flags.split(' ');
-    const what = step.detail.length > 0 && flag === 'ACK' ? 'its data' : flag;
+    const what = step.detail.length > 0 && flag === 'ACK' ? 'data' : step.detail.flags === 'SYN ACK' ? 'SYN-ACK' : flag;
     return {
-      text: `${who} got no acknowledgement. It sends ${what} again.`,
+      text: `${who} has no acknowledgement for its ${what}, and sends it again.`,
       title: 'Sent again',
       weight: 'key',
       focus,
     };
   }
-  if (event.kind === 'send' && event.type === 'RST')
-    return {
-      text: `${who} gets a segment that fits none of its connections, and refuses it with RST, a reset.`,
-      title: 'Reset',
-      weight: 'key',
-      phrases: { fault: 'RST' },
-      focus,
-    };
-  if (step?.name === 'abort')
-    return {
-      text: `${who} aborts the connection: ${step.detail.reason}.`,
-      title: `${who} aborts`,
-      weight: 'harm',
-      focus,
-    };
   if (step?.name === 'accept')
     return {
       text: `${who} accepts bytes ${step.detail.from} to ${step.detail.to}.`,
@@ -54,7 +43,7 @@ export function tellConnection(
       weight: 'detail',
       focus,
     };
-  if (step?.name !== 'state') return undefined;
+  if (step?.name !== 'state') return tellBreakdown(event, 'key');
   const [before] = stepsIn('state', trace, { process: who, latest: 2 });
   if (step.detail.state === 'SYN-RECEIVED' && before?.detail.state === 'SYN-SENT')
     return {
@@ -74,7 +63,10 @@ function ofOpen(who: ProcessId, at: number, { scenario, trace }: RunSoFar): Tell
   const peer = scenario.processes[scenario.processes.indexOf(who) ^ 1] ?? who;
   const states = stepsIn('state', trace, { process: peer, latest: 3 });
   const opened = states.findLast(({ detail }) => detail.state === 'SYN-SENT');
-  if (opened === undefined || states.at(-1)?.detail.state !== 'ESTABLISHED')
+  const isForgotten = eventsOfKind(trace, 'crash').some(
+    (id) => id > (opened?.id ?? 0) && trace.lanes[trace.lane(id)] === peer,
+  );
+  if (opened === undefined || isForgotten || states.at(-1)?.detail.state !== 'ESTABLISHED')
     return {
       text: `The SYN of ${who} is acknowledged, so its end is open. Only now may it send data.`,
       title: `${who} is open`,
@@ -116,7 +108,7 @@ function ofState(who: ProcessId, state: string, { flaws }: Scenario): Telling | 
       };
     case 'CLOSING':
       return {
-        text: `Both ends closed at the same time. ${who} waits for the acknowledgement of its FIN.`,
+        text: `Each end closed before it got the other’s FIN. ${who} waits for the acknowledgement of its FIN.`,
         title: 'The FINs cross',
         weight: 'key',
       };
@@ -133,7 +125,7 @@ function ofState(who: ProcessId, state: string, { flaws }: Scenario): Telling | 
             weight: 'key',
           }
         : {
-            text: `${who} waits until no old segment can be in flight. Only then may a new connection open.`,
+            text: `${who} waits two segment lifetimes for old segments to die out. Only then may a new connection open.`,
             title: 'TIME-WAIT',
           };
     case 'CLOSED':
@@ -144,7 +136,7 @@ function ofState(who: ProcessId, state: string, { flaws }: Scenario): Telling | 
 }
 
 export function connectionOutcome(world: World, { trace }: RunSoFar): OutcomeTelling {
-  const read = stepsIn('deliver', trace).reduce((sum, { detail }) => sum + detail.data.length, 0);
+  const read = bytesRead(world, trace);
   const delivered = `The applications have read ${bytes(read)}`;
   const [abort] = stepsIn('abort', trace, { latest: 1 });
   if (abort)
@@ -152,13 +144,18 @@ export function connectionOutcome(world: World, { trace }: RunSoFar): OutcomeTel
       result: 'harm',
       text: `${abort.process} had to abort a connection (${abort.detail.reason}). ${delivered} in all.`,
     };
-  const isOpen = world.processes.some(
-    ({ snapshot }) => !['closed', 'listen', 'timeWait'].includes(String(snapshot.value)),
+  const opened = trace.lanes.map(
+    (process) => stepsIn('state', trace, { process }).filter(({ detail }) => detail.state === 'ESTABLISHED').length,
   );
-  if (isOpen) return { result: 'open', text: `${delivered}, and a connection is not closed yet.` };
-  const connections = Math.ceil(
-    stepsIn('state', trace).filter(({ detail }) => detail.state === 'ESTABLISHED').length / 2,
+  const connections = opened.reduce(
+    (sum, own, lane) => (lane % 2 === 0 ? sum + Math.max(own, opened[lane + 1] ?? 0) : sum),
+    0,
   );
-  if (connections === 0) return { result: 'open', text: 'No connection has been opened.' };
-  return { result: 'fine', text: `${delivered} over ${count(connections, 'connection')}, and no end is still open.` };
+  const safe = tellProgress(world, trace);
+  if (connections === 0) return { result: 'open', text: 'No connection has been opened.', safe };
+  return {
+    result: 'fine',
+    text: `${delivered} over ${count(connections, 'connection')}, and no end is still open.`,
+    safe,
+  };
 }

@@ -1,4 +1,5 @@
 /** What the four protocols on this connection have in common: the same ends, watched for different claims. */
+
 import { inMs } from '../../base/words.ts';
 import type { HonestMessage, Json, ProtocolDefinition, ProtocolSpec } from '../../sim/define.ts';
 import { defineProtocol, draw, kind } from '../../sim/define.ts';
@@ -7,6 +8,8 @@ import { bytes, messageOf, messages, steps } from './messages.ts';
 import { options } from './options.ts';
 import { inFlight } from './sending.ts';
 import { numberOf, STATES } from './state.ts';
+import { waitsFor } from './waits-for.ts';
+import { measures, streamWork, whyHarmless } from './work.ts';
 
 const end = kind({
   machine: tcpProcess,
@@ -57,7 +60,8 @@ const TIMERS = [
 export function defineTcp(spec: Omit<ProtocolSpec, 'kinds' | 'messages'>): ProtocolDefinition {
   const processes = { usual: 2, min: 2, max: 8 };
   const shared = { processes, kinds: { end }, readsClock: true, roles, messages, steps, options };
-  return { ...defineProtocol({ ...shared, behaviours: ['garble'], lie, ...spec }), timers: TIMERS };
+  const effects = { work: streamWork, measures, waitsFor, whyHarmless };
+  return { ...defineProtocol({ ...shared, ...effects, behaviours: ['garble'], lie, ...spec }), timers: TIMERS };
 }
 
 /** Share of the segments with data that a bad line changes. */

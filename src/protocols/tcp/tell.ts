@@ -1,24 +1,14 @@
 /** The moments of reliability and flow control: what an end has just learnt, and what it does about it. */
-import { count, inMs, listOf } from '../../base/words.ts';
-import type {
-  EndedRun,
-  EventId,
-  FocusSpec,
-  OutcomeTelling,
-  RunSoFar,
-  Scenario,
-  Telling,
-  Trace,
-  TraceEvent,
-  World,
-} from '../../sim/define.ts';
-import { stateIn, statesIn } from '../../sim/define.ts';
+
+import type { EventId, FocusSpec, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import { stateIn, withStatus } from '../../sim/define.ts';
+import { hasJustResumed, tellOddTimeout } from '../common/odd-timeout.ts';
+import { tellBreakdown, tellReopening } from './breakdown-tell.ts';
 import { tcpProcess } from './machine.ts';
-import { bytes, messageAt, stepOf, stepsIn } from './messages.ts';
+import { bytes, messageAt, stepOf, stepsIn, type WindowReason } from './messages.ts';
 import { relativeCaption } from './scene-caption.ts';
 import type { Segment } from './segment.ts';
 import { peerOf } from './segment-origins.ts';
-import type { TcpContext } from './state.ts';
 
 /** Each segment answers an earlier one, so the whole chain would reach back to the handshake. */
 const LAST: FocusSpec = { chain: 1 };
@@ -30,7 +20,9 @@ export function tellReliability(
   past: Trace,
 ): Telling | undefined {
   const step = stepOf(event);
-  if (step === undefined) return ofFault(event, { scenario, trace: past });
+  const run = { scenario, trace: past };
+  const trouble = tellBreakdown(event) ?? tellReopening(event, past) ?? ofFault(event, run);
+  if (step === undefined || trouble !== undefined) return trouble;
   const { process, name, detail } = step;
   switch (name) {
     case 'accept': {
@@ -42,7 +34,8 @@ export function tellReliability(
           text: `${process} holds ${now} back, because earlier bytes are missing. It repeats its last ack.`,
           title: 'A gap',
         };
-      const earlier = stepsIn('accept', past, { process, latest: 20 });
+      const met = stepsIn('meet', past, { process, latest: 1 })[0]?.id ?? 0;
+      const earlier = stepsIn('accept', past, { process, latest: 20 }).filter(({ id }) => id > met);
       if (earlier.some((one) => one.detail.held && one.detail.from === detail.to + 1))
         return {
           ...told,
@@ -56,6 +49,12 @@ export function tellReliability(
       };
     }
     case 'discard': {
+      if (detail.reason === 'duplicate')
+        return {
+          text: `${process} already has the bytes of this segment, so it discards them.`,
+          title: 'A duplicate',
+          focus: LAST,
+        };
       if (detail.reason !== 'checksum') return undefined;
       const fault = 'The checksum is wrong';
       return {
@@ -67,9 +66,7 @@ export function tellReliability(
       };
     }
     case 'window': {
-      if (detail.reason !== 'fast-retransmit' && detail.reason !== 'timeout') return undefined;
-      const end = stateIn(tcpProcess, world(), process);
-      const told = end && ofRetransmission(end, event.at, detail.reason === 'timeout');
+      const told = ofRetransmission(event, detail.reason, world, run);
       // On a corrupting line the checksum is the point.
       return told && { ...told, weight: scenario.faults.some(({ kind }) => kind === 'corrupt') ? 'turn' : 'key' };
     }
@@ -78,7 +75,19 @@ export function tellReliability(
   }
 }
 
-function ofRetransmission({ id, send, space, total }: TcpContext, at: number, isTimeout: boolean): Telling {
+function ofRetransmission(
+  event: TraceEvent,
+  reason: WindowReason,
+  world: () => World,
+  run: RunSoFar,
+): Telling | undefined {
+  const isTimeout = reason === 'timeout';
+  const end = isTimeout || reason === 'fast-retransmit' ? stateIn(tcpProcess, world(), event.process) : undefined;
+  if (end === undefined) return undefined;
+  const { id, send, space, total } = end;
+  const { at } = event;
+  const odd = isTimeout && tellOddTimeout(event, world(), run);
+  if (odd) return { text: `${odd} It sends its oldest unacknowledged segment again.`, title: 'Timeout', focus: LAST };
   const where = ({ seq }: Segment) => seq === (send.iss + send.una) % space;
   const oldest = { type: ['Data', 'FIN', 'SYN', 'SYN-ACK'], from: id, where };
   const focus = {
@@ -91,7 +100,9 @@ function ofRetransmission({ id, send, space, total }: TcpContext, at: number, is
     ],
   };
   const now = 'sends that segment again';
-  const first = send.una > 0 && send.una <= total ? `byte ${send.una}` : 'the oldest segment';
+  const named = send.una === 0 ? 'the SYN' : send.una > total ? 'the FIN' : `byte ${send.una}`;
+  // After a pause, later acks of the same instant may have moved on.
+  const first = hasJustResumed(event, run.trace) ? 'the same byte' : named;
   return isTimeout
     ? {
         text: `No ack for ${first} has come in time, so ${id} ${now}.`,
@@ -100,9 +111,9 @@ function ofRetransmission({ id, send, space, total }: TcpContext, at: number, is
         focus,
       }
     : {
-        text: `Three duplicate acks ask for ${first}, so it is probably lost. ${id} ${now}, without waiting for a timeout.`,
+        text: `Three duplicate acks ask for ${first}, so ${id} takes it for lost. It ${now}, without waiting for a timeout.`,
         title: 'Fast retransmit',
-        phrases: { now, fault: 'probably lost' },
+        phrases: { now, fault: 'takes it for lost' },
         focus,
       };
 }
@@ -139,9 +150,13 @@ function ofLoss(send: EventId, run: RunSoFar): Telling | undefined {
 export function tellFlow(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   if (event.kind === 'receive') return event.type === 'ACK' ? ofAck(event, world, past) : undefined;
   const step = stepOf(event);
-  if (step === undefined) return ofFault(event, { scenario, trace: past });
+  const run = { scenario, trace: past };
+  const trouble = tellBreakdown(event) ?? tellReopening(event, past) ?? ofFault(event, run);
+  if (step === undefined || trouble !== undefined) return trouble;
   const { process, name, detail } = step;
   switch (name) {
+    case 'window':
+      return ofRetransmission(event, detail.reason, world, run);
     case 'accept':
       return {
         text: `${process} puts ${detail.from === detail.to ? 'byte ' : `bytes ${detail.from}–`}${detail.to} into its buffer. Its ack reports how much room is left.`,
@@ -160,7 +175,8 @@ export function tellFlow(event: TraceEvent, world: () => World, scenario: Scenar
         };
       }
       const before = stepsIn('segment', past, { process, latest: 2 }).at(-2)?.detail;
-      if (detail.flags !== 'ACK' || roomOf(detail) === 0 || roomOf(before) !== 0) return undefined;
+      if (detail.flags !== 'ACK' || before?.flags !== 'ACK' || roomOf(detail) === 0 || roomOf(before) !== 0)
+        return undefined;
       const now = `room for ${bytes(roomOf(detail))}`;
       return {
         text: `The application of ${process} has read from the buffer, so an ack reports ${now}.`,
@@ -181,7 +197,7 @@ export function tellFlow(event: TraceEvent, world: () => World, scenario: Scenar
       if (stepsIn('accept', past, { process, latest: 1 })[0]?.at === event.at) return undefined;
       const text = `The application of ${process} reads ${bytes(detail.to - detail.from + 1)}.`;
       const end = stateIn(tcpProcess, world(), process);
-      return end && end.receive.edge === end.receive.next && end.receive.fin === undefined
+      return end?.reads && end.receive.edge === end.receive.next && end.receive.fin === undefined
         ? {
             text: `${text} So little room is not reported: ${peerOf(scenario, process)} would send tiny segments.`,
             title: 'Too little room',
@@ -203,6 +219,13 @@ function ofAck(
   if (roomOf(messageAt(past, past.cause(id))?.payload) !== 0) return undefined;
   const end = stateIn(tcpProcess, world(), process);
   if (end === undefined || end.send.edge > end.send.una || end.send.una > end.total) return undefined;
+  const receiver = stateIn(tcpProcess, world(), from);
+  if (receiver?.receive.unread.length !== end.settings.buffer || withStatus(world(), 'up', [from]).length === 0)
+    return {
+      text: `An ack of ${from} reports room 0, so ${process} must not send.`,
+      title: `${process} must stop`,
+      focus: LAST,
+    };
   const phrases = { fault: 'its buffer is full', now: 'reports room 0' };
   const isFirst = stepsIn('deliver', past, { process: from, latest: 1 }).length === 0;
   return {
@@ -211,49 +234,6 @@ function ofAck(
     weight: isFirst ? 'key' : 'turn',
     phrases,
     focus: { chain: 2 },
-  };
-}
-
-/** It speaks of the latest connection of each pair. */
-export function streamOutcome(world: World, { trace, scenario, verdicts }: EndedRun): OutcomeTelling | undefined {
-  const broken = verdicts.filter(({ holds }) => holds === false);
-  const streams = statesIn(tcpProcess, world).flatMap(({ peer, total }) => {
-    if (peer === undefined || total === 0) return [];
-    const [last, met] = [
-      stepsIn('deliver', trace, { process: peer, latest: 1 })[0],
-      stepsIn('meet', trace, { process: peer, latest: 1 })[0],
-    ];
-    return [{ peer, total, read: last && last.id > (met?.id ?? 0) ? last.detail.to : 0, at: last?.at ?? 0 }];
-  });
-  const [first] = streams;
-  if (first === undefined || broken.some(({ type }) => type === 'safety')) return undefined;
-  const short = streams.find(({ read, total }) => read < total);
-  if (short !== undefined) {
-    const text = `${short.peer} has read only ${short.read} of ${bytes(short.total)}`;
-    if (broken.length > 0)
-      return { result: 'harm', text: `${text}. The stream is stuck, and the rest never arrives.`, isKey: true };
-    return stepsIn('abort', trace, { latest: 1 }).length > 0
-      ? { result: 'harm', text: `A connection was aborted. ${text}.` }
-      : { result: 'open', text: `${text} when the run ends.` };
-  }
-  if (stepsIn('deliver', trace).some(({ detail }) => detail.data.includes('#')))
-    return { result: 'harm', text: 'Some bytes were changed on the way, and were read as they arrived.' };
-  if (streams.length > 1)
-    return {
-      result: 'fine',
-      isKey: true,
-      text: `All bytes were read: ${listOf(streams.map(({ peer, at }) => `by ${peer} after ${inMs(at, 0)}`))}.`,
-    };
-  const repeats = stepsIn('segment', trace).filter(({ detail }) => detail.again && !detail.probe).length;
-  const cost =
-    scenario.protocol === 'tcp-flow'
-      ? 'Its buffer never overflowed.'
-      : repeats === 0
-        ? 'Nothing was sent twice.'
-        : `That took ${count(repeats, 'retransmission')}.`;
-  return {
-    result: 'fine',
-    text: `${first.peer} has read all ${bytes(first.total)} in order after ${inMs(first.at, 0)}. ${cost}`,
   };
 }
 

@@ -31,11 +31,10 @@ export const titleRequest = 'A request';
 export const titleTimeout = 'Timeout';
 export const titleExecuted = 'Executed';
 export const titleReply = 'A reply arrives';
-export const endOpen = 'No request has timed out so far.';
 export const tellAlike = (clients: number, time: string, executed: number) =>
   `${clients} clients see the same thing: no reply for ${time}. None can tell why, or whether its request was executed (so far: ${executed} of ${clients}).`;
-export const endTimeouts = (late: number, sent: number, executed: number) =>
-  `${late} of ${sent} requests timed out, with ${executed} of them executed anyway. A timeout does not tell what happened.`;
+export const endTimeouts = (late: number, all: number, executed: number) =>
+  `${late} of ${all} requests timed out, with ${executed} of them executed anyway.`;
 export const tellRequest = (process: string, server: string) =>
   `${process} sends a request to ${server} and waits for the reply.`;
 export const tellFailure = (time: string, process: string) =>
@@ -45,7 +44,7 @@ export const tellUnknown = (time: string, process: string) =>
 export const tellExecuted = (process: string, client: string) =>
   `${process} executes the request of ${client} and replies.`;
 export const tellTrust = (server: string, process: string) =>
-  `A reply from ${server} arrives: it is up, so ${process} trusts it again.`;
+  `A reply from ${server} arrives, so ${process} trusts it again.`;
 
 export const failedButExecuted = (who: string, request: string) =>
   `${who} reports that its request ${request} failed, but the server has executed it.`;
@@ -62,3 +61,26 @@ export const timeoutOf = (time: string) => `timeout: ${time}`;
 export const replies = 'replies';
 export const lateReplies = 'replies that come too late';
 export const detectionTime = 'time until a crash is noticed';
+
+export const tellOddFailure = (cause: string) => `${cause} It reports a failure. That is only a guess.`;
+export const tellOddUnknown = (cause: string) =>
+  `${cause} It gives up without knowing whether the request was executed.`;
+export const titleTwice = 'Executed twice';
+export const tellTwice = (process: string, client: string) =>
+  `${process} executes the same request of ${client} again: it does not check for copies.`;
+export const noRequest = 'No request has been made.';
+export const unanswered = (count: number, all: number) => `${count} of ${all} requests got no answer.`;
+export const moreUnanswered = (count: number) => `${count} more got no answer.`;
+export const timeoutTellsNothing = 'A timeout does not tell what happened.';
+export const whyDown = (request: number, client: string, server: string) =>
+  `Request ${request} of ${client} found ${server} down.`;
+export const whyRequestLost = (request: number, client: string) => `Request ${request} of ${client} was lost.`;
+export const whyReplyLost = (request: number, client: string) =>
+  `The reply to request ${request} of ${client} was lost.`;
+export const whyReplyLate = (request: number, client: string) =>
+  `${client} read the reply to request ${request} too late.`;
+export const waitForOne = 'The wait for one reply';
+export const executionCount = 'The number of executions';
+export const falseFailureCount = 'The number of executed requests that are reported as failed';
+export const awaitsReply = (client: string, request: number) => `${client} waits for the reply to request ${request}.`;
+export const ignoresCopy = 'A client uses only the first reply to a request.';

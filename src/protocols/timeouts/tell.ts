@@ -1,26 +1,25 @@
 /** Tells what a client knows after its timeout, and what the server has done. */
+
 import { msText } from '../../base/words.ts';
 import {
   type FocusSpec,
-  type OutcomeTelling,
-  type RunSoFar,
   type Scenario,
   stateIn,
-  statesIn,
   type Telling,
   type Trace,
   type TraceEvent,
   type TrueTime,
   type World,
 } from '../../sim/define.ts';
+import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { client } from './client.ts';
 import { stepOf, stepsIn } from './messages.ts';
 import * as strings from './strings.ts';
 
-/** With more requests than this, the totals say more than any one timeout. */
-const MANY = 20;
+/** Executions that are searched for an earlier one of the same request. */
+const RECENT = 20;
 
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   const { process = '', at } = event;
   if (event.kind === 'send' && event.type === 'Request')
     return {
@@ -45,6 +44,12 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
         key: 'Request',
       };
       const told = { title: strings.titleTimeout, weight: 'key', focus } as const;
+      const odd = tellOddTimeout(event, world(), { scenario, trace: past });
+      if (odd !== undefined)
+        return {
+          ...told,
+          text: (step.detail.outcome === 'failed' ? strings.tellOddFailure : strings.tellOddUnknown)(odd),
+        };
       if (step.detail.outcome === 'failed') return { ...told, text: strings.tellFailure(time, process) };
       return {
         ...told,
@@ -52,8 +57,17 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
           clients.length > 1 ? strings.tellAlike(clients.length, time, executed) : strings.tellUnknown(time, process),
       };
     }
-    case 'apply':
-      return { title: strings.titleExecuted, text: strings.tellExecuted(process, step.detail.client) };
+    case 'apply': {
+      const { client: sender, request } = step.detail;
+      const earlier = stepsIn('apply', past, { process, events: event.id, latest: RECENT }).findLast(
+        ({ detail }) => detail.client === sender && detail.request === request,
+      );
+      // A client that has lost its disk uses its numbers again.
+      const isCopy = earlier !== undefined && past.next('restart', earlier.id) === past.length;
+      return isCopy
+        ? { title: strings.titleTwice, text: strings.tellTwice(process, sender) }
+        : { title: strings.titleExecuted, text: strings.tellExecuted(process, sender) };
+    }
     case 'trust':
       return { title: strings.titleReply, text: strings.tellTrust(step.detail.process, process) };
     default:
@@ -69,15 +83,4 @@ function timeoutsOf(trace: Trace, from: TrueTime, since: TrueTime) {
     clients: reports.map(({ process }) => process),
     executed: reports.filter(({ process, detail }) => applied.has(`${process} ${detail.request}`)).length,
   };
-}
-
-export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
-  const { clients, executed } = timeoutsOf(trace, 0, 0);
-  const states = statesIn(client, world);
-  const sent = states.reduce((sum, { request }) => sum + request, 0);
-  const isKey = sent > MANY;
-  if (clients.length > 0) return { result: 'harm', text: strings.endTimeouts(clients.length, sent, executed), isKey };
-  if (sent > 0 && states.every(({ request, answered }) => answered === request))
-    return { result: 'fine', text: strings.allInTime(), isKey };
-  return { result: 'open', text: strings.endOpen, isKey: true };
 }

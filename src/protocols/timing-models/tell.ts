@@ -1,26 +1,32 @@
 /** Tells how long the client waits, when it suspects the server, and whether it is right. */
+
 import { count, inMs } from '../../base/words.ts';
-import { scanSince } from '../../scene/plot/parts.ts';
 import {
   type OutcomeTelling,
+  type ProcessId,
   type RunSoFar,
   type Scenario,
   stateIn,
   type Telling,
+  type Trace,
   type TraceEvent,
+  type Wait,
   type World,
+  withStatus,
 } from '../../sim/define.ts';
+import { falseSuspicions, opinionsOf, unnoticedOutcome, waitForSuspects } from '../common/detection.ts';
+import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { stepOf } from './messages.ts';
 import { timingProcess } from './process.ts';
-import { scanRoundTrips } from './round-trips.ts';
 
-export function tell(
-  event: TraceEvent,
-  world: () => World,
-  { processes: [client, server] }: Scenario,
-): Telling | undefined {
-  if (event.kind === 'resume' && event.process === server && !stateIn(timingProcess, world(), client)?.suspects)
-    return { title: 'The pause ends', text: `${server} runs again before the timeout of ${client} has passed.` };
+export function tell(event: TraceEvent, world: () => World, scenario: Scenario, trace: Trace): Telling | undefined {
+  const [client = '', server = ''] = scenario.processes;
+  if (event.kind === 'resume' && event.process === server) {
+    const trusts = withStatus(world(), 'up', [client]).length > 0 && !stateIn(timingProcess, world(), client)?.suspects;
+    return trusts
+      ? { title: 'The pause ends', text: `${server} runs again before a request of ${client} times out.` }
+      : undefined;
+  }
   const step = stepOf(event);
   if (step?.name === 'ask' && step.detail.request === 3)
     return {
@@ -28,16 +34,17 @@ export function tell(
       text: `${client} sends request after request, and measures how long each reply takes.`,
     };
   if (step?.name === 'trust')
-    return { title: 'A reply arrives', text: `A reply arrives after all, so ${client} trusts ${server} again.` };
+    return { title: 'A reply arrives', text: `A reply arrives, so ${client} trusts ${server} again.` };
   if (step?.name !== 'suspect') return undefined;
   const status = world().processes.find(({ id }) => id === server)?.status;
   const silence = `No reply within ${inMs(step.detail.timeout, 0)}`;
-  const lead = `${silence}, so ${client} suspects a crash.`;
+  const odd = tellOddTimeout(event, world(), { scenario, trace });
+  const lead = odd ? `${odd} It suspects a crash.` : `${silence}, so ${client} suspects a crash.`;
   if (status === 'crashed')
     return {
       title: 'A correct suspicion',
       text: `${lead} That is right: ${server} has crashed.`,
-      phrases: { now: silence },
+      phrases: odd ? {} : { now: silence },
       weight: 'key',
     };
   return {
@@ -49,14 +56,17 @@ export function tell(
 }
 
 export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
-  const [client, server] = scenario.processes;
+  const [client = '', server = ''] = scenario.processes;
   const { timing, gst } = scenario.model;
-  const trips = scanSince(scanRoundTrips(), trace, 0);
-  const wrong = trips.filter(({ suspicion }) => suspicion?.isFalse);
+  const wrong = falseSuspicions(trace);
+  const { timeout = 0, bound = 0 } = stateIn(timingProcess, world, client) ?? {};
   if (wrong.length > 0) {
     const mistakes = `suspected ${server} wrongly ${count(wrong.length, 'time')}`;
     const lesson =
-      gst !== undefined && gst < world.at && wrong.every(({ at }) => at < gst)
+      gst !== undefined &&
+      gst < world.at &&
+      scenario.faults.length === 0 &&
+      wrong.every((id) => trace.at(id) - timeout < gst)
         ? 'That stopped at the global stabilization time (GST), when delays became bounded.'
         : 'When a reply can miss the timeout, a timeout proves nothing.';
     return {
@@ -67,23 +77,33 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
       isKey: true,
     };
   }
-  if (!trips.some(({ suspicion }) => suspicion)) {
-    const isOpen = world.processes.some(({ status }) => status !== 'up');
+  const safe = 'There was no false suspicion.';
+  const unnoticed = unnoticedOutcome(opinionsOf({ scenario, trace }, [client]));
+  if (unnoticed) return { ...unnoticed, safe, isKey: true };
+  if (trace.steps('suspect').length === 0)
     return {
-      result: isOpen ? 'open' : 'fine',
+      result: withStatus(world, 'paused', [server]).length > 0 ? 'open' : 'fine',
       title: 'No suspicion',
       text: `No request has timed out, so ${client} has not suspected ${server}.`,
+      safe,
       isKey: true,
     };
-  }
-  const { timeout = 0, bound = 0 } = stateIn(timingProcess, world, client) ?? {};
-  const noticed = { result: 'fine', title: 'The crash is noticed', isKey: true } as const;
+  const noticed = { result: 'fine', title: 'The crash is noticed', safe, isKey: true } as const;
   if (timing !== 'synchronous' || timeout < bound)
-    return { ...noticed, text: `${client} suspected ${server} only while it was down.` };
+    return { ...noticed, text: `Requests of ${client} timed out only while ${server} was down.` };
   const promise = `replies within ${inMs(bound, 0)}`;
   return {
     ...noticed,
     text: `In a synchronous system a live server always ${promise}. So unless a message is lost, a missing reply proves a crash.`,
     phrases: { settled: promise, now: 'a missing reply' },
   };
+}
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const state = stateIn(timingProcess, world, process);
+  if (!state?.asks) return undefined;
+  if (state.suspects) return waitForSuspects(process, [state.answerer]);
+  return world.processes[0]?.snapshot.value === 'waiting'
+    ? { text: `${process} waits for the reply to request ${state.request}.`, needs: [state.answerer] }
+    : undefined;
 }

@@ -1,49 +1,85 @@
 /** Tells which snapshot was lost or late, and how old the picture is because of it. */
-import { count, inMs } from '../../base/words.ts';
-import { scanSince } from '../../scene/plot/parts.ts';
+
+import { count, inMs, joined } from '../../base/words.ts';
 import {
-  type OutcomeTelling,
-  type RunSoFar,
+  type ProcessId,
   type Scenario,
+  stateIn,
   statesIn,
   type Telling,
   type Trace,
   type TraceEvent,
+  tellObstacles,
   type World,
 } from '../../sim/define.ts';
-import { oldestAge, scanScreens } from './freshness.ts';
-import { detailOf, isPlayer, messageAt, stepsIn } from './messages.ts';
+import { hasJustResumed } from '../common/odd-timeout.ts';
+import { detailOf, messageAt, stepsIn } from './messages.ts';
+import { player as playerProcess } from './player.ts';
 import { followed } from './plot.ts';
 import { server } from './server.ts';
-
-/** In ticks: a picture of this age is old, and at twice that the game has stalled. */
-const OLD = 4;
+import { OLD, stallTime } from './work.ts';
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
+  if (event.kind === 'send' && event.type === 'Input') return ofFreeze(event, world(), past);
   if (event.kind !== 'lost' && event.kind !== 'step') return undefined;
-  const player = event.kind === 'lost' ? past.lanes[past.to(past.cause(event.id))] : event.process;
+  const player = (event.kind === 'lost' ? past.lanes[past.to(event.id)] : event.process) ?? '';
   if (player !== followed(scenario)) return undefined;
-  if (event.kind === 'lost') {
-    const lost = `Snapshot ${messageAt(past, past.cause(event.id))?.payload.number} is lost`;
-    return { title: 'A snapshot is lost', text: `${lost} on its way to ${player}.`, phrases: { fault: lost } };
-  }
+  if (event.kind === 'step') return ofDropped(event, player, world) ?? ofShown(event, player, world, past);
+  const message = messageAt(past, past.cause(event.id));
+  if (message?.type !== 'Snapshot' || event.reason === 'crashed') return undefined;
+  const lost = `${past.copy(event.id) > 1 ? 'A copy of snapshot' : 'Snapshot'} ${message.payload.number} is lost`;
+  return { title: 'A snapshot is lost', text: `${lost} on its way to ${player}.`, phrases: { fault: lost } };
+}
+
+/** No event marks a picture that stands still, so it is told at the player's first input after the game has stalled. */
+function ofFreeze(event: TraceEvent, world: World, past: Trace): Telling | undefined {
+  const { process = '', at } = event;
+  const [last] = stepsIn('show', past, { process, latest: 1 });
+  const state = stateIn(playerProcess, world, process);
+  if (last === undefined || state?.shown !== last.detail.number) return undefined;
+  const overdue = at - last.at - stallTime(world);
+  if (overdue < 0 || overdue >= state.options.inputs) return undefined;
+  const text = `The picture of ${process} has stood still at snapshot ${state.shown} for ${inMs(at - last.at, 0)}.`;
+  return { title: `${process} is frozen`, text: joined([text, tellObstacles(world, process, [state.server])]) };
+}
+
+function ofDropped(event: TraceEvent, player: ProcessId, world: () => World): Telling | undefined {
   const late = detailOf('late', event);
-  if (late !== undefined && late.number > late.shown)
+  if (late === undefined) return undefined;
+  if ((statesIn(server, world())[0]?.number ?? 0) < late.shown)
+    return {
+      title: 'Numbers start again',
+      text: `The server counts from 1 again. ${player} has seen snapshot ${late.shown}, so it takes the new snapshot ${late.number} for an old one.`,
+      weight: 'harm',
+    };
+  if (late.number === late.shown)
+    return {
+      title: 'The same number',
+      text: `${player} already shows a snapshot ${late.number}, so it drops this one.`,
+    };
+  if (late.number > late.shown)
     return {
       title: 'Waiting in vain',
       text: `${player} drops snapshot ${late.number}, because it still waits for snapshot ${late.shown + 1}.`,
       weight: 'harm',
     };
-  if (late !== undefined)
-    return {
-      title: 'A late snapshot',
-      text: `Snapshot ${late.number} reaches ${player} after snapshot ${late.shown}. It is old by now, so ${player} drops it.`,
-      weight: 'key',
-    };
+  return {
+    title: 'A late snapshot',
+    text: `Snapshot ${late.number} reaches ${player} after snapshot ${late.shown}. It is old by now, so ${player} drops it.`,
+    weight: 'key',
+  };
+}
+
+function ofShown(event: TraceEvent, player: ProcessId, world: () => World, past: Trace): Telling | undefined {
   const shown = detailOf('show', event);
   if (shown === undefined) return undefined;
   const { number, missed } = shown;
   const burst = stepsIn('show', past, { process: player, since: event.at }).filter(({ at }) => at === event.at);
+  if (hasJustResumed(event, past))
+    return {
+      title: `${player} reads its inbox`,
+      text: `${player} runs through the snapshots that came during its pause, and shows snapshot ${number}.`,
+    };
   if (past.streams && burst.length > 1) {
     const waited = `${count(burst.length - 1, 'newer snapshot')} had to wait`;
     return {
@@ -53,7 +89,13 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       weight: burst.length > 2 ? 'harm' : 'key',
     };
   }
-  if (missed > 0) {
+  const newest = statesIn(server, world())[0]?.number ?? 0;
+  // A picture that has jumped back skips snapshots that it has shown.
+  const hasSeenGap = () =>
+    stepsIn('show', past, { process: player, events: event.id, latest: 2 * OLD }).some(
+      ({ detail }) => detail.number >= number - missed,
+    );
+  if (missed > 0 && newest - number < OLD && !hasSeenGap()) {
     const gap = `misses ${missed === 1 ? `snapshot ${number - 1}` : count(missed, 'snapshot')}`;
     return {
       title: 'Skipping ahead',
@@ -62,7 +104,6 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       weight: 'key',
     };
   }
-  const newest = statesIn(server, world())[0]?.number ?? 0;
   if (newest - number >= OLD)
     return {
       title: 'An old picture',
@@ -72,25 +113,5 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   return {
     title: 'Snapshots flow',
     text: 'The server sends each player a snapshot of the whole game, many times a second.',
-  };
-}
-
-export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
-  const screens = scanSince(scanScreens(), trace, 0);
-  const [worst] = screens.toSorted((a, b) => oldestAge(b, world.at) - oldestAge(a, world.at));
-  if (worst === undefined || screens.length < scenario.processes.filter(isPlayer).length)
-    return { result: 'open', text: 'Not every player has seen a snapshot yet.' };
-  const age = oldestAge(worst, world.at);
-  if (age > 2 * OLD * (statesIn(server, world)[0]?.tick ?? 0))
-    return {
-      result: 'harm',
-      title: 'The game stalled',
-      text: `The game stalled for ${worst.player}: its picture was up to ${inMs(age, 0)} old.`,
-    };
-  const losses = screens.reduce((sum, { lost }) => sum + lost.length, 0);
-  return {
-    result: 'fine',
-    title: 'The game went on',
-    text: `With ${count(losses, 'lost snapshot')}, no picture was ever more than ${inMs(age, 0)} old.`,
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scanBeliefs } from '../../../src/protocols/ping-heartbeat/belief-spans.ts';
+import { scanBeliefs } from '../../../src/protocols/common/belief-spans.ts';
 import { scanned } from '../../../src/sim/trace/scan.ts';
 import { runText } from '../../support/gallery-run.ts';
 

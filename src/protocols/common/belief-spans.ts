@@ -1,7 +1,6 @@
 /** Truth and belief of a run as spans of time: what each process was, and what the others took it for. */
 
 import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../sim/define.ts';
-import { stepAt } from './messages.ts';
 
 export interface Span<State> {
   readonly from: TrueTime;
@@ -49,15 +48,15 @@ export function scanBeliefs({
   const read = (trace: Trace, id: EventId) => {
     const process = trace.lanes[trace.lane(id)] ?? '';
     const now = STATUS.get(trace.kind(id));
-    const step = stepAt(trace, id);
+    const step = opinionAt(trace, id);
     if (now !== undefined) status.set(process, now);
     else if (step === undefined) return;
     if (now === 'crashed') for (const subject of processes) suspected.delete(`${process} ${subject}`);
-    const pair = `${process} ${step?.detail.process}`;
+    const pair = `${process} ${step?.subject}`;
     if (step?.name === 'suspect') suspected.add(pair);
     if (step?.name === 'trust') suspected.delete(pair);
     for (const { subject, truth, beliefs } of subjects) {
-      if (step !== undefined && step.detail.process !== subject) continue;
+      if (step !== undefined && step.subject !== subject) continue;
       truth.change(trace.at(id), status.get(subject) ?? 'up');
       for (const { observer, spans } of beliefs) spans.change(trace.at(id), beliefOf(observer, subject));
     }
@@ -70,6 +69,16 @@ export function scanBeliefs({
     }));
   };
   return { read, result };
+}
+
+/** The `suspect` or `trust` step of any failure detector. */
+export function opinionAt(
+  trace: Trace,
+  id: EventId,
+): { readonly name: string; readonly subject: ProcessId } | undefined {
+  const name = trace.kind(id) === 'step' ? trace.word(id) : '';
+  const detail = name === 'suspect' || name === 'trust' ? trace.extra(id) : undefined;
+  return detail instanceof Object && 'process' in detail ? { name, subject: String(detail.process) } : undefined;
 }
 
 /** Grows while one trace is read. */

@@ -1,0 +1,171 @@
+/** What any failure detector is for: to run, to notice crashes and restarts, and to make few mistakes. */
+
+import * as strings from '#strings/detection.ts';
+import { roundedLength } from '../../base/words.ts';
+import { isDown } from '../../scene/plot/parts.ts';
+import type {
+  EventId,
+  Job,
+  Measure,
+  OutcomeTelling,
+  ProcessId,
+  ProtocolSpec,
+  RunSoFar,
+  Trace,
+  TrueTime,
+  Wait,
+  Work,
+} from '../../sim/define.ts';
+import { scanned } from '../../sim/trace/scan.ts';
+import { type Belief, opinionAt, type Span, scanBeliefs } from './belief-spans.ts';
+
+interface Opinion extends Span<Belief> {
+  readonly observer: ProcessId;
+  readonly subject: ProcessId;
+  readonly before: Belief | undefined;
+  /** undefined: it lasts to the end. */
+  readonly after: Belief | undefined;
+}
+
+/** Any fault shifts later messages, which changes the amount of mistakes by about this share. */
+const CHANCE = 0.15;
+
+/** The first `observerCount` processes watch the others. */
+export function detectionHooks(
+  observerCount = Infinity,
+): Required<Pick<ProtocolSpec, 'work' | 'measures' | 'whyHarmless'>> {
+  const observersOf = ({ scenario }: RunSoFar) => scenario.processes.slice(0, observerCount);
+  return {
+    work: (_world, run) => [watching(run.trace, observersOf(run)), ...noticing(opinionsOf(run, observersOf(run)))],
+    measures: (_world, run) => measures(run),
+    whyHarmless: (fault, effect, _world, run) => {
+      if (fault.kind === 'crash') return tellCrash(fault.process, fault.at, opinionsOf(run, observersOf(run)));
+      const silences = ['pause', 'cut', 'isolate', 'partition', 'drop', 'delay'].includes(fault.kind);
+      return silences && effect !== 'none' && falseSuspicions(run.trace).length === 0
+        ? strings.noLongSilence
+        : undefined;
+    },
+  };
+}
+
+export function opinionsOf({ scenario, trace }: RunSoFar, observers = scenario.processes): readonly Opinion[] {
+  return scanned(scanBeliefs(scenario), trace).flatMap(({ subject, beliefs }) =>
+    beliefs
+      .filter(({ observer }) => observers.includes(observer))
+      .flatMap(({ observer, spans }) =>
+        spans.map((span, index) => ({
+          ...span,
+          subject,
+          observer,
+          before: spans[index - 1]?.state,
+          after: spans[index + 1]?.state,
+        })),
+      ),
+  );
+}
+
+/** The `suspect` steps about a process that had not crashed. */
+export function falseSuspicions(trace: Trace): readonly EventId[] {
+  return trace.steps('suspect').filter((id) => !isDown(trace, opinionAt(trace, id)?.subject ?? '', trace.at(id)));
+}
+
+/** The outcome of a run that ends so soon after a crash that the account does not count the wait. */
+export function unnoticedOutcome(opinions: readonly Opinion[]): OutcomeTelling | undefined {
+  const open = opinions.find(({ state, after }) => state === 'late' && after === undefined);
+  return open && { result: 'open', text: strings.trustsCrashed(open.observer, open.subject) };
+}
+
+export function waitForSuspects(observer: ProcessId, suspects: readonly ProcessId[]): Wait | undefined {
+  return suspects.length === 0 ? undefined : { text: strings.awaitsSignOfLife(observer, suspects), needs: suspects };
+}
+
+/** A job for each time in which no observer runs. */
+function watching(trace: Trace, observers: readonly ProcessId[]): Work {
+  const running = new Set(observers);
+  const jobs: Job[] = [];
+  let outage: Job | undefined;
+  for (const id of trace.landmarks()) {
+    const kind = trace.kind(id);
+    const process = trace.lanes[trace.lane(id)] ?? '';
+    if (kind === 'crash' || kind === 'pause') running.delete(process);
+    if ((kind === 'restart' || kind === 'resume') && observers.includes(process)) running.add(process);
+    if (running.size === 0) outage ??= { process: undefined, from: trace.at(id), status: 'waiting' };
+    else if (outage !== undefined) {
+      jobs.push({ ...outage, status: 'done', until: trace.at(id) });
+      outage = undefined;
+    }
+  }
+  return {
+    id: 'watching',
+    isOngoing: true,
+    jobs: outage ? [...jobs, outage] : jobs,
+    tell: ({ waiting }) => (waiting > 0 ? strings.unwatched : strings.watched),
+    wait: strings.timeUnwatched,
+  };
+}
+
+function noticing(opinions: readonly Opinion[]): readonly Work[] {
+  const crashes = opinions.filter(({ state }) => state === 'late');
+  const restarts = opinions.filter(({ state, before }) => state === 'false' && before === 'down');
+  return [
+    { id: 'crashes', wait: strings.timeTrusted, ...corrections(crashes, strings.trustsCrashed, strings.noneTrusted) },
+    {
+      id: 'restarts',
+      wait: strings.timeSuspected,
+      ...corrections(restarts, strings.suspectsRestarted, strings.noneSuspected),
+    },
+  ];
+}
+
+/** A job for each outdated opinion, which is done when that opinion ends. */
+function corrections(
+  outdated: readonly Opinion[],
+  tellOpen: typeof strings.trustsCrashed,
+  allDone: string,
+): Omit<Work, 'id' | 'wait'> {
+  const [oldest] = outdated.filter(({ after }) => after === undefined).sort((a, b) => a.from - b.from);
+  return {
+    isOngoing: true,
+    jobs: outdated.map(({ observer, subject, from, until, after }) => ({
+      id: `${observer} ${subject} ${from}`,
+      process: observer,
+      from,
+      until: after && until,
+      status: after ? 'done' : 'waiting',
+    })),
+    tell: ({ waiting }) => (waiting > 0 && oldest ? tellOpen(oldest.observer, oldest.subject) : allDone),
+  };
+}
+
+function measures(run: RunSoFar): readonly Measure[] {
+  const mistakes = falseSuspicions(run.trace).length;
+  const time = opinionsOf(run)
+    .filter(({ state, before }) => state === 'false' && before !== 'down')
+    .reduce((sum, { from, until }) => sum + until - from, 0);
+  return [
+    {
+      name: strings.mistakeCount,
+      text: String(mistakes),
+      cost: { value: mistakes, tolerance: CHANCE * mistakes, kind: 'harm' },
+    },
+    {
+      name: strings.mistakeTime,
+      text: roundedLength(time),
+      cost: { value: time, tolerance: CHANCE * time, kind: 'harm' },
+    },
+  ];
+}
+
+function tellCrash(process: ProcessId, at: TrueTime, opinions: readonly Opinion[]): string | undefined {
+  const begun = opinions.filter(({ subject, from }) => subject === process && from === at);
+  const noticed = begun.filter(({ state, after }) => state === 'late' && after === 'down');
+  if (noticed.length > 0) {
+    const last = Math.max(...noticed.map(({ until }) => until));
+    return strings.noticedBy(
+      noticed.map(({ observer }) => observer),
+      roundedLength(last - at),
+    );
+  }
+  const isMissed = begun.length > 0 && begun.every(({ state, after }) => state === 'late' && after === 'up');
+  return isMissed ? strings.backUnnoticed(process) : undefined;
+}

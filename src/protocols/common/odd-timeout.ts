@@ -1,0 +1,29 @@
+/** A timeout proves a silence of its length only if nothing has tampered with its timer. */
+
+import * as strings from '#strings/detection.ts';
+import type { ProcessId, RunSoFar, Trace, TraceEvent, World } from '../../sim/define.ts';
+
+type Happening = Pick<TraceEvent, 'id' | 'at' | 'process'>;
+
+/** Less drift, in ppm, does not show in a sentence's numbers. */
+const VISIBLE_DRIFT = 5000;
+
+/** Why the timer that caused `event` did not run for its usual time; undefined if it did. */
+export function tellOddTimeout(event: Happening, world: World, { scenario, trace }: RunSoFar): string | undefined {
+  const { process = '', at } = event;
+  if (scenario.faults.some((fault) => fault.kind === 'trigger' && fault.process === process && fault.at === at))
+    return strings.forced(process);
+  if (hasJustResumed(event, trace)) return strings.overdue(process);
+  return hasDrifted(process, world) ? strings.drifted(process) : undefined;
+}
+
+/** The process then handles, in one instant, all that came due during its pause. */
+export function hasJustResumed({ id, at }: Happening, trace: Trace): boolean {
+  return trace
+    .landmarks(trace.countAt(at - 1), id)
+    .some((one) => trace.kind(one) === 'resume' && trace.lane(one) === trace.lane(id));
+}
+
+export function hasDrifted(process: ProcessId, { processes }: World): boolean {
+  return processes.some(({ id, clock }) => id === process && Math.abs(clock.drift) >= VISIBLE_DRIFT);
+}

@@ -1,0 +1,87 @@
+/** What HTTP is for: each page that a browser asks for is loaded. */
+
+import { count, joined, roundedLength } from '../../base/words.ts';
+import {
+  type EndedRun,
+  type Fault,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  stateIn,
+  type Tally,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { browser } from './browser.ts';
+import { stepsIn } from './messages.ts';
+import { server } from './server.ts';
+import { blockedRows, latestPage } from './waterfall.ts';
+
+export function work(_world: World, run: EndedRun): readonly Work[] {
+  // Nobody refuses a page: the browser gives it up.
+  const jobs = operationJobs(run).map((job): Job => (job.status === 'refused' ? { ...job, status: 'abandoned' } : job));
+  return [{ id: 'pages', jobs, tell: tellPages, wait: 'The time to load one page' }];
+}
+
+function tellPages({ planned, done }: Tally): string {
+  if (planned === 1) return done === 1 ? 'The page is loaded.' : 'The page is not loaded.';
+  if (done === planned) return `${planned === 2 ? 'Both' : `All ${planned}`} pages are loaded.`;
+  return `${planned - done} of ${planned} pages ${planned - done === 1 ? 'is' : 'are'} not loaded.`;
+}
+
+export function measures(_world: World, { scenario, trace }: EndedRun): readonly Measure[] {
+  const wrong = stepsIn('deliver', trace).filter(({ detail }) => detail.index !== detail.expected).length;
+  const blocked = scenario.clients.flatMap((client) => latestPage(trace, client) ?? []).flatMap(blockedRows).length;
+  const finishes = trace.operations.flatMap((one) => (one.status === 'ok' ? [one] : []));
+  return [
+    { name: 'The number of pieces used out of turn', text: String(wrong), cost: { value: wrong, kind: 'harm' } },
+    { name: 'The number of complete resources', text: String(stepsIn('complete', trace).length) },
+    { name: 'The number of blocked resources', text: String(blocked) },
+    ...scenario.clients.flatMap((client) => {
+      const page = finishes.findLast((one) => one.client === client);
+      return page?.return
+        ? [{ name: `The load time at ${client}`, text: roundedLength(page.return - page.invoke) }]
+        : [];
+    }),
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const { inFlight = [] } = stateIn(server, world, process) ?? {};
+  if (inFlight.length > 0)
+    return {
+      text: `${process} waits for ${count(inFlight.length, 'acknowledgement')}.`,
+      needs: inFlight.map(({ client }) => client),
+    };
+  const state = stateIn(browser, world, process);
+  if (!state || !world.processes.some(({ id, snapshot }) => id === process && snapshot.value === 'loading'))
+    return undefined;
+  const { complete, resources, incarnation } = state;
+  const awaited =
+    complete.length === 0 ? 'the document' : `${resources + 1 - complete.length} of ${resources + 1} resources`;
+  const isForgotten = incarnation !== null && incarnation !== stateIn(server, world, state.server)?.incarnation;
+  return {
+    text: joined([
+      `${process} waits for ${awaited}.`,
+      isForgotten && `${state.server} has restarted and forgotten the connection.`,
+    ]),
+    needs: [state.server],
+  };
+}
+
+export function whyHarmless(
+  fault: Fault,
+  effect: string,
+  world: World,
+  { scenario, trace }: EndedRun,
+): string | undefined {
+  if (trace.operations.length === 0 || trace.operations.some(({ status }) => status !== 'ok')) return undefined;
+  if (trace.operations.every((one) => (one.return ?? Infinity) <= world.at)) return 'Loading has finished by then.';
+  if (effect === 'none' || scenario.flaws.length > 0) return undefined;
+  if (fault.kind === 'duplicate') return 'Copies are recognized by their numbers.';
+  return ['drop', 'cut', 'isolate', 'partition'].includes(fault.kind)
+    ? 'Unacknowledged requests and packets are sent again.'
+    : undefined;
+}

@@ -1,0 +1,121 @@
+/** The requests of a run: which were answered, which timed out, and what had really happened to those. */
+
+import { joined } from '../../base/words.ts';
+import {
+  type EndedRun,
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  type Job,
+  type Measure,
+  type OutcomeTelling,
+  operationJobs,
+  type ProcessId,
+  stateIn,
+  type Tally,
+  type Trace,
+  type TrueTime,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { client } from './client.ts';
+import { payloadAt, stepsIn } from './messages.ts';
+import * as strings from './strings.ts';
+
+/** With more requests than this, the totals say more than any one timeout. */
+const MANY = 20;
+
+interface Timeout {
+  readonly at: TrueTime;
+  /** The index of its operation. */
+  readonly operation: number;
+  readonly isExecuted: boolean;
+  readonly reason: string | undefined;
+}
+
+export function work(_world: World, run: EndedRun): readonly Work[] {
+  const timeouts = timeoutsIn(run.trace);
+  const byOperation = new Map(timeouts.map((one) => [run.trace.operations[one.operation], one]));
+  const jobs = operationJobs(run).map((job): Job => {
+    const timeout = byOperation.get(job.operation);
+    return timeout ? { ...job, status: 'abandoned', until: timeout.at, reason: timeout.reason } : job;
+  });
+  const executed = timeouts.filter(({ isExecuted }) => isExecuted).length;
+  const tell = ({ planned, done }: Tally) => {
+    const others = planned - done - timeouts.length;
+    if (timeouts.length === 0) return others === 0 ? strings.allInTime() : strings.unanswered(others, planned);
+    return joined([
+      strings.endTimeouts(timeouts.length, planned, executed),
+      others > 0 && strings.moreUnanswered(others),
+    ]);
+  };
+  return [{ id: 'requests', jobs, tell, wait: strings.waitForOne }];
+}
+
+export function outcome(_world: World, { trace }: EndedRun): OutcomeTelling {
+  const { operations } = trace;
+  if (operations.length === 0) return { result: 'open', text: strings.noRequest };
+  const hasTimeout = stepsIn('report', trace, { latest: 1 }).length > 0;
+  return {
+    result: 'fine',
+    text: strings.allInTime(),
+    safe: hasTimeout ? strings.timeoutTellsNothing : undefined,
+    isKey: operations.length > MANY || (!hasTimeout && operations.some(({ status }) => status === 'unknown')),
+  };
+}
+
+export function measures(_world: World, { trace }: EndedRun): readonly Measure[] {
+  const wrong = timeoutsIn(trace).filter(
+    ({ isExecuted, operation }) => isExecuted && trace.operations[operation]?.status === 'fail',
+  ).length;
+  return [
+    { name: strings.falseFailureCount, text: String(wrong), cost: { value: wrong, kind: 'harm' } },
+    { name: strings.executionCount, text: String(stepsIn('apply', trace).length) },
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const state = stateIn(client, world, process);
+  const value = world.processes.find(({ id }) => id === process)?.snapshot.value ?? {};
+  const isWaiting = Object.values(value).some((one) => one === 'waiting' || one === 'probing');
+  return state && isWaiting ? { text: strings.awaitsReply(process, state.request), needs: [state.server] } : undefined;
+}
+
+export function whyHarmless({ kind }: Fault, effect: string): string | undefined {
+  return kind === 'duplicate' && effect === 'absorbed' ? strings.ignoresCopy : undefined;
+}
+
+function timeoutsIn(trace: Trace): readonly Timeout[] {
+  const received = new Set(eventsOfKind(trace, 'receive').map((id) => trace.cause(id)));
+  const losses = new Map(eventsOfKind(trace, 'lost').map((id) => [trace.cause(id), trace.word(id)]));
+  const replies = repliesIn(trace);
+  const invokes = eventsOfKind(trace, 'invoke');
+  return stepsIn('report', trace).map(({ id, at, process, detail: { request } }) => {
+    const invoke = invokes.findLast((one) => one < id && trace.lane(one) === trace.lane(id)) ?? 0;
+    const send = trace.next('send', invoke);
+    const reply = replies.get(send);
+    const explain = () => {
+      if (received.has(reply ?? send)) return reply === undefined ? undefined : strings.whyReplyLate(request, process);
+      if (!losses.has(reply ?? send)) return undefined;
+      if (reply !== undefined) return strings.whyReplyLost(request, process);
+      const server = trace.lanes[trace.to(send)] ?? '';
+      return losses.get(send) === 'crashed'
+        ? strings.whyDown(request, process, server)
+        : strings.whyRequestLost(request, process);
+    };
+    return { at, operation: trace.subject(invoke), isExecuted: reply !== undefined, reason: explain() };
+  });
+}
+
+/** The send of the reply, by the send of its request. */
+function repliesIn(trace: Trace): ReadonlyMap<EventId | undefined, EventId> {
+  const requests = new Map<string, EventId>();
+  const replies = new Map<EventId | undefined, EventId>();
+  for (const id of eventsOfKind(trace, 'send')) {
+    const request = payloadAt('Request', trace, id)?.request;
+    if (request !== undefined) requests.set(`${trace.from(id)} ${request}`, id);
+    else replies.set(requests.get(`${trace.to(id)} ${payloadAt('Reply', trace, id)?.request}`), id);
+  }
+  return replies;
+}

@@ -1,0 +1,25 @@
+/** What all failure detectors say about their work, and why a timeout can end at an unusual time. */
+import { list } from '../language.ts';
+
+export const forced = (process: string) => `The timeout of ${process} is cut short.`;
+export const overdue = (process: string) => `The timeout of ${process} ran out during its own pause.`;
+export const drifted = (process: string) => `The timeout of ${process} runs out by its drifting clock.`;
+export const unwatched = 'No failure detector is running.';
+export const watched = 'Failure detection runs again.';
+export const timeUnwatched = 'The longest time without a failure detector';
+export const trustsCrashed = (observer: string, subject: string) =>
+  `${observer} has not noticed the crash of ${subject}.`;
+export const noneTrusted = 'No crashed process stays trusted.';
+export const timeTrusted = 'The longest time that a crash goes unnoticed';
+export const suspectsRestarted = (observer: string, subject: string) =>
+  `${observer} still suspects ${subject}, which has restarted.`;
+export const noneSuspected = 'No suspicion from before a restart remains.';
+export const timeSuspected = 'The longest suspicion after a restart';
+export const mistakeCount = 'The number of false suspicions';
+export const mistakeTime = 'The total length of false suspicions';
+export const noticedBy = (names: readonly string[], time: string) =>
+  `The crash is noticed by ${list(names)} within ${time}.`;
+export const backUnnoticed = (subject: string) => `${subject} is back before its crash is noticed.`;
+export const noLongSilence = 'It causes no silence that leads to a false suspicion.';
+export const awaitsSignOfLife = (observer: string, names: readonly string[]) =>
+  `${observer} suspects ${list(names)} and waits for a sign of life.`;
