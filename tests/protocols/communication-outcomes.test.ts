@@ -29,7 +29,6 @@ it.each([
 it.each([
   ['rpc/retried-with-key', 200],
   ['links/reliable', 40],
-  ['process-models/crash-recovery', 1200],
   ['tcp-reliability/fast-retransmit', 60],
   ['skeleton/start-up', 1],
 ])('%s is undecided if it ends at %d ms', (path, ms) => {

@@ -40,7 +40,10 @@ export function detectionHooks(
     measures: (_world, run) => measures(run),
     whyHarmless: (fault, effect, _world, run) => {
       if (fault.kind === 'crash') return tellCrash(fault.process, fault.at, opinionsOf(run, observersOf(run)));
-      const silences = ['pause', 'cut', 'isolate', 'partition', 'drop', 'delay'].includes(fault.kind);
+      if (fault.kind === 'wipe') return strings.noDiskNeeded;
+      const silences =
+        run.scenario.flaws.length === 0 &&
+        ['pause', 'cut', 'isolate', 'partition', 'drop', 'delay'].includes(fault.kind);
       return silences && effect !== 'none' && falseSuspicions(run.trace).length === 0
         ? strings.noLongSilence
         : undefined;
@@ -157,6 +160,7 @@ function measures(run: RunSoFar): readonly Measure[] {
 }
 
 function tellCrash(process: ProcessId, at: TrueTime, opinions: readonly Opinion[]): string | undefined {
+  if (opinions.every(({ subject }) => subject !== process)) return strings.detectorIsDown(process);
   const begun = opinions.filter(({ subject, from }) => subject === process && from === at);
   const noticed = begun.filter(({ state, after }) => state === 'late' && after === 'down');
   if (noticed.length > 0) {

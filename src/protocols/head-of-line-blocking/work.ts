@@ -19,10 +19,12 @@ import { stepsIn } from './messages.ts';
 import { server } from './server.ts';
 import { blockedRows, latestPage } from './waterfall.ts';
 
+const LOAD_TIME = 'The time to load one page';
+
 export function work(_world: World, run: EndedRun): readonly Work[] {
   // Nobody refuses a page: the browser gives it up.
   const jobs = operationJobs(run).map((job): Job => (job.status === 'refused' ? { ...job, status: 'abandoned' } : job));
-  return [{ id: 'pages', jobs, tell: tellPages, wait: 'The time to load one page' }];
+  return [{ id: 'pages', jobs, tell: tellPages, wait: LOAD_TIME }];
 }
 
 function tellPages({ planned, done }: Tally): string {
@@ -42,7 +44,12 @@ export function measures(_world: World, { scenario, trace }: EndedRun): readonly
     ...scenario.clients.flatMap((client) => {
       const page = finishes.findLast((one) => one.client === client);
       return page?.return
-        ? [{ name: `The load time at ${client}`, text: roundedLength(page.return - page.invoke) }]
+        ? [
+            {
+              name: trace.operations.length === 1 ? LOAD_TIME : `The load time at ${client}`,
+              text: roundedLength(page.return - page.invoke),
+            },
+          ]
         : [];
     }),
   ];

@@ -1,6 +1,6 @@
 /** What a link is for: the items of the sender keep reaching the receiver. */
 
-import { timeText } from '../../base/words.ts';
+import { joined, timeText } from '../../base/words.ts';
 import {
   type EndedRun,
   type EventId,
@@ -101,7 +101,11 @@ export function whyHarmless(
   if (effect === 'none') return undefined;
   if (fault.kind === 'corrupt')
     return eventsOfKind(trace, 'lost').some((id) => trace.word(id) === 'refused') ? strings.lacksKey : undefined;
-  if (outsider !== undefined && targetsOf(fault).includes(outsider)) return strings.onlyOutsider(outsider, receiver);
+  if (outsider !== undefined && targetsOf(fault).includes(outsider))
+    return joined([
+      strings.onlyOutsider(outsider, receiver),
+      trace.streams && scenario.network.loss > 0 && strings.restIsChance,
+    ]);
   if (!trace.streams || scenario.flaws.length > 0) return undefined;
   if (fault.kind === 'duplicate') return strings.discardsCopies;
   const loses =

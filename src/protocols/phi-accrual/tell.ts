@@ -3,8 +3,8 @@
 import { count, inMs, listOf } from '../../base/words.ts';
 import { isDown } from '../../scene/plot/parts.ts';
 import {
+  type EndedRun,
   type OutcomeTelling,
-  type RunSoFar,
   type Scenario,
   stateIn,
   type Telling,
@@ -67,7 +67,8 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   };
 }
 
-export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  if (run.verdicts.some(({ holds }) => holds === false)) return undefined;
   const wrong = falseSuspicions(run.trace).length;
   const down = world.processes.filter(({ status }) => status === 'crashed').map(({ id }) => id);
   const unnoticed = unnoticedOutcome(opinionsOf(run));

@@ -87,3 +87,5 @@ export const awaitsReply = (client: string, request: number) => `${client} waits
 export const goesOnFromDisk = (process: string) => `After its restart, ${process} goes on from what its disk holds.`;
 export const retriesAreSafe = 'Unanswered requests are repeated, and their numbers keep them from counting twice.';
 export const copiesAreSafe = 'Requests and replies have numbers, so a copy does not count twice.';
+export const endReused = (client: string, server: string, count: number) =>
+  `${client} lost its disk and used old request numbers again. ${server} acknowledged ${counted(count, 'addition')} without counting.`;

@@ -8,7 +8,8 @@ import * as strings from './strings.ts';
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   const [server = '', client = ''] = scenario.processes;
   const disk = () => counters(world()).server?.disk.count ?? 0;
-  if (event.kind === 'crash' && event.process === server)
+  const isWiped = () => scenario.faults.some(({ kind, at }) => kind === 'wipe' && at === event.at);
+  if (event.kind === 'crash' && event.process === server && !isWiped())
     return { text: strings.crashes(server, disk()), weight: 'key' };
   if (event.kind === 'send') return ofRepetition(event, past);
   const step = stepOf(event);

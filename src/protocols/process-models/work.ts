@@ -19,7 +19,7 @@ import {
 } from '../../sim/define.ts';
 import { stepsIn } from './messages.ts';
 import * as strings from './strings.ts';
-import { counters, lastRequest, truthBehind } from './tell.ts';
+import { counters, lastRequest, lostAt, truthBehind } from './tell.ts';
 
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
   const [, client = ''] = scenario.processes;
@@ -49,7 +49,9 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     isKey: true,
   });
   if (lostAdditions(world, trace) > 0)
-    return end('harm', (hasLostDisk(trace) ? strings.endWiped : strings.endLost)(server));
+    return end('harm', (hasLostDisk(run) ? strings.endWiped : strings.endLost)(server));
+  const uncounted = uncountedIn(trace);
+  if (uncounted > 0) return end('harm', strings.endReused(client, server, uncounted));
   if (liesIn(run) > 0) return end('harm', strings.endLied(server, client));
   if (world.processes[0]?.status === 'crashed') return end('open', tellObstacles(world, undefined, [server]));
   const restart = stepsIn('load', trace).slice(1).at(-1);
@@ -61,7 +63,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
 export function measures(world: World, run: EndedRun): readonly Measure[] {
   const harm = (name: string, value: number): Measure => ({ name, text: String(value), cost: { value, kind: 'harm' } });
   return [
-    harm(strings.lostCount, lostAdditions(world, run.trace)),
+    harm(strings.lostCount, lostAdditions(world, run.trace) + uncountedIn(run.trace)),
     harm(strings.lieCount, liesIn(run)),
     { name: strings.finalCount, text: String(keptIn(world).count) },
   ];
@@ -89,7 +91,8 @@ export function lostAdditions(world: World, trace: Trace): number {
   const { count, done } = keptIn(world);
   const initial = stepsIn('load', trace, { events: trace.countAt(0) })[0]?.detail.count ?? 0;
   const acknowledged = stepsIn('acknowledged', trace, { latest: 1 })[0]?.detail.number ?? 0;
-  return Math.max(done, acknowledged) - (count - initial);
+  const atRestarts = stepsIn('load', trace).map((load) => lostAt(load, trace));
+  return Math.max(Math.max(done, acknowledged) - (count - initial), ...atRestarts);
 }
 
 /** A crashed server has only its disk. */
@@ -98,12 +101,24 @@ function keptIn(world: World): { readonly count: number; readonly done: number }
   return (world.processes[0]?.status === 'crashed' ? server?.disk : server?.memory) ?? { count: 0, done: 0 };
 }
 
-/** Whether a restart found less than had been written. */
-function hasLostDisk(trace: Trace): boolean {
+/** Whether the server's disk was wiped after a write to it. */
+function hasLostDisk({ scenario, trace }: RunSoFar): boolean {
   const writes = [...stepsIn('flush', trace), ...stepsIn('add', trace).filter(({ detail }) => detail.written)];
-  return stepsIn('load', trace).some((load) =>
-    writes.some(({ id, detail }) => id < load.id && detail.count > load.detail.count),
-  );
+  const wipes = scenario.faults.filter((fault) => fault.kind === 'wipe' && fault.process === scenario.processes[0]);
+  return wipes.some((wipe) => wipe.at <= scenario.duration && writes.some(({ at }) => at < wipe.at));
+}
+
+/** Additions that the server took for repetitions, because a client without its disk numbers them from 1 again. */
+function uncountedIn(trace: Trace): number {
+  const counted = new Set<number>();
+  let uncounted = 0;
+  for (const { id, detail } of [...stepsIn('add', trace), ...stepsIn('acknowledged', trace)].sort(
+    (a, b) => a.id - b.id,
+  )) {
+    if (trace.word(id) === 'add') counted.add(detail.number);
+    else if (!counted.delete(detail.number)) uncounted += 1;
+  }
+  return uncounted;
 }
 
 function liesIn({ scenario, trace }: RunSoFar): number {

@@ -2,8 +2,9 @@
 import { count } from '../../base/words.ts';
 import { scanSince } from '../../scene/plot/parts.ts';
 import {
+  type EndedRun,
+  type FoundStep,
   type OutcomeTelling,
-  type RunSoFar,
   type Scenario,
   stateOf,
   statesIn,
@@ -16,7 +17,7 @@ import {
   withStatus,
 } from '../../sim/define.ts';
 import { type Slice, scanSlices } from './flow.ts';
-import { detailOf, stepAt, stepsIn } from './messages.ts';
+import { detailOf, type Request, stepAt, stepsIn } from './messages.ts';
 import { port } from './port.ts';
 import { sender, surgeOf } from './sender.ts';
 
@@ -26,7 +27,16 @@ const EVERY = 25;
 const RECENT = 250_000;
 
 function flowBefore(trace: Trace, at: TrueTime, length: number): Partial<Slice> {
-  return scanSince(scanSlices(at, length, at - length), trace, at - length)[0] ?? {};
+  const since = at - length;
+  const [flow] = scanSince(scanSlices(at, length, since), trace, since);
+  if (!flow?.late) return flow ?? {};
+  // A second reply to a try that was answered in time is ignored too, but it is not late.
+  const keyOf = ({ process, detail }: FoundStep<Request>) => `${process} ${detail.request} ${detail.attempt}`;
+  const answered = new Set(stepsIn('done', trace, { since: since - length }).map(keyOf));
+  const copies = stepsIn('late', trace, { since }).filter(
+    (one) => one.at >= since && one.at < at && answered.has(keyOf(one)),
+  );
+  return { ...flow, late: flow.late - copies.length };
 }
 
 function hasRetried(trace: Trace): boolean {
@@ -120,15 +130,11 @@ function ofLoad(event: TraceEvent, served: number, world: () => World, past: Tra
   };
 }
 
-export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
+export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling | undefined {
   const { done = 0, late = 0, retries = 0, drops = 0, begun = 0 } = flowBefore(trace, world.at, 1e6);
   const givenUp = stepsIn('give-up', trace).length;
   const losses = givenUp > 0 && `The senders gave up ${count(givenUp, 'request')}.`;
   const isKey = true;
-  if (done + late === 0)
-    return losses
-      ? { result: 'harm', text: losses, isKey }
-      : { result: 'open', text: 'No reply has arrived in the last second of the run.' };
   const isOverloaded = withStatus(world, 'up', ['port']).length > 0 && isQueueLong(world);
   if (isOverloaded && done === 0 && retries > 0 && begun + retries > capacityOf(world)) {
     const cause = surgePhase(world, 0) === 'over' ? 'The surge is over, but retries' : 'Now retries';
@@ -141,6 +147,11 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
       isKey,
     };
   }
+  if (verdicts.some(({ holds }) => holds === false)) return undefined;
+  if (done + late === 0)
+    return losses
+      ? { result: 'harm', text: losses, isKey }
+      : { result: 'open', text: 'No reply has arrived in the last second of the run.' };
   if (late + drops > 0)
     return {
       result: 'harm',

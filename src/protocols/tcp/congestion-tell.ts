@@ -8,6 +8,7 @@ import { tellBreakdown, tellReopening } from './breakdown-tell.ts';
 import { coursesOf } from './congestion-plot.ts';
 import { stepOf, stepsIn, stepsNamed, type TcpStep } from './messages.ts';
 import { options } from './options.ts';
+import { ofFault } from './tell.ts';
 import { tellProgress } from './work.ts';
 
 /** The standard term, the same in every sentence. */
@@ -21,7 +22,10 @@ export function tellCongestion(
 ): Telling | undefined {
   const step = stepOf(event);
   const told =
-    tellBreakdown(event) ?? tellReopening(event, trace) ?? (step && ofStep(step, world, { scenario, trace }));
+    ofFault(event, { scenario, trace }) ??
+    tellBreakdown(event) ??
+    tellReopening(event, trace) ??
+    (step && ofStep(step, world, { scenario, trace }));
   return told && { ...told, focus: { chain: 1, effects: false } };
 }
 
@@ -82,7 +86,7 @@ function ofStep(step: TcpStep, world: () => World, run: RunSoFar): Telling | und
   }
 }
 
-export function congestionOutcome(world: World, { trace }: RunSoFar): OutcomeTelling | undefined {
+export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling | undefined {
   const courses = coursesOf(world, trace);
   const [first, second] = courses;
   if (first === undefined) return undefined;
@@ -97,7 +101,11 @@ export function congestionOutcome(world: World, { trace }: RunSoFar): OutcomeTel
       );
       return `${id} got ${rate} bytes/s${roundTrip === undefined ? '' : ` at ${inMs(roundTrip, 0)}`}`;
     });
-    const text = `A window grows once per round trip. ${rates.join(', and ')}.`;
+    const both = `${rates.join(', and ')}.`;
+    // Other faults can matter more than the round trips.
+    if (scenario.faults.some(({ kind }) => kind !== 'degrade'))
+      return { ...end, text: `Throughput and round trip: ${both}` };
+    const text = `Windows grow once per round trip. ${both}`;
     return { ...end, text, safe: text };
   }
   const { id, cuts } = first;

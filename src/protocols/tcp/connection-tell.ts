@@ -2,6 +2,7 @@
 
 import { count, inMs } from '../../base/words.ts';
 import type {
+  EndedRun,
   OutcomeTelling,
   ProcessId,
   RunSoFar,
@@ -135,7 +136,8 @@ function ofState(who: ProcessId, state: string, { flaws }: Scenario): Telling | 
   }
 }
 
-export function connectionOutcome(world: World, { trace }: RunSoFar): OutcomeTelling {
+export function connectionOutcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | undefined {
+  if (verdicts.some(({ holds }) => holds === false)) return undefined;
   const read = bytesRead(world, trace);
   const delivered = `The applications have read ${bytes(read)}`;
   const [abort] = stepsIn('abort', trace, { latest: 1 });

@@ -118,7 +118,7 @@ function ofRetransmission(
       };
 }
 
-function ofFault(event: TraceEvent, run: RunSoFar): Telling | undefined {
+export function ofFault(event: TraceEvent, run: RunSoFar): Telling | undefined {
   if (event.kind === 'lost') return event.reason === 'dropped' ? ofLoss(run.trace.cause(event.id), run) : undefined;
   const fault = event.kind === 'fault' && event.phase === 'begin' ? run.scenario.faults[event.fault] : undefined;
   return fault?.kind === 'corrupt'

@@ -20,6 +20,8 @@ import {
 import { tcpProcess } from './machine.ts';
 import { bytes, stepsIn } from './messages.ts';
 
+const STREAM_TIME = 'The time until the stream is read';
+
 /** One direction between a pair of ends, over all their connections. */
 interface Direction {
   readonly reader: ProcessId;
@@ -68,7 +70,7 @@ export function streamWork(world: World, { trace }: RunSoFar): readonly Work[] {
     if (waiting === 0) return `${planned === 2 ? 'Both' : `All ${planned}`} streams are read to their end.`;
     return `${waiting} of ${planned} streams ${waiting === 1 ? 'is' : 'are'} not read to the end.`;
   };
-  return [{ id: 'streams', jobs, tell, wait: `The time until ${jobs.length === 1 ? 'the' : 'one'} stream is read` }];
+  return [{ id: 'streams', jobs, tell, wait: jobs.length === 1 ? STREAM_TIME : 'The time until one stream is read' }];
 }
 
 /** Adds a job for each end of each connection, which lasts until that end closes or crashes. */
@@ -93,8 +95,8 @@ export function connectionWork(world: World, run: RunSoFar): readonly Work[] {
 
 /** How far the streams have got, for an outcome with undone work. */
 export function tellProgress(world: World, trace: Trace): string {
-  const read = bytesRead(world, trace);
-  return read === 0 ? 'No byte was read.' : `In all, ${bytes(read)} ${read === 1 ? 'was' : 'were'} read.`;
+  const short = directionsOf(world, trace).find(({ ends, planned }) => ends.length < planned);
+  return short ? `So far ${short.reader} has read ${bytes(short.read)}.` : 'All bytes were read.';
 }
 
 export function bytesRead(world: World, trace: Trace): number {
@@ -136,8 +138,13 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
     { name: 'The number of corrupted bytes read', text: String(garbled), cost: { value: garbled, kind: 'harm' } },
     { name: 'The number of bytes read', text: String(bytesRead(world, trace)) },
     { name: 'The number of retransmissions', text: String(retransmissions(trace).length) },
-    ...directionsOf(world, trace).flatMap(({ reader, ends }) =>
-      ends.slice(-1).map((at) => ({ name: `The finishing time of ${reader}`, text: roundedLength(at) })),
+    ...directionsOf(world, trace).flatMap(({ reader, ends, planned }, _, all) =>
+      ends
+        .slice(-1)
+        .map((at) => ({
+          name: all.length === 1 && planned === 1 ? STREAM_TIME : `The finishing time of ${reader}`,
+          text: roundedLength(at),
+        })),
     ),
   ];
 }
@@ -156,7 +163,7 @@ export function whyHarmless(
   if (fault.kind === 'delay') return 'Sequence numbers keep the bytes in order.';
   if (fault.kind === 'corrupt')
     return garbledIn(trace) === 0 ? 'The checksum keeps changed bytes from being read.' : undefined;
-  if (fault.kind === 'crash') {
+  if (fault.kind === 'crash' || fault.kind === 'wipe') {
     const reopens = stepsIn('state', trace, { process: fault.process }).some(
       ({ at, detail }) => at > fault.at && detail.state === 'SYN-SENT',
     );

@@ -43,7 +43,8 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   return [{ id: 'pictures', isOngoing: true, jobs, tell, wait: 'The longest wait for a new picture' }];
 }
 
-export function outcome(world: World, run: EndedRun): OutcomeTelling {
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  if (run.verdicts.some(({ holds, type }) => holds === false && type === 'safety')) return undefined;
   const [worst] = oldestPictures(world, run).toSorted((a, b) => b.age - a.age);
   if (!worst?.age) return { result: 'open', text: 'No player has seen a snapshot yet.' };
   const age = inMs(worst.age, 0);

@@ -10,7 +10,7 @@ export const timeUnwatched = 'The longest time without a failure detector';
 export const trustsCrashed = (observer: string, subject: string) =>
   `${observer} has not noticed the crash of ${subject}.`;
 export const noneTrusted = 'No crashed process stays trusted.';
-export const timeTrusted = 'The longest time that a crash goes unnoticed';
+export const timeTrusted = 'The longest time that a detector trusts a crashed process';
 export const suspectsRestarted = (observer: string, subject: string) =>
   `${observer} still suspects ${subject}, which has restarted.`;
 export const noneSuspected = 'No suspicion from before a restart remains.';
@@ -23,3 +23,5 @@ export const backUnnoticed = (subject: string) => `${subject} is back before its
 export const noLongSilence = 'It causes no silence that leads to a false suspicion.';
 export const awaitsSignOfLife = (observer: string, names: readonly string[]) =>
   `${observer} suspects ${list(names)} and waits for a sign of life.`;
+export const detectorIsDown = (process: string) => `${process} is the detector: while it is down, it suspects nobody.`;
+export const noDiskNeeded = 'Suspicions are not kept on disk.';
