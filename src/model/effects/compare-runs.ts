@@ -33,7 +33,7 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
   const listed = changes
     .filter((one) => kind === 'better' || one.kind !== 'better')
     .sort((a, b) => Number(b.kind === kind) - Number(a.kind === kind));
-  const details = listed.slice(0, found ? 1 : MOST_CHANGES).map(({ text }) => text);
+  const details = [...new Set(listed.map(({ text }) => text))].slice(0, found ? 1 : MOST_CHANGES);
   if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])) };
   const avoided = kind === 'better' ? '' : tellAvoided(now, other);
   const detail = kind === 'harm' && listed[0]?.kind === 'harm' ? details : [];
