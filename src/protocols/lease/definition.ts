@@ -17,6 +17,7 @@ import { stableStore } from './store.ts';
 import { storeMachine } from './store-machine.ts';
 import { tell } from './tell.ts';
 import { marks, periods } from './timeline.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 /** The timers that the page and `explore` let run out early. The end of a lease is none of them. */
 const TIMERS = ['retry', 'renewEvery', 'interval', 'work', 'requestTimeout'];
@@ -111,6 +112,10 @@ const shared = {
   readsClock: true,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   scene,
   figures: [{ id: 'timeline', title: 'Timeline', below: 'scene', formerly: ['leases'] }],
   marks,

@@ -1,21 +1,32 @@
 /** How a run ended for the data that the lease protects. */
-import { count, listOf } from '../../base/words.ts';
-import type { OutcomeTelling, RunSoFar, World } from '../../sim/define.ts';
-import { stepsIn } from './messages.ts';
 
-export function outcome(_: World, { trace }: RunSoFar): OutcomeTelling {
+import { count, listOf } from '../../base/words.ts';
+import { type OutcomeTelling, type RunSoFar, statesIn, type Trace, type World } from '../../sim/define.ts';
+import { wipedAt } from '../common/past-events.ts';
+
+import { resourceOf } from './cast.ts';
+import { stepsIn } from './messages.ts';
+import { resourceMachine } from './resource.ts';
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const { scenario, trace } = run;
   const writes = stepsIn('write', trace).map(({ detail }) => detail);
   const accepted = writes.filter((one) => one.accepted);
-  const late = accepted.find(({ seen, version }) => seen !== version);
+  const late = accepted.find(({ seen, version }) => seen < version);
   if (late !== undefined) {
     const fault = 'An update is lost';
     return {
       result: 'harm',
-      text: `${fault}: ${late.client} overwrote a value that it had never read.`,
+      text: `${fault}: a late write from ${late.client} overwrote a newer value.`,
       phrases: { fault },
     };
   }
-  if (accepted.length === 0) return { result: 'open', text: 'The run ends before the resource has accepted a write.' };
+  const lost = lostUpdates(world, trace);
+  const resource = resourceOf(scenario.processes);
+  if (lost > 0 && wipedAt(run, resource) >= 0)
+    return { result: 'harm', text: `${resource} lost its disk, and with it ${count(lost, 'update')}.` };
+  if (accepted.length === 0)
+    return { result: 'open', safe: '', text: 'The run ends before the resource has accepted a write.' };
   const settled = 'No update is lost';
   const writers = [...new Set(accepted.map(({ client }) => client))];
   const who = writers.length > 3 ? count(writers.length, 'client') : listOf(writers);
@@ -23,7 +34,19 @@ export function outcome(_: World, { trace }: RunSoFar): OutcomeTelling {
     writes.length > accepted.length ? `, and refused ${count(writes.length - accepted.length, 'late write')}` : '';
   return {
     result: 'fine',
+    safe: `${settled}.`,
     text: `${settled}. The resource accepted ${count(accepted.length, 'write')} from ${who}${refusals}.`,
     phrases: { settled },
   };
+}
+
+export function acceptedWrites(trace: Trace) {
+  return stepsIn('write', trace).filter(({ detail }) => detail.accepted);
+}
+
+/** Each update adds one, so the value shows how many are missing. */
+export function lostUpdates(world: World, trace: Trace): number {
+  const writes = acceptedWrites(trace);
+  const value = statesIn(resourceMachine, world)[0]?.value ?? 0;
+  return Math.min(writes.length, Math.max(0, (writes[0]?.detail.value ?? 0) - 1 + writes.length - value));
 }

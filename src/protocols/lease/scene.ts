@@ -1,4 +1,5 @@
 /** The store that grants the lease, the clients and what they believe, and the resource that they write to. */
+
 import { isInForce } from '../../scene/partitions.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
 import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type Trace, type World } from '../../sim/define.ts';
@@ -7,6 +8,7 @@ import { heldIn } from './group.ts';
 import type { HolderContext } from './holder.ts';
 import { holderMachine } from './holder-machine.ts';
 import { stepsIn, writeUnderWay } from './messages.ts';
+import { currentGrant } from './owner.ts';
 import { type ResourceContext, resourceMachine } from './resource.ts';
 import { storeMachine } from './store-machine.ts';
 
@@ -54,8 +56,7 @@ function holderCard(state: HolderContext, { id, clock, status }: ProcessState, w
   const former = grants.findLast(({ detail }) => detail.client === id && detail.token !== grants.at(-1)?.detail.token);
   const given: readonly Cell[] = former === undefined ? [] : [{ text: former.detail.token, style: 'struck' }];
   const grant = grants.at(-1);
-  const isOver = (name: 'expire' | 'release') => (stepsIn(name, trace, { latest: 1 })[0]?.id ?? -1) > (grant?.id ?? -1);
-  const owner = isOver('expire') || isOver('release') ? undefined : grant?.detail;
+  const owner = currentGrant(trace)?.detail;
   const isOwner = owner?.client === id && owner.token === token;
   const rows: readonly Row[] = [
     {
@@ -106,7 +107,7 @@ function resourceCard(state: ResourceContext, trace: Trace): Card {
   const write = stepsIn('write', trace, { latest: LOOKED_AT }).findLast(({ detail }) => detail.accepted)?.detail;
   const held = { label: 'value', value };
   // A refusal is the resource doing its job.
-  const isDamaged = write !== undefined && write.seen !== write.version;
+  const isDamaged = write !== undefined && write.seen < write.version;
   return {
     role: '',
     tone: note !== undefined && isDamaged ? 'fault' : 'neutral',
@@ -124,7 +125,7 @@ function noteOf({ token: highest, check }: ResourceContext, trace: Trace): strin
       : 'refuses an old read';
   if (write === undefined) return undefined;
   const { accepted, token, seen, version } = write.detail;
-  if (accepted) return seen === version ? undefined : 'a late write overwrites newer ones';
+  if (accepted) return seen >= version ? undefined : 'a late write overwrites newer ones';
   if (check === 'version') return `refuses the write: it read version ${seen}`;
   return token < highest ? `${token} < ${highest}: refused` : 'refuses an old write';
 }

@@ -1,26 +1,25 @@
 /** The sentence of the moment: who gets the lease, who loses it, and who does not know. */
+
 import { listOf, secondsText } from '../../base/words.ts';
-import {
-  type MessageQuery,
-  type ProcessId,
-  type Scenario,
-  type StepsOf,
-  stateIn,
-  statesIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../sim/define.ts';
+import type { MessageQuery, Scenario, StepsOf, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import { isCausedByTimer } from '../common/past-events.ts';
+
 import { partOf } from './cast.ts';
-import { holderMachine } from './holder-machine.ts';
-import { stepOf, type steps, stepsIn, writeUnderWay } from './messages.ts';
-import { resourceMachine } from './resource.ts';
-import { storeMachine } from './store-machine.ts';
+import { stepOf, type steps, stepsIn } from './messages.ts';
+import { currentGrant, tokenOf } from './owner.ts';
+import { ofAccepted, ofRefusal } from './tell-resource.ts';
+import {
+  afterPause,
+  NO_MESSAGES,
+  ofCrash,
+  ofExpiry,
+  ofOwnExpiry,
+  ofPause,
+  ofResourceTimeout,
+  ofStoreTimeout,
+} from './tell-trouble.ts';
 
 type Step<Name> = Extract<StepsOf<typeof steps>, { name: Name }>;
-
-const NO_MESSAGES = { chain: 0, effects: false };
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   const { process } = event;
@@ -29,36 +28,21 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
     case 'step':
       return ofStep(event, world, scenario, past);
     case 'timer':
-      return event.timer === 'validity' && tokenOf(world(), process) === 0 ? ofOwnExpiry(process, world()) : undefined;
+      if (event.timer === 'requestTimeout') return ofResourceTimeout(process, world(), scenario);
+      return event.timer === 'validity' && tokenOf(world(), process) === 0
+        ? afterPause(process, past, ofOwnExpiry(process, world()))
+        : undefined;
+    case 'send':
+      return isCausedByTimer(past, event.id, 'requestTimeout')
+        ? ofStoreTimeout(process, event.type === 'Renew', world(), scenario)
+        : undefined;
     case 'crash':
-      return ofCrash(process, world());
-    case 'pause': {
-      if (tokenOf(world(), process) === 0) return undefined;
-      const fault = `${process} is paused`;
-      return {
-        text: `${fault} while it holds the lease. It cannot renew it, nor notice that time passes.`,
-        phrases: { fault },
-      };
-    }
-    case 'resume':
-      return { text: `${process} continues where it stopped. It does not know that time has passed.` };
+      return ofCrash(process, world(), past);
+    case 'pause':
+      return ofPause(process, world(), past);
     default:
       return undefined;
   }
-}
-
-function ofCrash(process: ProcessId, world: World): Telling | undefined {
-  const fault = `${process} crashes`;
-  const store = stateIn(storeMachine, world, process);
-  if (store === undefined)
-    return tokenOf(world, process) === 0
-      ? undefined
-      : { text: `${fault} with the lease. The store does not know.`, weight: 'key', phrases: { fault } };
-  const forgets = store.part === 'store' && store.forgetsGrants;
-  return {
-    text: `${fault}. ${forgets ? 'It forgets what it has granted.' : 'What it has granted is on its disk.'}`,
-    phrases: { fault },
-  };
 }
 
 function ofStep(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
@@ -72,7 +56,7 @@ function ofStep(event: TraceEvent, world: () => World, scenario: Scenario, past:
       if (at === 0) return ofStart(scenario);
       if (detail.role !== 'leader') return undefined;
       return {
-        text: `${process} is elected leader of the store. Any lease is in its log, and stays with its holder.`,
+        text: `${process} is elected leader of the store. A lease that is in its log stays with its holder.`,
         title: `${process} leads`,
         weight: 'key',
         focus: NO_MESSAGES,
@@ -89,40 +73,36 @@ function ofStep(event: TraceEvent, world: () => World, scenario: Scenario, past:
     }
     case 'renew':
       return {
-        text: `${detail.client} renews its lease in time, and keeps it${lengthOf(detail.ttl, scenario)}.`,
+        text: `${detail.client} renews its lease in time, and the store extends it${lengthOf(detail.ttl, scenario)}.`,
         title: `${detail.client} renews`,
         weight: isAboutLeases ? 'turn' : 'detail',
         phrases: { now: 'renews its lease' },
         focus: { ...NO_MESSAGES, also: exchange('Renew', 'Renewed', step), key: 'Renew' },
       };
     case 'deny':
-      return isAboutLeases ? ofDenial(step, past, !scenario.flaws.includes('never-expire')) : undefined;
+      return isAboutLeases
+        ? ofDenial(step, past, !scenario.flaws.includes('never-expire'))
+        : ofOddDenial(step, world(), past);
     case 'release':
       return {
-        text: `${detail.client} gives the lease back. The next to ask gets it.`,
+        text: `${detail.client} gives the lease back, so it is free again.`,
         title: `${detail.client} releases`,
         phrases: { now: 'gives the lease back' },
         focus: { chain: 1 },
       };
     case 'expire':
-      return {
-        text: `No renewal has come from ${detail.client} for ${secondsText(detail.ttl)}, so ${process} ends its lease.`,
-        title: 'The lease expires',
-        weight: 'key',
-        phrases: { fault: 'No renewal', now: 'ends its lease' },
-        focus: { ...NO_MESSAGES, missing: { type: 'Renew', from: detail.client ?? [], words: 'no renewal' } },
-      };
+      return ofExpiry(process, detail.client ?? '', detail.ttl, world(), past);
     case 'check':
       if (detail.valid) return undefined;
-      return {
+      return afterPause(process, past, {
         text: `${process} looks at its clock: its lease is over, so it does not write.`,
         title: `${process} does not write`,
         weight: 'key',
         focus: NO_MESSAGES,
-      };
+      });
     case 'read':
     case 'write':
-      return detail.accepted ? ofAccepted(step, past) : ofRefusal(step, world());
+      return detail.accepted ? ofAccepted(step, past) : ofRefusal(step, world(), past);
     default:
       return undefined;
   }
@@ -153,17 +133,10 @@ function ofStart({ processes }: Scenario): Telling {
 }
 
 function ofDenial(step: Step<'deny'>, past: Trace, expires: boolean): Telling | undefined {
-  const [grant, renewal, ...ends] = (['grant', 'renew', 'expire', 'release'] as const).map(
-    (name) => stepsIn(name, past, { latest: 1 })[0],
-  );
+  const grant = currentGrant(past);
+  const [renewal] = stepsIn('renew', past, { latest: 1 });
   const holder = grant?.detail.client;
-  if (
-    grant === undefined ||
-    holder == null ||
-    holder === step.detail.client ||
-    ends.some((end) => end && end.id > grant.id)
-  )
-    return undefined;
+  if (grant === undefined || holder == null || holder === step.detail.client) return undefined;
   const hasRenewed = renewal !== undefined && renewal.id > grant.id;
   const settled = `${holder} ${hasRenewed ? 'has renewed in time' : 'holds the lease'}`;
   const now = `${step.detail.client} is denied`;
@@ -189,89 +162,23 @@ function ofDenial(step: Step<'deny'>, past: Trace, expires: boolean): Telling | 
   };
 }
 
-function ofOwnExpiry(process: ProcessId, world: World): Telling {
-  const write = writeUnderWay(world, process);
-  if (write === undefined)
+/** A denial that shows a fault: the asker has lost the lease, or its holder cannot use it. */
+function ofOddDenial({ id, process, detail }: Step<'deny'>, world: World, past: Trace): Telling | undefined {
+  const focus = { chain: 1 };
+  if (past.word(past.cause(id)) === 'Renew')
     return {
-      text: `By its own clock the lease of ${process} is over. It stops writing.`,
-      title: `${process} stops`,
-      focus: NO_MESSAGES,
+      text: `${process} refuses to renew: it no longer has a lease for ${detail.client} with token ${detail.token}.`,
+      title: 'The renewal is denied',
+      weight: tokenOf(world, detail.client ?? '') === detail.token ? 'key' : 'detail',
+      focus,
     };
-  const now = `its write with token ${write.token} is already under way`;
+  const holder = currentGrant(past)?.detail.client;
+  const status = world.processes.find((one) => one.id === holder)?.status;
+  if (status === undefined || status === 'up' || holder === detail.client) return undefined;
   return {
-    text: `${process} notices too late that its lease is over: ${now}.`,
-    title: 'A late write',
-    weight: 'key',
-    phrases: { now },
-    focus: { ...NO_MESSAGES, also: [{ type: 'Write', from: process }] },
+    text: `${detail.client} is denied. ${holder} is ${status === 'crashed' ? 'down' : status}, but the store still keeps the lease for it.`,
+    title: `${detail.client} must wait`,
+    weight: status === 'crashed' ? 'turn' : 'detail',
+    focus,
   };
-}
-
-function withToken(type: MessageQuery['type'], token: number): MessageQuery {
-  return { type, where: (payload: { readonly token: number }) => payload.token === token };
-}
-
-function ofAccepted({ name, process, detail }: Step<'read' | 'write'>, past: Trace): Telling | undefined {
-  if (name === 'read') return undefined;
-  const { client, token, seen, version } = detail;
-  const last = stepsIn('write', past, { latest: 20 })
-    .slice(0, -1)
-    .findLast((one) => one.detail.accepted)?.detail;
-  if (seen === version) {
-    const now = `${client} writes with token ${token}`;
-    return {
-      text: `${now}, and ${process} accepts the write.`,
-      title: `${client} writes`,
-      weight: last?.token === token ? 'detail' : 'turn',
-      phrases: { now, settled: 'accepts the write' },
-      focus: { chain: 1, settled: { type: 'Written' } },
-    };
-  }
-  const newer = last === undefined ? [] : [withToken('Grant', last.token), withToken('Write', last.token)];
-  return {
-    text: `${process} accepts a late write from ${client}. It overwrites a newer value that it has never read, so an update is lost.`,
-    title: 'An update is lost',
-    weight: 'harm',
-    phrases: { fault: `a late write from ${client}` },
-    focus: {
-      chain: 1,
-      effects: false,
-      also: [withToken('Grant', token), ...newer],
-      fault: { type: 'Write', from: client },
-    },
-  };
-}
-
-function ofRefusal({ name, process, detail }: Step<'read' | 'write'>, world: World): Telling {
-  const { client, token, version } = detail;
-  const { token: highest = 0, check } = statesIn(resourceMachine, world)[0] ?? {};
-  const byVersion = name === 'write' && check === 'version';
-  const now = byVersion
-    ? `writes on top of version ${detail.seen}`
-    : `${name}s with ${token < highest ? 'its old ' : ''}token ${token}`;
-  const settled = byVersion
-    ? `is at version ${version} by now`
-    : `has already seen ${token < highest ? `token ${highest}` : 'a later request'}`;
-  const fault = `refuses the ${name}`;
-  const newer = [
-    withToken('Grant', token),
-    withToken('Grant', highest),
-    withToken(byVersion ? 'Write' : ['Write', 'Fetch'], highest),
-  ];
-  return {
-    text: `${client} ${token < highest ? 'has lost the lease, but ' : ''}${now}. ${process} ${settled}, so it ${fault}.`,
-    title: `The ${name} is refused`,
-    weight: 'key',
-    phrases: { now, settled, fault },
-    focus: {
-      chain: 1,
-      fault: { type: ['Written', 'Value'], to: client },
-      ...(token < highest && { also: newer, settled: withToken(['Grant', 'Write', 'Fetch'], highest) }),
-    },
-  };
-}
-
-/** The token under which a holder believes that it holds the lease; 0: none. */
-function tokenOf(world: World, process: ProcessId): number {
-  return stateIn(holderMachine, world, process)?.token ?? 0;
 }

@@ -1,7 +1,8 @@
 /** Three-phase commit: two-phase commit with one more round, so that the participants can finish on their own. */
+
 import { ok } from '../../base/result.ts';
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
-import { cast, client, commitNeedsAll, names } from '../two-phase-commit/shared.ts';
+import { cast, client, commitNeedsAll, measures, names } from '../two-phase-commit/shared.ts';
 import { coordinator } from './coordinator.ts';
 import { messages, steps } from './messages.ts';
 import { atomicity, nonBlocking, splitDecision, takesOver, wrongSuspicion } from './monitors.ts';
@@ -9,7 +10,8 @@ import { BOOK, flaws, options } from './options.ts';
 import { participant } from './participant.ts';
 import { phasesScene } from './phases-scene.ts';
 import { scene } from './scene.ts';
-import { outcome, tell } from './tell.ts';
+import { tell } from './tell.ts';
+import { outcome, waitsFor, whyHarmless, work } from './work.ts';
 
 export const threePhaseCommit = defineProtocol({
   id: 'three-phase-commit',
@@ -54,6 +56,10 @@ export const threePhaseCommit = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   operations: ['write'],
   roles: {

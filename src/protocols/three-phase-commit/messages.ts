@@ -42,4 +42,4 @@ export const steps = {
 
 export type CommitEvent = EventsOf<typeof messages>;
 export type Of<Type extends CommitEvent['type']> = Extract<CommitEvent, { type: Type }>;
-export const { send, step, stepOf, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, messageOf } = vocabularyOf(messages, steps);

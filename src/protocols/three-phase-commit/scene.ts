@@ -60,7 +60,7 @@ function databaseCard(process: ProcessState, state: Participant, latest: Transac
   const outcome = decided.get(String(shown));
   const cells = write !== undefined && Object.hasOwn(values, write.key) ? [`${write.key}=${values[write.key]}`] : [];
   const decision = { label: 'decision', cells: outcomeCells(outcome), stable: true };
-  const note = txn === shown && !isCoordinator(state.leader) ? `decided without ${state.line[0]}` : undefined;
+  const note = txn === shown && !isCoordinator(state.leader) ? `gave up on ${state.line[0]}` : undefined;
   return { note, ...decidedLook(outcome, latest), rows: [phases, decision, { label: 'data', cells, stable: true }] };
 }
 
@@ -70,7 +70,7 @@ function waitingNote({ snapshot, status }: ProcessState, { leader, progress }: P
   if (snapshot.value === 'asking') return 'has anybody precommitted?';
   if (snapshot.value === 'precommitting') return 'commits after the acks';
   if (!isCoordinator(leader)) return `now follows ${leader}`;
-  return progress === 'precommitted' ? 'knows that all voted yes' : undefined;
+  return progress === 'precommitted' ? 'is told that all voted yes' : undefined;
 }
 
 function decidedLook(outcome: Outcome | undefined, { decisions }: Transaction): Card {

@@ -1,6 +1,6 @@
 /** What a participant stores, and its rules for voting and ending. Three-phase commit shares them. */
 import type { PersistentMap } from '../../base/persistent-map.ts';
-import type { Outcome as Next } from '../../sim/define.ts';
+import type { Outcome as Next, ProcessId } from '../../sim/define.ts';
 import { type Of, type Outcome, send, step, type Write } from './messages.ts';
 
 /** On stable storage, all three: its data, the transaction that it has voted yes on, and how others ended. */
@@ -8,6 +8,11 @@ export interface Database {
   readonly values: Readonly<Record<string, string>>;
   readonly prepared: Write | null;
   readonly decided: PersistentMap<Outcome>;
+}
+
+export interface NamedDatabase extends Database {
+  readonly id: ProcessId;
+  readonly options: { readonly vote: string };
 }
 
 export function canPrepare(

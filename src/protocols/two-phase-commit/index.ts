@@ -1,6 +1,8 @@
 /** Two-phase commit with presumed abort: several databases change together, or not at all. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { cast, client, names } from './cast.ts';
+import { measures } from './commit-work.ts';
 import { coordinator, coordinatorStorage } from './coordinator.ts';
 import { messages, steps } from './messages.ts';
 import { atomicity, blocked, commitNeedsAll, nobodyLeftInDoubt } from './monitors.ts';
@@ -8,7 +10,8 @@ import { flaws, options } from './options.ts';
 import { participant, participantStorage } from './participant.ts';
 import { phasesScene } from './phases-scene.ts';
 import { scene } from './scene.ts';
-import { outcome, tell } from './tell.ts';
+import { tell } from './tell.ts';
+import { outcome, waitsFor, whyHarmless, work } from './work.ts';
 
 export const twoPhaseCommit = defineProtocol({
   id: 'two-phase-commit',
@@ -54,6 +57,10 @@ export const twoPhaseCommit = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   operations: ['write'],
   roles: {

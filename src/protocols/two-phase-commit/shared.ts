@@ -1,10 +1,23 @@
 /** What three-phase commit takes from two-phase commit. */
 export { cast, client, names } from './cast.ts';
+export { measures, outcomeWith, waitForVotes, waitOfClient, whyHarmlessWith, workWith } from './commit-work.ts';
 export { answerInquiry, canPrepare, type Database, end, voteAgain, voteNo, voteYes } from './database.ts';
+export { stepsOf } from './history.ts';
 export { messages, type Outcome, steps } from './messages.ts';
 export { atomicity, commitNeedsAll } from './monitors.ts';
 export { isCoordinator, options } from './options.ts';
 export { commitBands } from './phases-scene.ts';
 export { latestTransaction, outcomeCells, type Transaction } from './scene.ts';
-export { about, type Decision, ofAbort, ofBegin, ofEnd, ofSplit, ofVote, outcomeWith } from './tell-shared.ts';
+export {
+  about,
+  type Decision,
+  databasesText,
+  ofAbort,
+  ofBegin,
+  ofCrash,
+  ofEnd,
+  ofExchange,
+  ofSplit,
+  ofVote,
+} from './tell-shared.ts';
 export { allYes, countVote, enqueue, isCounted, isNo, prepare, type Voting } from './voting.ts';

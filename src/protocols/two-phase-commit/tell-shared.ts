@@ -1,8 +1,22 @@
-/** The sentences and the outcome that two- and three-phase commit share. */
-import { count, listOf } from '../../base/words.ts';
-import type { MessageQuery, OutcomeTelling, ProcessId, RunSoFar, Telling, World } from '../../sim/define.ts';
-import { type Outcome, stepsIn, type Write } from './messages.ts';
+/** The sentences that two- and three-phase commit share. */
+
+import { count, joined, listOf } from '../../base/words.ts';
+import {
+  type MessageQuery,
+  type ProcessId,
+  type RunSoFar,
+  type Telling,
+  type TraceEvent,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { triggerOf } from '../common/past-events.ts';
+
+import type { Database } from './database.ts';
+import { databasesOf, missingVotes, stepsOf } from './history.ts';
+import type { Outcome, Write } from './messages.ts';
 import { isCoordinator } from './options.ts';
+import type { Voting } from './voting.ts';
 
 export interface Decision {
   readonly txn: number;
@@ -27,8 +41,17 @@ export function ofBegin(who: ProcessId, { key, value }: Write): Telling {
   };
 }
 
-export function ofVote(who: ProcessId, isYes: boolean): Telling {
+export function ofVote(who: ProcessId, isYes: boolean, state: () => Database | undefined, txn: number): Telling {
   const focus = { chain: 1, key: 'Vote' };
+  const lock = isYes ? undefined : state()?.prepared;
+  if (lock)
+    return {
+      text: `${who} votes no on transaction ${txn}: its data are locked for transaction ${lock.txn}.`,
+      title: 'Locked: a no vote',
+      weight: 'key',
+      phrases: { fault: 'votes no' },
+      focus,
+    };
   return isYes
     ? {
         text: `${who} locks its data and votes yes. Now it is in doubt: it may neither commit nor abort alone.`,
@@ -45,13 +68,14 @@ export function ofVote(who: ProcessId, isYes: boolean): Telling {
       };
 }
 
-/** The recent votes and decisions of one transaction. */
-export function stepsOf(txn: number, { scenario, trace }: RunSoFar) {
-  const recent = { latest: 4 * scenario.processes.length };
-  return {
-    votes: stepsIn('vote', trace, recent).filter(({ detail }) => detail.txn === txn),
-    decisions: stepsIn('decide', trace, recent).filter(({ detail }) => detail.txn === txn),
-  };
+export function ofCrash(who: ProcessId, world: World, state: Voting | Database | undefined): Telling | undefined {
+  const open = state && ('current' in state ? state.current : state.prepared);
+  if (!open || withStatus(world, 'crashed', [who]).length === 0) return undefined;
+  const fault = `${who} crashes`;
+  const when = isCoordinator(who)
+    ? `before it has decided transaction ${open.txn}`
+    : `after its yes vote on transaction ${open.txn}, without knowing the decision`;
+  return { text: `${fault} ${when}.`, phrases: { fault } };
 }
 
 export function ofSplit(who: ProcessId, { txn, outcome }: Decision, run: RunSoFar): Telling | undefined {
@@ -67,70 +91,79 @@ export function ofSplit(who: ProcessId, { txn, outcome }: Decision, run: RunSoFa
   };
 }
 
-export function ofAbort(who: ProcessId, txn: number, run: RunSoFar): Telling {
-  const no = stepsOf(txn, run).votes.find(({ detail }) => !detail.yes);
+/** The coordinator aborts on a no, or at its timeout. */
+export function ofAbort({ id, process: who = '' }: TraceEvent, txn: number, run: RunSoFar): Telling {
+  const trigger = triggerOf(run.trace, id);
+  const no = trigger?.kind === 'receive' ? trigger.from : undefined;
+  const reason = no
+    ? `${no} voted no`
+    : `At the timeout no vote has come from ${databasesText(missingVotes(who, txn, run))}`;
   return {
-    text: `${no ? `${no.process} voted no` : 'A vote is still missing at the timeout'}, so ${who} aborts. A commit needs a yes from every database.`,
-    title: 'Decision: abort',
+    text: `${reason}, so ${who} aborts. A commit needs ${run.scenario.flaws.includes('ignore-a-no') ? 'a vote' : 'a yes'} from every database.`,
+    title: no ? 'Decision: abort' : 'Timeout: abort',
     weight: 'key',
     phrases: { fault: `${who} aborts` },
     focus: { chain: 0, effects: false, counted: about('Vote', txn), missing: no ? undefined : about('Vote', txn) },
   };
 }
 
-/** A database ends the transaction. Only the last one is a turn. `moral` is told after an undisturbed commit. */
-export function ofEnd(who: ProcessId, { txn, outcome }: Decision, run: RunSoFar, moral: string): Telling {
-  const { processes, faults } = run.scenario;
-  const { decisions } = stepsOf(txn, run);
-  const focus = { chain: 1, effects: false };
-  if (!processes.every((id) => isCoordinator(id) || decisions.some(({ process }) => process === id)))
+/** A database decides on a question, or on the answer to its own. */
+export function ofExchange(
+  { id, process: who = '' }: TraceEvent,
+  { txn, outcome }: Decision,
+  { trace }: RunSoFar,
+): Telling | undefined {
+  const trigger = triggerOf(trace, id);
+  if (trigger?.kind !== 'receive') return undefined;
+  if (['AskOutcome', 'StateRequest', 'Elect'].includes(trigger.type))
     return {
-      text: `${who} ${outcome}s, and its data are unlocked.`,
+      text: `${trigger.from} asks about transaction ${txn}. ${who} has no record of a vote on it, so it aborts and says so.`,
+      title: 'No vote: abort',
+      weight: 'key',
+      focus: { chain: 1 },
+    };
+  const question = triggerOf(trace, trace.cause(trigger.id));
+  if (trigger.type !== 'Decision' || question?.kind !== 'receive' || question.type !== 'AskOutcome') return undefined;
+  const now = `learns the decision from ${trigger.from}`;
+  const told = { phrases: { now }, focus: { chain: 2 } };
+  return isCoordinator(trigger.from)
+    ? {
+        ...told,
+        text: `${who} ${now}. It ${outcome}s transaction ${txn} and unlocks its data.`,
+        title: 'The doubt ends',
+      }
+    : {
+        ...told,
+        text: `${who} ${now}, and ${outcome}s without the coordinator.`,
+        title: 'A database knows',
+        weight: 'key',
+      };
+}
+
+/** A database ends the transaction. Only the last one is a turn. `moral` is told after a commit. */
+export function ofEnd(who: ProcessId, { txn, outcome }: Decision, run: RunSoFar, moral: string): Telling {
+  const { faults, flaws } = run.scenario;
+  const { votes, decisions } = stepsOf(txn, run);
+  const focus = { chain: 1, effects: false };
+  if (!databasesOf(run.scenario).every((id) => decisions.some(({ process }) => process === id)))
+    return {
+      text: `${who} ${outcome}s transaction ${txn}${votes.some(({ process, detail }) => process === who && detail.yes) ? ' and unlocks its data' : ''}.`,
       title: `${who} ${outcome}s`,
       weight: 'detail',
       focus,
     };
   if (outcome === 'abort')
     return {
-      text: `${who} aborts too. Now every database has aborted, and nothing was written.`,
+      text: `${who} aborts too. Now every database has aborted transaction ${txn}, so it wrote nothing.`,
       title: 'All abort',
       focus,
     };
   const settled = 'all of them commit';
   return {
-    text: `Every database voted yes, and ${settled}. ${moral}`,
+    text: joined([`Every database voted yes, and ${settled}.`, flaws.length === 0 && moral]),
     title: 'All commit',
     weight: faults.length === 0 ? 'key' : 'turn',
     phrases: { settled },
     focus: { ...focus, also: [about('Decision', txn)], settled: about('Decision', txn), context: [about('Vote', txn)] },
   };
-}
-
-/** `locked`: the databases that are still in doubt. */
-export function outcomeWith(locked: readonly ProcessId[], world: World, { trace, scenario }: RunSoFar): OutcomeTelling {
-  const decisions = stepsIn('decide', trace);
-  const ended = (outcome: Outcome) =>
-    new Set(decisions.filter(({ detail }) => detail.outcome === outcome).map(({ detail }) => detail.txn));
-  const commits = ended('commit');
-  const aborts = ended('abort');
-  const split = [...commits].find((txn) => aborts.has(txn));
-  if (split !== undefined)
-    return {
-      result: 'harm',
-      text: `Transaction ${split} was committed by some and aborted by others. It is not atomic.`,
-    };
-  if (locked.length > 0) {
-    const down = world.processes.find(({ id, status }) => isCoordinator(id) && status !== 'up');
-    const text = `The run ends with ${databasesText(locked)} still waiting for a decision, and the data locked.`;
-    return down ? { result: 'harm', text: `${down.id} is down. ${text}` } : { result: 'open', text };
-  }
-  const writes = decisions.filter(({ process, detail }) => !isCoordinator(process) && detail.outcome === 'commit');
-  if (writes.length < commits.size * (scenario.processes.length - 1))
-    return { result: 'harm', text: 'A transaction was committed, but one of the databases never wrote it.' };
-  const parts = [
-    ...(commits.size > 0 ? [`${count(commits.size, 'transaction')} committed`] : []),
-    ...(aborts.size > 0 ? [`${count(aborts.size, 'transaction')} aborted`] : []),
-  ];
-  if (parts.length === 0) return { result: 'open', text: 'No transaction has been decided.' };
-  return { result: 'fine', text: `${listOf(parts)}. No database decided otherwise, and no data stay locked.` };
 }

@@ -1,17 +1,24 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
+
 import { listOf } from '../../base/words.ts';
 import {
-  type OutcomeTelling,
+  inReach,
   type ProcessId,
   type RunSoFar,
   type Scenario,
-  stateOf,
+  stateIn,
   type Telling,
   type Trace,
   type TraceEvent,
   type World,
+  withStatus,
 } from '../../sim/define.ts';
-import { stepOf } from './messages.ts';
+import { isCausedByTimer, triggerOf } from '../common/past-events.ts';
+import { tellRetry } from '../common/request-words.ts';
+
+import { coordinator } from './coordinator.ts';
+import { databasesOf, stepsOf } from './history.ts';
+import { payloadAt, stepOf } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';
 import {
@@ -20,24 +27,32 @@ import {
   databasesText,
   ofAbort,
   ofBegin,
+  ofCrash,
   ofEnd,
+  ofExchange,
   ofSplit,
   ofVote,
-  outcomeWith,
-  stepsOf,
 } from './tell-shared.ts';
+import { databasesIn } from './work.ts';
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, trace: Trace): Telling | undefined {
   const { process = '' } = event;
-  if (event.kind === 'send' && event.type === 'AskOutcome' && isCoordinator(event.to))
-    return ofInquiry(process, event.to, world());
+  if (event.kind === 'crash')
+    return (
+      ofCrashAfterCommit(process, world()) ??
+      ofCrash(process, world(), stateIn(coordinator, world(), process) ?? stateIn(participant, world(), process))
+    );
+  if (event.kind === 'send') {
+    if (event.type === 'AskOutcome' && isCoordinator(event.to)) return ofInquiry(process, world());
+    return isCoordinator(process) ? ofLateDecision(event, trace) : tellRetry(event, world, trace);
+  }
   const step = stepOf(event);
   const run = { scenario, trace };
   switch (step?.name) {
     case 'begin':
       return ofBegin(process, step.detail);
     case 'vote':
-      return ofVote(process, step.detail.yes);
+      return ofVote(process, step.detail.yes, () => stateIn(participant, world(), process), step.detail.txn);
     case 'decide':
       return (
         ofIgnoredVote(process, step.detail, run) ??
@@ -49,36 +64,68 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   }
 }
 
-export function outcome(world: World, run: RunSoFar): OutcomeTelling {
-  return outcomeWith(inDoubt(world), world, run);
-}
-
-function inDoubt(world: World): readonly ProcessId[] {
-  return world.processes.flatMap(({ id, snapshot }) => (stateOf(participant, snapshot)?.prepared == null ? [] : [id]));
-}
-
-/** It is blocked if nobody that it can reach knows the decision. */
-function ofInquiry(who: ProcessId, coordinator: ProcessId, world: World): Telling {
-  const waiting = inDoubt(world);
-  const isCut = (id: ProcessId) => world.links.some(({ from, to, cut }) => cut && from === who && to === id);
-  const mayLearn = world.processes.some(
-    ({ id, client, status }) => !client && status === 'up' && !waiting.includes(id) && !isCut(id),
-  );
-  if (mayLearn) return { text: `${who} has heard no decision, so it asks for it.`, title: 'A database asks' };
-  const isDown = world.processes.some(({ id, status }) => id === coordinator && status !== 'up');
+function ofCrashAfterCommit(who: ProcessId, world: World): Telling | undefined {
+  const state = stateIn(coordinator, world, who);
+  const open = state?.current === null ? state.unconfirmed.at(-1) : undefined;
+  if (open === undefined || withStatus(world, 'crashed', [who]).length === 0) return undefined;
+  const fault = `${who} crashes`;
   return {
-    text: `${who} is blocked: ${coordinator} is ${isDown ? 'down' : 'cut off'}, and nobody in reach knows the decision. The data of ${databasesText(waiting)} stay locked.`,
+    text: `${fault} after it has decided to commit, with no confirmation yet from ${databasesText(open.by)}.`,
+    phrases: { fault },
+  };
+}
+
+/** The coordinator repeats a commit, or presumes an abort. */
+function ofLateDecision(
+  { id, process, to }: TraceEvent & { readonly kind: 'send' },
+  trace: Trace,
+): Telling | undefined {
+  const decision = payloadAt('Decision', trace, id);
+  if (decision === undefined) return undefined;
+  const trigger = triggerOf(trace, id);
+  if (decision.outcome === 'commit' && trigger?.kind !== 'receive')
+    return {
+      text: `${process} has no confirmation of transaction ${decision.txn} from ${to}, so it sends “commit” again.`,
+      title: 'Commit is sent again',
+      weight: 'detail',
+      focus: { chain: 0 },
+    };
+  if (decision.outcome === 'commit' || trigger?.kind !== 'receive' || trigger.type !== 'AskOutcome') return undefined;
+  return {
+    text: `${to} asks about transaction ${decision.txn}. ${process} has no record of a commit, so it answers “abort”.`,
+    title: 'Presumed abort',
+    focus: { chain: 1 },
+  };
+}
+
+/** It is blocked if no decision is under way, and nobody that it asks can give one. */
+function ofInquiry(who: ProcessId, world: World): Telling | undefined {
+  const state = stateIn(participant, world, who);
+  if (!state?.prepared) return undefined;
+  const { txn } = state.prepared;
+  const asksAll = state.options.termination === 'cooperative';
+  const waiting = databasesIn(world)
+    .filter(({ prepared }) => prepared?.txn === txn)
+    .map(({ id }) => id);
+  const asked = inReach(world, who, [state.coordinator, ...(asksAll ? state.others : [])]);
+  const isComing = world.flights.some(({ to, type, loss }) => type === 'Decision' && waiting.includes(to) && !loss);
+  if (isComing || asked.some((id) => !waiting.includes(id)))
+    return { text: `${who} has heard no decision, so it asks for it.`, title: 'A database asks' };
+  const { status = 'up' } = world.processes.find(({ id }) => id === state.coordinator) ?? {};
+  const absence = { up: 'out of reach', paused: 'paused', crashed: 'down' }[status];
+  return {
+    text: `${who} is blocked: ${state.coordinator} is ${absence}, and ${asksAll ? 'nobody in reach knows the decision' : 'nobody else is asked'}. The data of ${databasesText(waiting)} stay locked.`,
     title: 'Blocked',
-    weight: isDown ? 'harm' : 'turn',
+    weight: status === 'up' ? 'key' : 'harm',
     phrases: { fault: `${who} is blocked` },
   };
 }
 
 /** The coordinator commits without a yes from every database. */
 function ofIgnoredVote(who: ProcessId, { txn, outcome }: Decision, { scenario, trace }: RunSoFar): Telling | undefined {
-  if (!isCoordinator(who) || outcome !== 'commit' || scenario.flaws.length === 0) return undefined;
+  if (!isCoordinator(who) || outcome !== 'commit' || !scenario.flaws.includes('ignore-a-no')) return undefined;
   const votes = stepsOf(txn, { scenario, trace }).votes.filter(({ detail }) => detail.yes);
-  const databases = scenario.processes.filter((id) => !isCoordinator(id));
+  const databases = databasesOf(scenario);
   const yes = databases.filter((id) => votes.some(({ process }) => process === id));
   if (yes.length === databases.length) return undefined;
   const fault = `${who} commits all the same`;
@@ -91,24 +138,21 @@ function ofIgnoredVote(who: ProcessId, { txn, outcome }: Decision, { scenario, t
   };
 }
 
-function ofDecision({ process: who = '', cause }: TraceEvent, decision: Decision, run: RunSoFar): Telling {
+function ofDecision(event: TraceEvent, decision: Decision, run: RunSoFar): Telling {
+  const { id, process: who = '' } = event;
   const { txn, outcome } = decision;
-  const trigger = cause === undefined ? undefined : run.trace.seen(cause);
-  if (trigger?.kind === 'receive' && trigger.type === 'Decision' && !isCoordinator(trigger.from)) {
-    const now = `learns the decision from ${trigger.from}`;
+  if (isCausedByTimer(run.trace, id, 'inquiry'))
     return {
-      text: `${who} ${now}, and ${outcome}s without the coordinator.`,
-      title: 'A database knows',
+      text: `${who} has heard no decision. It guesses and aborts, although it voted yes.`,
+      title: `${who} guesses`,
       weight: 'key',
-      phrases: { now },
-      focus: { chain: 2 },
     };
-  }
-  if (!isCoordinator(who)) return ofEnd(who, decision, run, 'A single “no” would have made all abort.');
-  if (outcome === 'abort') return ofAbort(who, txn, run);
+  if (!isCoordinator(who))
+    return ofExchange(event, decision, run) ?? ofEnd(who, decision, run, 'A single “no” would have made all abort.');
+  if (outcome === 'abort') return ofAbort(event, txn, run);
   const now = 'has a yes from every database';
   const action = run.scenario.flaws.includes('forget-decision')
-    ? 'tells them to commit, but writes nothing to disk'
+    ? 'tells them to commit, but keeps that record only in memory'
     : 'writes “commit” to its disk, and then tells them';
   return {
     text: `Phase 2: ${who} ${now}. It ${action}.`,

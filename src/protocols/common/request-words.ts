@@ -1,0 +1,81 @@
+/** Sentences on requests and retries, for protocols whose clients are a `retryingClient`. */
+import { count, joined, roundedLength } from '../../base/words.ts';
+import {
+  type ClientState,
+  type Fault,
+  type Measure,
+  type ProcessId,
+  type Tally,
+  type Telling,
+  type Trace,
+  type TraceEvent,
+  tellObstacles,
+  type World,
+} from '../../sim/define.ts';
+import { findSend } from '../../sim/trace/find-send.ts';
+import { isCausedByTimer, receivedSince } from './past-events.ts';
+
+/** The state of a client that waits for an answer. */
+export function waitingClient<Memory>(world: World, process: ProcessId): ClientState<Memory> | undefined {
+  const found = world.processes.find(({ id, client }) => client && id === process);
+  const state = found?.snapshot.context as ClientState<Memory> | undefined; // the context of every retrying client
+  return state?.current ? state : undefined;
+}
+
+export function tellRetry(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {
+  if (event.kind !== 'send' || !isCausedByTimer(past, event.id, 'requestTimeout')) return undefined;
+  const { process = '', to } = event;
+  if ((waitingClient(world(), process)?.tries ?? 0) < 2) return undefined;
+  return {
+    text: joined([`${process} has no answer yet, so it asks ${to} again.`, tellObstacles(world(), process, [to])]),
+    title: `${process} asks again`,
+    weight: 'detail',
+    focus: { chain: 0 },
+  };
+}
+
+/** "The write", "Both writes", "All 9 writes" or "2 of 9 writes". */
+export function shareOf(part: number, all: number, noun: string): string {
+  if (part < all) return `${part} of ${count(all, noun)}`;
+  return all === 1 ? `The ${noun}` : all === 2 ? `Both ${noun}s` : `All ${all} ${noun}s`;
+}
+
+export function tellAnswers(
+  { planned, done, refused }: Tally,
+  noun: string,
+  verbs = { done: 'got an answer', refused: 'failed' },
+): string {
+  const tell = (part: number, verb: string) => part > 0 && `${shareOf(part, planned, noun)} ${verb}.`;
+  return joined(
+    done === planned
+      ? [tell(done, verbs.done)]
+      : [tell(refused, verbs.refused), tell(planned - done - refused, 'got no answer')],
+  );
+}
+
+export function damageCount(things: string, value: number): Measure {
+  return { name: `The number of ${things}`, text: String(value), cost: { value, kind: 'harm' } };
+}
+
+/** The type of the message that the fault aims at. */
+export function typeHitBy(fault: Fault, trace: Trace): string | undefined {
+  const send = 'message' in fault ? findSend(trace, fault.message) : undefined;
+  return send === undefined ? undefined : trace.word(send);
+}
+
+/** For a dropped message whose sender sent it again with success. */
+export function tellResent(fault: Fault, trace: Trace): string | undefined {
+  const id = fault.kind === 'drop' ? findSend(trace, fault.message) : undefined;
+  const send = id === undefined ? undefined : trace.seen(id);
+  if (send?.kind !== 'send') return undefined;
+  const again = receivedSince(trace, send.to, send.type, send.at).find(
+    (one) =>
+      one.from === send.process &&
+      trace.number(one.id) > trace.number(send.id) &&
+      JSON.stringify(trace.extra(one.id)) === JSON.stringify(send.payload),
+  );
+  return (
+    again &&
+    `${send.process} sends the same message again, and ${send.to} has it after ${roundedLength(trace.at(again.id) - send.at)}.`
+  );
+}

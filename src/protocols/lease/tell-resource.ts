@@ -1,0 +1,82 @@
+/** The sentences for reads and writes that the resource accepts or refuses. */
+import { roundedLength } from '../../base/words.ts';
+import { type MessageQuery, type StepsOf, statesIn, type Telling, type Trace, type World } from '../../sim/define.ts';
+import { type steps, stepsIn } from './messages.ts';
+import { currentGrant } from './owner.ts';
+import { resourceMachine } from './resource.ts';
+
+type Access = Extract<StepsOf<typeof steps>, { name: 'read' | 'write' }>;
+
+/** A gap between writes is told if it is so many times as long as the one before. */
+const LONG_GAP = 1.5;
+
+function withToken(type: MessageQuery['type'], token: number): MessageQuery {
+  return { type, where: (payload: { readonly token: number }) => payload.token === token };
+}
+
+export function ofAccepted({ name, at, process, detail }: Access, past: Trace): Telling | undefined {
+  if (name === 'read') return undefined;
+  const { client, token, seen, version } = detail;
+  const [previous, before] = stepsIn('write', past, { latest: 20 })
+    .slice(0, -1)
+    .filter((one) => one.detail.accepted)
+    .reverse();
+  const last = previous?.detail;
+  if (seen >= version) {
+    const gap = at - (previous?.at ?? at);
+    const isAfterGap =
+      last?.token === token && before?.detail.token === token && gap > LONG_GAP * (at - gap - before.at);
+    const now = `${client} writes with token ${token}`;
+    return {
+      text: `${now}, and ${process} accepts the write${isAfterGap ? `, the first for ${roundedLength(gap)}` : ''}.`,
+      title: `${client} writes${isAfterGap ? ' again' : ''}`,
+      weight: last?.token === token && !isAfterGap ? 'detail' : 'turn',
+      phrases: { now, settled: 'accepts the write' },
+      focus: { chain: 1, settled: { type: 'Written' } },
+    };
+  }
+  const newer = last === undefined ? [] : [withToken('Grant', last.token), withToken('Write', last.token)];
+  return {
+    text: `${process} accepts a late write from ${client}. It overwrites a newer value${last?.client === client ? '' : ' that it has never read'}, so an update is lost.`,
+    title: 'An update is lost',
+    weight: 'harm',
+    phrases: { fault: `a late write from ${client}` },
+    focus: {
+      chain: 1,
+      effects: false,
+      also: [withToken('Grant', token), ...newer],
+      fault: { type: 'Write', from: client },
+    },
+  };
+}
+
+export function ofRefusal({ name, process, detail }: Access, world: World, past: Trace): Telling {
+  const { client, token, version } = detail;
+  const { token: highest = 0, check } = statesIn(resourceMachine, world)[0] ?? {};
+  const grant = currentGrant(past)?.detail;
+  const isOld = token < highest && grant?.token !== token;
+  const byVersion = name === 'write' && check === 'version';
+  const now = byVersion
+    ? `writes on top of version ${detail.seen}`
+    : `${name}s with ${isOld ? 'its old ' : ''}token ${token}`;
+  const settled = byVersion
+    ? `is at version ${version} by now`
+    : `has already seen ${token < highest ? `token ${highest}` : 'a later request'}`;
+  const fault = `refuses the ${name}`;
+  const newer = [
+    withToken('Grant', token),
+    withToken('Grant', highest),
+    withToken(byVersion ? 'Write' : ['Write', 'Fetch'], highest),
+  ];
+  return {
+    text: `${client} ${isOld && grant?.client !== client ? 'has lost the lease, but ' : ''}${now}. ${process} ${settled}, so it ${fault}.`,
+    title: `The ${name} is refused`,
+    weight: 'key',
+    phrases: { now, settled, fault },
+    focus: {
+      chain: 1,
+      fault: { type: ['Written', 'Value'], to: client },
+      ...(token < highest && { also: newer, settled: withToken(['Grant', 'Write', 'Fetch'], highest) }),
+    },
+  };
+}

@@ -1,0 +1,69 @@
+/** What three-phase commit is for, and what each process waits for. */
+
+import {
+  type Fault,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { typeHitBy } from '../common/request-words.ts';
+
+import {
+  databasesText,
+  isCoordinator,
+  outcomeWith,
+  waitForVotes,
+  waitOfClient,
+  whyHarmlessWith,
+  workWith,
+} from '../two-phase-commit/shared.ts';
+import { coordinator } from './coordinator.ts';
+import { stepsIn } from './messages.ts';
+import { participant } from './participant.ts';
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return workWith(statesIn(participant, world), world, run);
+}
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  return outcomeWith(statesIn(participant, world), run);
+}
+
+export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | undefined {
+  const state = stateIn(coordinator, world, who) ?? stateIn(participant, world, who);
+  if (state === undefined) return waitOfClient(who, world, run);
+  const { txn, awaited, others } = state;
+  const role = world.processes.find(({ id }) => id === who)?.snapshot.value;
+  if (role === 'recovering')
+    return {
+      text: `${who} has restarted, and must learn from the others how transaction ${txn} ended.`,
+      needs: others,
+    };
+  if (role === 'asking')
+    return { text: `${who} has taken over, and waits for the state of ${databasesText(awaited)}.`, needs: awaited };
+  if (role === 'precommitting')
+    return { text: `${who} waits for ${databasesText(awaited)} to acknowledge the precommit.`, needs: awaited };
+  if ('current' in state) return waitForVotes(who, state);
+  return state.prepared === null
+    ? undefined
+    : {
+        text: `${who} voted yes on transaction ${txn}, and waits to hear from ${state.leader}.`,
+        needs: [state.leader],
+      };
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
+  if (effect === 'none') return undefined;
+  const isIgnored =
+    fault.kind === 'drop' &&
+    ['PreCommit', 'Ack'].includes(typeHitBy(fault, run.trace) ?? '') &&
+    stepsIn('suspect', run.trace).some(({ process, at }) => isCoordinator(process) && at >= world.at);
+  return isIgnored
+    ? 'At its timeout the coordinator commits without a missing ack.'
+    : whyHarmlessWith(statesIn(participant, world), fault, run);
+}

@@ -1,0 +1,216 @@
+/** The work, the measures and the outcome that two- and three-phase commit share. */
+
+import { count, listOf, timeText } from '../../base/words.ts';
+import {
+  type EventId,
+  type Fault,
+  type Job,
+  type Measure,
+  type OutcomeTelling,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { isDownAtEnd, triggerOf, wipedAt } from '../common/past-events.ts';
+import { damageCount, tellAnswers, tellResent, typeHitBy, waitingClient } from '../common/request-words.ts';
+
+import type { NamedDatabase } from './database.ts';
+import { missingVotes, stepsOf } from './history.ts';
+import { type Outcome, stepsIn } from './messages.ts';
+import { isCoordinator } from './options.ts';
+import { databasesText } from './tell-shared.ts';
+import type { Voting } from './voting.ts';
+
+type Databases = readonly NamedDatabase[];
+
+/** Writes should commit, and locks should end. */
+export function workWith(databases: Databases, world: World, run: RunSoFar): readonly Work[] {
+  const writes = operationJobs(run).map(
+    (job): Job => ({
+      ...job,
+      // Lazy, because it searches the trace and few reasons are shown.
+      get reason() {
+        return job.status === 'refused' ? whyAborted(job, databases, run) : undefined;
+      },
+    }),
+  );
+  return [
+    {
+      id: 'writes',
+      jobs: writes,
+      tell: (tally) => tellAnswers(tally, 'write', { done: 'committed', refused: 'aborted' }),
+      wait: 'The wait for one write',
+    },
+    {
+      id: 'locks',
+      jobs: lockJobs(databases, world, run),
+      isOngoing: true,
+      tell: ({ waiting }) =>
+        waiting === 0
+          ? 'No running database is blocked.'
+          : `Data are still locked for ${count(waiting, 'transaction')}.`,
+      wait: 'The longest time that data are locked',
+    },
+  ];
+}
+
+/** One for each transaction, from its first yes to the last decision. Nothing is owed to a database that is down. */
+function lockJobs(databases: Databases, world: World, { trace }: RunSoFar): readonly Job[] {
+  const votes = stepsIn('vote', trace).filter(({ detail }) => detail.yes);
+  const locks = new Set(votes.map(({ process, detail }) => `${process} ${detail.txn}`));
+  const starts = new Map(votes.toReversed().map(({ detail, at }) => [detail.txn, at]));
+  const ends = new Map(
+    stepsIn('decide', trace)
+      .filter(({ process, detail }) => locks.has(`${process} ${detail.txn}`))
+      .map(({ detail, at }) => [detail.txn, at]),
+  );
+  const living = databases.filter(({ id }) => withStatus(world, 'crashed', [id]).length === 0);
+  return [...starts].reverse().flatMap(([txn, from]): Job[] => {
+    const job = { id: String(txn), from, process: living.find(({ prepared }) => prepared?.txn === txn)?.id };
+    if (job.process !== undefined) return [{ ...job, status: 'waiting' }];
+    return ends.has(txn) ? [{ ...job, status: 'done', until: ends.get(txn) }] : [];
+  });
+}
+
+function whyAborted(
+  { process: client, from, until = from }: Job,
+  databases: Databases,
+  { scenario, trace }: RunSoFar,
+): string {
+  const abort = stepsIn('decide', trace, { since: from, events: trace.countAt(until) }).findLast(
+    ({ id, process, detail }) => isCoordinator(process) && detail.outcome === 'abort' && clientOf(id, trace) === client,
+  );
+  if (abort === undefined) return '';
+  const {
+    id,
+    process,
+    detail: { txn },
+  } = abort;
+  const past = { scenario, trace: trace.prefix(id) };
+  const trigger = triggerOf(trace, id);
+  if (trigger?.kind !== 'receive') {
+    const missing = missingVotes(process, txn, past);
+    const down = missing.every((one) => isDownAtEnd(past.trace, one))
+      ? `, which ${missing.length === 1 ? 'was' : 'were'} down`
+      : '';
+    return `Transaction ${txn} timed out without a vote from ${databasesText(missing)}${down}.`;
+  }
+  if (trigger.type !== 'Vote')
+    return `${process} crashed during transaction ${txn}${trigger.type === 'Decision' ? `, and later learned of the abort from ${trigger.from}` : ', and so did every database'}.`;
+  // A database that is set to agree refuses a new transaction only while it holds a lock.
+  const wasLocked =
+    databases.some((one) => one.id === trigger.from && one.options.vote === 'yes') &&
+    stepsOf(txn, past).votes.some((one) => one.process === trigger.from && !one.detail.yes);
+  return `${trigger.from} voted no on transaction ${txn}${wasLocked ? ': another one still locked its data' : ''}.`;
+}
+
+/** The coordinator replies in the step in which it decides. */
+function clientOf(decision: EventId, trace: Trace): ProcessId | undefined {
+  for (let id = trace.next('send', decision); id < trace.length; id = trace.next('send', id + 1))
+    if (trace.word(id) === 'Reply') return trace.lanes[trace.to(id)];
+  return undefined;
+}
+
+function endings(trace: Trace) {
+  const decisions = stepsIn('decide', trace);
+  const ended = (outcome: Outcome) =>
+    new Set(decisions.filter(({ detail }) => detail.outcome === outcome).map(({ detail }) => detail.txn));
+  const commits = [...ended('commit')];
+  const aborts = ended('abort');
+  return { decisions, commits, aborts: [...aborts], splits: commits.filter((txn) => aborts.has(txn)) };
+}
+
+export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
+  const { decisions, commits, splits } = endings(trace);
+  const committers = decisions
+    .filter(({ detail }) => detail.txn === splits[0] && detail.outcome === 'commit')
+    .map(({ process }) => process);
+  return [
+    damageCount('split decisions', splits.length),
+    splits.length > 0
+      ? { name: `The side that commits transaction ${splits[0]}`, text: listOf(committers.sort()) }
+      : { name: 'The number of committed transactions', text: String(commits.length) },
+    {
+      name: 'The number of answers that clients get',
+      text: String(trace.operations.filter(({ status }) => status !== 'unknown').length),
+    },
+    {
+      name: 'The time of the last decision',
+      text: decisions.length === 0 ? 'none' : timeText(decisions.at(-1)?.at ?? 0, 2),
+    },
+  ];
+}
+
+export function outcomeWith(databases: Databases, { scenario, trace }: RunSoFar): OutcomeTelling {
+  const { decisions, commits, aborts, splits } = endings(trace);
+  const reused = stepsIn('begin', trace).find(({ detail }, index) => detail.txn <= index);
+  if (reused !== undefined)
+    return {
+      result: 'harm',
+      text: `${reused.process} lost its disk, and gave the number ${reused.detail.txn} to a second transaction.`,
+    };
+  if (splits.length > 0)
+    return {
+      result: 'harm',
+      text: `Transaction ${splits[0]} was committed by some and aborted by others. It is not atomic.`,
+    };
+  for (const { id, prepared, decided } of databases) {
+    const lost = commits.find((txn) => prepared?.txn !== txn && decided.get(String(txn)) === undefined);
+    if (lost !== undefined)
+      return { result: 'harm', text: `Transaction ${lost} was committed, but ${id} has no record of it.` };
+  }
+  if (decisions.length === 0)
+    return { result: 'open', text: 'No transaction has been decided.', safe: 'Nothing is decided.' };
+  const ends = listOf([
+    ...(commits.length > 0 ? [`${count(commits.length, 'transaction')} committed`] : []),
+    ...(aborts.length > 0 ? [`${count(aborts.length, 'transaction')} aborted`] : []),
+  ]);
+  const locked = databases.filter(({ prepared }) => prepared !== null).map(({ id }) => id);
+  const rest =
+    locked.length === 0 ? 'and no data stay locked' : `but a decision has not reached ${databasesText(locked)}`;
+  const last = decisions.at(-1)?.detail;
+  const deciders = decisions.filter(({ detail }) => detail.txn === last?.txn).map(({ process }) => process);
+  const alone = `${databasesText([...new Set(deciders)].sort())} ${last?.outcome === 'commit' ? 'committed' : 'aborted'}${last?.txn === 1 ? '' : ` transaction ${last?.txn}`} without the coordinator.`;
+  const isAlone = !deciders.some(isCoordinator) && scenario.protocol === 'three-phase-commit';
+  return {
+    result: 'fine',
+    text: `${ends}. No database decided otherwise, ${rest}.`,
+    safe: isAlone ? alone : 'No decision is split.',
+  };
+}
+
+export function waitForVotes(who: ProcessId, { current, participants, yes }: Voting): Wait | undefined {
+  const needs = participants.filter((id) => !yes.includes(id));
+  return current === null
+    ? undefined
+    : { text: `${who} waits for a vote on transaction ${current.txn} from ${databasesText(needs)}.`, needs };
+}
+
+export function waitOfClient(who: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+  const needs = scenario.processes.filter(isCoordinator);
+  return waitingClient(world, who) && { text: `${who} needs a reply.`, needs };
+}
+
+/** The reasons that hold in both protocols. `databases` are those at the fault. */
+export function whyHarmlessWith(databases: Databases, fault: Fault, run: RunSoFar): string | undefined {
+  const { trace } = run;
+  const type = typeHitBy(fault, trace);
+  if (fault.kind === 'duplicate' && type === 'Prepare')
+    return 'A database does not lock its data twice for one transaction.';
+  if (fault.kind === 'duplicate' && type === 'Vote')
+    return 'The coordinator counts at most one vote from each database.';
+  if (fault.kind === 'duplicate' && type === 'Decision') return 'A database decides each transaction only once.';
+  if (fault.kind !== 'crash' || run.scenario.flaws.length > 0 || wipedAt(run, fault.process) >= 0)
+    return tellResent(fault, trace);
+  const txn = databases.find(({ id }) => id === fault.process)?.prepared?.txn;
+  const end = stepsIn('decide', trace, { process: fault.process }).find(({ detail }) => detail.txn === txn);
+  return (
+    end &&
+    `${fault.process} finds its vote on its disk after the restart, and ${end.detail.outcome}s at ${timeText(end.at)}.`
+  );
+}

@@ -1,0 +1,55 @@
+/** What two-phase commit is for, and what each process waits for. */
+import {
+  type Fault,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  stateOf,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { outcomeWith, waitForVotes, waitOfClient, whyHarmlessWith, workWith } from './commit-work.ts';
+import { coordinator } from './coordinator.ts';
+import type { NamedDatabase } from './database.ts';
+import { participant } from './participant.ts';
+import { databasesText } from './tell-shared.ts';
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return workWith(databasesIn(world), world, run);
+}
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  return outcomeWith(databasesIn(world), run);
+}
+
+export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | undefined {
+  const database = stateIn(participant, world, who);
+  if (database?.prepared)
+    return {
+      text: `${who} voted yes on transaction ${database.prepared.txn}, so it must wait for the decision.`,
+      needs: [database.coordinator],
+    };
+  const state = stateIn(coordinator, world, who);
+  if (state === undefined) return waitOfClient(who, world, run);
+  const [open] = state.unconfirmed;
+  return (
+    waitForVotes(who, state) ??
+    (open && {
+      text: `${who} waits for ${databasesText(open.by)} to confirm the commit of transaction ${open.txn}.`,
+      needs: open.by,
+    })
+  );
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
+  return effect === 'none' ? undefined : whyHarmlessWith(databasesIn(world), fault, run);
+}
+
+export function databasesIn(world: World): readonly NamedDatabase[] {
+  return world.processes.flatMap(({ id, snapshot }) => {
+    const state = stateOf(participant, snapshot);
+    return state === undefined ? [] : { ...state, id };
+  });
+}
