@@ -27,7 +27,7 @@ export function tellRetry(event: TraceEvent, world: () => World, past: Trace): T
   const { process = '', to } = event;
   if ((waitingClient(world(), process)?.tries ?? 0) < 2) return undefined;
   return {
-    text: joined([`${process} has no answer yet, so it asks ${to} again.`, tellObstacles(world(), process, [to])]),
+    text: joined([`${process} has no answer yet, and asks ${to} again.`, tellObstacles(world(), process, [to])]),
     title: `${process} asks again`,
     weight: 'detail',
     focus: { chain: 0 },
@@ -45,6 +45,7 @@ export function tellAnswers(
   noun: string,
   verbs = { done: 'got an answer', refused: 'failed' },
 ): string {
+  if (done + refused === 0 && planned > 1) return `None of the ${planned} ${noun}s got an answer.`;
   const tell = (part: number, verb: string) => part > 0 && `${shareOf(part, planned, noun)} ${verb}.`;
   return joined(
     done === planned

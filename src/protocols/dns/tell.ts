@@ -1,14 +1,20 @@
 /** The sentence of the moment: who asks whom, what is cached, and which answer is old. */
-import { secondsText } from '../../base/words.ts';
+
+import { joined, secondsText } from '../../base/words.ts';
 import {
+  type ProcessId,
   type Scenario,
   type StepsOf,
   statesIn,
   type Telling,
   type Trace,
   type TraceEvent,
+  tellObstacles,
   type World,
 } from '../../sim/define.ts';
+import { triggerOf } from '../common/past-events.ts';
+import { tellRetry } from '../common/request-words.ts';
+
 import { AUTHORITY } from './cast.ts';
 import { messageOf, stepOf, type steps, stepsIn } from './messages.ts';
 import { nameServer } from './name-server.ts';
@@ -17,6 +23,7 @@ import { nameServer } from './name-server.ts';
 const WHOLE_WALK = 7;
 
 export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+  if (event.kind === 'send') return ofRetry(event, world, past) ?? tellRetry(event, world, past);
   if (event.kind === 'receive') {
     const message = messageOf(event);
     if (message?.type !== 'Referral') return undefined;
@@ -33,12 +40,13 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
     case 'store': {
       const { name, value, ttl } = step.detail;
       const settled = `${fullName(name)} ${value === null ? 'does not exist' : `is ${value}`}`;
+      if (value !== recordOf(world(), name)) return ofOvertaken(step.process, name, value);
       const before = stepsIn('store', past, { process: step.process, latest: 2 }).at(-2);
       const isFirst = before === undefined;
       const hasRestarted =
         !isFirst &&
         past.landmarks(before.id).some((id) => past.kind(id) === 'restart' && past.lane(id) === past.lane(before.id));
-      const reason = hasRestarted ? 'lost its cache in the crash' : 'has no valid answer';
+      const reason = hasRestarted ? 'lost its cache when it restarted' : 'has no valid answer';
       const how = isFirst ? 'follows the referrals down to' : `${reason}, so it asks`;
       return {
         text: `${step.process} ${how} ${AUTHORITY}: ${settled}. It may cache that for ${secondsText(ttl)}${isFirst ? ' (the TTL)' : ''}.`,
@@ -59,7 +67,7 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
     }
     case 'fail': {
       const { server, name } = step.detail;
-      const fault = `${server} does not answer`;
+      const fault = `No answer from ${server} comes in time`;
       return {
         text: `${fault}, and the cache has no valid entry. ${step.process} cannot look up ${fullName(name)}.`,
         title: 'The lookup fails',
@@ -73,6 +81,30 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
     default:
       return undefined;
   }
+}
+
+function ofRetry(
+  { id, type, process, to }: TraceEvent & { readonly kind: 'send' },
+  world: () => World,
+  past: Trace,
+): Telling | undefined {
+  if (type !== 'Query' || triggerOf(past, id)?.kind !== 'timer') return undefined;
+  return {
+    text: joined([`${process} has no answer from ${to} yet, so it asks again.`, tellObstacles(world(), process, [to])]),
+    title: `${process} asks again`,
+    focus: { chain: 0 },
+  };
+}
+
+function ofOvertaken(process: ProcessId, name: string, value: string | null): Telling {
+  const fault = `caches the old one: ${value ?? 'no such name'}`;
+  return {
+    text: `The record of ${fullName(name)} changed while the answer was under way. ${process} ${fault}.`,
+    title: 'Old on arrival',
+    weight: 'harm',
+    phrases: { fault },
+    focus: { chain: 1 },
+  };
 }
 
 function ofCachedAnswer(

@@ -1,4 +1,5 @@
 /** Transactions on one database under a chosen isolation level. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { client } from './client.ts';
 import { locksOf } from './locks.ts';
@@ -10,6 +11,7 @@ import { scene, sceneCaption } from './scene.ts';
 import { dataOf, nameOfTransaction } from './state.ts';
 import { database, initialData } from './store.ts';
 import { tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 export const isolation = defineProtocol({
   id: 'isolation',
@@ -57,6 +59,10 @@ export const isolation = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   operations: ['read', 'write'],
   ownOperations,

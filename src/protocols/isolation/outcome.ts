@@ -1,7 +1,9 @@
 /** How the transactions ended, and whether the level allowed an anomaly. */
+
 import { count, listOf } from '../../base/words.ts';
 import type { Anomaly } from '../../check/transactions/transaction.ts';
-import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../sim/define.ts';
+import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../sim/define.ts';
+import { wipedAt } from '../common/past-events.ts';
 import { anomalyAt, latestAnomaly } from './anomalies.ts';
 import { capitalized, explanationOf, isCurrent, messagesOf, onCall } from './explain.ts';
 import { deadlocked } from './locks.ts';
@@ -14,19 +16,21 @@ const NOBODY = 'Nobody is on call';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const [store] = statesIn(database, world);
+  const lost = lostData(run);
+  if (lost !== undefined) return lost;
   if (store === undefined || store.begun === 0) return { text: 'No transaction has begun.', result: 'open' };
   const broken = run.verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
   const allows = broken.length > 0 ? '' : ` ${capitalized(LEVEL_TITLES[store.level])} allows that.`;
   const stuck = `${listOf(deadlocked(store).map(({ client }) => client))} wait for each other`;
   if (broken.includes('deadlocks-end'))
-    return { text: `${stuck} forever: nothing ends the deadlock.`, result: 'harm', phrases: { fault: stuck } };
+    return { text: `${stuck} to the end: nothing breaks the deadlock.`, result: 'harm', phrases: { fault: stuck } };
   const dirty = stepsIn('read', run.trace).find(({ detail }) => detail.dirty)?.detail;
   if (dirty !== undefined) {
     const text = `${dirty.client} read ${itemText(dirty)}, which was not committed: a dirty read.${allows}`;
     return { text, title: 'A dirty read', result: 'harm', phrases: { fault: 'a dirty read' } };
   }
   const anomaly = latestAnomaly(store) ?? firstAnomaly(store, run);
-  if (anomaly === undefined) return withoutAnomaly(store);
+  if (anomaly === undefined) return { ...withoutAnomaly(store), safe: 'No anomaly was found.' };
   const isNobodyLeft = onCall(store)?.length === 0;
   const isShown = isCurrent(anomaly, store);
   return {
@@ -37,6 +41,15 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     phrases: { fault: isNobodyLeft ? NOBODY : anomaly.name },
     focus: { also: isShown ? messagesOf(anomaly) : [] },
   };
+}
+
+function lostData(run: RunSoFar): OutcomeTelling | undefined {
+  const [id = ''] = run.scenario.processes;
+  const wipe = wipedAt(run, id);
+  const hadData = run.scenario.initial[id] !== undefined || stepsIn('begin', run.trace).some(({ at }) => at < wipe);
+  return wipe >= 0 && hadData
+    ? { result: 'harm', text: `${id} lost its disk, and with it all that it had stored.` }
+    : undefined;
 }
 
 function firstAnomaly(store: Store, { matches, trace }: EndedRun): Anomaly | undefined {

@@ -1,6 +1,8 @@
 /** The sentence of the moment: what a statement sees, whom it waits for, and why a transaction ends as it does. */
+
 import { count, listOf } from '../../base/words.ts';
 import {
+  type ProcessId,
   type Scenario,
   type StepsOf,
   statesIn,
@@ -8,10 +10,14 @@ import {
   type Trace,
   type TraceEvent,
   type World,
+  withStatus,
 } from '../../sim/define.ts';
+import { triggerOf } from '../common/past-events.ts';
+import { tellRetry } from '../common/request-words.ts';
+
 import { anomalyAt } from './anomalies.ts';
 import { capitalized, explanationOf, messagesOf, writesOf } from './explain.ts';
-import { deadlocked } from './locks.ts';
+import { deadlocked, locksOf } from './locks.ts';
 import { itemText, type Reason, short, stepOf, steps, stepsIn } from './messages.ts';
 import { type Store, versionAt, writeOf } from './state.ts';
 import { database } from './store.ts';
@@ -27,10 +33,12 @@ const WHY: Readonly<Record<Reason, string>> = {
   'stale-read': 'Another transaction has since changed what it read.',
   'serialization-failure': 'It missed another transaction’s write, so its commit might fit no serial order.',
   deadlock: 'It is the youngest in the deadlock, and its locks are now free.',
-  disconnected: 'A crash interrupted it, or its client gave up on a statement.',
+  disconnected: 'One of its statements may be missing, so it must not commit.',
 };
 
 export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+  if (event.kind === 'crash') return ofCrash(event.process ?? '', world());
+  if (event.kind === 'send') return tellRetry(event, world, past);
   const step = stepOf(event);
   if (step === undefined || step.name === 'begin') return undefined;
   const [store] = statesIn(database, world());
@@ -55,8 +63,29 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
     case 'wait':
       return ofWait(detail, store);
     case 'decide':
-      return ofDecision(detail, store);
+      return triggerOf(past, event.id)?.kind === 'restart' ? ofRecovery(event, past) : ofDecision(detail, store);
   }
+}
+
+function ofCrash(who: ProcessId, world: World): Telling | undefined {
+  const [store] = statesIn(database, world);
+  const txn = store?.open.find(({ client }) => client === who);
+  if (!store || !txn || withStatus(world, 'crashed', [who]).length === 0) return undefined;
+  const fault = `${who} crashes`;
+  return {
+    text: `${fault} during T${txn.id}. The database is not told, so the transaction stays open${locksOf(store, txn).length > 0 ? ' and keeps its locks' : ''}.`,
+    phrases: { fault },
+  };
+}
+
+function ofRecovery({ at, cause }: TraceEvent, past: Trace): Telling {
+  const ends = stepsIn('decide', past, { since: at }).filter(({ id }) => past.cause(id) === cause);
+  return {
+    text: `Recovery rolls back what was open at the crash: ${listOf(ends.map(({ detail }) => `${detail.client}’s T${detail.txn}`))}.`,
+    title: 'Recovery rolls back',
+    weight: 'key',
+    focus: { chain: 0 },
+  };
 }
 
 function ofRead(read: Detail<'read'>, store: Store): Telling {
@@ -121,7 +150,7 @@ function ofDecision({ client, txn, reason }: Detail<'decide'>, store: Store): Te
       focus: { chain: 1, effects: false, also: messagesOf(anomaly) },
     };
   const written = own?.writes.length
-    ? ` New transactions will see ${own.writes.length > 2 ? 'its writes' : listOf(own.writes.map(itemText))}.`
+    ? ` That makes ${own.writes.length > 2 ? 'its writes' : listOf(own.writes.map(itemText))} visible to new transactions.`
     : '';
   return { text: `${settled}.${written}`, title: settled, phrases: { settled }, focus: { chain: 1, settled: answer } };
 }

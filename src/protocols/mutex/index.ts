@@ -1,4 +1,5 @@
 /** Distributed mutual exclusion: four algorithms that let one process at a time into a critical section. */
+
 import { defineProtocol, kind, readRuns, wholeNumber } from '../../sim/define.ts';
 import { messages, steps } from './messages.ts';
 import { allGetIn, oneInside, tie } from './monitors.ts';
@@ -8,6 +9,7 @@ import { outcome } from './outcome.ts';
 import { scene } from './scene.ts';
 import { storage } from './state.ts';
 import { tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 export const mutex = defineProtocol({
   id: 'mutex',
@@ -46,6 +48,10 @@ export const mutex = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   prompts: () => [{ name: 'ask', title: 'Ask to enter', event: { type: 'ask' } }],
   roles: { idle: 'neutral', waiting: 'seeking', inside: 'leading' },

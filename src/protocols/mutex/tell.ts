@@ -1,5 +1,15 @@
 /** The sentence of the moment: who asks, who goes first, and why. */
-import { type FocusSpec, stateIn, type Telling, type TraceEvent, type World } from '../../sim/define.ts';
+import {
+  type FocusSpec,
+  type ProcessId,
+  type Scenario,
+  stateIn,
+  type Telling,
+  type Trace,
+  type TraceEvent,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
 import { type Stamped, stepOf } from './messages.ts';
 import { algorithmOf, node } from './node.ts';
 import type { Options } from './options.ts';
@@ -27,12 +37,19 @@ const LEAVES: Words = {
   'ricart-agrawala': 'sends any replies that it has deferred',
 };
 
-export function tell(event: TraceEvent, world: () => World): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+  if (event.kind === 'crash') return ofCrash(event.process, world());
   if (event.kind !== 'step' || (event.name === 'role' && event.detail.role !== 'waiting')) return undefined;
   const state = stateIn(node, world(), event.process);
   if (state === undefined) return undefined;
-  const { id, options, timestamp, queue } = state;
+  const { id, options } = state;
   if (event.name === 'role') {
+    if (withStatus(world(), 'up', [id]).length === 0)
+      return {
+        text: `Just before that, ${id} asked to enter the critical section.`,
+        title: `${id} asks`,
+        focus: { chain: 0 },
+      };
     const now = ASKS[options.algorithm];
     return {
       text: `${id} wants to enter the critical section, and ${now}.`,
@@ -51,7 +68,7 @@ export function tell(event: TraceEvent, world: () => World): Telling | undefined
     }
     case 'ignore':
       return {
-        text: `${id} ignores this token: its number shows that it is old.`,
+        text: `${id} ignores this token: by its number, it looks like an old copy.`,
         title: 'An old token',
         focus: { chain: 1 },
       };
@@ -65,10 +82,11 @@ export function tell(event: TraceEvent, world: () => World): Telling | undefined
     }
     case 'defer': {
       const { to } = step.detail;
+      const tie = stepOf(past.seen(event.id - 1));
       const now =
-        queue.at(-1)?.timestamp === timestamp
-          ? `Both ask with timestamp ${timestamp}, and the lower node number wins`
-          : 'The earlier request wins';
+        tie?.name === 'tie'
+          ? `Both ask with timestamp ${tie.detail.timestamp}, and the lower node number wins`
+          : 'The lower timestamp wins';
       const fault = `defers its reply to ${to}`;
       return {
         text: `${now}: ${id} ${fault}.`,
@@ -80,6 +98,17 @@ export function tell(event: TraceEvent, world: () => World): Telling | undefined
     default:
       return undefined;
   }
+}
+
+function ofCrash(who: ProcessId | undefined, world: World): Telling | undefined {
+  const process = world.processes.find(({ id, status }) => id === who && status === 'crashed');
+  if (process === undefined || process.snapshot.value === 'idle') return undefined;
+  const fault = `${who} crashes`;
+  const when =
+    process.snapshot.value === 'inside'
+      ? 'inside the critical section, without releasing it'
+      : 'while it waits to enter. It forgets that it has asked';
+  return { text: `${fault} ${when}.`, phrases: { fault } };
 }
 
 function requestsOf(rivals: readonly string[]): FocusSpec {
@@ -117,10 +146,11 @@ function ofEntry(state: Node, world: World): Telling {
   }
   const text = `${algorithmOf(state).title}: ${id} ${settled}, so it enters the critical section.`;
   const entry = { text, title: `${id} enters`, phrases: { settled }, focus };
-  const deferred = algorithm === 'ricart-agrawala' ? queue[0]?.process : undefined;
-  const waiting = deferred ?? others.find(({ snapshot }) => snapshot.value === 'waiting')?.id;
+  const waiters = others.filter(({ snapshot }) => snapshot.value === 'waiting').map((one) => one.id);
+  const deferred = algorithm === 'ricart-agrawala' ? waiters.find((one) => one === queue[0]?.process) : undefined;
+  const waiting = deferred ?? waiters[0];
   if (waiting === undefined) return entry;
-  if (deferred === undefined) return { ...entry, text: `${text} ${waiting} must wait.`, weight: 'key' };
+  if (deferred === undefined) return { ...entry, text: `${text} ${waiting} still waits.`, weight: 'key' };
   const fault = 'defers its own reply';
   return {
     ...entry,
@@ -141,5 +171,5 @@ function ofTie(state: Node, other: Request): string {
   const both = `Both ask with timestamp ${other.timestamp}`;
   if (order === 0) return `${both}, and nothing breaks the tie between ${state.id} and ${other.process}.`;
   const [first, second] = order < 0 ? [state.id, other.process] : [other.process, state.id];
-  return `${both}, and the lower node number wins: ${first} goes before ${second}.`;
+  return `${both}, and the lower node number wins: ${first} has priority over ${second}.`;
 }

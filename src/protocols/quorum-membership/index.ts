@@ -1,4 +1,5 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
+
 import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../sim/define.ts';
 import { flaws, SOURCE } from './flaws.ts';
 import { member } from './machine.ts';
@@ -9,6 +10,7 @@ import { outcome } from './outcome.ts';
 import { scene } from './scene.ts';
 import { supporters } from './state.ts';
 import { tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 export const quorumMembership = defineProtocol({
   id: 'quorum-membership',
@@ -48,6 +50,10 @@ export const quorumMembership = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   readsClock: true,
   roles: {

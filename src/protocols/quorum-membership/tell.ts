@@ -1,26 +1,33 @@
 /** The sentence of the moment: who is silent, who votes, and what the accused may still do. */
+
 import { count, inMs } from '../../base/words.ts';
 import {
   type FocusSpec,
   type MessageQuery,
   type ProcessId,
+  type Scenario,
   stateIn,
   statesIn,
   type Telling,
+  type Trace,
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
+import { receivedSince } from '../common/past-events.ts';
+
 import { member } from './machine.ts';
-import { detailOf, includes, type Member } from './messages.ts';
+import { detailOf, includes, type Member, stepsIn } from './messages.ts';
+import { supporters } from './state.ts';
 
 const NO_MESSAGES = { chain: 0, effects: false };
 
-export function tell(event: TraceEvent, world: () => World): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
   const { process } = event;
   if (event.kind !== 'step' || process === undefined) return undefined;
-  if (event.name === 'role') return ofRole(process, String(event.detail.role), Number(event.detail.epoch), world());
+  if (event.name === 'role')
+    return ofRole(process, String(event.detail.role), Number(event.detail.epoch), world(), past);
   const vote = detailOf('vote', event);
-  if (vote !== undefined) return ofVote(process, vote.dead, world());
+  if (vote !== undefined) return ofVote(process, vote.dead, world(), past);
   const declared = detailOf('declare', event);
   // A process that declares itself dead changes its role, which is told.
   if (declared !== undefined) return declared.dead === process ? undefined : ofDeclaration(process, declared, world());
@@ -42,13 +49,16 @@ function votesAgainst(process: ProcessId, epoch: number): MessageQuery {
   };
 }
 
-function ofVote(voter: ProcessId, dead: ProcessId, world: World): Telling {
+function ofVote(voter: ProcessId, dead: ProcessId, world: World, past: Trace): Telling {
   const { options, needed = 0, declaresAlone = false } = stateIn(member, world, voter) ?? {};
   const rule = declaresAlone ? 'one vote is enough' : `${count(needed, 'vote')} are needed`;
-  const fault = `has not heard ${dead}`;
+  const timeout = options?.timeout ?? 0;
+  // It ignores the heartbeats of a node that others have declared dead.
+  const hasSome = receivedSince(past, voter, 'Heartbeat', world.at - timeout + 1).some(({ from }) => from === dead);
+  const fault = `has ${hasSome ? 'accepted' : 'had'} no heartbeat from ${dead}`;
   const now = `votes ${dead} dead`;
   return {
-    text: `${voter} ${fault} for ${inMs(options?.timeout ?? 0, 0)}. It ${now}; ${rule}.`,
+    text: `${voter} ${fault} for ${inMs(timeout, 0)}${hasSome || world.at < timeout ? ' by its own clock' : ''}. It ${now}; ${rule}.`,
     title: `A vote against ${dead}`,
     weight: 'key',
     phrases: { fault, now },
@@ -68,7 +78,7 @@ function ofDeclaration(process: ProcessId, { dead, epoch, voters }: Declaration,
   const now = `${voters.length} of ${size} votes`;
   const fault = `declares ${dead} dead`;
   return {
-    text: `${process} counts ${now} against ${dead}. That is ${isMajority ? 'a majority, so' : 'no majority, but'} it ${fault}.`,
+    text: `${process} counts ${now} against ${dead}. That is ${isMajority ? 'a majority, so' : 'not a majority, but'} it ${fault}.`,
     title: `${dead} is voted out`,
     weight: isMajority ? 'key' : 'harm',
     phrases: { now, fault },
@@ -84,13 +94,18 @@ function ofDeclaration(process: ProcessId, { dead, epoch, voters }: Declaration,
   };
 }
 
-function ofRole(process: ProcessId, role: string, epoch: number, world: World): Telling | undefined {
+function ofRole(process: ProcessId, role: string, epoch: number, world: World, past: Trace): Telling | undefined {
   if (role === 'rejoining') return ofObeying(process, epoch - 1, world);
   if (role === 'member') {
+    const state = stateIn(member, world, process);
+    const { monotonic = 0 } = world.processes.find(({ id }) => id === process)?.clock ?? {};
+    if (state === undefined || supporters(state, monotonic).length < state.needed) return undefined;
+    const before = stepsIn('act', past, { process, latest: 1 }).find(({ at }) => at < world.at)?.detail.epoch;
     const settled = `A majority hears ${process}`;
+    const again = before === epoch ? ' again' : ' again, as a new member';
     return {
-      text: `${settled}, counting itself. So it works${epoch === 1 ? '' : ' again, as a new member'}.`,
-      title: epoch === 1 ? 'A majority answers' : `${process} is back`,
+      text: `${settled}, counting itself. So it may work${before === undefined ? '' : again}.`,
+      title: before === undefined ? 'A majority answers' : `${process} is back`,
       phrases: { settled },
       focus: { chain: 2, effects: false, settled: { type: 'HeartbeatAck' } },
     };
@@ -102,26 +117,27 @@ function ofRole(process: ProcessId, role: string, epoch: number, world: World): 
       weight: 'detail',
       focus: NO_MESSAGES,
     };
-  const fault = `No majority has answered ${process} lately`;
+  if (stateIn(member, world, process)?.trustsItself) return undefined;
+  const fault = `${process} has no recent answers from a majority`;
   return {
     text: `${fault}. It is healthy, but it must not work.`,
-    title: `${process} stops`,
+    title: `${process} may not work`,
     phrases: { fault },
     focus: { ...NO_MESSAGES, also: [{ type: 'Heartbeat', from: process }] },
   };
 }
 
 function ofObeying(process: ProcessId, epoch: number, world: World): Telling {
-  const { votesOf = {}, peers = [] } = stateIn(member, world, process) ?? {};
+  const { votesOf = {}, peers = [], dead = [] } = stateIn(member, world, process) ?? {};
   const voters = peers.filter((peer) => includes(votesOf[peer] ?? [], process, epoch));
   const title = `${process} obeys`;
   if (2 * voters.length <= peers.length + 1)
     return {
-      text: `${process} learns that it was voted out. It obeys, and asks to join again.`,
+      text: `${process} learns that ${includes(dead, process, epoch) ? 'it was declared dead' : 'too many vote against it to leave it a majority'}. It obeys, and asks to join again.`,
       title,
       focus: { chain: 1, effects: false },
     };
-  const fault = 'its heartbeats did not arrive';
+  const fault = 'its heartbeats did not arrive in time';
   const now = `${voters.length} of ${peers.length + 1} nodes vote it dead`;
   return {
     text: `${process} is alive, but ${fault}. It hears that ${now}, and must obey the majority.`,

@@ -52,7 +52,7 @@ export const tellRetry = (process: string, request: number) =>
 export const tellBooked = (process: string, account: string, amount: string, client: string, receipt: number) =>
   `${client} pays ${amount} for ${account}. ${process} books the payment as entry ${receipt} of its ledger.`;
 export const tellRepeat = (retry: string, process: string, once: string) =>
-  `${retry} as the first request, so ${process} ${once}. It only repeats its reply.`;
+  `${retry} as an earlier one, so ${process} ${once}. It only repeats its reply.`;
 export const tellStored = (process: string, request: number, client: string) =>
   `${process} stores payment ${request} of ${client}. The client need not wait for the server.`;
 export const tellAnswered = (process: string, request: number) =>
@@ -70,12 +70,12 @@ export const allConsumed = () => 'Every confirmed message was consumed.';
 export const neverConsumed = (payment: string) => `${payment} was confirmed by the broker and never consumed.`;
 export const withoutBroker = 'there is no broker in this run.';
 
-export const sameKey = 'The retry has the same key';
+export const sameKey = 'This request has the same key';
 export const booksOnce = 'does not book the payment again';
 export const tellKept = (server: string, process: string, request: number) =>
   `${server} is down, but ${process} stores payment ${request} for later. The client need not wait.`;
 export const tellTooEarly = (process: string, request: number) =>
-  `${process} hears that payment ${request} is accepted, but it is not booked. A crash of the server loses it.`;
+  `${process} hears that payment ${request} is accepted, but it is not booked. A crash of the server would lose it.`;
 export const tellOthersOpen = (process: string, request: number) =>
   `${process} gets the reply to payment ${request}. It did not wait for it: more payments are under way.`;
 export const tellNextBegins = (process: string, request: number) =>
@@ -87,9 +87,9 @@ export const tellQueueLost = (process: string) =>
 export const tellKeysLost = (process: string) =>
   `${process} crashes. Its ledger is on disk, but it forgets the keys that it has seen.`;
 export const tellNoKey = (process: string, harm: string) =>
-  `Without a key, ${process} takes the retry for a new payment: ${harm}.`;
+  `Without a key, ${process} takes the copy for a new payment: ${harm}.`;
 export const tellKeyForgotten = (process: string, harm: string) =>
-  `${process} has forgotten the key and takes the retry for a new payment: ${harm}.`;
+  `${process} has forgotten the key and takes the copy for a new payment: ${harm}.`;
 export const triesAgain = (process: string) => `${process} retries`;
 export const storedTitle = (request: number) => `Payment ${request} is stored`;
 export const doneTitle = (request: number) => `Payment ${request} is done`;
@@ -109,3 +109,20 @@ export const onceDespiteRetry = 'Every payment is booked exactly once. The serve
 export const eachOnce = 'Every payment is answered, and booked exactly once.';
 
 export const receiptFor = (receipt: number) => `receipt ${receipt}`;
+
+export const tellRedelivery = (process: string, server: string) =>
+  `${process} has no ack from ${server}, so it delivers the message again.`;
+export const withoutReply = (count: number, all: number) => `Payments without a reply: ${count} of ${all}.`;
+export const allBooked = 'Every confirmed payment is booked.';
+export const noneTwice = (count: number) => `Payments booked: ${count}, and none of them twice.`;
+export const waitForReply = 'The wait for one reply';
+export const waitForBooking = 'The time from one confirmation to its booking';
+export const extraEntries = 'The number of double bookings';
+export const ledgerEntries = 'The number of entries in the ledger';
+export const clientRetries = 'The number of retries by clients';
+export const knownCopies = 'The number of copies that the server recognises';
+export const waitsForAck = (process: string, server: string, number: number) =>
+  `${process} keeps message ${number} until ${server} acknowledges it.`;
+export const waitsForReply = (process: string, request: number) =>
+  `${process} waits for the reply to payment ${request}.`;
+export const firstReplyCounts = 'Only the first reply to a request counts.';

@@ -1,34 +1,39 @@
-/** The moments of a payment: what was booked, and what a second try did. */
 import { present } from '../../base/assert.ts';
-import type {
-  EndedRun,
-  FocusSpec,
-  MessageQuery,
-  OutcomeTelling,
-  ProcessId,
-  Scenario,
-  StepsOf,
-  Telling,
-  Trace,
-  TraceEvent,
-  World,
-} from '../../sim/define.ts';
-import { stateIn } from '../../sim/define.ts';
 import { broker, heldBy } from './broker.ts';
 import { brokerOf } from './cast.ts';
-import { keyOf, client as payer } from './client.ts';
+import { client as payer } from './client.ts';
 import { type Of, type Payment, stepOf, type steps, stepsIn } from './messages.ts';
 import * as strings from './strings.ts';
 
 type Booking = Extract<StepsOf<typeof steps>, { name: 'book' | 'repeat' }>;
 
-/** Entries that are searched for the first booking of a payment. */
+import {
+  type FocusSpec,
+  type MessageQuery,
+  type ProcessId,
+  type Scenario,
+  type StepsOf,
+  stateIn,
+  type Telling,
+  type Trace,
+  type TraceEvent,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { isCausedByTimer, wipedAt } from '../common/past-events.ts';
+
 const LATEST = 100;
-const REPLIES = ['Reply', 'Ack', 'Confirm'];
+export const REPLIES = ['Reply', 'Ack', 'Confirm'];
 
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   if (event.kind === 'crash') return ofCrash(present(event.process, 'process of the event'), world, scenario);
   if (event.kind === 'lost' && event.reason === 'dropped') return ofLoss(event.id, past);
+  if (event.kind === 'send' && isCausedByTimer(past, event.id, 'redeliver'))
+    return {
+      text: strings.tellRedelivery(event.process ?? '', event.to),
+      title: strings.triesAgain(event.process ?? ''),
+      weight: 'detail',
+    };
   const step = stepOf(event);
   if (step === undefined) return undefined;
   const { process, name, detail } = step;
@@ -39,7 +44,9 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
     case 'repeat':
       return ofBooking(step, scenario, past);
     case 'keep': {
-      const down = world().processes.find(({ id, status }) => status !== 'up' && scenario.processes.includes(id));
+      const down = world().processes.find(
+        ({ id, status }) => id !== process && status === 'crashed' && scenario.processes.includes(id),
+      );
       return {
         text: down
           ? strings.tellKept(down.id, process, detail.request)
@@ -78,6 +85,7 @@ function ofLoss(loss: number, past: Trace): Telling {
 }
 
 function ofCrash(process: ProcessId, world: () => World, { flaws, processes }: Scenario): Telling | undefined {
+  if (withStatus(world(), 'crashed', [process]).length === 0) return undefined;
   const keeper = stateIn(broker, world(), process);
   if (keeper !== undefined)
     return keeper.inMemory && heldBy(keeper) > 0 ? { text: strings.tellQueueLost(process), weight: 'harm' } : undefined;
@@ -98,8 +106,9 @@ function requestOf(client: ProcessId, request: number, { processes }: Scenario):
 
 function ofBooking(step: Booking, scenario: Scenario, past: Trace): Telling {
   const { client, request, receipt } = step.detail;
+  const wipe = Math.max(...[step.process, client].map((id) => wipedAt({ scenario, trace: past }, id)));
   const first = stepsIn('book', past, { latest: LATEST }).find(
-    ({ id, detail }) => id < step.id && detail.client === client && detail.request === request,
+    ({ id, at, detail }) => at >= wipe && id < step.id && detail.client === client && detail.request === request,
   );
   const asked = requestOf(client, request, scenario);
   const firstTry = first
@@ -138,19 +147,4 @@ function ofBooking(step: Booking, scenario: Scenario, past: Trace): Telling {
     phrases: { fault },
     focus,
   };
-}
-
-export function outcome(world: World, { trace, scenario, verdicts }: EndedRun): OutcomeTelling | undefined {
-  const entries = stepsIn('book', trace).map(({ detail }) => keyOf(detail.client, detail.request));
-  const booked = new Set(entries);
-  if (booked.size < entries.length) return { result: 'harm', text: strings.paidTwice(entries.length - booked.size) };
-  const sent = scenario.clients.reduce((sum, id) => sum + (stateIn(payer, world, id)?.request ?? 0), 0);
-  if (sent === 0) return undefined;
-  const answers = stepsIn('answered', trace);
-  const unbooked = answers.filter(({ process, detail }) => !booked.has(keyOf(process, detail.request))).length;
-  const result = verdicts.some(({ holds }) => holds === false) ? 'harm' : 'open';
-  if (unbooked > 0) return { result, text: strings.confirmedNotBooked(unbooked, sent) };
-  if (answers.length < sent) return { result, text: strings.unanswered(sent - answers.length, sent) };
-  const hasRepeats = stepsIn('repeat', trace, { latest: 1 }).length > 0;
-  return { result: 'fine', text: hasRepeats ? strings.onceDespiteRetry : strings.eachOnce };
 }

@@ -1,4 +1,5 @@
 /** A saga: one order as a chain of local transactions in three services, undone backwards if one of them fails. */
+
 import { defineProtocol, type Fact, kind, readRuns, retryingClient } from '../../sim/define.ts';
 import { messages, send, steps } from './messages.ts';
 import { allOrNothing, atMostOnce, compensation, everySagaEnds, halfDoneSeen, repeatedMessage } from './monitors.ts';
@@ -8,6 +9,7 @@ import { scene } from './scene.ts';
 import { service, serviceStorage } from './service.ts';
 import { outcome, tell } from './tell.ts';
 import type { Service } from './transactions.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 function factsOf({ id, outcomes, balance, books, lamps, outbox, flaws }: Service): readonly Fact[] {
   const data = id === ORDERS ? { orders: outcomes.size } : id === PAYMENTS ? { balance } : { books, lamps };
@@ -54,6 +56,10 @@ export const saga = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   ownOperations,
   roles: {

@@ -1,7 +1,10 @@
 /** The sentence of the moment: which step commits, fails or is undone, and what a crash does to the outbox. */
+
 import { present } from '../../base/assert.ts';
-import { abridged, count, listOf } from '../../base/words.ts';
+import { abridged, count, joined, listOf } from '../../base/words.ts';
 import {
+  type EventId,
+  eventsOfKind,
   type OutcomeTelling,
   type ProcessId,
   type RunSoFar,
@@ -10,47 +13,96 @@ import {
   type Telling,
   type Trace,
   type TraceEvent,
+  tellObstacles,
   type World,
+  withStatus,
 } from '../../sim/define.ts';
+import { isCausedByTimer, wipedAt } from '../common/past-events.ts';
+import { tellRetry } from '../common/request-words.ts';
 import { type Outcome, stepOf, type steps, stepsIn } from './messages.ts';
 import { PAYMENTS, PRICE } from './options.ts';
 import { service } from './service.ts';
 
 type Commit = Parameters<typeof steps.decide>[1];
 
-export function tell(event: TraceEvent, world: () => World, _scenario: Scenario, past: Trace): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, { flaws }: Scenario, past: Trace): Telling | undefined {
   if (event.kind === 'crash') return ofCrash(present(event.process, 'process of the event'), world());
   const step = stepOf(event);
-  if (step === undefined) return undefined;
+  if (step === undefined) return ofResend(event, world, past) ?? tellRetry(event, world, past);
   const { process } = step;
   switch (step.name) {
     case 'decide': {
       const history = stepsIn('decide', past, { latest: 60 }).filter(
         ({ detail }) => detail.order === step.detail.order,
       );
-      const balance = stateIn(service, world(), PAYMENTS)?.balance ?? 0;
-      return ofCommit(process, step.detail, balance, owed(history.map(({ detail }) => detail.outcome)));
+      const balance = balanceAfter(step.id, world(), past);
+      return ofCommit(
+        process,
+        step.detail,
+        balance,
+        owed(history.map(({ detail }) => detail.outcome)),
+        !flaws.includes('no-compensation'),
+      );
     }
     case 'ignore':
       return {
-        text: `${process} has handled this message about order ${step.detail.order} before, so it changes nothing.`,
-        title: 'Repeat ignored',
+        text: `${process} ${stateIn(service, world(), process)?.outcomes.get(String(step.detail.order)) ? 'has already handled such a message about' : 'has no record of'} order ${step.detail.order}, so it changes nothing.`,
+        title: 'Message ignored',
         weight: 'key',
         focus: { chain: 1 },
       };
     case 'read':
       return {
-        text: `${step.detail.client} reads the balance: ${step.detail.balance}. The read does not wait for any order to end.`,
+        text: `${step.detail.client} asks for the balance, which is ${step.detail.balance}. The read does not wait for any order to end.`,
         title: 'Balance is read',
       };
   }
 }
 
-export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
+/** `world` is that at the end of the instant, in which a service that resumes may commit again. So the steps are counted. */
+function balanceAfter(event: EventId, world: World, past: Trace): number {
+  const { balance = 0, options } = stateIn(service, world, PAYMENTS) ?? {};
+  const process = world.processes.find(({ id }) => id === PAYMENTS);
+  if (process === undefined || past.lane(event) !== process.lane) return balance;
+  // A commit sends one ack. A higher clock shows that more has happened since.
+  if (process.lamport <= past.lamport(event) + 1) return balance;
+  const wipe =
+    eventsOfKind(past, 'restart').findLast((id) => past.lane(id) === process.lane && past.word(id) === 'wiped') ?? -1;
+  const commits = stepsIn('decide', past, { process: PAYMENTS }).filter(({ id }) => id > wipe);
+  return (options?.balance ?? 0) - PRICE * owed(commits.map(({ detail }) => detail.outcome));
+}
+
+function ofResend(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {
+  if (event.kind !== 'send' || !isCausedByTimer(past, event.id, 'resend')) return undefined;
+  const { process, to } = event;
+  return {
+    text: joined([
+      `${process} has no ack from ${to}, so it sends its message again.`,
+      tellObstacles(world(), process, [to]),
+    ]),
+    title: `${process} sends again`,
+    focus: { chain: 0 },
+  };
+}
+
+/** By order, what the services did to it. */
+export function historiesOf(trace: Trace): ReadonlyMap<number, readonly Outcome[]> {
   const orders = new Map<number, readonly Outcome[]>();
   for (const { detail } of stepsIn('decide', trace))
     orders.set(detail.order, [...(orders.get(detail.order) ?? []), detail.outcome]);
-  if (orders.size === 0) return { result: 'open', text: 'No order has been created.' };
+  return orders;
+}
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const orders = historiesOf(run.trace);
+  if (orders.size === 0)
+    return { result: 'open', text: 'No order has been created.', safe: 'No order has been created.' };
+  const lost = stepsIn('decide', run.trace).find(({ process, at }) => at < wipedAt(run, process));
+  if (lost !== undefined)
+    return {
+      result: 'harm',
+      text: `${lost.process} lost its disk, and with it a committed step of order ${lost.detail.order}.`,
+    };
   const balance = `The balance is ${stateIn(service, world, PAYMENTS)?.balance}.`;
   for (const [order, history] of orders) {
     if (owed(history) < 0)
@@ -62,21 +114,23 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
     end,
     number: [...orders.values()].filter((one) => one.includes(end)).length,
   }));
-  const open = ended.reduce((rest, { number }) => rest - number, orders.size);
-  if (open > 0) return { result: 'open', text: `The run ends with ${count(open, 'order')} half done. ${balance}` };
   const ends = ended.filter(({ number }) => number > 0).map(({ end, number }) => `${count(number, 'order')} ${end}`);
-  return { result: 'fine', text: `The run ends with ${listOf(ends)}, and nothing half done. ${balance}` };
+  return {
+    result: 'fine',
+    text: `The run ends with ${listOf(ends)}, and nothing half done. ${balance}`,
+    safe: balance,
+  };
 }
 
 /** An order's charges less its refunds. */
-function owed(history: readonly Outcome[]): number {
+export function owed(history: readonly Outcome[]): number {
   return history.filter((one) => one === 'charged').length - history.filter((one) => one === 'refunded').length;
 }
 
 function ofCrash(who: ProcessId, world: World): Telling | undefined {
   const state = stateIn(service, world, who);
   const order = state?.outbox.first?.order;
-  if (state === undefined || order === undefined) return undefined;
+  if (state === undefined || order === undefined || withStatus(world, 'crashed', [who]).length === 0) return undefined;
   const phrases = { fault: `${who} crashes` };
   return state.flaws.includes('no-outbox')
     ? {
@@ -87,7 +141,13 @@ function ofCrash(who: ProcessId, world: World): Telling | undefined {
     : { text: `${who} crashes. Its message about order ${order} is safe in the outbox, a table on its disk.`, phrases };
 }
 
-function ofCommit(who: ProcessId, { order, item, outcome }: Commit, balance: number, charges: number): Telling {
+function ofCommit(
+  who: ProcessId,
+  { order, item, outcome }: Commit,
+  balance: number,
+  charges: number,
+  compensates: boolean,
+): Telling {
   const name = abridged(item, 20);
   const phrases = { settled: 'commits' };
   switch (outcome) {
@@ -146,7 +206,7 @@ function ofCommit(who: ProcessId, { order, item, outcome }: Commit, balance: num
     case 'confirmed': {
       const settled = `${who} confirms the order`;
       return {
-        text: `Three services have each committed one step, so ${settled}. Had a step failed, the earlier ones would be undone.`,
+        text: `Three services have each committed one step, so ${settled}.${compensates ? ' Had a step failed, the earlier ones would be undone.' : ''}`,
         title: `Order ${order} confirmed`,
         weight: 'key',
         phrases: { settled },

@@ -1,0 +1,99 @@
+/** Lookups and changes should be answered. "No such name" is an answer. */
+
+import { timeText } from '../../base/words.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  inReach,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { isDownAtEnd, receivedSince } from '../common/past-events.ts';
+import { damageCount, tellAnswers, tellResent, typeHitBy, waitingClient } from '../common/request-words.ts';
+
+import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
+import { stepsIn } from './messages.ts';
+import { oldAnswers } from './outcome.ts';
+import { resolver } from './resolver.ts';
+
+export function work(_: World, run: RunSoFar): readonly Work[] {
+  const jobs = operationJobs(run).map((job) => ({
+    ...job,
+    // Lazy, because it searches the trace and few reasons are shown.
+    get reason() {
+      return job.status === 'refused' ? whyFailed(job, run.trace) : undefined;
+    },
+  }));
+  return ['lookup', 'change'].map((id) => ({
+    id,
+    jobs: jobs.filter(({ input }) => (input.op === 'read') === (id === 'lookup')),
+    tell: (tally) => tellAnswers(tally, id),
+    wait: `The wait for one ${id}`,
+  }));
+}
+
+function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | undefined {
+  const [result] = receivedSince(trace.prefix(trace.countAt(until)), process, 'Result', until);
+  const [failure] = result
+    ? stepsIn('fail', trace, { process: result.from, events: trace.cause(result.id), latest: 1 })
+    : [];
+  if (failure === undefined) return undefined;
+  const { server } = failure.detail;
+  return `At ${timeText(failure.at)} ${failure.process} gave up on ${server}, ${isDownAtEnd(trace.prefix(failure.id), server) ? 'which was down' : 'from which no answer came in time'}.`;
+}
+
+export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
+  return [
+    damageCount('outdated answers', oldAnswers(trace).length),
+    {
+      name: 'The number of answers from a cache',
+      text: String(stepsIn('answer', trace).filter(({ detail }) => detail.cached).length),
+    },
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World): Wait | undefined {
+  const client = waitingClient<{ readonly resolver: ProcessId }>(world, who);
+  if (!client?.current) return waitOfResolver(who, world);
+  const { op, key } = client.current;
+  const server = op === 'read' ? client.memory.resolver : AUTHORITY;
+  const behind = inReach(world, who, [server]).length > 0 ? waitOfResolver(server, world, key) : undefined;
+  const text = `${who} waits for ${server}.`;
+  return behind ? { ...behind, text: `${text} ${behind.text}`, via: server } : { text, needs: [server] };
+}
+
+function waitOfResolver(who: ProcessId, world: World, wanted?: string): Wait | undefined {
+  const state = stateIn(resolver, world, who);
+  const [name, search] =
+    Object.entries(state?.searches ?? {}).find(([one]) => wanted === undefined || one === wanted) ?? [];
+  return (
+    search && {
+      text: `${who} has asked ${search.server} about ${name}, and has no answer${state?.flaws.includes('ask-once') ? '. It asks only once' : ''}.`,
+      needs: [search.server],
+    }
+  );
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
+  if (fault.kind === 'skew') return 'A time to live is counted on the monotonic clock, which does not jump.';
+  if (effect !== 'none') {
+    const isReply =
+      fault.kind === 'duplicate' && ['Referral', 'Answer', 'Result'].includes(typeHitBy(fault, trace) ?? '');
+    return isReply ? 'Each question has a number, and at most one answer to it counts.' : tellResent(fault, trace);
+  }
+  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate') return undefined;
+  const isDuring = (id: EventId) => trace.at(id) >= world.at && trace.at(id) <= (fault.until ?? Infinity);
+  const isAsked = eventsOfKind(trace, 'send').some((id) => isDuring(id) && trace.lanes[trace.to(id)] === fault.process);
+  const isSpared =
+    [ROOT, TOP_LEVEL, AUTHORITY].includes(fault.process) && !isAsked && trace.steps('answer').some(isDuring);
+  return isSpared ? `Nobody asks ${fault.process} in that time: what it said earlier is cached.` : undefined;
+}

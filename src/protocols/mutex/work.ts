@@ -1,0 +1,175 @@
+/** Every node that asks should get into the critical section. */
+
+import { count, joined, listOf, timeText } from '../../base/words.ts';
+import {
+  eventsOfKind,
+  type Fault,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  stateOf,
+  statesIn,
+  type Trace,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
+import { damageCount, shareOf, typeHitBy } from '../common/request-words.ts';
+
+import { coordinatorOf } from './central.ts';
+import { aheadOf } from './lamport.ts';
+import { stepsIn } from './messages.ts';
+import { node } from './node.ts';
+import { clashesIn } from './outcome.ts';
+import { isSame, missingReplies, type Node, othersOf, ownRequest, type Request } from './state.ts';
+
+/** The order of entry is compared over so many turns. */
+const FIRST_TURNS = 6;
+
+export function work(world: World, { trace }: RunSoFar): readonly Work[] {
+  const outage = outageOf(world);
+  return [
+    {
+      id: 'entries',
+      jobs: requestJobs(trace),
+      isOngoing: statesIn(node, world).some(({ options }) => options.entries > 1),
+      tell: ({ planned, waiting }) =>
+        waiting === 0
+          ? 'No node is left waiting.'
+          : `${shareOf(waiting, planned, 'request')} to enter still ${waiting === 1 ? 'waits' : 'wait'}.`,
+      wait: 'The wait for one entry',
+    },
+    {
+      id: 'service',
+      jobs: outage ? [{ process: undefined, from: 0, status: 'abandoned', reason: '' }] : [],
+      tell: () => outage,
+      wait: 'The outage',
+    },
+  ];
+}
+
+/** A crash withdraws the node's request: nothing is owed to it. */
+function requestJobs(trace: Trace): readonly Job[] {
+  const asks = trace.steps('role').filter((id) => {
+    const event = trace.seen(id);
+    return event.kind === 'step' && event.detail.role === 'waiting';
+  });
+  const open = new Map<ProcessId, Job>();
+  const turns = new Map<ProcessId, number>();
+  const done: Job[] = [];
+  for (const id of [...asks, ...trace.steps('enter'), ...eventsOfKind(trace, 'crash')].sort((a, b) => a - b)) {
+    const process = trace.lanes[trace.lane(id)] ?? '';
+    const turn = turns.get(process) ?? 0;
+    const job: Job = open.get(process) ?? { id: `${process} ${turn}`, process, from: trace.at(id), status: 'waiting' };
+    if (trace.word(id) === 'role') {
+      open.set(process, job);
+      continue;
+    }
+    if (trace.word(id) === 'enter') done.push({ ...job, status: 'done', until: trace.at(id) });
+    if (open.delete(process) || trace.word(id) === 'enter') turns.set(process, turn + 1);
+  }
+  return [...done, ...open.values()];
+}
+
+/** What would block a new request, even if nobody asks in this run. Empty if nothing does. */
+function outageOf(world: World): string {
+  const living = world.processes.filter(({ status }) => status !== 'crashed');
+  if (living.length === 0) return 'All nodes are down.';
+  const states = living.flatMap(({ snapshot }) => stateOf(node, snapshot) ?? []);
+  const messages = [...world.flights, ...world.undelivered, ...living.flatMap(({ inbox }) => inbox)];
+  const [first] = states;
+  if (first === undefined) return '';
+  const { algorithm } = first.options;
+  if (algorithm === 'token-ring')
+    return messages.length === 0 && !states.some(({ hasToken }) => hasToken) ? 'The token is lost.' : '';
+  const needed = algorithm === 'central' ? [coordinatorOf(first)] : first.processes;
+  const [down] = withStatus(world, 'crashed', needed);
+  if (down !== undefined) return `No new request can be granted while ${down} is down.`;
+  if (messages.length > 0 || algorithm === 'ricart-agrawala') return '';
+  const stuck = states.find(({ queue: [head] }) => head && !states.some((one) => isSame(head, ownRequest(one))));
+  return stuck === undefined ? '' : `An old request of ${stuck.queue[0]?.process} blocks the queue of ${stuck.id}.`;
+}
+
+export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
+  const entries = stepsIn('enter', trace);
+  return [
+    damageCount('entries while another node is inside', clashesIn(trace).length),
+    { name: 'The number of entries', text: String(entries.length) },
+    ...(entries.length === 0
+      ? []
+      : [
+          {
+            name: 'The order of entry',
+            text: entries
+              .slice(0, FIRST_TURNS)
+              .map(({ process }) => process)
+              .join(' → '),
+          },
+          { name: 'The time of the last entry', text: timeText(entries.at(-1)?.at ?? 0) },
+        ]),
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World): Wait | undefined {
+  const snapshot = world.processes.find(({ id }) => id === who)?.snapshot;
+  const state = snapshot?.value === 'waiting' ? stateOf(node, snapshot) : undefined;
+  if (state === undefined) return undefined;
+  const { algorithm } = state.options;
+  if (algorithm === 'token-ring')
+    return { text: joined([`${who} waits for the token.`, tellObstacles(world, undefined, othersOf(state))]) };
+  if (algorithm === 'central') return waitForGrant(state, world);
+  const needs = missingReplies(state);
+  const ahead = algorithm === 'lamport' && needs.length === 0 ? aheadOf(state) : undefined;
+  if (ahead) return behind(who, ahead, who, world);
+  const deferring =
+    algorithm === 'lamport'
+      ? []
+      : needs.filter((id) => stateIn(node, world, id)?.queue.some((one) => isSame(one, ownRequest(state))));
+  const early = state.early.find(({ from }) => needs.includes(from));
+  return {
+    needs,
+    text: joined([
+      `${who} needs a reply from ${needs.length > 3 ? count(needs.length, 'more node') : listOf(needs)}.`,
+      deferring[0] && `${deferring[0]} has deferred its reply.`,
+      early && `It holds back a message from ${early.from}, because an earlier one is missing.`,
+    ]),
+  };
+}
+
+function waitForGrant(state: Node, world: World): Wait {
+  const coordinator = coordinatorOf(state);
+  const queue = stateIn(node, world, coordinator)?.queue ?? [];
+  const place = queue.findIndex((one) => isSame(one, ownRequest(state)));
+  if (queue[0] && place > 0) return behind(state.id, queue[0], coordinator, world);
+  const detail = place < 0 ? 'its request is not in the queue' : 'it was sent, but has not arrived';
+  return { text: `${state.id} waits for a grant from ${coordinator}: ${detail}.`, needs: [coordinator] };
+}
+
+/** `keeper` has the queue. */
+function behind(who: ProcessId, first: Request, keeper: ProcessId, world: World): Wait {
+  const rival = stateIn(node, world, first.process);
+  const isOld = rival !== undefined && !isSame(first, ownRequest(rival));
+  return {
+    text: `${who} is queued behind ${isOld ? 'an old' : 'the'} request of ${first.process}, and waits for its release.`,
+    needs: [first.process, keeper],
+    via: keeper,
+  };
+}
+
+export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
+  if (fault.kind === 'skew') return 'The algorithm never reads the time of day.';
+  if (fault.kind === 'duplicate' && effect !== 'none' && ['Reply', 'Grant'].includes(typeHitBy(fault, trace) ?? ''))
+    return 'A node counts a permission at most once.';
+  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate') return undefined;
+  const state = stateIn(node, world, fault.process);
+  const isBystander =
+    effect === 'none' &&
+    state?.options.algorithm === 'central' &&
+    coordinatorOf(state) !== state.id &&
+    state.timestamp === null;
+  return isBystander ? `${fault.process} is not the coordinator, and has no request.` : undefined;
+}

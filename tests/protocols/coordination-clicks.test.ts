@@ -1,0 +1,69 @@
+/** Clicks on leases, transactions, locks and lookups get the right colour and a true story. */
+import { expect, it } from 'vitest';
+import { explainRun } from '../../src/api/explain.ts';
+import { momentAt } from '../../src/model/moment.ts';
+import { outcomeOf } from '../../src/model/outcome.ts';
+import { tellWait } from '../../src/model/tell-account.ts';
+import { runText, textOf } from '../support/gallery-run.ts';
+
+const LEASE = 'lease/acquire-and-renew';
+const TWO = 'two-phase-commit/all-vote-yes';
+const THREE = 'three-phase-commit/all-vote-yes';
+const runWith = (path: string, more: string) => runText(`${textOf(path)}\n${more}`);
+
+it.each([
+  [LEASE, '@632ms crash K1', 'allowed', /^No write succeeds after 1\.007 s\..*K1 is down\. No update is lost/],
+  [LEASE, '@632ms crash S2', 'fine', /12 writes from S1/],
+  [LEASE, '@1.1s wipe R1', 'allowed', /R1 lost its disk, and with it 2 updates/],
+  [TWO, '@64ms crash S1', 'allowed', /^All 9 writes aborted\..*S1, which was down/],
+  [TWO, '@110ms crash T1', 'allowed', /Data are still locked.*T1 is down/],
+  [TWO, '@2.9s wipe S1', 'allowed', /S1 has no record of it/],
+  ['three-phase-commit/crash-after-precommit', '', 'allowed', /3 databases committed without the coordinator/],
+  ['saga/all-steps-succeed', '@100ms crash S1', 'allowed', /^The order did not end.*S1 is down/],
+  ['isolation/optimistic', '@51ms..91ms crash S1', 'allowed', /T1 was interrupted/],
+  ['mutex/central-survives', '@135ms drop S1-S3.2', 'allowed', /old request of S1 blocks the queue of S3/],
+  ['mutex/token-ring', '@150ms crash S3', 'allowed', /token is lost/],
+  [
+    'quorum-membership/one-opinion',
+    '@2s crash S1\n@2s crash S2',
+    'allowed',
+    /^No node works after.*S1 and S2 are down/,
+  ],
+  ['rpc/synchronous', '@1.9s wipe S1', 'allowed', /ledger lacks payments that were confirmed: 3 of 3/],
+  ['dns/walk', '@1ms crash root', 'allowed', /gave up on root, which was down/],
+])('%s with %j ends %s', (path, more, result, text) => {
+  expect(outcomeOf(runWith(path, more))).toMatchObject({ result, text: expect.stringMatching(text) });
+});
+
+it.each([
+  [LEASE, '@300ms trigger K1 timer=ttl', /43 ms after it was last granted/, /No renewal has come/],
+  ['fencing/tokens-forgotten', '', /S2 reads with token 1/, /S2 has lost the lease/],
+  ['two-phase-commit/one-votes-no', '@0s cut S3->T1', /no vote has come from S3/, /S3 voted no, so/],
+  [TWO, '@110ms pause T1', /blocked: T1 is paused/, /T1 is down/],
+  [THREE, '@0s drop T1-S2.2', /T1 has no ack from S2/, /Wrong: T1/],
+  ['mutex/ricart-agrawala', '@40ms crash S2', /S2 crashes while it waits/, /so S2 waits/],
+  ['quorum-membership/one-opinion', '@3s..3.46s pause S2', /may work again\./, /new member/],
+  ['rpc/synchronous', '@0s duplicate C1-S1.1', /same key as an earlier one/, /retry/],
+])('%s with %j tells %s, not %s', (path, more, right, wrong) => {
+  const run = runWith(path, more);
+  const times = new Set(Array.from({ length: run.trace.length }, (_, id) => run.trace.at(id)));
+  const told = [...times].map((at) => momentAt(run, at)?.text).join('\n');
+  expect(told).toMatch(right);
+  expect(told).not.toMatch(wrong);
+});
+
+it.each([
+  [LEASE, '@632ms skew S1 by=-500ms', 'none', /monotonic clock/],
+  ['lease/holder-dies', '', 'slower', /lease of Client 1 expires, and Client 2 gets a new one/],
+  ['lease/store-leader-dies', '', 'absorbed', /2 of the store’s 3 members/],
+])('%s with %j has the effect %s', (path, more, kind, text) => {
+  expect(explainRun(runWith(path, more)).effects.at(-1)).toMatchObject({ kind, text: expect.stringMatching(text) });
+});
+
+it.each([
+  ['lease/holder-dies', 'S2', 2100, /keeps for S1\. S1 is down/],
+  ['two-phase-commit/coordinator-crashes', 'S1', 500, /must wait for the decision\. T1 is down/],
+  ['isolation/lost-update', 'C2', 120, /lock on likes, held by C1/],
+])('%s says what %s waits for at %d ms', (path, process, ms, text) => {
+  expect(tellWait(runWith(path, ''), process, ms * 1000)).toMatch(text);
+});
