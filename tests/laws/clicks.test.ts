@@ -14,7 +14,7 @@ import { picker, withClicks } from '../support/random-clicks.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 8);
-const GARBLED = /undefined|NaN|Infinity|\[object| {2}|^[. ]|^$/;
+const GARBLED = /undefined|NaN|Infinity|\[object| {2}|^ |^\.(?!com)|^$/;
 
 const brokenClaims = ({ verdicts }) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
 

@@ -15,6 +15,7 @@ it.each([
   [LEASE, '@632ms crash K1', 'allowed', /^No write succeeds after 1\.007 s\..*K1 is down\. No update is lost/],
   [LEASE, '@632ms crash S2', 'fine', /12 writes from S1/],
   [LEASE, '@1.1s wipe R1', 'allowed', /R1 lost its disk, and with it 2 updates/],
+  [LEASE, '@640ms wipe K1\n@640ms crash S1', 'allowed', /S2 .* its write was taken for a copy/],
   [TWO, '@64ms crash S1', 'allowed', /^All 9 writes aborted\..*S1, which was down/],
   [TWO, '@110ms crash T1', 'allowed', /Data are still locked.*T1 is down/],
   [TWO, '@2.9s wipe S1', 'allowed', /S1 has no record of it/],
@@ -42,7 +43,7 @@ it.each([
   [TWO, '@110ms pause T1', /blocked: T1 is paused/, /T1 is down/],
   [THREE, '@0s drop T1-S2.2', /T1 has no ack from S2/, /Wrong: T1/],
   ['mutex/ricart-agrawala', '@40ms crash S2', /S2 crashes while it waits/, /so S2 waits/],
-  ['quorum-membership/one-opinion', '@3s..3.46s pause S2', /may work again\./, /new member/],
+  ['quorum-membership/one-opinion', '@2.99s..3.36s pause S2', /may work again\./, /new member/],
   ['rpc/synchronous', '@0s duplicate C1-S1.1', /same key as an earlier one/, /retry/],
 ])('%s with %j tells %s, not %s', (path, more, right, wrong) => {
   const run = runWith(path, more);

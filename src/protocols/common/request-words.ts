@@ -45,7 +45,8 @@ export function tellAnswers(
   noun: string,
   verbs = { done: 'got an answer', refused: 'failed' },
 ): string {
-  if (done + refused === 0 && planned > 1) return `None of the ${planned} ${noun}s got an answer.`;
+  if (done + refused === 0 && planned > 1)
+    return `${planned === 2 ? `Neither ${noun}` : `None of the ${planned} ${noun}s`} got an answer.`;
   const tell = (part: number, verb: string) => part > 0 && `${shareOf(part, planned, noun)} ${verb}.`;
   return joined(
     done === planned

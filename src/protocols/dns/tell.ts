@@ -46,7 +46,7 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
       const hasRestarted =
         !isFirst &&
         past.landmarks(before.id).some((id) => past.kind(id) === 'restart' && past.lane(id) === past.lane(before.id));
-      const reason = hasRestarted ? 'lost its cache when it restarted' : 'has no valid answer';
+      const reason = hasRestarted ? 'lost its cache in the crash' : 'has no valid answer';
       const how = isFirst ? 'follows the referrals down to' : `${reason}, so it asks`;
       return {
         text: `${step.process} ${how} ${AUTHORITY}: ${settled}. It may cache that for ${secondsText(ttl)}${isFirst ? ' (the TTL)' : ''}.`,

@@ -1,7 +1,15 @@
 /** How a run ended for the data that the lease protects. */
 
 import { count, listOf } from '../../base/words.ts';
-import { type OutcomeTelling, type RunSoFar, statesIn, type Trace, type World } from '../../sim/define.ts';
+import {
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
 
 import { resourceOf } from './cast.ts';
@@ -21,6 +29,12 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
       phrases: { fault },
     };
   }
+  const [skipped] = skippedWrites(trace);
+  if (skipped !== undefined)
+    return {
+      result: 'harm',
+      text: `An update is lost: ${skipped} used a token that had been used before, and its write was taken for a copy.`,
+    };
   const lost = lostUpdates(world, trace);
   const resource = resourceOf(scenario.processes);
   if (lost > 0 && wipedAt(run, resource) >= 0)
@@ -49,4 +63,12 @@ export function lostUpdates(world: World, trace: Trace): number {
   const writes = acceptedWrites(trace);
   const value = statesIn(resourceMachine, world)[0]?.value ?? 0;
   return Math.min(writes.length, Math.max(0, (writes[0]?.detail.value ?? 0) - 1 + writes.length - value));
+}
+
+/** The senders of writes that were confirmed but never handled, because their token and number had been seen before. */
+export function skippedWrites(trace: Trace): readonly ProcessId[] {
+  const handled = new Set(trace.steps('write').map((id) => trace.address(trace.cause(id))));
+  return eventsOfKind(trace, 'receive')
+    .filter((id) => trace.word(id) === 'Write' && !handled.has(trace.address(id)))
+    .map((id) => trace.lanes[trace.from(id)] ?? '');
 }

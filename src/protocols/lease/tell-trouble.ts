@@ -36,13 +36,13 @@ export function ofCrash(process: ProcessId, world: World, past: Trace): Telling 
   const up = withStatus(world, 'up', stores).length;
   const alone =
     store.part === 'store' && store.forgetsGrants
-      ? 'The store forgets what it has granted.'
-      : 'While the store is down, it can neither grant nor renew a lease.';
-  const consequence =
+      ? 'It forgets what it has granted.'
+      : 'While it is down, it can neither grant nor renew a lease.';
+  const rest =
     store.part === 'store'
       ? alone
       : `The store has ${up} of ${stores.length} members running, which is ${2 * up > stores.length ? 'still' : 'not'} a majority.`;
-  return { text: `${fault}. ${consequence}`, consequence, phrases: { fault } };
+  return { text: `${fault}. ${rest}`, consequence: store.part === 'store' ? undefined : rest, phrases: { fault } };
 }
 
 export function ofPause(process: ProcessId, world: World, past: Trace): Telling | undefined {

@@ -19,7 +19,7 @@ import { damageCount, tellResent, typeHitBy } from '../common/request-words.ts';
 
 import { partOf, resourceOf, storesOf } from './cast.ts';
 import { stepsIn } from './messages.ts';
-import { acceptedWrites, lostUpdates } from './outcome.ts';
+import { acceptedWrites, lostUpdates, skippedWrites } from './outcome.ts';
 import { currentGrant, holdsLease, tokenOf } from './owner.ts';
 import { storeMachine } from './store-machine.ts';
 
@@ -46,9 +46,13 @@ export function work(world: World, { scenario, trace }: RunSoFar): readonly Work
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   const writes = acceptedWrites(trace);
   return [
-    damageCount('lost updates', lostUpdates(world, trace)),
+    damageCount('lost updates', lostUpdates(world, trace) + skippedWrites(trace).length),
     { name: 'The last writer', text: writes.at(-1)?.detail.client ?? 'nobody' },
-    { name: 'The number of accepted writes', text: String(writes.length) },
+    {
+      name: 'The number of accepted writes',
+      text: String(writes.length),
+      cost: { value: -writes.length, tolerance: 1, kind: 'slower' },
+    },
     { name: 'The number of refused writes', text: String(stepsIn('write', trace).length - writes.length) },
   ];
 }

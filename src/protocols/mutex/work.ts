@@ -18,7 +18,7 @@ import {
   type World,
   withStatus,
 } from '../../sim/define.ts';
-import { damageCount, shareOf, typeHitBy } from '../common/request-words.ts';
+import { damageCount, typeHitBy } from '../common/request-words.ts';
 
 import { coordinatorOf } from './central.ts';
 import { aheadOf } from './lamport.ts';
@@ -31,16 +31,18 @@ import { isSame, missingReplies, type Node, othersOf, ownRequest, type Request }
 const FIRST_TURNS = 6;
 
 export function work(world: World, { trace }: RunSoFar): readonly Work[] {
+  const jobs = requestJobs(trace);
+  const waiters = jobs.flatMap(({ process, status }) => (status === 'waiting' && process) || []);
   const outage = outageOf(world);
   return [
     {
       id: 'entries',
-      jobs: requestJobs(trace),
+      jobs,
       isOngoing: statesIn(node, world).some(({ options }) => options.entries > 1),
-      tell: ({ planned, waiting }) =>
+      tell: ({ waiting }) =>
         waiting === 0
-          ? 'No node is left waiting.'
-          : `${shareOf(waiting, planned, 'request')} to enter still ${waiting === 1 ? 'waits' : 'wait'}.`,
+          ? 'No node is blocked.'
+          : `${waiters.length > 3 ? count(waiters.length, 'node') : listOf(waiters)} still ${waiters.length === 1 ? 'waits' : 'wait'} to enter.`,
       wait: 'The wait for one entry',
     },
     {

@@ -77,7 +77,7 @@ export function whyHarmless(
     const hasVote = stepsIn('vote', trace).some(({ at }) => at >= world.at && at <= world.at + 2 * timeout);
     return hasVote ? undefined : `A vote takes ${roundedLength(timeout)} of silence, and this causes none.`;
   }
-  if (!['crash', 'pause', 'isolate', 'partition', 'cut'].includes(fault.kind)) return undefined;
+  if (!['crash', 'pause', 'isolate', 'partition'].includes(fault.kind)) return undefined;
   const supportOf = (id: ProcessId) =>
     inReach(world, id, processes).filter((peer) => !hasVotedOut(world, peer, id) && !hasVotedOut(world, id, peer));
   const most = Math.max(0, ...withStatus(world, 'up', processes).map((id) => supportOf(id).length));

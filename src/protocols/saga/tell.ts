@@ -203,14 +203,17 @@ function ofCommit(
             weight: 'harm',
           }
         : { text: `${who} compensates step 1: it cancels order ${order}.`, title: `Order ${order} cancelled` };
-    case 'confirmed': {
-      const settled = `${who} confirms the order`;
-      return {
-        text: `Three services have each committed one step, so ${settled}.${compensates ? ' Had a step failed, the earlier ones would be undone.' : ''}`,
-        title: `Order ${order} confirmed`,
-        weight: 'key',
-        phrases: { settled },
-      };
-    }
+    case 'confirmed':
+      return ofConfirmation(who, order, compensates);
   }
+}
+
+function ofConfirmation(who: ProcessId, order: number, compensates: boolean): Telling {
+  const settled = `${who} confirms the order`;
+  return {
+    text: `Three services have each committed one step, so ${settled}.${compensates ? ' Had a step failed, the earlier ones would be undone.' : ''}`,
+    title: `Order ${order} confirmed`,
+    weight: 'key',
+    phrases: { settled },
+  };
 }

@@ -44,7 +44,10 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
     );
   if (event.kind === 'send') {
     if (event.type === 'AskOutcome' && isCoordinator(event.to)) return ofInquiry(process, world());
-    return isCoordinator(process) ? ofLateDecision(event, trace) : tellRetry(event, world, trace);
+    if (isCoordinator(process)) return ofLateDecision(event, trace);
+    const retry = tellRetry(event, world, trace);
+    // While a database is in doubt, its sentence stays.
+    return retry && databasesIn(world()).every(({ prepared }) => prepared === null) ? retry : undefined;
   }
   const step = stepOf(event);
   const run = { scenario, trace };
@@ -152,7 +155,7 @@ function ofDecision(event: TraceEvent, decision: Decision, run: RunSoFar): Telli
   if (outcome === 'abort') return ofAbort(event, txn, run);
   const now = 'has a yes from every database';
   const action = run.scenario.flaws.includes('forget-decision')
-    ? 'tells them to commit, but keeps that record only in memory'
+    ? 'tells them to commit, but writes nothing to disk'
     : 'writes “commit” to its disk, and then tells them';
   return {
     text: `Phase 2: ${who} ${now}. It ${action}.`,

@@ -13,7 +13,7 @@ import {
 import { outcomeWith, waitForVotes, waitOfClient, whyHarmlessWith, workWith } from './commit-work.ts';
 import { coordinator } from './coordinator.ts';
 import type { NamedDatabase } from './database.ts';
-import { participant } from './participant.ts';
+import { type Participant, participant } from './participant.ts';
 import { databasesText } from './tell-shared.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -29,7 +29,7 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   if (database?.prepared)
     return {
       text: `${who} voted yes on transaction ${database.prepared.txn}, so it must wait for the decision.`,
-      needs: [database.coordinator],
+      needs: informants(database, world),
     };
   const state = stateIn(coordinator, world, who);
   if (state === undefined) return waitOfClient(who, world, run);
@@ -41,6 +41,12 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
       needs: open.by,
     })
   );
+}
+
+/** The processes that it asks, without those that are in the same doubt. */
+function informants({ coordinator, others, options, prepared }: Participant, world: World): readonly ProcessId[] {
+  const peers = options.termination === 'cooperative' ? others : [];
+  return [coordinator, ...peers.filter((id) => stateIn(participant, world, id)?.prepared?.txn !== prepared?.txn)];
 }
 
 export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
