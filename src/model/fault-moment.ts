@@ -35,10 +35,13 @@ export function faultMoment(
   if (main === undefined) return undefined;
   const more = faults.length - marks.filter(isStart).length;
   const group = more > 0 ? strings.moreOfThisKind(more) : '';
+  // A process that sends and then crashes is told in that order.
+  const isEarlier = changes.every(({ event }) => event > (next?.event ?? Infinity));
+  const inOrder = (own: string | undefined) => (isEarlier ? [next?.text, own, group] : [own, group, next?.text]);
   const text = firstThatFits(
     run,
-    [first?.text, group, next?.text, last?.text],
-    [tellMarks(run, changes), group, next?.text, last?.text],
+    [...inOrder(first?.text), last?.text],
+    [...inOrder(tellMarks(run, changes)), last?.text],
     [listTitles(run, changes), group, next?.text ?? last?.text],
   );
   const phrases = Object.fromEntries(Object.entries(main.phrases ?? {}).filter(([, one]) => text.includes(one)));

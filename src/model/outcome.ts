@@ -79,7 +79,9 @@ function ofAccount(account: Account): Ending {
       [amount, safe],
     );
     if (status === 'pending') return { text, result: 'open' };
-    return { text, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
+    // A picture of missing messages shows why the work is undone.
+    const focus = told?.focus?.missing && told.focus;
+    return { text, focus, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
   }
   if (told === undefined) {
     const { text, result } = ofClaims(run);
