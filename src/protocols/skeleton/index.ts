@@ -7,6 +7,7 @@ import { roundsGrow, unanswered } from './monitors.ts';
 import { scene } from './scene.ts';
 import { options } from './state.ts';
 import { outcome, tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 export const skeleton = defineProtocol({
   id: 'skeleton',
@@ -28,6 +29,10 @@ export const skeleton = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   always: [roundsGrow],
   sometimes: [unanswered],
