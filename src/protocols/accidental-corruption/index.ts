@@ -1,4 +1,5 @@
 /** Accidental corruption: a checksum, a range check and a majority of time servers, against accidents and not against malice. */
+
 import { timeText } from '../../base/words.ts';
 import { defineFlaws, defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { behaviours, lie } from './lies.ts';
@@ -9,6 +10,7 @@ import { outcome } from './outcome.ts';
 import { timeProcess } from './process.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 export const accidentalCorruption = defineProtocol({
   id: 'accidental-corruption',
@@ -41,6 +43,10 @@ export const accidentalCorruption = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   readsClock: true,
   roles: { resting: 'following', collecting: { title: 'collects answers', tone: 'seeking' }, server: 'neutral' },

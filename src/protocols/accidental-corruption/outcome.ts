@@ -16,14 +16,11 @@ export function outcome(_: World, { scenario, trace }: EndedRun): OutcomeTelling
     const text = `${fault} in ${wrong} of ${rounds}, off by up to ${inMs(worst, 0)}. None of its checks caught that.`;
     return { text, result: 'harm', phrases: { fault } };
   }
-  if ((undecided.at(-1)?.id ?? -1) > (accepted.at(-1)?.id ?? -1)) {
-    const fault = `${client} got no time`;
-    const text = `${fault} in ${undecided.length} of ${rounds}, including the last: too few valid answers agreed.`;
-    return { text, result: 'harm', phrases: { fault } };
-  }
   if (accepted.length === 0) return { text: `The run ends before ${client} has accepted a time.`, result: 'open' };
   const caught = stepsIn('reject', trace).length + stepsIn('outvote', trace).length;
   const settled = `within ${Math.ceil(worst / 1000)} ms of true time`;
   const checks = caught === 0 ? '' : ` Its checks filtered out ${count(caught, 'answer')}.`;
-  return { text: `Every time that ${client} accepted was ${settled}.${checks}`, result: 'fine', phrases: { settled } };
+  const safe = `Every time that ${client} accepted was ${settled}.`;
+  const gaps = undecided.length === 0 ? '' : ` It got no time in ${undecided.length} of ${rounds}.`;
+  return { safe, text: `${safe}${checks}${gaps}`, result: 'fine', phrases: { settled } };
 }

@@ -1,9 +1,11 @@
 /** The sentence of the moment: what a server said, and which check it passed or failed. */
+
 import { count, inMs, listOf, timeText } from '../../base/words.ts';
 import type { Scenario, StepsOf, Telling, Trace, TraceEvent } from '../../sim/define.ts';
 import { stepOf, type steps, toldText } from './messages.ts';
 import { isOutOfBound } from './monitors.ts';
 import { lastRound } from './readings.ts';
+import { whyUndecided } from './work.ts';
 
 export function tell(event: TraceEvent, _world: unknown, scenario: Scenario, past: Trace): Telling | undefined {
   const { process = '' } = event;
@@ -19,6 +21,13 @@ export function tell(event: TraceEvent, _world: unknown, scenario: Scenario, pas
     case 'reject': {
       const { server, reason, time } = step.detail;
       const isDamaged = reason === 'checksum';
+      const { at, clock = at } = event;
+      if (!isDamaged && Math.abs(clock - at) > Math.abs(time - at))
+        return {
+          text: `${process} rejects the answer of ${server} as implausible. But its own clock is ${inMs(Math.abs(clock - at), 0)} wrong.`,
+          title: 'Judged by a wrong clock',
+          weight: 'key',
+        };
       const fault = isDamaged ? 'A bit flips' : `reports ${toldText(time)}`;
       const now = `${process} rejects the answer`;
       return {
@@ -33,10 +42,10 @@ export function tell(event: TraceEvent, _world: unknown, scenario: Scenario, pas
     }
     case 'undecided':
       return {
-        text: `No majority of the servers agrees. ${process} accepts no time.`,
+        text: `${whyUndecided(step.detail.answers, scenario)} ${process} accepts no time.`,
         title: 'No majority',
         weight: 'key',
-        phrases: { fault: 'No majority' },
+        phrases: { fault: 'accepts no time' },
       };
     case 'accept':
       return ofAccepted(step, scenario, past);
@@ -54,14 +63,16 @@ function ofAccepted(
   const { servers, time } = step.detail;
   const trustsFirst = scenario.flaws.includes('trust-the-first-server');
   const settled = trustsFirst
-    ? `${listOf(servers)} answered first`
-    : `${servers.length} of ${scenario.processes.length - 1} servers agree`;
+    ? `${listOf(servers)} gave the first valid answer`
+    : scenario.processes.length === 2
+      ? 'The only server answers'
+      : `${servers.length} of ${scenario.processes.length - 1} servers agree`;
   const used = { type: 'Time', from: servers };
   if (isOutOfBound(step)) {
     const fault = `a time that is ${inMs(Math.abs(time - at), 0)} wrong`;
     const focus = { counted: used, fault: used };
     return {
-      text: `${settled}, so ${process} accepts ${fault}.`,
+      text: `${settled}. ${process} adds the time that has passed by its own clock, and accepts ${fault}.`,
       title: 'A wrong time',
       weight: 'harm',
       phrases: { fault },

@@ -41,7 +41,7 @@ export function tellMishap(event: TraceEvent, world: () => World, past: Trace): 
       ? strings.lostAtCrashed(stamp, process, to)
       : strings.lostAndStays(stamp, process, to, clockText(clockIn(world(), lane)));
   // The loss must not hide an event of the same instant.
-  const weight = past.steps('stamp', past.countAt(event.at - 1)).length > 0 ? 'detail' : 'turn';
+  const weight = past.at(event.id - 1) === event.at ? 'detail' : 'turn';
   return {
     text,
     weight,

@@ -15,12 +15,10 @@ function offText(error: number): string {
 
 export function tell(event: TraceEvent): Telling | undefined {
   const { process } = event;
-  if (event.kind === 'clock' && event.reason === 'skew')
-    return { title: 'A clock is set', text: `Somebody sets the clock of ${process} by hand.` };
   const reading = detailOf('read', event);
   if (reading === undefined) return undefined;
   const error = reading.wall - event.at;
-  if (Math.abs(error) < RIGHT) return undefined;
+  if (Math.abs(error) < RIGHT && !misses(reading, event.at)) return undefined;
   const reads = `${process} reads its clock, which is ${offText(error)}.`;
   const half = amount(reading.wall - reading.earliest);
   if (misses(reading, event.at))
@@ -53,7 +51,7 @@ export function outcome({ processes, at }: World, { trace }: RunSoFar): OutcomeT
   const fast = sorted.at(-1);
   if (slow === undefined || fast === undefined) return undefined;
   const gap = fast.clock.reading - slow.clock.reading;
-  const end = { result: 'fine', isKey: true } as const;
+  const end = { result: 'fine', isKey: true, safe: 'No reading was further off than its server allowed for.' } as const;
   if (gap < RIGHT)
     return {
       ...end,

@@ -1,6 +1,6 @@
 /** Tells what a job took on either clock, and when the time of day is set. */
-import { count, inMs } from '../../base/words.ts';
-import type { OutcomeTelling, RunSoFar, Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
+import { count, inMs, lengthText } from '../../base/words.ts';
+import type { OutcomeTelling, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
 import { detailOf, type Measured, stepsIn } from './messages.ts';
 
 /** Smaller differences are not told, and those below `VISIBLE` are details; µs. */
@@ -15,12 +15,19 @@ export function isMismeasured({ wall, monotonic }: Measured): boolean {
   return Math.abs(wall - monotonic) >= SAME;
 }
 
-export function tell(event: TraceEvent, _world: () => World, { processes }: Scenario): Telling | undefined {
+export function tell(
+  event: TraceEvent,
+  _world: () => World,
+  { processes, faults }: Scenario,
+  past: Trace,
+): Telling | undefined {
   const { process } = event;
-  if (event.kind === 'clock' && event.reason === 'skew')
+  const fault =
+    event.kind === 'clock' && event.reason === 'skew' ? faults[past.subject(past.cause(event.id))] : undefined;
+  if (fault?.kind === 'skew')
     return {
       title: 'The clock is set',
-      text: `Somebody sets the time of day of ${process}. Its monotonic clock runs on.`,
+      text: `Somebody sets the time of day of ${process} ${fault.by < 0 ? 'back' : 'forward'} by ${lengthText(Math.abs(fault.by))}. Its monotonic clock runs on.`,
       phrases: { now: 'sets the time of day' },
     };
   const by = detailOf('adjust', event)?.by ?? 0;
@@ -28,7 +35,7 @@ export function tell(event: TraceEvent, _world: () => World, { processes }: Scen
     const jump = `jumps ${by < 0 ? 'back' : 'forward'}`;
     return {
       title: `The clock ${jump}`,
-      text: `${process} corrects its time of day: it ${jump} by ${inMs(Math.abs(by), 0)}.`,
+      text: `${process} sets its time of day by the reply of ${processes[0]}: it ${jump} by ${inMs(Math.abs(by), 0)}.`,
       phrases: { now: jump },
       weight: Math.abs(by) < VISIBLE ? 'detail' : 'turn',
     };
@@ -36,6 +43,12 @@ export function tell(event: TraceEvent, _world: () => World, { processes }: Scen
   const job = detailOf('measured', event);
   if (job === undefined) return undefined;
   const right = durationText(job.monotonic);
+  if (job.tooLong && !isMismeasured(job))
+    return {
+      title: 'A job times out',
+      text: `Both clocks say that a job of ${process} took ${right}, which is longer than its timeout.`,
+      weight: 'key',
+    };
   if (!isMismeasured(job))
     return process === processes[1]
       ? {
@@ -48,24 +61,24 @@ export function tell(event: TraceEvent, _world: () => World, { processes }: Scen
   const wrong = `seems to take ${durationText(job.wall)}`;
   return {
     title: job.wall < 0 ? 'A negative duration' : 'A wrong duration',
-    text: `The time-of-day clock is ${set} during a job, so the job ${wrong}. The monotonic clock never jumps: it measures ${right}.`,
+    text: `The time of day of ${process} is ${set} during a job, so the job ${wrong}. The monotonic clock never jumps: it measures ${right}.`,
     phrases: { now: set, fault: wrong, settled: `measures ${right}` },
     weight: job.wall < 0 ? 'harm' : Math.abs(job.wall - job.monotonic) < VISIBLE ? 'detail' : 'key',
   };
 }
 
-export function outcome(_world: World, { trace }: RunSoFar): OutcomeTelling {
+export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
   const jobs = stepsIn('measured', trace).map(({ detail }) => detail);
   const wrong = jobs.filter(isMismeasured);
   if (jobs.length === 0) return { result: 'open', text: 'No job has finished yet.' };
   if (wrong.length === 0)
     return {
       result: 'fine',
-      title: 'No jumps',
-      text: 'No clock jumped during a job, so both clocks gave the same durations. Drift affects both alike.',
+      title: 'The same durations',
+      text: `Both clocks gave the same duration for every job, to within 1 ms.${scenario.faults.some(({ kind }) => kind === 'drift') ? ' Drift affects both alike.' : ''}`,
       isKey: true,
     };
-  const jumps = `The time of day jumped during ${count(wrong.length, 'job')}.`;
+  const jumps = `The time of day jumped by 1 ms or more during ${count(wrong.length, 'job')}.`;
   return wrong.some(({ duration, monotonic }) => duration !== monotonic)
     ? {
         result: 'harm',

@@ -1,24 +1,22 @@
 /** Tells what a client computes from its timestamps, and what it does to its clock. */
-import { inMs, listOf } from '../../base/words.ts';
-import { amount } from '../../scene/clocks/clock-track.ts';
+import { inMs, joined, listOf } from '../../base/words.ts';
+import type { Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
 import {
-  type OutcomeTelling,
-  type RunSoFar,
-  type Scenario,
-  statesIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../sim/define.ts';
-import { ntpProcess } from './machine.ts';
-import { type Correction, detailOf, stepsIn } from './messages.ts';
+  causeOf,
+  correctionsIn,
+  errorText,
+  isSlewing,
+  type Judged,
+  NOTICEABLE,
+  serversIn,
+  spoils,
+  whyUndecided,
+} from './corrections.ts';
+import { detailOf, payloadAt, stepsIn } from './messages.ts';
 
-/** A smaller error is ordinary jitter, µs. */
-const NOTICEABLE = 10_000;
-
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, { flaws }: Scenario, past: Trace): Telling | undefined {
   const { process = '', clock = 0 } = event;
+  if (event.kind === 'receive' && event.type === 'Reply') return ofUnwanted(event, past);
   // With several servers it is their agreement that matters.
   if ((event.kind === 'receive' || event.kind === 'send') && serversIn(world()).length > 1) return undefined;
   if (event.kind === 'receive' && event.type === 'Request')
@@ -37,74 +35,71 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
   const undecided = detailOf('undecided', event);
   if (undecided !== undefined)
     return {
-      title: 'No majority',
-      text: `${undecided.answered} of ${undecided.of} servers answered, and no majority agrees. ${process} leaves its clock alone.`,
+      title: undecided.answered === 0 ? 'No reply' : undecided.of === 1 ? 'A useless reply' : 'No majority',
+      text: `${whyUndecided(undecided, serversIn(world()))}, so ${process} ${isSlewing(world(), process) ? 'makes no new correction' : 'leaves its clock alone'}.`,
       weight: 'key',
     };
-  const correction = detailOf('adjust', event);
+  if (event.name !== 'adjust') return undefined;
+  const [correction, earlier] = correctionsIn(past, { process, latest: 2 }).toReversed();
   if (correction === undefined) return undefined;
-  const isFirst = stepsIn('adjust', past, { process, latest: 2 }).length < 2;
+  if (spoils(correction)) return ofSpoiling(correction, past);
+  const isRepair = Math.abs(correction.before) - Math.abs(correction.after) > NOTICEABLE;
   return {
-    ...ofCorrection(process, correction),
-    title: isFirst ? `${process} has its offset` : 'Another round',
-    weight: isFirst ? 'key' : 'turn',
+    ...ofCorrection(correction, flaws.includes('trust-first-server') ? 1 : serversIn(world()).length),
+    title: earlier ? (isRepair ? 'A large correction' : 'Another round') : `${process} has its offset`,
+    weight: earlier ? 'turn' : 'key',
   };
 }
 
-function serversIn(world: World): readonly string[] {
-  return statesIn(ntpProcess, world)[0]?.servers ?? [];
+function ofUnwanted(
+  { id, process = '', from }: TraceEvent & { readonly from: string },
+  past: Trace,
+): Telling | undefined {
+  const [poll] = stepsIn('poll', past, { process, latest: 1 });
+  const isOver =
+    poll?.detail.round !== payloadAt('Reply', past, id)?.round ||
+    ['adjust', 'undecided'].some((name) => past.steps(name, poll?.id).some((one) => past.lane(one) === past.lane(id)));
+  const text = `${process} ignores a reply from ${from}, because its round is over.`;
+  return isOver ? { text, title: 'A reply is ignored' } : undefined;
 }
 
-function ofCorrection(process: string, { by, mode, left, agreeing }: Correction): Telling {
+function ofSpoiling(correction: Judged, past: Trace): Telling {
+  const { process, before, after, mode } = correction;
+  const fault = errorText(after);
+  const change = `${process} ${mode === 'step' ? 'sets it to' : 'steers it toward'} ${fault}`;
+  return {
+    text: joined([causeOf(correction, past), `The clock of ${process} was ${errorText(before)}, and ${change}.`]),
+    title: 'A wrong correction',
+    weight: 'harm',
+    phrases: { fault },
+  };
+}
+
+function ofCorrection({ process, by, mode, left, agreeing, before, after }: Judged, servers: number): Telling {
   const outvoted = left.length === 0 ? undefined : `A majority disagrees with ${listOf(left)}`;
+  const truth = Math.abs(after) > NOTICEABLE && `It is really ${errorText(before)}.`;
+  const agreement =
+    agreeing.length < servers
+      ? `${agreeing.length} of ${servers} servers replied, and they agree.`
+      : 'The servers agree.';
   const lead = outvoted
     ? `${outvoted}.`
-    : agreeing.length > 1
-      ? 'The servers agree.'
-      : 'Each host stamps both messages by its own clock.';
-  if (by === 0) return { text: `${lead} ${process} computes an offset of 0: its clock stays as it is.` };
-  const offset = `${amount(Math.abs(by))} ${by > 0 ? 'behind' : 'ahead'}`;
+    : servers > 1
+      ? agreement
+      : !truth && 'Each host stamps both messages by its own clock.';
+  if (by === 0) return { text: joined([lead, `${process} computes an offset of 0: its clock stays as it is.`, truth]) };
+  const offset = errorText(-by);
   const how =
     mode === 'step'
-      ? `It sets the clock ${by > 0 ? 'forward' : 'back'}.`
-      : `It runs the clock ${by > 0 ? 'faster' : 'slower'} for a while.`;
+      ? `sets the clock ${by > 0 ? 'forward' : 'back'}`
+      : `runs the clock ${by > 0 ? 'faster' : 'slower'} for a while`;
   return {
-    text: `${lead} ${process} estimates that its clock is ${offset}. ${how}`,
+    text: joined([
+      lead,
+      `${process} estimates that its clock is ${offset}.`,
+      truth,
+      `${truth ? process : 'It'} ${how}.`,
+    ]),
     phrases: { settled: offset, ...(outvoted && { fault: outvoted }) },
   };
-}
-
-export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling | undefined {
-  const servers = serversIn(world);
-  const [worst] = world.processes
-    .filter(({ id }) => !servers.includes(id))
-    .map(({ id, clock }) => ({ id, error: clock.reading - world.at, drifts: clock.drift !== 0 }))
-    .sort((a, b) => Math.abs(b.error) - Math.abs(a.error));
-  if (worst === undefined) return undefined;
-  const { id, error, drifts } = worst;
-  const size = amount(Math.abs(error));
-  const lead = `At the end, the clock of ${id} is ${error === 0 ? 'right' : `${size} ${error < 0 ? 'behind' : 'ahead'}`}.`;
-  const [last] = stepsIn('adjust', trace, { process: id, latest: 1 });
-  if (last === undefined) return { result: 'open', title: 'Never corrected', text: `${lead} It was never corrected.` };
-  const title = error === 0 ? 'The clock is right' : `${size} off`;
-  const bound = `the ±${amount(last.detail.half)} that the network delay leaves uncertain`;
-  const wereRight = !scenario.faults.some(({ kind }) => kind === 'skew' || kind === 'drift');
-  if (wereRight && Math.abs(error) > NOTICEABLE && scenario.flaws.length === 0)
-    return {
-      result: 'harm',
-      title,
-      text: `The clock of ${id} was right, and is now ${size} off. NTP cannot see that one direction is slower than the other.`,
-    };
-  // Slewing takes time, so only the end shows it.
-  const isKey = servers.length === 1 && last.detail.mode === 'slew';
-  if (Math.abs(error) <= last.detail.half)
-    return { result: 'fine', title, text: `${lead} That is within ${bound}.`, isKey };
-  if (drifts)
-    return {
-      result: 'open',
-      title,
-      text: `${lead} It runs at another rate than true time, so its error keeps changing.`,
-      isKey: true,
-    };
-  return { result: 'harm', title, text: `${lead} That is more than ${bound}.` };
 }

@@ -1,4 +1,5 @@
 /** Tells which timestamp a write gets, how long it waits, and whether timestamps have the order of the writes. */
+
 import { scanSince } from '../../scene/plot/parts.ts';
 import {
   type OutcomeTelling,
@@ -11,7 +12,7 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { truetimeServer } from './machine.ts';
-import { detailOf } from './messages.ts';
+import { detailOf, payloadAt, stepsIn } from './messages.ts';
 import { latestWrites, scanWrites, type Write, wholeMs } from './writes.ts';
 
 export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
@@ -21,15 +22,18 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
     const { key, value, earliest, latest, timestamp } = prepared;
     const hurries = stateIn(truetimeServer, world(), process)?.neverWaits;
     const stamp = `timestamp ${wholeMs(timestamp)}`;
+    const isWrong = event.at < earliest || event.at > latest;
+    const truth = isWrong ? `, but it is really ${wholeMs(event.at)} ms` : '';
+    const raised = timestamp > latest ? ', above all that it gave or promised before,' : '';
     return {
       title: `Timestamp ${wholeMs(timestamp)}`,
-      text: `The clock of ${process} says ${wholeMs(earliest)} to ${wholeMs(latest)} ms. ${key}=${value} gets ${stamp}${hurries ? '.' : ' and waits.'}`,
+      text: `The clock of ${process} says ${wholeMs(earliest)} to ${wholeMs(latest)} ms${truth}. ${key}=${value} gets ${stamp}${hurries ? '.' : `${raised} and waits.`}`,
       phrases: { now: stamp },
     };
   }
   const committed = detailOf('commit', event);
-  if (committed === undefined) return undefined;
-  const [early, late] = misordered(latestWrites(past).filter(({ known }) => known !== undefined));
+  if (committed === undefined) return ofDelay(event, world, past);
+  const [early, late] = misordered(latestWrites(past).filter(({ known }) => known !== undefined))[0] ?? [];
   if (early && late) return { ...wrongOrder(early, late), weight: 'harm' };
   const write = `${committed.key}=${committed.value}`;
   return event.at <= committed.timestamp
@@ -46,27 +50,63 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
       };
 }
 
-export function outcome(_world: World, { trace }: RunSoFar): OutcomeTelling {
+/** The events that hold a request up. */
+function ofDelay(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {
+  const { id, process = '' } = event;
+  if (event.kind === 'step' && event.name === 'give-up')
+    return {
+      text: `${process} has no reply, and gives up. It cannot know whether its request took effect.`,
+      title: `${process} gives up`,
+      weight: 'harm',
+    };
+  const isRetry = payloadAt('Request', past, id) && past.kind(id - 1) === 'timer' && past.cause(id) === id - 1;
+  if (event.kind === 'send' && isRetry)
+    return {
+      text: `${process} has no reply from ${event.to}, and sends its request again.`,
+      title: `${process} retries`,
+    };
+  if (event.kind !== 'crash' && (event.kind !== 'timer' || event.timer !== 'commitWait')) return undefined;
+  const pending = stateIn(truetimeServer, world(), process)?.pending;
+  if (!pending || pending.timestamp !== stepsIn('prepare', past, { process, latest: 1 })[0]?.detail.timestamp)
+    return undefined;
+  const write = `${pending.key}=${pending.value}`;
+  if (event.kind === 'timer')
+    return {
+      text: `By the clock of ${process}, the timestamp of ${write} is not surely past yet. ${process} waits on.`,
+      title: 'The wait goes on',
+    };
+  const consequence = `${process} forgets ${write}, which was still in its commit wait.`;
+  return { text: `${process} crashes. ${consequence}`, consequence, title: `${process} crashes` };
+}
+
+export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
   const writes = scanSince(scanWrites(), trace, 0).filter(({ known }) => known !== undefined);
-  const [early, late] = misordered(writes);
+  const [early, late] = misordered(writes)[0] ?? [];
   if (early && late) return { ...wrongOrder(early, late), result: 'harm', isKey: true };
   const [first, second] = writes.slice(-2);
   if (first === undefined || second === undefined)
-    return { result: 'open', text: 'Fewer than two writes are done, so there is no order to check.' };
+    return {
+      result: trace.operations.length === 0 ? 'open' : 'fine',
+      text: 'Fewer than two writes are done, so there is no order to check.',
+    };
   const { known = 0 } = first;
-  if (known > second.at)
+  if (known >= second.at)
     return {
       result: 'fine',
       title: 'Concurrent writes',
-      text: `${first.label} was not done when ${second.label} began, so either order of their timestamps is right.`,
+      text: `${first.label} was not done before ${second.label} began, so either order of their timestamps is right.`,
       isKey: true,
     };
-  const higher = `higher timestamp: ${wholeMs(second.timestamp)} > ${wholeMs(first.timestamp)}`;
-  const end = { result: 'fine', title: 'The right order', isKey: true } as const;
-  if (known <= first.timestamp)
+  const shown = second.timestamp - first.timestamp < 1000 ? (micros: number) => micros / 1000 : wholeMs;
+  const higher = `higher timestamp: ${shown(second.timestamp)} > ${shown(first.timestamp)}`;
+  const end = { result: 'fine', title: 'The right order', isKey: true, safe: 'The timestamps are in order.' } as const;
+  // The wait explains the order only if it took its planned time, and both clocks kept their bound.
+  const isAsPlanned =
+    scenario.flaws.length === 0 && wholeMs(known - first.at) === wholeMs(first.timestamp - first.earliest);
+  if (!isAsPlanned || [first, second].some(({ at, earliest, latest }) => at < earliest || at > latest))
     return {
       ...end,
-      text: `${second.label} came after ${first.label} and has the ${higher}.`,
+      text: `${second.label} was stamped after ${first.label} and has the ${higher}.`,
       phrases: { now: higher },
     };
   const waits = `waits ${wholeMs(known - first.at)} ms`;
@@ -77,8 +117,9 @@ export function outcome(_world: World, { trace }: RunSoFar): OutcomeTelling {
   };
 }
 
-/** A write, and one that began after it was done but has no higher timestamp. */
-function misordered(writes: readonly Write[]): readonly Write[] {
+/** Pairs of a write, and one that was stamped after its commit but has no higher timestamp. */
+export function misordered(writes: readonly Write[]): readonly (readonly [early: Write, late: Write])[] {
+  const pairs: [Write, Write][] = [];
   const byEnd = writes.toSorted((a, b) => (b.known ?? 0) - (a.known ?? 0));
   let highest: Write | undefined;
   for (const write of writes) {
@@ -86,15 +127,15 @@ function misordered(writes: readonly Write[]): readonly Write[] {
       const done = byEnd.pop();
       if (done && done.timestamp > (highest?.timestamp ?? -Infinity)) highest = done;
     }
-    if (highest && highest.timestamp >= write.timestamp) return [highest, write];
+    if (highest && highest.timestamp >= write.timestamp) pairs.push([highest, write]);
   }
-  return [];
+  return pairs;
 }
 
 function wrongOrder(early: Write, late: Write): Telling {
   return {
     title: 'The wrong order',
-    text: `${late.label} began after ${early.label} was done, but its timestamp is not higher: ${wholeMs(late.timestamp)} against ${wholeMs(early.timestamp)}.`,
+    text: `${late.label} was stamped after ${early.label} had committed, but its timestamp is not higher: ${wholeMs(late.timestamp)} against ${wholeMs(early.timestamp)}.`,
     phrases: { fault: 'its timestamp is not higher' },
   };
 }

@@ -25,11 +25,13 @@ export function tell(stamp: Stamp, past: Trace): Telling {
       title: `${process} sends`,
       phrases,
     };
+  const isCopy = past.copy(past.cause(event)) > 1;
   const isCounted = value.some((count, at) => count > Math.max(before[at] ?? 0, received[at] ?? 0));
   if (isCounted && received.every((count, at) => count <= (before[at] ?? 0)))
     return {
-      text: `${process} had ${had}. The ${past.copy(past.cause(event)) > 1 ? 'duplicate' : 'message'} says ${clockText(received)}: nothing new. Only its own counter grows: ${now}.`,
+      text: `${process} had ${had}. The ${isCopy ? 'duplicate' : 'message'} says ${clockText(received)}: nothing new. Only its own counter grows: ${now}.`,
       title: 'Old news',
+      weight: isCopy ? 'key' : 'turn',
       phrases,
     };
   const larger = `${process} had ${had}. The message says ${clockText(received)}. ${process} takes the larger of each`;

@@ -1,0 +1,36 @@
+/** Each server reads its own clock, and needs no other for that. */
+
+import { amount } from '../../scene/clocks/clock-track.ts';
+import type { EndedRun, Fault, Measure, Work, World } from '../../sim/define.ts';
+import { countMeasure, harmMeasure, isNetworkFault, runningWork } from '../common/upkeep.ts';
+import { stepsIn } from './messages.ts';
+import { misses } from './monitors.ts';
+
+export function work(world: World, { scenario }: EndedRun): readonly Work[] {
+  return [runningWork(world, scenario.processes, 'No server reads its clock any more.')];
+}
+
+export function measures({ processes, at }: World, { trace }: EndedRun): readonly Measure[] {
+  const readings = stepsIn('read', trace);
+  const clocks = processes.map(({ clock }) => clock.reading);
+  const mistaken = new Set(readings.filter(({ detail, at }) => misses(detail, at)).map(({ process }) => process));
+  const error = Math.max(...clocks.map((reading) => Math.abs(reading - at)));
+  return [
+    harmMeasure('The number of servers with a reading too far off', mistaken.size),
+    {
+      name: 'The largest clock error at the end',
+      text: amount(error),
+      ...(mistaken.size > 0 && { cost: { value: error, kind: 'harm' } }),
+    },
+    { name: 'The largest skew at the end', text: amount(Math.max(...clocks) - Math.min(...clocks)) },
+    countMeasure('The number of readings', readings.length),
+    countMeasure('The number of messages received', trace.steps('heard').length),
+  ];
+}
+
+export function whyHarmless(fault: Fault): string | undefined {
+  if (isNetworkFault(fault)) return 'No server sets its clock by a message.';
+  return fault.kind === 'crash' || fault.kind === 'pause'
+    ? `The clock of ${fault.process} runs on meanwhile.`
+    : undefined;
+}

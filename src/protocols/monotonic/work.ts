@@ -1,0 +1,56 @@
+/** The workers are there to time their jobs. They can do that without the time server. */
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Fault,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { countMeasure, harmMeasure, isNetworkFault, runningWork } from '../common/upkeep.ts';
+import { stepsIn } from './messages.ts';
+import { measureProcess } from './process.ts';
+import { durationText, isMismeasured } from './tell.ts';
+
+export function work(world: World, { scenario }: EndedRun): readonly Work[] {
+  return [runningWork(world, scenario.processes.slice(1), 'No worker does jobs any more.')];
+}
+
+export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
+  const jobs = stepsIn('measured', trace).map(({ detail }) => detail);
+  const jumped = jobs.filter(isMismeasured);
+  const largest = jumped.reduce((most, { wall, monotonic }) => Math.max(most, Math.abs(wall - monotonic)), 0);
+  return [
+    harmMeasure(
+      'The number of durations that are wrong by 1 ms or more',
+      jumped.filter(({ duration, wall }) => duration === wall).length,
+    ),
+    countMeasure('The number of jobs that time out', jobs.filter(({ tooLong }) => tooLong).length),
+    countMeasure('The number of jobs that all processes finish', jobs.length),
+    countMeasure('The number of clock corrections', trace.steps('adjust').length),
+    { name: 'The largest jump during a job', text: durationText(largest) },
+    countMeasure('The number of jobs with a jump of 1 ms or more', jumped.length),
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
+  const { source, round } = stateIn(measureProcess, world, process) ?? {};
+  const request = eventsOfKind(trace, 'send').findLast((id) => trace.lanes[trace.lane(id)] === process);
+  if (!source || request === undefined || Object(trace.extra(request)).round !== round) return undefined;
+  return { text: `${process} has asked ${source} for the time, and has no reply. Its jobs go on.`, needs: [source] };
+}
+
+export function whyHarmless(fault: Fault, _: string, _world: World, { scenario }: EndedRun): string | undefined {
+  if (fault.kind === 'duplicate') return 'A worker uses only the first reply to a request.';
+  if (fault.kind === 'drift') return 'Drift affects both clocks of a process alike.';
+  if (scenario.flaws.length > 0) return undefined;
+  if (fault.kind === 'skew') return 'Jobs are timed with the monotonic clock, which does not jump.';
+  const stopsServer = (fault.kind === 'crash' || fault.kind === 'pause') && fault.process === scenario.processes[0];
+  return stopsServer || isNetworkFault(fault)
+    ? 'A worker times its jobs with its monotonic clock, which needs no time server.'
+    : undefined;
+}
