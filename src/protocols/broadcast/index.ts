@@ -1,4 +1,5 @@
 /** Broadcast in a group chat: best-effort, reliable, and in FIFO, causal or total order. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
 import { PROMPTS } from './chat.ts';
@@ -10,6 +11,7 @@ import { outcome } from './outcome.ts';
 import { agreement, validity } from './reliability.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 export const broadcast = defineProtocol({
   id: 'broadcast',
@@ -44,6 +46,10 @@ export const broadcast = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   prompts: () => PROMPTS,
   roles: { member: 'following' },

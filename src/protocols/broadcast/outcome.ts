@@ -1,17 +1,37 @@
-/** How a chat ends for the members that have not crashed. */
-import { type OutcomeTelling, statesIn, type World } from '../../sim/define.ts';
+/** How a chat ends. */
+import { count } from '../../base/words.ts';
+import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../sim/define.ts';
+import { deliveriesIn } from './deliveries.ts';
 import { type Member, member } from './member.ts';
-import { idOf, lacksQuestion } from './messages.ts';
+import { idOf, lacksQuestion, stepsIn } from './messages.ts';
 import { ORDER_TITLES, type Order } from './options.ts';
 
-export function outcome(world: World): OutcomeTelling | undefined {
-  const isUp = ({ setup }: Member) => world.processes.some(({ id, status }) => id === setup.id && status !== 'crashed');
-  const members = statesIn(member, world).filter(isUp);
-  const [first] = members;
-  if (first === undefined || members.every(({ sent, chat }) => sent + chat.length === 0)) return undefined;
-  const found = [...members.map(misread), missing(members, world), ...members.map((other) => differing(first, other))];
-  const who = members.length === first.setup.processes.length ? 'All members' : 'All members that are up';
-  return found.find(Boolean) ?? { result: 'fine', text: `${who} have read the same messages in the same order.` };
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const members = statesIn(member, world);
+  if (run.trace.steps('broadcast').length === 0) return { result: 'open', text: 'Nobody has broadcast a message.' };
+  const found = [
+    ...members.map((state) => forgotten(state, run)),
+    ...members.map(misread),
+    ...members.flatMap((first, place) => members.slice(place + 1).map((other) => differing(first, other))),
+    missing(world, run),
+  ];
+  const survivors = members.filter((_, lane) => world.processes[lane]?.status !== 'crashed');
+  return found.find(Boolean) ?? { result: 'fine', text: tellAgreement(survivors, members.length) };
+}
+
+function tellAgreement([first, ...others]: readonly Member[], all: number): string {
+  if (!first?.chat.length)
+    return 'No surviving member has read a message. A crashed sender’s message may reach nobody.';
+  if (others.length === 0)
+    return `Only ${first.setup.id} is left, and has read ${count(first.chat.length, 'message')}.`;
+  return `All ${others.length + 1 < all ? 'surviving ' : ''}members have read the same messages in the same order.`;
+}
+
+function forgotten({ setup: { id }, chat }: Member, { trace }: EndedRun): OutcomeTelling | undefined {
+  const lost = stepsIn('deliver', trace, { process: id }).length - chat.length;
+  return lost > 0
+    ? { result: 'harm', text: `The disk of ${id} was lost, and with it ${count(lost, 'message')} of the chat.` }
+    : undefined;
 }
 
 function harm({ setup }: Member, text: string, allowedBy: readonly Order[]): OutcomeTelling {
@@ -22,7 +42,7 @@ function harm({ setup }: Member, text: string, allowedBy: readonly Order[]): Out
   };
 }
 
-function misread(state: Member): OutcomeTelling | undefined {
+export function misread(state: Member): OutcomeTelling | undefined {
   const who = state.setup.id;
   const chat = state.chat.slice(0);
   for (const [place, post] of chat.entries()) {
@@ -35,39 +55,36 @@ function misread(state: Member): OutcomeTelling | undefined {
         'total',
       ]);
     if (lacksQuestion(chat, place))
-      return harm(state, `${who} read the reply "${post.text}" before its question.`, [
-        'best-effort',
-        'reliable',
-        'fifo',
-      ]);
+      return harm(
+        state,
+        `${who} read the reply "${post.text}" ${chat.some((one) => idOf(one) === post.replyTo) ? 'before' : 'without'} its question.`,
+        ['best-effort', 'reliable', 'fifo'],
+      );
   }
   return undefined;
 }
 
-function missing(members: readonly Member[], world: World): OutcomeTelling | undefined {
-  const all = members.flatMap(({ chat }) => chat.slice(0));
-  for (const { setup, chat, sent } of members) {
-    const read = new Set(chat.slice(0).map(idOf));
-    const unread = all.find((post) => !read.has(idOf(post)));
-    if (unread === undefined && chat.slice(0).filter(({ sender }) => sender === setup.id).length >= sent) continue;
-    if (world.undelivered.length > 0)
-      return { result: 'open', text: 'The run ends while messages are still on their way.' };
-    const text = unread
-      ? `${setup.id} has not read "${unread.text}", although another member has.`
-      : `A message of ${setup.id} has not come back from the sequencer, so no member that is up has read it.`;
-    return {
-      result: 'harm',
-      text,
-      isKey: true,
-      focus: { missing: { type: unread ? 'Post' : 'Submit', to: unread ? setup.id : setup.processes } },
-    };
-  }
-  return undefined;
+/** The account tells a missing delivery, unless it breaks a claim. */
+function missing(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | undefined {
+  const due = deliveriesIn(world, trace).find(({ until }) => until === undefined);
+  if (due === undefined) return undefined;
+  const { reader, text, isRead } = due;
+  return {
+    result: verdicts.some(({ holds }) => holds === false) ? 'harm' : 'open',
+    text: `${reader} has not read "${text}"${isRead ? ', although another member has' : ''}.`,
+    isKey: true,
+    focus: { missing: { type: isRead ? 'Post' : 'Submit', to: isRead ? reader : trace.lanes } },
+  };
 }
 
+/** Compares the order of the messages that both have read. */
 function differing(first: Member, other: Member): OutcomeTelling | undefined {
-  const ours = first.chat.slice(0);
-  const theirs = other.chat.slice(0);
+  const shared = (one: Member, peer: Member) => {
+    const known = new Set(peer.chat.slice(0).map(idOf));
+    return one.chat.slice(0).filter((post) => known.delete(idOf(post)));
+  };
+  const ours = shared(first, other);
+  const theirs = shared(other, first);
   const ids = theirs.map(idOf);
   const place = ours.findIndex((post, index) => idOf(post) !== ids[index]);
   if (place < 0) return undefined;

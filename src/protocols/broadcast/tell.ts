@@ -1,4 +1,5 @@
 /** The moments of a chat: who says what, what is held back, and what each member reads. */
+
 import {
   type MessageQuery,
   stateIn,
@@ -9,7 +10,7 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { isSequencer, type Member, member } from './member.ts';
-import { idOf, lacksQuestion, type Named, type Post, stepOf } from './messages.ts';
+import { idOf, lacksQuestion, type Named, type Post, stepOf, stepsIn } from './messages.ts';
 
 export function tell(event: TraceEvent, world: () => World, _: unknown, past: Trace): Telling | undefined {
   const step = stepOf(event);
@@ -20,14 +21,32 @@ export function tell(event: TraceEvent, world: () => World, _: unknown, past: Tr
     case 'broadcast':
       return state.setup.options.order === 'total' && !isSequencer(state)
         ? {
-            text: `${who} submits "${detail.text}" to the sequencer, which will give it a position.`,
+            text: `${who} submits "${detail.text}" to the sequencer, to get a position for it.`,
             title: `${who} submits ${detail.text}`,
           }
         : undefined;
     case 'hold':
-      return ofHold(who, step.detail, world());
+      // After a pause, the awaited message can follow in the same instant.
+      return state.queue.some((post) => idOf(post) === detail.id) ? ofHold(who, step.detail, world()) : undefined;
     case 'deliver':
-      return ofDelivery(state, detail, event.cause !== undefined && past.word(event.cause) === 'Relay');
+      if (
+        stepsIn('deliver', past, { process: who, events: event.id }).some(
+          (one) => one.detail.id === detail.id && one.detail.text === detail.text,
+        )
+      )
+        return {
+          text: `${who} delivers "${detail.text}" again.`,
+          title: 'Delivered again',
+          weight: 'harm',
+          focus: { effects: false },
+        };
+      return ofDelivery(
+        state,
+        detail,
+        event.cause !== undefined &&
+          past.word(event.cause) === 'Relay' &&
+          idOf(Object(past.extra(event.cause))) === detail.id,
+      );
   }
 }
 
@@ -67,12 +86,12 @@ function ofDelivery(state: Member, { id, text }: Named, isRelayed: boolean): Tel
         missing: copiesOf(post.replyTo, who),
       },
     };
-  if (isSequencer(state))
+  if (isSequencer(state) && !isRelayed)
     return {
       text: `${who}, the sequencer, gives "${text}" position ${post?.position} and sends it to all.`,
       title: `${text} is #${post?.position}`,
     };
-  if (post?.sender === who && post.position === undefined)
+  if (post?.sender === who && post.position === undefined && !isRelayed)
     return {
       text: `${who} broadcasts "${text}" and delivers it at once.`,
       title: `${who} says ${text}`,
@@ -81,7 +100,11 @@ function ofDelivery(state: Member, { id, text }: Named, isRelayed: boolean): Tel
   const told = { title: `${who} reads ${text}`, phrases: { now: `"${text}"` }, focus: { effects: false } };
   if (before?.replyTo === id)
     return { ...told, text: `${who} delivers the question "${text}" only now, after its reply.` };
-  if (before !== undefined) return { ...told, text: `${who} delivers "${text}" after "${before.text}" in the chat.` };
+  if (before !== undefined)
+    return {
+      ...told,
+      text: `${who} delivers "${text}" after "${before.text}" in the chat.${isRelayed ? ' It came through a relay.' : ''}`,
+    };
   return isRelayed
     ? {
         ...told,

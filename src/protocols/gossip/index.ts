@@ -1,4 +1,5 @@
 /** Epidemic dissemination of one rumor: by push, by pull, or by both. */
+
 import type { ProtocolDefinition } from '../../sim/define.ts';
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { messages, steps } from './messages.ts';
@@ -8,6 +9,7 @@ import { options } from './options.ts';
 import { curvePlot, modesPlot } from './plots.ts';
 import { scene } from './scene.ts';
 import { outcome, tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 export const gossip: ProtocolDefinition = defineProtocol({
   id: 'gossip',
@@ -18,6 +20,10 @@ export const gossip: ProtocolDefinition = defineProtocol({
   scene,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   figures: [
     'scene',
     { id: 'curve', title: 'Who knows', scene: curvePlot },

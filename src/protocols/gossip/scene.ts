@@ -2,7 +2,7 @@
 
 import { MOST_CELLS } from '../../scene/limits.ts';
 import { type Card, cardsOf, type Scene } from '../../scene/parts.ts';
-import { type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+import { eventsOfKind, type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
 import { hasStopped, knows, node } from './node.ts';
 import { roundAt, startOfRound } from './options.ts';
 
@@ -11,13 +11,21 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const now = roundAt(scenario, Math.min(world.at, scenario.duration - 1));
   const learnedIn = new Map(trace.steps('learn').map((id) => [trace.lane(id), roundAt(scenario, trace.at(id))]));
   const rounds = [...learnedIn.values()];
+  // A node that loses its disk forgets the rumor.
+  const changes = [
+    ...trace.steps('learn'),
+    ...eventsOfKind(trace, 'restart').filter((id) => trace.word(id) === 'wiped'),
+  ].sort((a, b) => a - b);
+  const informedAfter = (events: number) => {
+    const latestOfNode = new Map(changes.filter((id) => id < events).map((id) => [trace.lane(id), trace.kind(id)]));
+    return 1 + [...latestOfNode.values()].filter((kind) => kind === 'step').length;
+  };
   // A round joins the curve with its first arrival.
   const hasArrivals = trace.next('receive', trace.countAt(startOfRound(scenario, now) - 1)) < trace.length;
   const latest = hasArrivals ? now : now - 1;
-  const last = rounds.length === all - 1 ? Math.max(...rounds) : latest;
-  const values = Array.from(
-    { length: Math.min(last + 1, MOST_CELLS) },
-    (_, round) => 1 + rounds.filter((one) => one <= round).length,
+  const last = informedAfter(trace.length) === all ? Math.max(...rounds) : latest;
+  const values = Array.from({ length: Math.min(last + 1, MOST_CELLS) }, (_, round) =>
+    informedAfter(trace.countAt(startOfRound(scenario, round + 1) - 1)),
   );
   const note = hasDiedOut(world) ? 'will never hear' : undefined;
   return {

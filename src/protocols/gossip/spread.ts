@@ -13,6 +13,7 @@ export type Spread = readonly Tally[];
 
 export function scanSpread(interval: Micros, nodes: number): Scan<Spread> {
   const rounds: Tally[] = [{ informed: 1, sent: 0 }];
+  const learners = new Set<number>();
   return {
     read(trace, id) {
       const round = Math.floor(trace.at(id) / interval) + 1;
@@ -20,7 +21,10 @@ export function scanSpread(interval: Micros, nodes: number): Scan<Spread> {
       if (last.informed === nodes && round >= rounds.length) return;
       while (rounds.length <= round) rounds.push(last);
       if (trace.kind(id) === 'send') rounds[round] = { ...last, sent: last.sent + 1 };
-      else if (stepAt(trace, id) !== undefined) rounds[round] = { ...last, informed: last.informed + 1 };
+      else if (stepAt(trace, id) !== undefined)
+        rounds[round] = { ...last, informed: 1 + learners.add(trace.lane(id)).size };
+      else if (trace.word(id) === 'wiped' && learners.delete(trace.lane(id)))
+        rounds[round] = { ...last, informed: 1 + learners.size };
     },
     result: () => [...rounds],
   };

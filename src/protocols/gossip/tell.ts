@@ -1,4 +1,5 @@
 /** A run told round by round: who learns the rumor, and how many messages are wasted. */
+
 import { present } from '../../base/assert.ts';
 import { count, listOf } from '../../base/words.ts';
 import {
@@ -10,7 +11,9 @@ import {
   type Telling,
   type TraceEvent,
   type World,
+  withStatus,
 } from '../../sim/define.ts';
+import { endOf } from '../../sim/engine/script.ts';
 import type { FocusSpec } from '../../sim/protocol/telling.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { knows, node } from './node.ts';
@@ -24,18 +27,46 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const round = roundAt(scenario, event.at);
   const since = startOfRound(scenario, round);
   const all = scenario.processes.length;
-  const knew = 1 + past.steps('learn', 0, past.countAt(since - 1)).length;
-  if (event.kind === 'send' && event.at === since) return ofStart(round, knew, scenario);
+  const informed = () => statesIn(node, world()).filter(knows).length;
+  if (event.kind === 'send' && event.at === since) return ofStart(round, informed(), scenario);
   const isLearning = event.kind === 'step' && event.name === 'learn';
-  if (knew === all || !(isLearning || event.kind === 'receive' || event.kind === 'lost')) return undefined;
+  if (!(isLearning || event.kind === 'receive' || (event.kind === 'lost' && event.reason !== 'dropped')))
+    return undefined;
+  const left = all - informed();
+  const unaware = left + past.steps('learn', past.countAt(since - 1)).length;
+  if (unaware === 0) return undefined;
   const counts = countsSince(past, since);
-  if (counts.underWay === 0 && world().flights.length === 0) return ofRound(round, counts, all - knew, scenario, past);
+  const isRegular = counts.isClosed && isInStep(world(), scenario, startOfRound(scenario, round + 1));
+  const unread = world().processes.flatMap(({ inbox }) => inbox.filter(({ sentAt }) => sentAt >= since));
+  // A learning step follows its arrival, so the round is over only after the last such step.
+  const isOver = counts.underWay === unread.length && world().flights.length + world().undelivered.length === 0;
+  if (isRegular && isOver && (event.kind !== 'receive' || !isFollowed(event.id, world(), past)))
+    return ofRound(round, counts, unaware, scenario, past);
   if (!isLearning) return undefined;
   return {
-    text: `${event.process} hears the rumor from ${event.detail.from}.`,
+    text: `${event.process} hears the rumor from ${event.detail.from}.${isRegular ? '' : ` Now ${all - left} of ${all} nodes know it.`}`,
     title: `${event.process} learns`,
-    weight: 'detail',
+    weight: isRegular ? 'detail' : 'turn',
   };
+}
+
+/** Whether the event's process does more in the same instant. */
+function isFollowed(event: number, { processes }: World, past: Trace): boolean {
+  const lane = past.lane(event);
+  return (processes[lane]?.vector[lane] ?? 0) > past.vector(event, lane);
+}
+
+/** Whether no node can still act before the round's `end`, as one does after a restart or with a drifting clock. */
+function isInStep({ at, processes }: World, { faults }: Scenario, end: number): boolean {
+  const isAhead = (time = end) => time > at && time < end;
+  return (
+    !processes.some(({ timers }) => timers.some(({ dueAt, ofTransport }) => !ofTransport && isAhead(dueAt))) &&
+    !faults.some(
+      (fault) =>
+        'process' in fault &&
+        (isAhead(endOf(fault)) || (['restart', 'trigger', 'drift', 'wipe'].includes(fault.kind) && isAhead(fault.at))),
+    )
+  );
 }
 
 function ofStart(round: number, knew: number, { processes, options }: Scenario): Telling {
@@ -46,7 +77,7 @@ function ofStart(round: number, knew: number, { processes, options }: Scenario):
       : options.mode === 'push-pull'
         ? `each node tells or asks ${partners}`
         : `each node that knows it tells ${partners}`;
-  if (round === 1)
+  if (round === 1 && knew === 1)
     return {
       text: `Only ${processes[0]} knows the rumor. In every round, ${rule}.`,
       title: 'One knows',
@@ -66,20 +97,31 @@ interface Counts {
   readonly questions: number;
   readonly lost: number;
   readonly underWay: number;
+  readonly sent: number;
+  /** No message of an earlier round, and no second copy, has ended in this one. */
+  readonly isClosed: boolean;
 }
 
 function countsSince(past: Trace, since: number): Counts {
-  const counts = { rumors: 0, questions: 0, lost: 0, underWay: 0 };
+  const counts = { rumors: 0, questions: 0, lost: 0, sent: 0, isClosed: true };
   for (let id = past.countAt(since - 1); id < past.length; id += 1) {
-    if (past.kind(id) === 'send') counts.underWay += 1;
-    if (past.kind(id) === 'lost') counts.lost += 1;
-    if (past.kind(id) === 'receive') counts[past.word(id) === 'Pull' ? 'questions' : 'rumors'] += 1;
+    const kind = past.kind(id);
+    if (kind === 'send') counts.sent += 1;
+    if (kind !== 'lost' && kind !== 'receive') continue;
+    counts[kind === 'lost' ? kind : past.word(id) === 'Pull' ? 'questions' : 'rumors'] += 1;
+    counts.isClosed &&= past.copy(id) <= 1 && past.at(past.cause(id)) >= since;
   }
-  return { ...counts, underWay: Math.max(0, counts.underWay - counts.rumors - counts.questions - counts.lost) };
+  return { ...counts, underWay: counts.sent - counts.rumors - counts.questions - counts.lost };
 }
 
 /** `unaware`: how many did not know the rumor when the round began. */
-function ofRound(round: number, { rumors, lost }: Counts, unaware: number, scenario: Scenario, past: Trace): Telling {
+function ofRound(
+  round: number,
+  { rumors, lost, sent, underWay }: Counts,
+  unaware: number,
+  scenario: Scenario,
+  past: Trace,
+): Telling {
   const since = startOfRound(scenario, round);
   const arrivals = past.steps('learn', past.countAt(since - 1)).map((id) => past.cause(id));
   const taught = (type: string, from: ProcessId, to: ProcessId) =>
@@ -95,22 +137,24 @@ function ofRound(round: number, { rumors, lost }: Counts, unaware: number, scena
       : `${learners[0] ?? 'nobody new'} ${left === 0 ? 'is the last to learn' : 'learns'} it`;
   const calls =
     (scenario.options.mode ?? 'push') === 'push'
-      ? `the rumor is passed on ${rumors + lost === 1 ? 'once' : `${rumors + lost} times`}`
+      ? `the rumor is sent ${sent === 1 ? 'once' : `${sent} times`}`
       : scenario.options.mode === 'pull'
         ? 'nodes ask at random for the rumor'
         : 'nodes push and pull the rumor';
   const rest =
     lost > 0
       ? ` ${lost === 1 ? 'One message does' : `${lost} messages do`} not arrive.`
-      : wasted > 0
-        ? ` ${learners.length > 0 ? 'The other' : 'The'} ${wasted === 1 ? 'message brings' : `${wasted} messages bring`} nothing new.`
-        : '';
+      : underWay > 0
+        ? ` A pause leaves ${count(underWay, 'message')} unread.`
+        : wasted > 0
+          ? ` ${learners.length > 0 ? 'The other' : 'The'} ${wasted === 1 ? 'copy brings' : `${wasted} copies bring`} nothing new.`
+          : '';
   const informed = scenario.processes.length - left;
   const waited = round - roundAt(scenario, past.at(past.steps('learn').at(-2) ?? 0));
-  const isStraggler = unaware === 1 && left === 0 && waited > 2 && wasted > 1;
+  const isStraggler = unaware === 1 && left === 0 && waited > 2 && wasted > 1 && rumors === sent;
   return {
     text: isStraggler
-      ? `${now}, ${waited} rounds after all the others. Partners are picked at random, so ${wasted} of this round’s ${rumors + lost} messages are wasted.`
+      ? `${now}, ${waited} rounds after all the others. Partners are picked at random, so ${wasted} of this round’s ${sent} messages are wasted.`
       : `In round ${round}, ${calls} and ${now}.${rest}`,
     title: learners.length === 0 ? 'Nobody learns' : left === 0 ? 'All know' : `${informed} know`,
     weight:
@@ -145,9 +189,11 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
       phrases: { settled },
     };
   }
-  const who = left.length > 3 ? count(left.length, 'node') : listOf(left);
-  if (!hasDiedOut(world)) return { result: 'open', text: `The rumor has not reached ${who} yet.` };
-  const fault = `${who} will never hear the rumor`;
-  const text = `${fault}: all others have stopped. Stopping after ${count(Number(scenario.options.stopAfter), 'round')} allows that.`;
-  return { result: 'harm', text, title: 'Left out', phrases: { fault }, isKey: true };
+  const down = withStatus(world, 'crashed', left);
+  if (down.length < left.length)
+    return { result: 'open', text: 'The rumor has not reached every node.', safe: '', isKey: hasDiedOut(world) };
+  return {
+    result: 'fine',
+    text: `Every surviving node knows the rumor. ${listOf(down)} ${down.length === 1 ? 'is down and does' : 'are down and do'} not know it.`,
+  };
 }

@@ -7,8 +7,10 @@ import { account } from './account.ts';
 import { dollars, type InTransit, messages, type Recorded, steps, type Unaffordable } from './messages.ts';
 import { allTheMoney, consistentCut, moneyInTransit, snapshotEnds, wrongTotal } from './monitors.ts';
 import { flaws, MAX_DOLLARS, options, SOURCE } from './options.ts';
+import { outcome } from './outcome.ts';
 import { scene } from './scene.ts';
-import { outcome, tell } from './tell.ts';
+import { tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 function prompts(process: ProcessId, processes: readonly ProcessId[]): readonly Prompt[] {
   const peers = processes.filter((to) => to !== process);
@@ -63,6 +65,10 @@ export const snapshot = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   prompts,
   roles: { account: 'following' },

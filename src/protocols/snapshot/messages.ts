@@ -38,4 +38,4 @@ export function dollars(amount: number): string {
 
 export type Received = EventsOf<typeof messages>;
 export type Of<Type extends Received['type']> = Extract<Received, { type: Type }>;
-export const { send, step, stepOf, stepAt, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepAt, stepsIn, payloadAt, messageOf } = vocabularyOf(messages, steps);

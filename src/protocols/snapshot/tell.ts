@@ -1,30 +1,30 @@
 /** The sentence of the moment: who pays, who records what, and what the snapshot adds up to. */
+
 import { listOf } from '../../base/words.ts';
 import {
-  type EndedRun,
   type FocusSpec,
-  type OutcomeTelling,
   type ProcessId,
   stateIn,
-  statesIn,
   type Telling,
   type Trace,
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
-import { account, partOf } from './account.ts';
-import { dollars, messageOf, stepAt, stepOf, steps } from './messages.ts';
+import { account } from './account.ts';
+import { damageIn } from './damage.ts';
+import { dollars, messageOf, payloadAt, stepAt, stepOf, steps } from './messages.ts';
 import { sumText, totalsIn } from './totals.ts';
 
 export function tell(event: TraceEvent, world: () => World, _: unknown, past: Trace): Telling | undefined {
-  if (event.kind === 'send' || event.kind === 'receive') return ofMessage(event);
+  if (event.kind === 'send' || event.kind === 'receive') return ofMessage(event, past);
+  if (event.kind === 'lost') return ofLoss(event.id, past);
   const who = event.process ?? '';
   const step = stepOf(event);
   switch (step?.name) {
     case 'record': {
       const now = `${who} records ${dollars(step.detail.balance)}`;
       return {
-        text: ofRecord(who, step.detail.snapshot, step.detail.balance, world()),
+        text: ofRecord(who, step.detail.snapshot, step.detail.balance, world(), senderOfCause(past, event.id)),
         title: now,
         weight: 'key',
         phrases: { now },
@@ -53,36 +53,17 @@ export function tell(event: TraceEvent, world: () => World, _: unknown, past: Tr
   }
 }
 
-export function outcome(world: World, { trace }: EndedRun): OutcomeTelling {
-  const latest = totalsIn(world);
-  if (latest.snapshot === 0) return { result: 'open', text: 'Nobody has started a snapshot.' };
-  const all = Array.from({ length: latest.snapshot }, (_, index) => totalsIn(world, index + 1));
-  const wrong = all.find((one) => one.isFinished && one.inAccounts + one.inChannels !== one.money);
-  if (wrong !== undefined)
-    return {
-      result: 'harm',
-      text: `The snapshot is wrong: it has ${sumText(wrong)}. It is right only if all rules are kept and channels are reliable and FIFO.`,
-      focus: crossing(trace, wrong.snapshot, 'fault'),
-    };
-  if (all.every(({ isFinished }) => isFinished))
-    return {
-      result: 'fine',
-      text: `The snapshot has all ${dollars(latest.money)} of the bank, and no payment had to wait for it.`,
-      focus: crossing(trace, latest.snapshot, 'settled'),
-    };
-  const waiting = statesIn(account, world).find(({ recording }) => recording.length > 0);
-  const from = waiting?.recording[0]?.awaited ?? [];
-  return {
-    result: 'open',
-    isKey: true,
-    text: `The snapshot is not finished: ${waiting ? `${waiting.setup.id} still waits for the marker of ${listOf(from)}` : 'not every account has received a marker'}.`,
-    focus: waiting && { missing: { type: 'Marker', from, to: waiting.setup.id, words: 'no marker' } },
-  };
-}
-
-function ofMessage(event: Extract<TraceEvent, { kind: 'send' | 'receive' }>): Telling | undefined {
+function ofMessage(event: Extract<TraceEvent, { kind: 'send' | 'receive' }>, past: Trace): Telling | undefined {
   const who = event.process;
   const message = messageOf(event);
+  if (event.kind === 'receive' && hasArrivedBefore(past, event.id))
+    return message?.type === 'Payment'
+      ? {
+          text: `${who} receives the same ${dollars(message.payload.amount)} from ${event.from} again, and credits it again.`,
+          title: 'Credited twice',
+          weight: 'harm',
+        }
+      : { text: `${who} gets the same marker of ${event.from} again.`, title: 'A second copy' };
   if (message?.type !== 'Payment')
     return event.kind === 'receive'
       ? { text: `${who} gets the marker of ${event.from} and stops recording that channel.`, weight: 'detail' }
@@ -97,14 +78,44 @@ function ofMessage(event: Extract<TraceEvent, { kind: 'send' | 'receive' }>): Te
     : { text: `${who} receives ${amount} from ${event.from}.`, weight: 'detail' };
 }
 
+function hasArrivedBefore(past: Trace, event: number): boolean {
+  const send = past.cause(event);
+  for (let id = past.next('receive', send, event); id < event; id = past.next('receive', id + 1, event))
+    if (past.cause(id) === send) return true;
+  return false;
+}
+
+function senderOfCause(past: Trace, step: number): ProcessId | undefined {
+  const cause = past.cause(step);
+  return past.kind(cause) === 'receive' ? past.lanes[past.from(cause)] : undefined;
+}
+
+function ofLoss(event: number, past: Trace): Telling | undefined {
+  if (past.streams || past.copy(event) > 1 || hasArrivedBefore(past, event)) return undefined;
+  const send = past.cause(event);
+  const payment = payloadAt('Payment', past, send);
+  const to = past.lanes[past.to(send)];
+  const why = past.word(event) === 'crashed' ? `, because ${to} is down` : '';
+  return {
+    text: `The ${payment ? `payment of ${dollars(payment.amount)}` : 'marker'} from ${past.lanes[past.from(send)]} to ${to} is lost${why}.${payment ? ' The money has already left its account.' : ' The algorithm does not resend it.'}`,
+    title: `A ${payment ? 'payment' : 'marker'} is lost`,
+    weight: past.at(event - 1) === past.at(event) ? 'detail' : 'turn',
+    focus: { sends: [send] },
+  };
+}
+
 function ofSum(world: World, past: Trace, snapshot: number): Telling {
   const totals = totalsIn(world, snapshot);
   const total = totals.inAccounts + totals.inChannels;
   const isRight = total === totals.money;
+  const { lost, doubled } = damageIn(past);
+  const isIntact = lost + doubled === 0;
   const never =
-    isRight && isOnlyPossible(past, snapshot) ? ' The bank was never in this state, but it could have been.' : '';
+    isRight && isIntact && isOnlyPossible(past, snapshot)
+      ? ' The bank was never in this state, but it could have been.'
+      : '';
   return {
-    text: `${never ? '' : 'Every marker has arrived. '}The snapshot has ${sumText(totals)}${isRight ? ': all the money' : ''}.${never}`,
+    text: `${never ? '' : 'Every marker has arrived. '}The snapshot has ${sumText(totals)}${isRight && isIntact ? ': all the money' : ''}.${never}`,
     title: `The sum is ${dollars(total)}`,
     weight: isRight ? 'key' : 'harm',
     phrases: isRight
@@ -139,7 +150,7 @@ function isOnlyPossible(trace: Trace, snapshot: number): boolean {
 }
 
 /** The payments that were sent on one side of the cut and received on the other. */
-function crossing(trace: Trace, snapshot: number, tone: 'settled' | 'fault'): FocusSpec {
+export function crossing(trace: Trace, snapshot: number, tone: 'settled' | 'fault'): FocusSpec {
   const { records, isPast } = cutOf(trace, snapshot);
   const payments = new Set<string>();
   for (let id = records[0] ?? 0; id < trace.length; id += 1)
@@ -160,11 +171,15 @@ function paymentKey(payload: unknown, sender: ProcessId | undefined): string {
   return JSON.stringify([sender, payload]);
 }
 
-function ofRecord(who: ProcessId, snapshot: number, balance: number, world: World): string {
+function ofRecord(
+  who: ProcessId,
+  snapshot: number,
+  balance: number,
+  world: World,
+  from: ProcessId | undefined,
+): string {
   const state = stateIn(account, world, who);
-  const awaited = (state && partOf(state, snapshot)?.awaited) ?? [];
-  const heard = state?.setup.incoming.filter((peer) => !awaited.includes(peer)) ?? [];
-  const begins = heard.length === 0 ? 'starts a snapshot' : `gets a first marker, from ${listOf(heard)}`;
+  const begins = from === undefined ? 'starts a snapshot' : `gets a first marker, from ${from}`;
   const outgoing = state?.setup.outgoing ?? [];
   const receivers =
     state?.setup.options.channels === 'all' ? 'markers to the others' : `a marker to ${listOf(outgoing)}`;

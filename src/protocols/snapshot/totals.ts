@@ -32,3 +32,7 @@ export function sumText({ inAccounts, inChannels, money }: Totals): string {
   const sum = `${dollars(inAccounts)} + ${dollars(inChannels)} in transit = ${dollars(total)}`;
   return total === money ? sum : `${sum}, not ${dollars(money)}`;
 }
+
+export function allTotals(world: World): readonly Totals[] {
+  return Array.from({ length: totalsIn(world).snapshot }, (_, index) => totalsIn(world, index + 1));
+}

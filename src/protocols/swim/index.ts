@@ -1,12 +1,15 @@
 /** SWIM: group membership by random probes, with suspicions that a node can refute. */
+
 import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
 import { entryOf, hasLeft, othersWith } from './list.ts';
 import { member, memberStorage } from './member.ts';
 import { messages, steps } from './messages.ts';
 import { crashedRemoved, livingRefute, refutationStands, secondPath, situations } from './monitors.ts';
 import { flaws, options } from './options.ts';
+import { outcome } from './outcome.ts';
 import { scene } from './scene.ts';
-import { outcome, sceneCaption, tell } from './tell.ts';
+import { sceneCaption, tell } from './tell.ts';
+import { measures, waitsFor, whyHarmless, work } from './work.ts';
 
 export const swim = defineProtocol({
   id: 'swim',
@@ -40,6 +43,10 @@ export const swim = defineProtocol({
   tell,
   sceneCaption,
   outcome,
+  work,
+  measures,
+  waitsFor,
+  whyHarmless,
   options,
   roles: {
     member: 'following',

@@ -1,21 +1,27 @@
 /** The sentence of the moment: who suspects whom, why, and what becomes of it. */
 import { listOf } from '../../base/words.ts';
-import type { OutcomeTelling, ProcessId, RunSoFar, Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
+import {
+  type ProcessId,
+  type Scenario,
+  type Telling,
+  type TraceEvent,
+  tellObstacles,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
 import type { FocusSpec, MessageQuery } from '../../sim/protocol/telling.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
-import { entryOf } from './list.ts';
 import { type Change, type Probe, payloadAt, stepOf } from './messages.ts';
 import { presentMembers } from './scene.ts';
 
 const ARRIVAL: FocusSpec = { chain: 1, effects: false };
 
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, { flaws }: Scenario, past: Trace): Telling | undefined {
   if (event.kind === 'receive' && event.type === 'Ack' && event.process !== undefined)
     return ofFirstAck(event.from, event.process, past);
   const step = stepOf(event);
   if (step === undefined) return undefined;
   const who = step.process;
-  const isUp = (id: ProcessId) => world().processes.some((one) => one.id === id && one.status !== 'crashed');
   switch (step.name) {
     case 'probe':
       return {
@@ -26,21 +32,21 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
     case 'no-ack': {
       const { member, helpers } = step.detail;
       const fault = `no ack from ${member}`;
-      const text = `${who} has ${fault}. It asks ${helpers.length === 0 ? 'nobody' : listOf(helpers)} to try.`;
+      const text = `${who} has ${fault}. It asks ${helpers.length === 0 ? 'no helper' : `${listOf(helpers)} to try`}.`;
       return { text, title: 'No ack', phrases: { fault }, focus: { also: probeOf(who, member, past) } };
     }
     case 'indirect-ack': {
       const { helper, member } = step.detail;
       const now = 'passes its ack on';
-      const text = `${who} got no ack from ${member} itself. But ${helper} reaches it and ${now}, so the probe succeeds.`;
+      const text = `${who} got no ack from ${member} itself. But ${helper} reached it and ${now}, so the probe succeeds.`;
       return { text, title: 'A helper succeeds', weight: 'key', phrases: { now }, focus: { chain: 4 } };
     }
     case 'suspect':
-      return ofSuspicion(who, step.detail, isUp, past);
+      return ofSuspicion(who, step.detail, world, past);
     case 'refute': {
       const now = 'hears that it is suspected of having crashed';
       const settled = `“alive #${step.detail.incarnation}”`;
-      const text = `${who} ${now}. It announces ${settled}, and the higher incarnation number wins.`;
+      const text = `${who} ${now}. It announces ${settled}${flaws.includes('ignore-incarnations') ? '' : ': a higher incarnation number outranks a suspicion'}.`;
       const focus = {
         chain: 1,
         also: originOf(who, step.detail.from, past),
@@ -60,7 +66,7 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
       };
     }
     case 'remove':
-      return ofRemoval(who, step.detail, isUp);
+      return ofRemoval(who, step.detail, world);
     case 'leave': {
       const text = `${who} hears from ${step.detail.from} that it was removed. That cannot be refuted, so it leaves the group.`;
       return {
@@ -77,7 +83,7 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
 function ofFirstAck(from: ProcessId, who: ProcessId, past: Trace): Telling | undefined {
   if (past.steps('probe').length > 1 || past.steps('no-ack').length > 0) return undefined;
   return {
-    text: `In each period, every node pings one other node. ${from} answers ${who} with an ack, so it is alive.`,
+    text: `In each period, every node pings one other node. ${from} answers ${who} with an ack, so it counts as alive.`,
     title: 'Ping and ack',
   };
 }
@@ -119,7 +125,7 @@ export function sceneCaption(send: number, { trace }: { readonly trace: Trace })
   return `${trace.word(send).toLowerCase()} + ${update.member} ${update.status} #${update.incarnation}`;
 }
 
-function ofSuspicion(who: ProcessId, { member, from }: Change, isUp: (id: ProcessId) => boolean, past: Trace): Telling {
+function ofSuspicion(who: ProcessId, { member, from }: Change, world: () => World, past: Trace): Telling {
   if (from !== null)
     return {
       text: `News travels on pings and acks: ${who} hears the suspicion from ${from}, and suspects ${member} too.`,
@@ -127,7 +133,7 @@ function ofSuspicion(who: ProcessId, { member, from }: Change, isUp: (id: Proces
       focus: ARRIVAL,
     };
   return {
-    text: `${who} gets no ack in a whole period, so it suspects ${member}.${isUp(member) ? ` But ${member} is not down.` : ''}`,
+    text: `${who} has no ack when its period ends, so it suspects ${member}.${truthAbout(member, who, world())}`,
     title: `${member} is suspected`,
     weight: 'key',
     phrases: { fault: 'no ack' },
@@ -135,40 +141,22 @@ function ofSuspicion(who: ProcessId, { member, from }: Change, isUp: (id: Proces
   };
 }
 
-function ofRemoval(who: ProcessId, { member, from }: Change, isUp: (id: ProcessId) => boolean): Telling {
+function ofRemoval(who: ProcessId, { member, from }: Change, world: () => World): Telling {
   if (from !== null)
     return {
-      text: `${who} hears from ${from} that ${member} is dead, and removes it too.`,
+      text: `${who} hears from ${from} that ${member} is dead, and removes it.`,
       title: 'Removal spreads',
       focus: ARRIVAL,
     };
-  const fault = `removes ${member} for good`;
-  const text = `${who} has heard no refutation in time, so it ${fault}.${isUp(member) ? ` But ${member} is not down.` : ''}`;
+  const fault = `removes ${member} from its list`;
+  const text = `${who} has heard no refutation in time, so it ${fault}.${truthAbout(member, who, world())}`;
   return { text, title: `${member} is removed`, weight: 'key', phrases: { fault } };
 }
 
-export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
-  const present = presentMembers(world);
-  if (present.length === 0) return { result: 'open', text: 'No node is left in the group.' };
-  const opinionsOf = (id: ProcessId) => present.map((state) => entryOf(state, id).status);
-  const down = world.processes.filter(({ status }) => status === 'crashed').map(({ id }) => id);
-  const up = scenario.processes.filter((id) => !down.includes(id));
-  const wronged = up.filter((id) => opinionsOf(id).includes('dead') || !present.some((state) => state.id === id));
-  if (wronged.length > 0) {
-    const fault = `${listOf(wronged)} ${wronged.length === 1 ? 'is' : 'are'} alive, but removed`;
-    return {
-      result: 'harm',
-      text: `${fault}. SWIM allows that when no refutation arrives in time.`,
-      phrases: { fault },
-    };
-  }
-  const open = scenario.processes.filter((id) =>
-    opinionsOf(id).some((one) => one !== (down.includes(id) ? 'dead' : 'alive')),
-  );
-  if (open.length > 0)
-    return { result: 'open', text: `The run ends before every list is right about ${listOf(open)}.` };
-  if (down.length > 0)
-    return { result: 'fine', text: `Every living node has removed the crashed ${listOf(down)}, and nobody else.` };
-  const story = trace.steps('suspect').length === 0 ? 'Nobody was suspected' : 'No suspicion is left';
-  return { result: 'fine', text: `${story}: every node lists all others as alive.` };
+/** The truth about a silent node, which `who` cannot see. */
+function truthAbout(member: ProcessId, who: ProcessId, world: World): string {
+  if (withStatus(world, 'crashed', [member]).length > 0) return '';
+  if (withStatus(world, 'paused', [member]).length > 0) return ` But ${member} is only paused.`;
+  if (!presentMembers(world).some(({ id }) => id === member)) return ` ${member} has left the group.`;
+  return ` But ${member} is not down. ${tellObstacles(world, who, [member])}`.trimEnd();
 }

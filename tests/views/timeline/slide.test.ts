@@ -109,7 +109,7 @@ it.each([
   ['broadcast/no-relay', 'broken', 'S3 has not read'],
   ['snapshot/money-in-transit', 'fine', 'all $300'],
   ['snapshot/not-fifo', 'allowed', '$320, not $300'],
-  ['snapshot/lost-marker', 'open', 'S1 still waits for the marker of S2'],
+  ['snapshot/lost-marker', 'allowed', 'S1 still waits for the marker of S2'],
   ['ping-heartbeat/heartbeats', 'fine', '233 ms'],
   ['ping-heartbeat/pause', 'allowed', 'False suspicions: 2'],
 ])('the last slide of %s is %s: %s', (name, result, words) => {

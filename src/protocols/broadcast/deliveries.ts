@@ -1,0 +1,36 @@
+/** The deliveries that a group owes to its surviving members. */
+import type { ProcessId, Trace, TrueTime, World } from '../../sim/define.ts';
+import { type Named, stepsIn } from './messages.ts';
+
+export interface Delivery extends Named {
+  readonly sender: ProcessId;
+  readonly reader: ProcessId;
+  readonly from: TrueTime;
+  readonly until: TrueTime | undefined;
+  /** Some member, crashed or not, has delivered the message. */
+  readonly isRead: boolean;
+}
+
+/** A crashed sender's message is owed only once a survivor has delivered it. */
+export function deliveriesIn(world: World, trace: Trace): readonly Delivery[] {
+  const survivors = world.processes.filter(({ status }) => status !== 'crashed').map(({ id }) => id);
+  // A member that has lost its disk uses its ids again.
+  const keyOf = (reader: ProcessId, { id, text }: Named) => `${reader} ${id} ${text}`;
+  const times = new Map(
+    stepsIn('deliver', trace)
+      .reverse()
+      .map(({ process, detail, at }) => [keyOf(process, detail), at]),
+  );
+  return stepsIn('broadcast', trace).flatMap(({ process: sender, detail, at: from }) => {
+    const readers = trace.lanes.filter((id) => times.has(keyOf(id, detail)));
+    if (![sender, ...readers].some((id) => survivors.includes(id))) return [];
+    return survivors.map((reader) => ({
+      ...detail,
+      sender,
+      reader,
+      from,
+      until: times.get(keyOf(reader, detail)),
+      isRead: readers.length > 0,
+    }));
+  });
+}

@@ -1,0 +1,136 @@
+/** A broadcast is there to bring each message to every surviving member. */
+
+import { listOf } from '../../base/words.ts';
+import {
+  type EndedRun,
+  type EventId,
+  eventsOfKind,
+  type Fault,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { harmMeasure, runningWork } from '../common/upkeep.ts';
+import { type Delivery, deliveriesIn } from './deliveries.ts';
+import { awaitedBy, member } from './member.ts';
+import { idOf, stepsIn } from './messages.ts';
+import { misread } from './outcome.ts';
+
+/** A longer chat is not quoted. */
+const MOST_QUOTED = 4;
+
+export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
+  const all = deliveriesIn(world, trace);
+  const missing = all.filter(({ until }) => until === undefined);
+  const deliveries: Work = {
+    id: 'deliveries',
+    jobs: all.map(({ id, reader, from, until }) => ({
+      id: `${id} ${reader}`,
+      process: reader,
+      from,
+      until,
+      status: until === undefined ? 'waiting' : 'done',
+    })),
+    wait: 'The wait for one delivery',
+    tell: () =>
+      missing.length === 0
+        ? `All ${world.processes.some(({ status }) => status === 'crashed') ? 'surviving ' : ''}members have read the same messages.`
+        : tellMissing(missing, all.length),
+  };
+  // A silent group is out of service only if somebody was to speak.
+  const speakers = scenario.faults.flatMap((fault) => (fault.kind === 'trigger' && fault.at < world.at ? [fault] : []));
+  const silenced = trace.steps('broadcast').length === 0 ? speakers.slice(0, 1) : [];
+  const jobs = silenced.map(({ process, at }): Job => ({ process, from: at, until: at, status: 'abandoned' }));
+  return [
+    deliveries,
+    { id: 'silence', jobs, wait: '', tell: () => 'Nothing was broadcast.' },
+    runningWork(world, scenario.processes, 'No member is running.'),
+  ];
+}
+
+function tellMissing(missing: readonly Delivery[], all: number): string {
+  const readers = [...new Set(missing.map(({ reader }) => reader))];
+  const texts = [...new Map(missing.map(({ id, text }) => [id, `"${text}"`])).values()];
+  if (texts.length > 2 || readers.length * texts.length !== missing.length)
+    return `${missing.length} of ${all} deliveries are missing.`;
+  return `${listOf(readers)} ${readers.length === 1 ? 'has' : 'have'} not read ${texts.join(' or ')}.`;
+}
+
+export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
+  const members = statesIn(member, world);
+  const delivered = stepsIn('deliver', trace).map(({ process, detail }) => `${process} ${detail.id} ${detail.text}`);
+  return [
+    harmMeasure('The number of repeated deliveries', delivered.length - new Set(delivered).size),
+    harmMeasure(
+      'The number of deliveries lost with a disk',
+      members.reduce((rest, { chat }) => rest - chat.length, delivered.length),
+    ),
+    harmMeasure('The number of chats with a misplaced message', members.filter(misread).length),
+    ...members.map(({ setup, chat }) => ({
+      name: `The chat of ${setup.id}`,
+      text:
+        chat.length > MOST_QUOTED
+          ? `${chat.length} messages long`
+          : chat
+              .slice(0)
+              .map(({ text }) => `"${text}"`)
+              .join(', ') || 'empty',
+    })),
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
+  const state = stateIn(member, world, process);
+  const [held] = state?.queue ?? [];
+  const others = scenario.processes.filter((id) => id !== process);
+  if (state && held)
+    return { text: `${process} holds "${held.text}" back, and waits for ${awaitedBy(state, held)}.`, needs: others };
+  const due = deliveriesIn(world, trace).find(({ reader, until }) => reader === process && until === undefined);
+  if (due === undefined) return undefined;
+  if (!due.isRead && state?.setup.options.order === 'total')
+    return {
+      text: `The sequencer has not given "${due.text}" a position.`,
+      needs: scenario.processes.slice(0, 1),
+      via: due.sender,
+    };
+  const isComing = [...world.flights, ...world.undelivered].some(
+    ({ to, payload }) => to === process && idOf(Object(payload)) === due.id,
+  );
+  return { text: `${isComing ? 'A' : 'No'} copy of "${due.text}" is on its way to ${process}.`, needs: others };
+}
+
+export function whyHarmless(
+  fault: Fault,
+  effect: string,
+  world: World,
+  { scenario, trace }: EndedRun,
+): string | undefined {
+  if (fault.kind === 'skew') return 'No member reads the time of day.';
+  if (fault.kind === 'duplicate' && !scenario.flaws.includes('deliver-every-copy'))
+    return 'A member ignores a message that it has received before.';
+  const later = stepsIn('deliver', trace).filter(({ at }) => at >= world.at);
+  if (effect === 'none' || !['drop', 'cut', 'partition', 'isolate'].includes(fault.kind)) return undefined;
+  const lost = eventsOfKind(trace, 'lost').filter(
+    (id) =>
+      trace.at(id) >= world.at && ('message' in fault ? trace.address(id) === fault.message : trace.word(id) === 'cut'),
+  );
+  const relayed = later.find(({ id, detail }) => {
+    const carries = (event: EventId) => idOf(Object(trace.extra(trace.cause(event)))) === detail.id;
+    return (
+      trace.word(trace.cause(id)) === 'Relay' &&
+      carries(id) &&
+      lost.some((one) => trace.to(one) === trace.lane(id) && carries(one))
+    );
+  });
+  if (relayed) return `${relayed.process} gets "${relayed.detail.text}" through a relay.`;
+  const read = new Set(stepsIn('deliver', trace).map(({ id, detail }) => `${trace.lane(id)} ${detail.id}`));
+  const areSpare =
+    lost.length > 0 && lost.every((id) => read.has(`${trace.to(id)} ${idOf(Object(trace.extra(trace.cause(id))))}`));
+  return areSpare ? 'Only spare copies are lost: their receivers deliver those messages all the same.' : undefined;
+}

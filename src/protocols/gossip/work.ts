@@ -1,0 +1,102 @@
+/** The rumor should reach every node that has not crashed. */
+
+import { count, listOf } from '../../base/words.ts';
+import {
+  type EndedRun,
+  type Fault,
+  inReach,
+  type Measure,
+  type ProcessId,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../sim/define.ts';
+import { findSend } from '../../sim/trace/find-send.ts';
+import { countMeasure, runningWork } from '../common/upkeep.ts';
+import { hasStopped, knows, node } from './node.ts';
+import { roundAt } from './options.ts';
+import { hasDiedOut } from './scene.ts';
+
+/** More nodes are counted, not named. */
+const MOST_NAMED = 3;
+
+function informedIn(world: World): readonly ProcessId[] {
+  return statesIn(node, world)
+    .filter(knows)
+    .map(({ id }) => id);
+}
+
+export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
+  const informed = informedIn(world);
+  const times = new Map(trace.steps('learn').map((id) => [trace.lane(id), trace.at(id)]));
+  const survivors = world.processes.filter(({ status }) => status !== 'crashed');
+  const left = survivors.map(({ id }) => id).filter((id) => !informed.includes(id));
+  const surviving = survivors.length < trace.lanes.length ? 'surviving ' : '';
+  const who = left.length > MOST_NAMED ? `${left.length} of ${survivors.length} ${surviving}nodes` : listOf(left);
+  const rumor: Work = {
+    id: 'rumor',
+    jobs: survivors.map(({ id, lane }) =>
+      left.includes(id)
+        ? { process: id, from: 0, status: 'waiting' }
+        : { process: id, from: 0, until: times.get(lane) ?? 0, status: 'done' },
+    ),
+    wait: 'One node’s wait for the rumor',
+    tell: () =>
+      left.length === 0
+        ? `Every ${surviving}node knows the rumor.`
+        : `${who} ${left.length === 1 ? 'does' : 'do'} not know the rumor.`,
+  };
+  return [rumor, runningWork(world, scenario.processes, 'No node is running.')];
+}
+
+export function measures(world: World, { scenario, trace }: EndedRun): readonly Measure[] {
+  const last = trace.steps('learn').slice(-1);
+  return [
+    countMeasure('The number of nodes that have the rumor', informedIn(world).length),
+    ...last.map((id) => countMeasure('The last round in which a node learns it', roundAt(scenario, trace.at(id)))),
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const state = stateIn(node, world, process);
+  if (state === undefined || knows(state)) return undefined;
+  if (hasDiedOut(world))
+    return {
+      text: `Each node that knows it has stopped after ${count(state.options.stopAfter, 'round')}, so ${process} will never hear it.`,
+    };
+  const needs = statesIn(node, world)
+    .filter((one) => knows(one) && (one.options.mode !== 'push' || !hasStopped(one)))
+    .map(({ id }) => id);
+  const reachable = inReach(world, process, needs).length;
+  if (reachable > 0)
+    return {
+      text: `${process} is in reach of ${count(reachable, 'node')} that can pass the rumor on, but partners are picked at random.`,
+    };
+  return { text: `${process} waits for a node that can pass the rumor on.`, needs };
+}
+
+export function whyHarmless(
+  fault: Fault,
+  effect: string,
+  world: World,
+  { scenario, trace }: EndedRun,
+): string | undefined {
+  if (fault.kind === 'skew' || effect === 'none') return undefined;
+  const informed = informedIn(world);
+  const later = trace.steps('learn', world.events);
+  if (informed.length === scenario.processes.length && later.length === 0) return 'Every node already knows the rumor.';
+  if (fault.kind === 'duplicate') return 'Hearing the rumor twice does no harm.';
+  if ('message' in fault) {
+    const [, to = ''] = fault.message.split(/[-.]/);
+    const learned = later.find((id) => trace.lanes[trace.lane(id)] === to);
+    if (fault.kind === 'drop' && learned !== undefined)
+      return `${to} hears the rumor from ${Object(trace.extra(learned)).from} in round ${roundAt(scenario, trace.at(learned))}.`;
+    const isRumor = trace.word(findSend(trace, fault.message) ?? 0) !== 'Pull';
+    return isRumor && informed.includes(to) ? `${to} already knows the rumor.` : undefined;
+  }
+  if (fault.kind === 'crash' && later.some((id) => Object(trace.extra(id)).from !== fault.process))
+    return 'Other nodes pass the rumor on.';
+  return undefined;
+}
