@@ -82,9 +82,15 @@ function ofGain(now: Account, other: Account): Effect | undefined {
 /** The damage that only the other run has. */
 function tellAvoided(now: Account, other: Account): string {
   const broken = onlyBrokenIn(other, now);
-  if (broken !== undefined) return strings.savesClaim(findingOf(other.run, broken));
+  if (broken !== undefined) return isOnlyExcused(broken, now) ? '' : strings.savesClaim(findingOf(other.run, broken));
   const isAvoided = other.told?.result === 'harm' && now.told?.result !== 'harm' && !isBroken(now);
   return isAvoided ? strings.withoutIt(other.told.text) : '';
+}
+
+/** A fault can put a run outside a claim's assumptions. The same thing may then happen without being judged. */
+function isOnlyExcused({ claim, type }: Verdict, { run, told, status }: Account): boolean {
+  const isUpheld = run.verdicts.some((one) => one.claim === claim && one.holds === true);
+  return type === 'safety' ? !isUpheld && told?.result === 'harm' : status === 'short';
 }
 
 /** What stays as it is. */

@@ -1,37 +1,14 @@
-/** Sentences on requests and retries, for protocols whose clients are a `retryingClient`. */
+/** Sentences on requests and their answers, for protocols whose clients are a `retryingClient`. */
 import { count, joined, roundedLength } from '../../base/words.ts';
-import {
-  type ClientState,
-  type Fault,
-  type Measure,
-  type ProcessId,
-  type Tally,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  tellObstacles,
-  type World,
-} from '../../sim/define.ts';
+import type { ClientState, Fault, Measure, ProcessId, Tally, Trace, World } from '../../sim/define.ts';
 import { findSend } from '../../sim/trace/find-send.ts';
-import { isCausedByTimer, receivedSince } from './past-events.ts';
+import { receivedSince } from './past-events.ts';
 
 /** The state of a client that waits for an answer. */
 export function waitingClient<Memory>(world: World, process: ProcessId): ClientState<Memory> | undefined {
   const found = world.processes.find(({ id, client }) => client && id === process);
   const state = found?.snapshot.context as ClientState<Memory> | undefined; // the context of every retrying client
   return state?.current ? state : undefined;
-}
-
-export function tellRetry(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {
-  if (event.kind !== 'send' || !isCausedByTimer(past, event.id, 'requestTimeout')) return undefined;
-  const { process = '', to } = event;
-  if ((waitingClient(world(), process)?.tries ?? 0) < 2) return undefined;
-  return {
-    text: joined([`${process} has no answer yet, and asks ${to} again.`, tellObstacles(world(), process, [to])]),
-    title: `${process} asks again`,
-    weight: 'detail',
-    focus: { chain: 0 },
-  };
 }
 
 /** "The write", "Both writes", "All 9 writes" or "2 of 9 writes". */

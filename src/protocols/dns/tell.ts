@@ -13,7 +13,8 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { triggerOf } from '../common/past-events.ts';
-import { tellRetry } from '../common/request-words.ts';
+
+import { tellRetry } from '../common/retries.ts';
 
 import { AUTHORITY } from './cast.ts';
 import { messageOf, stepOf, type steps, stepsIn } from './messages.ts';
@@ -36,7 +37,8 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
     };
   }
   const step = stepOf(event);
-  switch (step?.name) {
+  if (step === undefined) return tellRetry(event, world, past);
+  switch (step.name) {
     case 'store': {
       const { name, value, ttl } = step.detail;
       const settled = `${fullName(name)} ${value === null ? 'does not exist' : `is ${value}`}`;

@@ -13,7 +13,8 @@ import {
   withStatus,
 } from '../../sim/define.ts';
 import { triggerOf } from '../common/past-events.ts';
-import { tellRetry } from '../common/request-words.ts';
+
+import { tellRetry } from '../common/retries.ts';
 
 import { anomalyAt } from './anomalies.ts';
 import { capitalized, explanationOf, messagesOf, writesOf } from './explain.ts';
@@ -38,9 +39,9 @@ const WHY: Readonly<Record<Reason, string>> = {
 
 export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
   if (event.kind === 'crash') return ofCrash(event.process ?? '', world());
-  if (event.kind === 'send') return tellRetry(event, world, past);
   const step = stepOf(event);
-  if (step === undefined || step.name === 'begin') return undefined;
+  if (step === undefined) return tellRetry(event, world, past);
+  if (step.name === 'begin') return undefined;
   const [store] = statesIn(database, world());
   if (store === undefined) return undefined;
   const { name, detail } = step;

@@ -18,7 +18,7 @@ import {
   withStatus,
 } from '../../sim/define.ts';
 import { isCausedByTimer, wipedAt } from '../common/past-events.ts';
-import { tellRetry } from '../common/request-words.ts';
+import { tellRetry } from '../common/retries.ts';
 import { type Outcome, stepOf, type steps, stepsIn } from './messages.ts';
 import { PAYMENTS, PRICE } from './options.ts';
 import { service } from './service.ts';

@@ -12,7 +12,8 @@ import {
   withStatus,
 } from '../../sim/define.ts';
 import { triggerOf } from '../common/past-events.ts';
-import { tellRetry } from '../common/request-words.ts';
+
+import { tellRetry } from '../common/retries.ts';
 
 import {
   about,

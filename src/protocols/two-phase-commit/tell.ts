@@ -14,7 +14,8 @@ import {
   withStatus,
 } from '../../sim/define.ts';
 import { isCausedByTimer, triggerOf } from '../common/past-events.ts';
-import { tellRetry } from '../common/request-words.ts';
+
+import { tellRetry } from '../common/retries.ts';
 
 import { coordinator } from './coordinator.ts';
 import { databasesOf, stepsOf } from './history.ts';
@@ -63,7 +64,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         ofDecision(event, step.detail, run)
       );
     default:
-      return undefined;
+      return tellRetry(event, world, trace);
   }
 }
 
