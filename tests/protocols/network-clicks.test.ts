@@ -33,6 +33,7 @@ it.each([
 });
 
 it.each([
+  ['links/fair-loss', '@520ms pause S2', 'lost 22', 'lost 19'],
   ['links/fair-loss', '@1s crash S2', 'the link lost', 'send nothing again'],
   ['links/forger-refused', '@600ms..800ms pause S2', 'that waited for it', 'in order'],
   ['process-models/crash-recovery', '@2s wipe S1', 'replied before', 'lost its disk'],

@@ -102,7 +102,7 @@ function watching(trace: Trace, observers: readonly ProcessId[]): Work {
     id: 'watching',
     isOngoing: true,
     jobs: outage ? [...jobs, outage] : jobs,
-    tell: ({ waiting }) => (waiting > 0 ? strings.unwatched : strings.watched),
+    tell: () => (outage ? strings.unwatched : strings.watched),
     wait: strings.timeUnwatched,
   };
 }
@@ -136,7 +136,7 @@ function corrections(
       until: after && until,
       status: after ? 'done' : 'waiting',
     })),
-    tell: ({ waiting }) => (waiting > 0 && oldest ? tellOpen(oldest.observer, oldest.subject) : allDone),
+    tell: () => (oldest ? tellOpen(oldest.observer, oldest.subject) : allDone),
   };
 }
 

@@ -101,7 +101,7 @@ export function whyHarmless(
   if (effect === 'none') return undefined;
   if (fault.kind === 'corrupt')
     return eventsOfKind(trace, 'lost').some((id) => trace.word(id) === 'refused') ? strings.lacksKey : undefined;
-  if (outsider !== undefined && targetsOf(fault).includes(outsider))
+  if (outsider !== undefined && fakesIn(trace) === 0 && targetsOf(fault).includes(outsider))
     return joined([
       strings.onlyOutsider(outsider, receiver),
       trace.streams && scenario.network.loss > 0 && strings.restIsChance,
@@ -125,9 +125,12 @@ function targetsOf(fault: Fault): readonly string[] {
 /** All items of the sender. Those that its crash has left undelivered are lost, once no copy is under way. */
 function itemsOf(world: World, { scenario, trace }: RunSoFar): readonly Delivery[] {
   const [sender = '', receiver = ''] = scenario.processes;
-  const items = deliveries(trace, sender, receiver, Infinity);
   const crash = lastCrashOfSender(trace);
   const copies = [...world.flights, ...world.processes.flatMap(({ inbox }) => inbox)];
+  const underWay = new Set(copies.map(({ send }) => send));
+  const items = deliveries(trace, sender, receiver, Infinity).map(
+    (item): Delivery => (item.fate === 'lost' && underWay.has(item.send) ? { ...item, fate: 'under way' } : item),
+  );
   if (copies.some(({ from, send }) => from === sender && send < crash)) return items;
   return items.map((item) => (item.send < crash && !RECEIVED.includes(item.fate) ? { ...item, fate: 'lost' } : item));
 }

@@ -14,9 +14,9 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     (most, { from, until, after }) => (after === 'down' ? Math.max(most, until - from) : most),
     0,
   );
-  // A node that was down itself has taken longer than it has watched.
+  // Other spans begin after the crash: at the observer's restart, or at a delayed heartbeat.
   const noticed =
-    delay > 0 && late.every(({ before }) => before !== 'none') ? `${strings.noticedWithin(inMs(delay, 0))} ` : '';
+    delay > 0 && late.every(({ before = 'up' }) => before === 'up') ? `${strings.noticedWithin(inMs(delay, 0))} ` : '';
   if (mistakes > 0) {
     if (verdicts.some(({ holds }) => holds === false)) return undefined;
     const isTampered =

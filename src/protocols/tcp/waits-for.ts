@@ -1,7 +1,15 @@
 /** What an end of a connection waits for. */
 
 import { joined } from '../../base/words.ts';
-import { type ProcessId, type RunSoFar, stateIn, type Trace, type Wait, type World } from '../../sim/define.ts';
+import {
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type Wait,
+  type World,
+  withStatus,
+} from '../../sim/define.ts';
 import { opensAgain } from './lifecycle.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, stepsIn } from './messages.ts';
@@ -17,8 +25,11 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
     return { text: `${process} stays quiet until segments of an earlier connection have died out.` };
   const awaited = awaitedBy(end, state, peer);
   const quitter = [end, peer].find((one) => hasGivenUp(one, trace));
+  const isHalfOpen =
+    state === 'listen' && stateName(world, peer.id) === 'established' && withStatus(world, 'up', [peer.id]).length > 0;
   const text = joined([
     awaited && `${process} waits for ${awaited}.`,
+    isHalfOpen && `${peer.id} still has a connection that ${process} has forgotten.`,
     quitter && `${quitter.id} has aborted its connection, and opens no new one.`,
   ]);
   return text === '' ? undefined : { text, needs: [peer.id] };

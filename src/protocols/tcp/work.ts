@@ -65,6 +65,7 @@ export function streamWork(world: World, { trace }: RunSoFar): readonly Work[] {
   );
   const tell = ({ planned, waiting }: Tally) => {
     const one = directions.find((direction) => direction.ends.length < direction.planned) ?? directions[0];
+    if (one?.ends.length === 0 && one.read >= one.total) return `${one.reader} has read no stream to its end.`;
     if (one?.planned === 1 && (waiting === 1 || planned === 1))
       return `${one.reader} has ${waiting > 0 ? 'not ' : ''}read all ${bytes(one.total)}.`;
     if (waiting === 0) return `${planned === 2 ? 'Both' : `All ${planned}`} streams are read to their end.`;
@@ -139,12 +140,10 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
     { name: 'The number of bytes read', text: String(bytesRead(world, trace)) },
     { name: 'The number of retransmissions', text: String(retransmissions(trace).length) },
     ...directionsOf(world, trace).flatMap(({ reader, ends, planned }, _, all) =>
-      ends
-        .slice(-1)
-        .map((at) => ({
-          name: all.length === 1 && planned === 1 ? STREAM_TIME : `The finishing time of ${reader}`,
-          text: roundedLength(at),
-        })),
+      ends.slice(-1).map((at) => ({
+        name: all.length === 1 && planned === 1 ? STREAM_TIME : `The finishing time of ${reader}`,
+        text: roundedLength(at),
+      })),
     ),
   ];
 }
