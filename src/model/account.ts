@@ -9,6 +9,7 @@ import type { OutcomeTelling } from '../sim/protocol/telling.ts';
 import type { Job, Tally, Work } from '../sim/protocol/work.ts';
 import type { Micros, Scenario } from '../sim/scenario.ts';
 import { type Allowance, extraRun } from './extra-run.ts';
+import { failedProbe } from './probe.ts';
 
 export interface Account {
   readonly run: Simulation;
@@ -56,6 +57,9 @@ function* readAccount(run: Simulation, allowance: Allowance | undefined): Pieces
   const entries = works
     .map((work) => entryOf(run, work, laterWorks && (laterWorks.find(({ id }) => id === work.id)?.jobs ?? [])))
     .filter(({ tally }) => tally.planned > 0);
+  const isProbed = duration > reached && !isHeld(run) && entries.every(({ status }) => status === 'done');
+  const probe = isProbed ? yield* failedProbe(run, duration, allowance) : undefined;
+  if (probe !== undefined) entries.push(entryOf(run, probe, undefined));
   const status = (['short', 'pending'] as const).find((one) => entries.some((entry) => entry.status === one));
   return { run, told, entries, later, status: status ?? 'done' };
 }

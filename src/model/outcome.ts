@@ -15,7 +15,7 @@ import { firstThatFits } from './fit.ts';
 import { findDiskNotes } from './lost-disk.ts';
 import { type Moment, shortened } from './moment.ts';
 import { countOf, findingOf, shownClaims } from './standing.ts';
-import { tellEntries, tellHindrance, tellLater, tellWhy } from './tell-account.ts';
+import { tellEntries, tellHindrance, tellLater, tellUnsent, tellWhy } from './tell-account.ts';
 
 export type Outcome = Moment & Required<Pick<Moment, 'result'>>;
 type Ending = Sentence & Pick<Outcome, 'result'>;
@@ -73,6 +73,7 @@ function ofAccount(account: Account): Ending {
     const safe = told?.safe ?? (countOf(checkedClaims(run), 'holds') > 0 ? work.noClaimBroken : '');
     const text = firstThatFits(
       run,
+      [amount, then, why, tellUnsent(entries), safe],
       [amount, then, why, safe],
       [amount, why, safe],
       [amount, then, safe],

@@ -11,6 +11,11 @@ export function tellEntries(entries: readonly Entry[]): string {
   return joined(entries.map(({ work, tally }) => work.tell(tally)));
 }
 
+export function tellUnsent(entries: readonly Entry[]): string {
+  const count = entries.flatMap(({ undone }) => [...undone.values()]).filter(({ isUnsent }) => isUnsent).length;
+  return count > 0 ? strings.neverSent(count) : '';
+}
+
 /** What running on has shown about the jobs that wait at the end. */
 export function tellLater(account: Account, entries: readonly Entry[]): string {
   const { run, later } = account;

@@ -204,9 +204,11 @@ function timerTitle(
 }
 
 /** `“vote?” from S1 to S2`. */
-function messageAt({ trace, protocol }: Simulation, address: string): string {
+function messageAt({ trace, protocol, scenario }: Simulation, address: string): string {
   const send = findSend(trace, address);
   if (send === undefined) return address;
   const { from, to } = endsOf(trace, send);
-  return strings.message(abridged(protocol.caption(trace.word(send), payloadOf(trace, send)), 40), from, to);
+  const past = { scenario, trace: trace.prefix(trace.countAt(trace.at(send))) };
+  const words = protocol.sceneCaption?.(send, past) || protocol.caption(trace.word(send), payloadOf(trace, send));
+  return strings.message(abridged(words, 40), from, to);
 }

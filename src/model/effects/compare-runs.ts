@@ -1,23 +1,20 @@
 /** Says how a run differs, for its users, from the run without some change. */
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../base/pieces.ts';
-import { joined, roundedLength } from '../../base/words.ts';
+import { joined, roundedLength, timeText } from '../../base/words.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { Verdict } from '../../sim/protocol/claims.ts';
 import type { Job } from '../../sim/protocol/work.ts';
-import { findDivergence } from '../../sim/trace/divergence.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventKind } from '../../sim/trace/trace-event.ts';
 import { type Account, accountOf, type Entry, isClearlyLonger, longestWait, waitOf } from '../account.ts';
 import type { Allowance } from '../extra-run.ts';
 import { shortened } from '../moment.ts';
+import { PROBE } from '../probe.ts';
 import { findingOf } from '../standing.ts';
 import { tellEntries, tellLater, tellWhy } from '../tell-account.ts';
 import { type Change, changedMeasures, changedResult } from './changes.ts';
 import type { Effect } from './effect.ts';
+import { tellReach } from './reach-of-change.ts';
 
-/** Events that only record a fault. */
-const RECORDS: readonly EventKind[] = ['fault', 'moot', 'crash', 'restart', 'pause', 'resume', 'clock'];
 /** More changed results than these would not be read. */
 const MOST_CHANGES = 2;
 
@@ -27,8 +24,11 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
   const changes = [...changedMeasures(run, without), ...changedWaits(now, other), ...changedResult(run, without)];
   const found = ofLoss(now, other, changes) ?? ofGain(now, other);
   const decisive = (['slower', 'better'] as const).find((kind) => changes.some((one) => one.kind === kind));
-  if (found === undefined && changes.length === 0 && (yield* actsAlike(run, without)))
-    return { kind: 'none', text: strings.nothingChanges };
+  if (found === undefined && changes.length === 0) {
+    const reach = yield* tellReach(run, without);
+    if (reach === undefined) return { kind: 'none', text: strings.nothingChanges };
+    return { kind: 'absorbed', text: joined([reach, tellSame(now, other, changes)]) };
+  }
   const kind = found?.kind ?? decisive ?? 'absorbed';
   const listed = changes
     .filter((one) => kind === 'better' || one.kind !== 'better')
@@ -36,14 +36,17 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
   const details = [...new Set(listed.map(({ text }) => text))].slice(0, found ? 1 : MOST_CHANGES);
   if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])) };
   const avoided = kind === 'better' ? '' : tellAvoided(now, other);
-  const detail = kind === 'harm' && listed[0]?.kind === 'harm' ? details : [];
-  return { kind, text: shortened(joined([found.text, ...detail, avoided])) };
+  return { kind, text: shortened(joined([found.text || details[0], avoided])) };
 }
 
 /** The worst thing that only this run has. */
 function ofLoss(now: Account, other: Account, changes: readonly Change[]): Effect | undefined {
   const broken = onlyBrokenIn(now, other);
-  if (broken !== undefined) return { kind: 'broken', text: strings.breaksClaim(findingOf(now.run, broken)) };
+  if (broken !== undefined)
+    return {
+      kind: 'broken',
+      text: (isBroken(other) ? strings.breaksAnother : strings.breaksClaim)(findingOf(now.run, broken)),
+    };
   const entries = lessDoneIn(now, other);
   if (now.told?.result === 'harm' && other.told?.result !== 'harm' && !isBroken(other)) {
     const amount = tellEntries(entries);
@@ -60,7 +63,7 @@ function ofLoss(now: Account, other: Account, changes: readonly Change[]): Effec
       now.run,
       entries.map((one) => withNewFailuresFirst(one, peerOf(one, other))),
     ),
-    before.length > 0 ? strings.withoutIt(tellEntries(before)) : '',
+    before.length > 0 && tellEntries(before) !== tellEntries(entries) ? strings.withoutIt(tellEntries(before)) : '',
   ]);
   return { kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck', text };
 }
@@ -72,7 +75,11 @@ function withNewFailuresFirst(entry: Entry, peer: Entry | undefined): Entry {
 
 function ofGain(now: Account, other: Account): Effect | undefined {
   const avoided = tellAvoided(now, other);
-  const entries = lessDoneIn(other, now);
+  // Work that a crashed process no longer waits for is not done for that.
+  const entries = lessDoneIn(other, now).filter(
+    (one) =>
+      one.work.id === PROBE || one.work.isOngoing || countIn(peerOf(one, now), ['done']) > countIn(one, ['done']),
+  );
   if (avoided === '' && entries.length === 0) return undefined;
   const peers = entries.flatMap((one) => peerOf(one, now) ?? []);
   const text = avoided || joined([tellEntries(peers), strings.withoutIt(tellEntries(entries))]);
@@ -96,12 +103,16 @@ function isOnlyExcused({ claim, type }: Verdict, { run, told, status }: Account)
 /** What stays as it is. */
 function tellSame(now: Account, other: Account, changes: readonly Change[]): string {
   if (isBroken(now)) return strings.breaksAnyway;
-  if (now.told?.result === 'harm') return now.told.text === other.told?.text ? strings.sameHarm : strings.harmAnyway;
+  if (now.told?.result === 'harm')
+    return changes.length === 0 && now.told.text === other.told?.text ? strings.sameHarm : strings.harmAnyway;
   const short = now.entries.filter(({ status }) => status === 'short');
-  if (short.length > 0) return joined([tellEntries(short), strings.shortAnyway]);
+  if (short.length > 0) {
+    const isSame = tellEntries(short) === tellEntries(short.flatMap((one) => peerOf(one, other) ?? []));
+    return isSame ? strings.eitherWay(tellEntries(short)) : joined([tellEntries(short), strings.shortAnyway]);
+  }
   const planned = now.entries.filter(({ work }) => !work.isOngoing);
-  const text = tellEntries(planned.length > 0 ? planned : now.entries) || strings.noClaimBreaks;
-  return changes.length === 0 && now.entries.length > 0 ? joined([strings.noDamage, text]) : text;
+  if (planned.length > 1 && now.status === 'done') return strings.allDone;
+  return tellEntries(planned.length > 0 ? planned : now.entries) || strings.noClaimBreaks;
 }
 
 /** For each kind of work, the wait that has grown most, or else the one that has shrunk most. */
@@ -111,12 +122,16 @@ function changedWaits(now: Account, other: Account): readonly Change[] {
     const longer = pairs.find(([wait, before]) => isClearlyLonger(now.run.scenario, wait, before));
     const pair = longer ?? pairs.findLast(([wait, before]) => isClearlyLonger(now.run.scenario, before, wait));
     if (pair === undefined) return [];
-    const text = strings.instead(entry.work.wait, roundedLength(pair[0]), roundedLength(pair[1]));
+    const name = pair[2] ? strings.countedFrom(entry.work.wait, timeText(pair[2])) : entry.work.wait;
+    const text = strings.instead(name, roundedLength(pair[0]), roundedLength(pair[1]));
     return [{ kind: longer ? 'slower' : 'better', text }];
   });
 }
 
-function waitPairs({ work, jobs }: Entry, peer: Entry | undefined): (readonly [now: number, before: number])[] {
+function waitPairs(
+  { work, jobs }: Entry,
+  peer: Entry | undefined,
+): (readonly [now: number, before: number, from?: number])[] {
   if (work.isOngoing) {
     const [own, others] = [[...jobs.values()], [...(peer?.jobs.values() ?? [])]];
     // A wait that has not ended may be the longest.
@@ -125,14 +140,19 @@ function waitPairs({ work, jobs }: Entry, peer: Entry | undefined): (readonly [n
   }
   return [...jobs].flatMap(([key, job]) => {
     const before = peer?.jobs.get(key);
-    return job.status === 'done' && before?.status === 'done' ? [[waitOf(job), waitOf(before)] as const] : [];
+    return job.status === 'done' && before?.status === 'done' ? [[waitOf(job), waitOf(before), job.from] as const] : [];
   });
 }
 
+/** With as much undone, no answer is worse than a refusal. A run that is short of planned work was not probed. */
 function lessDoneIn(one: Account, other: Account): readonly Entry[] {
-  const undone = (entry: Entry | undefined) =>
-    entry?.status === 'short' ? countIn(entry, ['refused', 'abandoned', 'waiting']) : 0;
-  return one.entries.filter((entry) => undone(entry) > undone(peerOf(entry, other)));
+  const undone = (entry: Entry | undefined, statuses: readonly Job['status'][]) =>
+    entry?.status === 'short' ? countIn(entry, statuses) : 0;
+  return one.entries.filter((entry) => {
+    if (entry.work.id === PROBE) return other.status !== 'short';
+    const more = (...statuses: Job['status'][]) => undone(entry, statuses) - undone(peerOf(entry, other), statuses);
+    return (more('refused', 'abandoned', 'waiting') || more('abandoned', 'waiting')) > 0;
+  });
 }
 
 function countIn(entry: Entry | undefined, statuses: readonly Job['status'][]): number {
@@ -150,13 +170,4 @@ function isBroken({ run }: Account): boolean {
 function onlyBrokenIn({ run }: Account, other: Account): Verdict | undefined {
   const isShared = (claim: string) => other.run.verdicts.some((one) => one.claim === claim && one.holds === false);
   return run.verdicts.find(({ claim, holds }) => holds === false && !isShared(claim));
-}
-
-/** Whether the runs differ only in the records of their faults. */
-function* actsAlike(run: Simulation, without: Simulation): Pieces<boolean> {
-  const found = yield* findDivergence(without, run);
-  // A message that is lost in both runs may be lost elsewhere. One that is lost in only one has an arrival that differs.
-  const isMute = (trace: Trace, only: Uint8Array) =>
-    only.every((flag, id) => flag === 0 || trace.kind(id) === 'lost' || RECORDS.includes(trace.kind(id)));
-  return found === undefined || (isMute(run.trace, found.onlyNow) && isMute(without.trace, found.onlyBefore));
 }

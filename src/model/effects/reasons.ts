@@ -19,11 +19,14 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind): str
     'fault event',
   );
   if (trace.at(begin) === run.reached) return strings.atTheEnd;
+  if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
+    return strings.isDownAlready(fault.process);
   const own = protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
   if (own !== undefined) return own;
   const losses = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault)).length;
   if (kind === 'none') return losses > 0 ? strings.wouldNotArrive : ofNothing(run, fault, begin);
-  return losses > 0 ? strings.messagesLost(losses) : undefined;
+  if (losses === 0) return undefined;
+  return fault.kind === 'crash' ? strings.lostAtProcess(losses, fault.process) : strings.lostOnLinks(losses);
 }
 
 function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | undefined {

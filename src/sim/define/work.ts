@@ -82,7 +82,7 @@ function jobsOfClient(
   const rest = requests
     .filter((one) => !begun.has(one))
     .map((input): OperationJob => {
-      const job = { process, from: input.at, input, operation: undefined };
+      const job = { process, from: input.at, input, operation: undefined, isUnsent: true };
       const until = forgottenAt(input.at);
       return Number.isFinite(until) ? { ...job, status: 'abandoned', until } : { ...job, status: 'waiting' };
     });

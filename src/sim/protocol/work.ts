@@ -23,6 +23,8 @@ export interface Job {
   readonly from: TrueTime;
   /** `abandoned`: it is not done, and nobody waits for it any more. */
   readonly status: 'done' | 'refused' | 'abandoned' | 'waiting';
+  /** Its client never sent it, because it was waiting, paused or down. */
+  readonly isUnsent?: boolean;
   /** When it stopped waiting. */
   readonly until?: TrueTime | undefined;
   /** A sentence on why it is not done, in place of that from `waitsFor`. */

@@ -1,14 +1,22 @@
 /** What a fault or another edit changes. */
+import { list } from '../language.ts';
 
 export const nothingChanges = 'It changes nothing else in this run.';
-export const noDamage = 'The system copes.';
+export const nobodyReacts = 'No process sends or decides anything differently.';
+export const detailsDiffer = (time: string) => `From ${time} on, details of the run differ.`;
+export const detailsDifferAt = (time: string, names: readonly string[]) =>
+  `From ${time} on, details differ at ${list(names)}.`;
+export const allDone = 'All work is still done.';
+export const eitherWay = (text: string) => `With or without it: ${text}`;
+export const countedFrom = (wait: string, time: string) => `${wait} (from ${time})`;
+export const breaksAnother = (finding: string) => `It breaks another claim. ${finding}`;
 export const noClaimBreaks = 'No claim breaks.';
 export const breaksClaim = (finding: string) => `It breaks a claim. ${finding}`;
-export const savesClaim = (finding: string) => `Only without it does this happen: ${finding}`;
+export const savesClaim = (finding: string) => `Without it, a claim would break: ${finding}`;
 export const anotherBreaks = 'Another claim breaks either way.';
 export const withoutIt = (text: string) => `Without it: ${text}`;
 export const instead = (name: string, now: string, before: string) => `${name} is ${now} instead of ${before}.`;
-export const breaksAnyway = 'The same claims break without it.';
+export const breaksAnyway = 'Every claim that breaks here also breaks without it.';
 export const sameHarm = 'The run has the same outcome without it.';
 export const harmAnyway = 'The run goes wrong without it too.';
 export const shortAnyway = 'Work stays undone without it too.';
@@ -21,7 +29,11 @@ export const ofCovering = (count: number, text: string) =>
 export const notComputed = 'Its effect was not computed, because the run is too long or its code too slow.';
 
 export const atTheEnd = 'The run ends at that instant.';
-export const messagesLost = (count: number) => `${count} ${count === 1 ? 'message is' : 'messages are'} lost.`;
+export const lostOnLinks = (count: number) =>
+  `${count} ${count === 1 ? 'message is' : 'messages are'} lost where it cuts.`;
+export const lostAtProcess = (count: number, process: string) =>
+  `${count} ${count === 1 ? 'message finds' : 'messages find'} ${process} down.`;
+export const isDownAlready = (process: string) => `${process} is down already.`;
 export const wouldNotArrive = 'The messages that it destroys would not have arrived anyway.';
 export const doesNotArrive = 'The message does not arrive either way.';
 export const timersIgnoreJumps = 'Timers use the monotonic clock, which does not jump.';

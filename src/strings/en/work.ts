@@ -29,3 +29,6 @@ export const cannotSendTo = (process: string, names: readonly string[]) =>
   `Messages from ${process} do not reach ${list(names)}.`;
 export const cannotHear = (process: string, names: readonly string[]) =>
   `Messages from ${list(names)} do not reach ${process}.`;
+export const wouldNotAnswer = (time: string) =>
+  `The planned work is done, but a new request would get no answer within ${time}.`;
+export const neverSent = (count: number) => `${count} ${count === 1 ? 'request was' : 'requests were'} not even sent.`;

@@ -1,0 +1,32 @@
+/** Finds an outage that began after the last planned operation, by letting the clients ask once more, unseen. */
+import * as strings from '#strings/work.ts';
+import type { Pieces } from '../base/pieces.ts';
+import { roundedLength } from '../base/words.ts';
+import { tellObstacles, tellWorstCut, withStatus } from '../sim/define/obstacles.ts';
+import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
+import type { Work } from '../sim/protocol/work.ts';
+import type { TrueTime } from '../sim/scenario.ts';
+import { type Allowance, extraRun } from './extra-run.ts';
+
+export const PROBE = 'probe';
+
+/** Work that is not done, if every client that is up repeats its first request and none is answered by `until`. */
+export function* failedProbe(run: Simulation, until: TrueTime, allowance?: Allowance): Pieces<Work | undefined> {
+  const { scenario, reached } = run;
+  const world = passingWorld(run, reached);
+  const reason = [tellObstacles(world, undefined, scenario.processes), tellWorstCut(world)].join(' ').trim();
+  const requests = withStatus(world, 'up', scenario.clients)
+    .flatMap((id) => scenario.workload.find(({ client }) => client === id) ?? [])
+    .map((request) => ({ ...request, when: { at: reached + 1 } }));
+  if (reason === '' || requests.length === 0) return undefined;
+  const workload = [...scenario.workload, ...requests];
+  const later = yield* extraRun(run, { ...scenario, duration: until, workload }, allowance);
+  const asked = later?.trace.operations.filter(({ invoke }) => invoke > reached) ?? [];
+  if (asked.length === 0 || asked.some(({ status }) => status !== 'unknown')) return undefined;
+  return {
+    id: PROBE,
+    jobs: [{ process: undefined, from: reached, status: 'abandoned', reason }],
+    tell: () => strings.wouldNotAnswer(roundedLength(until - reached)),
+    wait: strings.waitForOne('operation'),
+  };
+}
