@@ -24,7 +24,7 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind): str
   const own = protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
   if (own !== undefined) return own;
   const losses = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault)).length;
-  if (kind === 'none') return losses > 0 ? strings.wouldNotArrive : ofNothing(run, fault, begin);
+  if (kind === 'none') return losses > 0 ? strings.noTraffic : ofNothing(run, fault, begin);
   if (losses === 0) return undefined;
   return fault.kind === 'crash' ? strings.lostAtProcess(losses, fault.process) : strings.lostOnLinks(losses);
 }

@@ -34,10 +34,9 @@ export const lostOnLinks = (count: number) =>
 export const lostAtProcess = (count: number, process: string) =>
   `${count} ${count === 1 ? 'message finds' : 'messages find'} ${process} down.`;
 export const isDownAlready = (process: string) => `${process} is down already.`;
-export const wouldNotArrive = 'The messages that it destroys would not have arrived anyway.';
 export const doesNotArrive = 'The message does not arrive either way.';
 export const timersIgnoreJumps = 'Timers use the monotonic clock, which does not jump.';
 export const noTimerFires = (process: string) => `No timer of ${process} fires at another time.`;
-export const noTraffic = 'It stops no message.';
+export const noTraffic = 'It stops no message that would have arrived.';
 export const wouldBeIdle = (process: string) => `${process} would have done nothing in that time.`;
 export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;

@@ -15,7 +15,7 @@ export const waitForOne = (noun: string) => `The wait for one ${noun}`;
 
 export const stillSo = (time: string) => `That is still so ${time} later.`;
 export const partlyLater = (time: string) => `Some work is still not done ${time} later.`;
-export const doneLater = (time: string) => `The waiting ends ${time} after this run does.`;
+export const doneLater = (time: string) => `The waiting work needs ${time} more than the run has.`;
 export const decidedLater = (text: string) => `If the run goes on: ${text}`;
 export const noClaimBroken = 'No claim is broken.';
 export const atTime = (time: string, text: string) => `At ${time}: ${text}`;
