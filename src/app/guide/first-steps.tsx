@@ -7,7 +7,7 @@ import type { ProcessId } from '../../sim/scenario.ts';
 import controls from '../../views/ui/controls.module.css';
 import { playOn } from '../player/playing.ts';
 import { add, now } from '../popover/fault-actions.ts';
-import { newAlgorithm } from '../shell/all-commands.ts';
+import { newAlgorithm } from '../shell/new-algorithm.ts';
 import { session } from '../shell/session.ts';
 import styles from './guide.module.css';
 import { nextLeader } from './next-leader.ts';

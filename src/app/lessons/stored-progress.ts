@@ -3,13 +3,10 @@ import { currentId } from '../../protocols/registry.ts';
 import { isRecord } from '../../scenario/json-values.ts';
 import { Fnv64 } from '../../sim/trace/fnv.ts';
 import { askToPersist } from '../runs/persist.ts';
-import { keep, keptJson } from '../shell/storage.ts';
+import { keep, keptJson, OLD_PROGRESS_KEY, PROGRESS_KEY } from '../shell/storage.ts';
 import { mergeProgress, type Progress, parseProgress } from './lesson-progress.ts';
 import { upgradeAnswer } from './old-answers.ts';
 
-const KEY = 'lightcone.lessons.v1';
-/** Where releases stored progress before it had a version. It is read and never written. */
-const UNVERSIONED = 'lightcone.lessons';
 /** Longer than the name of any built-in lesson. */
 const MAX_KEY = 100;
 
@@ -23,11 +20,11 @@ export function progressKey(name: string): string {
 
 /** Keyed by `progressKey`. Damaged records are skipped. */
 export function readProgress(): Readonly<Record<string, Progress>> {
-  return Object.fromEntries([...upgrade(recordsIn(UNVERSIONED)), ...recordsIn(KEY)]);
+  return Object.fromEntries([...upgrade(recordsIn(OLD_PROGRESS_KEY)), ...recordsIn(PROGRESS_KEY)]);
 }
 
 export function writeProgress(lesson: string, progress: Progress): void {
-  keep(KEY, JSON.stringify(Object.fromEntries([...recordsIn(KEY), [progressKey(lesson), progress]])));
+  keep(PROGRESS_KEY, JSON.stringify(Object.fromEntries([...recordsIn(PROGRESS_KEY), [progressKey(lesson), progress]])));
   if (Object.keys(progress.answers).length > 0 || progress.tasks.length > 0) void askToPersist();
 }
 

@@ -1,7 +1,6 @@
 import * as strings from '#strings/shell.ts';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { leaveLesson, useLesson } from '../lessons/open-lesson.ts';
-import { Banner } from '../shell/banner.tsx';
 import { EMBEDDED } from '../shell/embed.ts';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
 import { CurrentInputNote } from '../shell/input-note.tsx';
@@ -12,6 +11,7 @@ import { useUi } from '../shell/ui.ts';
 import { WorkbenchHeader } from '../workbench/workbench-header.tsx';
 
 const Workbench = lazy(async () => (await import('../workbench/workbench.tsx')).Workbench);
+const Banner = lazy(async () => (await import('../shell/banner.tsx')).Banner);
 const Embedded = lazy(async () => (await import('./embedded.tsx')).Embedded);
 const Story = lazy(async () => (await import('../lessons/story/story.tsx')).Story);
 const LabStrip = lazy(async () => (await import('../lessons/story/lab-strip.tsx')).LabStrip);

@@ -3,9 +3,8 @@
 import { Search } from 'lucide-react';
 import { type KeyboardEvent, useRef } from 'react';
 import { flushSync } from 'react-dom';
-import * as strings from '#strings/gallery.ts';
-import { loading } from '#strings/palette.ts';
 import * as shellStrings from '#strings/shell.ts';
+import { searchIsLoading } from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
@@ -61,8 +60,8 @@ export function SearchField({ examples = [], limit }: SearchFieldProps) {
           autoCapitalize="none"
           autoComplete="off"
           spellCheck={false}
-          aria-label={strings.searchTopics}
-          placeholder={strings.searchHint}
+          aria-label={shellStrings.searchTopics}
+          placeholder={shellStrings.searchFieldHint}
           value={typed}
           onChange={({ target }) => type(target.value)}
         />
@@ -91,7 +90,7 @@ async function load(): Promise<typeof import('./search-results.tsx')> {
 }
 
 function Loading() {
-  return <p className={controls.nothing}>{loading}</p>;
+  return <p className={controls.nothing}>{searchIsLoading}</p>;
 }
 
 function whenLoaded(act: (module: Awaited<ReturnType<typeof load>>) => void): void {

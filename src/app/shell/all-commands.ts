@@ -5,6 +5,7 @@ import { backToWork } from './address.ts';
 import { copyText } from './clipboard.ts';
 import { type Command, commands } from './commands.ts';
 import { linkToShare } from './current-run.ts';
+import { newAlgorithm } from './new-algorithm.ts';
 import { pageAddress } from './page-address.ts';
 import { session } from './session.ts';
 import { openDialog, openShare, setLetterKeys, useUi } from './ui.ts';
@@ -27,13 +28,6 @@ const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
 ];
 
 export const allCommands: readonly Command[] = [...commands, ...IN_MENUS.map((command) => ({ ...command, keys: [] }))];
-
-export function newAlgorithm(): void {
-  import('../code/open-text.ts').then(
-    ({ openBuiltIn }) => openBuiltIn(),
-    () => session.tell(strings.editorNotLoaded),
-  );
-}
 
 function saveShiviz(): void {
   import('../dialogs/shiviz-export.ts').then(

@@ -1,5 +1,6 @@
 /** Titles of commands and their groups, for menus, the palette and the list of keys. */
 import * as strings from '#strings/commands.ts';
+import { toolsMenu } from '#strings/shell.ts';
 import { own } from '../../base/own.ts';
 import type { Group } from './commands.ts';
 
@@ -9,7 +10,7 @@ export const GROUPS: readonly (readonly [group: Group, title: string])[] = [
   ['timeline', strings.timeline],
   ['faults', strings.faults],
   ['edit', strings.edit],
-  ['tools', strings.tools],
+  ['tools', toolsMenu],
   ['view', strings.view],
 ];
 

@@ -1,7 +1,6 @@
 /** Commands that have a key or a button in the header. `all-commands.ts` adds those that are only in menus. */
 
-import * as strings from '#strings/commands.ts';
-import { pageNotLoaded } from '#strings/shell.ts';
+import { pageNotLoaded, selectALink, selectAProcess } from '#strings/shell.ts';
 import { own } from '../../base/own.ts';
 import { changeView, placeOf } from '../../model/spacing.ts';
 import { pan, type TimeSpan, fit as whole, zoom } from '../../model/time-span.ts';
@@ -215,7 +214,7 @@ function withActions(act: (actions: typeof import('../popover/take-offer.ts')) =
 
 function onProcess(kind: 'pause' | 'crash' | 'restart' | 'isolate'): void {
   const process = selectedProcess();
-  if (process === undefined) session.tell(strings.selectAProcess);
+  if (process === undefined) session.tell(selectAProcess);
   else withActions(({ actOn }) => actOn(process, kind));
 }
 
@@ -224,7 +223,7 @@ function cut(): void {
   const process = selectedProcess();
   if (selection?.kind === 'link') withActions(({ toggleCut }) => toggleCut(selection.from, selection.to));
   else if (process !== undefined) onProcess('isolate');
-  else session.tell(strings.selectALink);
+  else session.tell(selectALink);
 }
 
 export function switchTheme(): void {

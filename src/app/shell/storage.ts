@@ -94,3 +94,7 @@ export function withTimeout<Value>(answer: Promise<Value>): Promise<Value> {
     void answer.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
+
+export const PROGRESS_KEY = 'lightcone.lessons.v1';
+/** Where releases stored progress in lessons before it had a version. It is read and never written. */
+export const OLD_PROGRESS_KEY = 'lightcone.lessons';

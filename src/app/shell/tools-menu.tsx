@@ -1,7 +1,7 @@
 /** The button that opens the menu of all tools. */
 
 import { ChevronDown } from 'lucide-react';
-import * as strings from '#strings/commands.ts';
+import { toolsMenu } from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { MenuButton } from '../controls/menu-button.tsx';
@@ -11,7 +11,7 @@ const Tools = lazy(async () => (await import('./tools.tsx')).Tools);
 export function ToolsMenu() {
   return (
     <MenuButton className={controls.button} Menu={Tools}>
-      {strings.tools}
+      {toolsMenu}
       <ChevronDown size={14} aria-hidden="true" />
     </MenuButton>
   );

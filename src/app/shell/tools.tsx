@@ -1,6 +1,7 @@
 /** The Tools menu, with a hint for each tool. */
 import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/commands.ts';
+import { toolsMenu } from '#strings/shell.ts';
 import { own } from '../../base/own.ts';
 import styles from '../controls/menu.module.css';
 import { Menu } from '../controls/menu.tsx';
@@ -26,7 +27,7 @@ const HINTS: Readonly<Record<string, string>> = {
 
 export function Tools(props: MenuProps) {
   return (
-    <Menu name={strings.tools} side="bottom" {...props}>
+    <Menu name={toolsMenu} side="bottom" {...props}>
       {allCommands
         .filter(({ id }) => Object.hasOwn(HINTS, id))
         .map(({ id, keys: [key], run }) => (

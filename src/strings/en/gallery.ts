@@ -1,8 +1,6 @@
 /** The overview of topics, and the page of one. */
 
 export const topics = 'Topics';
-export const searchTopics = 'Search topics, lessons and runs';
-export const searchHint = 'Search: 2PC, split brain, clocks…';
 export const startHere = 'Start here';
 export const continueHere = 'Continue here';
 export const allLessonsInOrder = (count: number) => `All ${count} lessons, in order`;

@@ -2,7 +2,6 @@
 
 export const searchScenariosAndActions = 'Search scenarios and actions';
 export const searchPaxosSplitBrainExport = 'Search: Paxos, split brain, export…';
-export const loading = 'Loading…';
 export const nothingFoundTryAProtocol = 'Nothing found. Try a topic, a failure or an action.';
 export const action = 'Action';
 export const topic = 'Topic';

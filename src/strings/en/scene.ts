@@ -56,3 +56,4 @@ export const nowHolds = (fields: string) => `Now ${fields}.`;
 export const sends = (process: string, message: string, receivers: string) =>
   `${process} sends ${message} to ${receivers}.`;
 export const processCount = (count: number) => `${count} processes`;
+export const causalStep = (value: string) => `step ${value}`;

@@ -55,3 +55,9 @@ export const linkChanged = 'This link was changed after it was shared. The run m
 export const linkViewCut = 'The end of this link was cut off. The run is whole, but it may open at another moment.';
 export const warning = (text: string) => `Warning: ${text}`;
 export const moreWarnings = (count: number) => `More warnings: ${count}`;
+export const selectALink = 'Select a link or a process first';
+export const selectAProcess = 'Select a process first: click it, or press Tab until it has the focus';
+export const toolsMenu = 'Tools';
+export const searchFieldHint = 'Search: 2PC, split brain, clocks…';
+export const searchTopics = 'Search topics, lessons and runs';
+export const searchIsLoading = 'Loading…';

@@ -8,7 +8,6 @@ export const playhead = 'Playhead';
 export const down = 'down';
 export const paused = 'paused';
 export const spaceTimeDiagram = 'space-time diagram';
-export const step = (value: string) => `step ${value}`;
 export const timeSpan = (trace: string, trace2: string) => `${trace} to ${trace2}`;
 export const timeline = 'Timeline';
 export const yourMove = 'What happens next is your choice.';

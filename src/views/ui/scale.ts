@@ -1,6 +1,6 @@
 /** The time scale: converts between true time and pixels, and generates axis ticks. */
 
-import * as strings from '#strings/timeline.ts';
+import { causalStep } from '#strings/scene.ts';
 import { timeText } from '../../base/words.ts';
 import { GAP, placeOf, type Spacing, timeOf } from '../../model/spacing.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
@@ -144,7 +144,7 @@ function stepTicks(scale: TimeScale, from: number, to: number, spacing: number):
 
 /** Formats a causal depth, such as `step 12`. */
 export function stepText(at: TrueTime): string {
-  return strings.step(String(Math.round(at / CAUSAL_STEP)).replace(/\B(?=(\d{3})+$)/g, ','));
+  return causalStep(String(Math.round(at / CAUSAL_STEP)).replace(/\B(?=(\d{3})+$)/g, ','));
 }
 
 /** Formats an event's time, or its causal step if the trace has no times. */

@@ -6,7 +6,7 @@ import * as strings from '#strings/front.ts';
 import * as shell from '#strings/shell.ts';
 import { LicensesLink } from '../../controls/licenses-link.tsx';
 import { SearchField } from '../../search/search-field.tsx';
-import { newAlgorithm } from '../../shell/all-commands.ts';
+import { newAlgorithm } from '../../shell/new-algorithm.ts';
 import { PageFrame } from '../../shell/page-frame.tsx';
 import { TOPICS_ADDRESS, useTrail } from '../../shell/trail.ts';
 import { manualAddress } from '../manual/manual-address.ts';

@@ -2,10 +2,9 @@
 import * as strings from '#strings/front.ts';
 import { untitled } from '#strings/shell.ts';
 import { isLesson } from '../../../lesson/is-lesson.ts';
-import { readProgress } from '../../lessons/stored-progress.ts';
 import { migrateDrafts } from '../../runs/reopen.ts';
 import { allRuns } from '../../runs/runs-database.ts';
-import { mayHaveRuns } from '../../shell/storage.ts';
+import { kept, mayHaveRuns, OLD_PROGRESS_KEY, PROGRESS_KEY } from '../../shell/storage.ts';
 
 export interface Offer {
   readonly text: string;
@@ -29,6 +28,8 @@ async function lastEdited(): Promise<Offer | undefined> {
 
 /** The unfinished lesson that was begun last, or else the next on the path. */
 async function lessonToTake(): Promise<Offer | undefined> {
+  if (!kept(PROGRESS_KEY) && !kept(OLD_PROGRESS_KEY)) return undefined;
+  const { readProgress } = await import('../../lessons/stored-progress.ts');
   const progress = new Map(Object.entries(readProgress()));
   if (progress.size === 0) return undefined;
   const [{ contents }, { nextLesson }] = await Promise.all([

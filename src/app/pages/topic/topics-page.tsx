@@ -9,7 +9,7 @@ import { EnglishOnly, langOf } from '../../../views/ui/english-only.tsx';
 import { addressOf } from '../../lessons/lessons.ts';
 import { readProgress } from '../../lessons/stored-progress.ts';
 import { SearchField } from '../../search/search-field.tsx';
-import { newAlgorithm } from '../../shell/all-commands.ts';
+import { newAlgorithm } from '../../shell/new-algorithm.ts';
 import { PageFrame } from '../../shell/page-frame.tsx';
 import { TOPICS_ADDRESS, useTrail } from '../../shell/trail.ts';
 import { openDialog } from '../../shell/ui.ts';
