@@ -77,8 +77,7 @@ export function ofReceive(event: TraceEvent & { kind: 'receive' }, world: () => 
   const text = `A read of ${message.payload.client} must wait. ${reason}`;
   return {
     text,
-    title: isSynced(state) ? 'A read must wait' : 'A read comes too early',
-    weight: isSynced(state) ? 'turn' : 'detail',
+    title: 'A read must wait',
     phrases: { fault: 'must wait' },
     focus: { chain: 1 },
   };

@@ -49,7 +49,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       return step.detail.epoch > 1 || step.detail.last > 0 ? ofSync(process, world()) : undefined;
     case 'copy':
       return {
-        text: `${process} has copied the data of the tail. It can join the chain as the new tail.`,
+        text: `${process} has copied the data of the tail. It asks to join the chain as the new tail.`,
         title: `${process} catches up`,
         weight: 'key',
         focus: { chain: 2, effects: false },

@@ -25,6 +25,8 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
 }
 
 export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
+  if (fault.kind === 'wipe' && stateIn(node, world, fault.process)?.status === 'member')
+    return 'In this model, a node with an empty disk gets back the pointers that it had at the start.';
   const stop = stoppedBy(fault);
   if (stop === undefined || effect === 'none') return undefined;
   const skip = stepsIn('successors', trace).find(

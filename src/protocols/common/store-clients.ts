@@ -28,8 +28,8 @@ interface ClientWords {
   readonly retryTitle?: (operation: OperationInput) => string;
   /** What keeps the call from an answer now. By default, that its server is down or out of reach. */
   readonly hindrance?: (call: Call, world: World) => string;
-  /** Why no server can take a write. It says more than the state of the one that a client happens to try. */
-  readonly outage?: (world: World) => string | undefined;
+  /** Why no server can take the operation. It says more than the state of the one that a client happens to try. */
+  readonly outage?: (world: World, isRead: boolean) => string | undefined;
 }
 
 interface ClientTeller {
@@ -57,8 +57,8 @@ export function storeClients({
         const doubt = operation.op !== 'read' && 'It does not know whether the operation took effect.';
         const text = joined([
           `${client} gives up on ${name(operation)}.`,
-          tellUnreachable(call, world()) || call.loss,
           doubt,
+          tellUnreachable(call, world()) || call.loss,
         ]);
         return { text, title: `${client} gives up`, weight: 'key', phrases: { fault: 'gives up' }, focus: NO_MESSAGES };
       }
@@ -77,7 +77,7 @@ export function storeClients({
     clientWait(process, world, trace) {
       const call = clientIn(world, process)?.current ? lastCall(trace, process, isServer) : undefined;
       if (call === undefined) return undefined;
-      const why = (call.operation.op !== 'read' && outage?.(world)) || hindrance(call, world);
+      const why = outage?.(world, call.operation.op === 'read') || hindrance(call, world);
       const what = `${call.server === undefined ? 'an answer to' : `${call.server} to answer`} ${name(call.operation)}`;
       // A reason of the protocol's own leaves no room for the request in an outcome.
       return {

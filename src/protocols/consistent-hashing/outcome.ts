@@ -1,6 +1,6 @@
 /** Whether every key is served with its last value, and how evenly. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, joined, listOf } from '../../base/words.ts';
 import {
   eventsOfKind,
   isCut,
@@ -101,9 +101,17 @@ function outageOf(world: World): Outage | undefined {
     hashes.length > 0 && !isUsable(world, id) ? [id] : [],
   );
   const why = tellObstacles(world, undefined, away) || `No other process can reach ${listOf(away)}.`;
-  const reason =
-    away.length === 0 ? 'No server takes itself for their owner.' : `${why} Hashing alone makes no copies.`;
+  const reason = away.length === 0 ? tellUnowned(world) : `${why} Hashing alone makes no copies.`;
   return { text: `${percentOf(unserved)} of all hashes are out of service.`, reason };
+}
+
+function tellUnowned(world: World): string {
+  const giver = statesIn(server, world).find(({ takers }) => takers.length > 0);
+  if (giver === undefined) return 'No server knows that it owns them.';
+  return joined([
+    `${giver.id} has not finished handing keys over.`,
+    tellObstacles(world, giver.id, [giver.id, ...giver.takers]),
+  ]);
 }
 
 function unservedHashes(world: World): number {

@@ -45,6 +45,8 @@ export function handoverWait(process: ProcessId, world: World): Wait | undefined
 }
 
 export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
+  if (fault.kind === 'wipe' && !isController(fault.process))
+    return 'In this model, a server with an empty disk gets back the keys that it had at the start.';
   const type = aimedType(fault, trace) ?? '';
   if (effect !== 'none' && ['Move', 'Keys', 'Stored', 'Moved'].includes(type)) {
     if (fault.kind === 'duplicate') return 'Each change has a number, so no key is taken over twice.';

@@ -122,7 +122,7 @@ function ofWrite(
   }
   const isFirst = states.filter((one) => one.because === 'put' && one.siblings.length > 1).length <= 2;
   return {
-    text: `${client} had seen ${named(gone)}${dotOf(gone)}, but not ${named(kept)}${dotOf(kept)}. So ${now}, and ${process} ${settled}.`,
+    text: `${client} had seen ${named(gone)}${dotOf(gone)}, but not ${named(kept) === named(gone) ? 'the other ' : ''}${named(kept)}${dotOf(kept)}. So ${now}, and ${process} ${settled}.`,
     title: now,
     weight: isFirst ? 'key' : 'turn',
     phrases: { now, settled },

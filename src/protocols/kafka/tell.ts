@@ -63,7 +63,7 @@ function ofLoss(send: EventId, { options, faults, network }: Scenario, past: Tra
 
 const ELECTIONS = {
   isr: 'A broker in sync should have every committed record.',
-  elr: 'Nothing was committed since that broker fell out of sync.',
+  elr: 'That broker is eligible: when it left the in-sync set, too few remained to commit.',
   unclean: 'This is an unclean election: committed records may be missing.',
 };
 

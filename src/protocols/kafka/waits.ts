@@ -29,8 +29,8 @@ export const { tellClient, clientWait } = storeClients({
       (state.partition.leader === null || (call.operation.op !== 'read' && state.settings.options.acks === 'all'));
     return tellUnreachable(call, world) || (isHeld ? tellBrokerWait(state, world) : '');
   },
-  outage: (world) => {
-    const waitsForCommit = statesIn(controller, world)[0]?.options.acks === 'all';
+  outage: (world, isRead) => {
+    const waitsForCommit = !isRead && statesIn(controller, world)[0]?.options.acks === 'all';
     return waitsForCommit || leadersIn(world).length === 0 ? outageOf(world)?.reason : undefined;
   },
 });

@@ -30,7 +30,10 @@ export const { tellClient, clientWait } = storeClients({
     if (state === undefined || unreachable !== '') return unreachable;
     return call.operation.op === 'read' ? tellHeld(state, world) : tellWrites(state, world);
   },
-  outage: (world) => outageOf(world)?.reason,
+  outage(world, isRead) {
+    const needsPrimary = ['primary', 'sync'].includes(statesIn(monitor, world)[0]?.options.reads ?? '');
+    return !isRead || (needsPrimary && primariesIn(world).length === 0) ? outageOf(world)?.reason : undefined;
+  },
 });
 
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
