@@ -37,6 +37,7 @@ it.each([
   ['lww/last-write-lost', '@1.5s wipe S1', 'allowed', /x=3 was accepted and is lost/],
   ['consistent-hashing/add-a-server', '@10ms crash M1', 'allowed', /not complete. Controller is down/],
   ['consistent-hashing/add-a-server', '@300ms wipe S2', 'allowed', /25 % of all hashes have two owners/],
+  ['chord/lookup', '@500ms partition N1,N8,N14/N21,N32,N38,N42,N48,N51,N56', 'allowed', /The ring is cut/],
   ['chord/lookup', '@140ms drop N51-C1.1', 'open', /times out and retries the lookup of key 54/],
 ])('%s with %j ends %s', (path, faults, result, sentence) => {
   const { moments, outcome } = explainRun(runText(`${textOf(path)}\n${faults}`));
@@ -55,4 +56,9 @@ it.each([
   ['chain/start-up', 0],
 ])('counts the stale reads of %s', (path, count) => {
   expect(countStaleReads(galleryRun(path).trace)).toBe(count);
+});
+
+it('does not call a run better whose wrong answer is merely excused', () => {
+  const { effects } = explainRun(runText(`${textOf('chord/trust-fingers')}\n@61ms..89ms crash N8`));
+  expect(effects[0].kind).toBe('absorbed');
 });

@@ -88,6 +88,8 @@ function ofGain(now: Account, other: Account): Effect | undefined {
 
 /** The damage that only the other run has. */
 function tellAvoided(now: Account, other: Account): string {
+  // The same harm, which a claim has merely not judged this time.
+  if (!isBroken(now) && now.told?.result === 'harm' && now.told.text === other.told?.text) return '';
   const broken = onlyBrokenIn(other, now);
   if (broken !== undefined) return isOnlyExcused(broken, now) ? '' : strings.savesClaim(findingOf(other.run, broken));
   const isAvoided = other.told?.result === 'harm' && now.told?.result !== 'harm' && !isBroken(now);

@@ -13,7 +13,7 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { chainOf, isController, positionOf, predecessorOf, successorOf } from './configuration.ts';
-import { controlPlane, leads } from './control-plane.ts';
+import { type ControlState, controlPlane, leads } from './control-plane.ts';
 import { type Command, stepOf, type steps, stepsIn, type Update } from './messages.ts';
 import { serverIn, serverOf } from './server.ts';
 import { inProcess, isSynced, placeOf, type ServerState } from './state.ts';
@@ -66,7 +66,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
 function ofConfiguration(
   { process, detail: { epoch } }: Extract<StepsOf<typeof steps>, { name: 'configure' }>,
   world: World,
-  { faults }: Scenario,
+  scenario: Scenario,
   past: Trace,
 ): Telling | undefined {
   // A member of a group that only learns what its leader has decided is no news.
@@ -105,12 +105,37 @@ function ofConfiguration(
     };
   const before = earlier.findLast(({ detail }) => detail.epoch === epoch - 1)?.detail.chain ?? [];
   const out = before.filter((id) => !chain.includes(id));
+  return ofRemoval({ process, controller, out, now, focus }, world, scenario);
+}
+
+interface Removal {
+  readonly process: ProcessId;
+  readonly controller: ControlState;
+  readonly out: readonly ProcessId[];
+  /** The words on the new chain. */
+  readonly now: string;
+  readonly focus: Telling['focus'];
+}
+
+function ofRemoval({ process, controller, out, now, focus }: Removal, world: World, { faults }: Scenario): Telling {
+  const { epoch } = controller.configuration;
+  const row = chainOf(controller.configuration).join(' → ');
   // A controller that is made to suspect a server ignores its heartbeats.
   const isSuspected = faults.some(
     (one) => one.kind === 'trigger' && one.at <= world.at && out.some((id) => one.timer === `suspect${id}`),
   );
-  if (out.length === 0 || isSuspected) {
-    const text = joined([isSuspected && `${process} suspects ${listOf(out)}.`, `${now}.`]);
+  // A new leader may finish what an earlier one proposed, without having waited itself.
+  const reading = world.processes.find(({ id }) => id === process)?.clock.monotonic ?? 0;
+  const isSilent = (id: ProcessId) =>
+    reading - (controller.reports[id]?.heardAt ?? reading) > controller.options.detectAfter;
+  if (out.length === 0 || isSuspected || !out.every(isSilent)) {
+    const text = joined([
+      out.length > 0 &&
+        (isSuspected
+          ? `${process} suspects ${listOf(out)}.`
+          : `The control plane has agreed to take ${listOf(out)} out.`),
+      `${now}.`,
+    ]);
     return { text, title: `New chain, epoch ${epoch}`, weight: 'key', phrases: { now }, focus };
   }
   const fault = `no heartbeat from ${listOf(out)}`;

@@ -109,8 +109,8 @@ function tellDefect(members: Members): string | undefined {
 }
 
 function outageOf(world: World): Outage | undefined {
-  // The outcome tells a broken ring as harm.
-  if (tellDefect(membersAmong(world.processes)) !== undefined) return undefined;
+  if (tellDefect(membersAmong(world.processes)) !== undefined)
+    return { text: 'Stabilization has not repaired the ring.' };
   const running = runningMembers(world);
   if (running.size === 0) return { text: 'No member is running.' };
   const obstacleOf = ({ id, successors }: ChordNode) => tellObstacles(world, id, successors.slice(0, 1));
