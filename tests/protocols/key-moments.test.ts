@@ -12,7 +12,7 @@ it.each([
   ['tcp-connection/handshake', 'The connection is open'],
   ['tcp-connection/close', 'Each direction has its own FIN'],
   ['tcp-connection/simultaneous-open', 'become one connection'],
-  ['consensus/minority', 'reaches only 2 of 5'],
+  ['consensus/minority', 'in touch with only 2 of 5'],
   ['gossip/push', '4 rounds after all the others'],
 ])('%s: %s', (name, words) => {
   expect(atOnce(keyMoment(galleryRun(name)))?.text).toContain(words);

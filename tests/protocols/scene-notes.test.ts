@@ -73,7 +73,7 @@ describe('three generals', () => {
   it('the sentence names no decision of a traitor', () => {
     expect(sentence('byzantine-generals/three-do-not-decide', 110)).toMatch(/So it retreats\. S1 attacks alone\.$/);
     expect(sentence('byzantine-generals/two-signed-orders', 110)).toBe(
-      'S2 holds 2 orders signed by S1. All loyal generals retreat.',
+      'S2 holds 2 orders signed by S1, so it retreats. All loyal generals retreat.',
     );
   });
 });

@@ -14,10 +14,12 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
+import { takesAway } from '../common/leader.ts';
 import { traitorsIn } from './lies.ts';
 import { general } from './machine.ts';
 import { keyOf, stepsIn, type Value } from './messages.ts';
-import { hasOnlyLies, reportsOf } from './reports.ts';
+import { hasOnlyLies } from './reports.ts';
+import type { General } from './state.ts';
 import { pathsTo } from './tree.ts';
 
 /** The loyal generals that have decided on a value, or on none. A decision outlasts a crash. */
@@ -67,12 +69,10 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (attack.length > 0 && retreat.length > 0) {
     const fault = 'The loyal generals disagree';
     const isTooFew = !scenario.options.signed && all <= 3 * traitors;
-    const isMissed = [...reportsOf(trace, trace.length).values()].some(
-      ({ outcome }) => outcome === 'late' || outcome === 'lost',
-    );
+    const isMissed = unheard(world, [...attack, ...retreat]).some((id) => !traitorsIn(scenario, world.at).has(id));
     const reason = hasOnlyLies(trace)
       ? isTooFew && `It takes ${3 * traitors + 1} generals to outvote ${count(traitors, 'traitor')}.`
-      : isMissed && 'Not every message arrived in its round.';
+      : isMissed && 'Not every loyal general was heard in time.';
     return {
       result: 'harm',
       text: joined([`${fault}: ${tellDeed(attack, 'attack')}, but ${tellDeed(retreat, 'retreat')}.`, reason]),
@@ -107,10 +107,7 @@ export function measures(world: World, run: RunSoFar): readonly Measure[] {
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(general, world, process);
   if (state === undefined || state.hasCrashed || state.decision !== undefined) return undefined;
-  const missing = state.signed
-    ? []
-    : pathsTo(state, state.round + 1).filter((path) => own(state.heard, keyOf(path)) === undefined);
-  const needs = [...new Set(missing.flatMap((path) => path.slice(-1)))];
+  const needs = missingIn(state, state.round);
   return {
     text: joined([
       `${process} waits for the end of its round.`,
@@ -124,11 +121,23 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
   if (stepsIn('decide', run.trace).filter(({ at }) => at < fault.at).length === world.processes.length)
     return 'Every general has already decided.';
   if (fault.kind === 'duplicate') return 'A general counts each report only once.';
-  const reports = [...reportsOf(run.trace, run.trace.length).values()];
   if (effect === 'none' || fault.kind === 'corrupt') return undefined;
   if (hasOnlyLies(run.trace)) return 'Every message that is sent still arrives in time.';
-  const isMissed = reports.some(({ outcome }) => outcome === 'late' || outcome === 'lost');
-  return isMissed && !run.scenario.options.signed
-    ? 'A general waits only until its round ends, and counts a missing message as retreat.'
-    : undefined;
+  const senders = unheard(world, run.scenario.processes);
+  const isMissed =
+    'message' in fault ? senders.some((id) => fault.message.startsWith(`${id}-`)) : takesAway(fault, senders);
+  return isMissed ? 'A general waits only until its round ends, and counts a missing message as retreat.' : undefined;
+}
+
+/** The senders of the oral messages without which one of the generals has decided. */
+function unheard(world: World, generals: readonly ProcessId[]): readonly ProcessId[] {
+  return generals.flatMap((id) => {
+    const state = stateIn(general, world, id);
+    return state?.decision ? [...Array(state.depth + 1).keys()].flatMap((round) => missingIn(state, round)) : [];
+  });
+}
+
+function missingIn(state: General, round: number): readonly ProcessId[] {
+  const paths = state.signed ? [] : pathsTo(state, round + 1);
+  return [...new Set(paths.flatMap((path) => (own(state.heard, keyOf(path)) === undefined ? path.slice(-1) : [])))];
 }

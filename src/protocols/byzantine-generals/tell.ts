@@ -100,10 +100,13 @@ function ofOrders(commander: string, world: World): Telling {
   const told = (wanted: Value) => listOf(orders.flatMap(({ value, to }) => (value === wanted ? [to] : [])));
   const [attack, retreat] = [told('attack'), told('retreat')];
   const fault = `${commander} is a traitor`;
+  const isLong =
+    orders.length === world.processes.length - 1 && orders.filter(({ value }) => value === 'retreat').length > 2;
   if (attack !== '' && retreat !== '')
     return {
-      text: `${fault}: it orders ${attack} to attack, but ${retreat} to retreat.`,
+      text: `${fault}: it orders ${attack} to attack, but ${isLong ? 'the others' : retreat} to retreat.`,
       title: 'Two different orders',
+      covers: (one) => one.kind === 'corrupt' && one.process === commander,
       phrases: { fault },
     };
   if (orders.length === 0) return { text: `No order of ${commander} is on its way.`, title: 'No order' };

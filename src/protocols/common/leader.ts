@@ -52,10 +52,11 @@ function bestPlaced(cluster: Cluster): ProcessId | undefined {
   return workingLeader(cluster) ?? running.toSorted((a, b) => score(b) - score(a))[0];
 }
 
-/** undefined if the server is in touch with a majority. */
+/** undefined if the server is in touch with a majority, or is not running. */
 export function lackOfMajority({ world, servers, groupsOf }: Cluster, server: ProcessId): Wait | undefined {
-  const needs = shortGroup(groupsOf(server), inReach(world, server, servers));
-  return needs?.includes(server)
+  const reached = inReach(world, server, servers);
+  const needs = shortGroup(groupsOf(server), reached);
+  return needs?.includes(server) && reached.includes(server)
     ? { text: strings.lacksMajority(server, inReach(world, server, needs).length, needs.length), needs }
     : undefined;
 }

@@ -35,7 +35,9 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   if (started !== undefined)
     return (
       ofMinority(started, scenario, world) ?? {
-        text: `${event.process} ${hasTimedOut ? 'times out and starts another' : 'starts an'} attempt, ballot ${ballotText(started)}. It asks the acceptors to promise to refuse all lower ballots.`,
+        text: hasTimedOut
+          ? `${event.process} times out. It asks the acceptors to promise a higher ballot, ${ballotText(started)}.`
+          : `${event.process} starts an attempt, ballot ${ballotText(started)}. It asks the acceptors to promise to refuse all lower ballots.`,
         title: `${event.process} ${started.round === 1 ? 'prepares' : 'tries again'}`,
         phrases: { now: 'asks the acceptors' },
         focus: { chain: 0 },

@@ -1,6 +1,6 @@
 /** What an election is for, how a run ends, and what a node waits for. */
 
-import { nobody } from '#strings/cluster.ts';
+import { lastLeader, nobody } from '#strings/cluster.ts';
 import { count, joined, listOf, roundedLength } from '../../base/words.ts';
 import {
   type EndedRun,
@@ -113,8 +113,8 @@ export function measures(world: World, run: RunSoFar): readonly Measure[] {
   ).reduce((sum, { from, until = world.at }) => sum + until - from, 0);
   return [
     {
-      name: 'The lead at the end',
-      text: `with ${listOf(leaders) || nobody}`,
+      name: lastLeader,
+      text: leaders.length > 1 ? `${listOf(leaders)} at once` : (leaders[0] ?? nobody),
       cost: { value: Math.max(1, leaders.length), kind: 'harm' },
     },
     {
@@ -150,6 +150,7 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
 
 export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
   if (effect === 'none' || fault.kind !== 'crash' || runningNodes(world).length === 0) return undefined;
+  if (fault.until !== undefined) return undefined;
   return run.scenario.options.algorithm === 'ring'
     ? 'The ring skips a silent node, and needs no majority.'
     : 'Bully takes a silent node for crashed, and needs no majority.';

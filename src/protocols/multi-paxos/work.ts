@@ -3,7 +3,6 @@
 import { lastLeader, nobody, noLeader } from '#strings/cluster.ts';
 import { count } from '../../base/words.ts';
 import {
-  type EndedRun,
   type Fault,
   type Measure,
   type OutcomeTelling,
@@ -39,10 +38,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
   return [...operationWork(run), leaderWork(clusterOf(world), run)];
 }
 
-export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
-  const [disputed] = disputedSlots(trace);
-  if (disputed !== undefined && verdicts.every(({ holds }) => holds !== false))
-    return { result: 'harm', text: `Two values were chosen for slot ${disputed}.` };
+export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   const safe = 'No slot has two chosen values.';
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader, safe };

@@ -13,7 +13,7 @@ import { replica } from './replica.ts';
 import { scene } from './scene.ts';
 import { openSlots } from './state.ts';
 import { tell } from './tell.ts';
-import { waitsFor, whyHarmless } from './waits.ts';
+import { waitsFor, whyHarmless, work } from './work.ts';
 
 export const pbft = defineProtocol({
   id: 'pbft',
@@ -51,6 +51,7 @@ export const pbft = defineProtocol({
   steps,
   tell,
   outcome,
+  work,
   measures,
   waitsFor,
   whyHarmless,

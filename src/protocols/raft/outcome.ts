@@ -15,12 +15,12 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
     const stale = operations.find((one) => missedWrite(one, operations));
     if (stale !== undefined) return { result: 'harm', text: strings.endsStale(stale.client, stale.key, reads) };
   }
-  if (verdicts.every(({ holds }) => holds !== false)) {
-    const lost = lostEntries(world, trace);
-    if (lost > 0) return { result: 'harm', text: strings.endsWithLoss(lost) };
-    const deposed = deposedLeaders(trace);
-    if (deposed >= MANY_DEPOSED) return { result: 'harm', text: strings.endsUnstable(deposed) };
-  }
+  const isWiped = scenario.flaws.length === 0 && scenario.faults.some(({ kind }) => kind === 'wipe');
+  const lost = isWiped ? lostEntries(world, trace) : 0;
+  if (lost > 0) return { result: 'harm', text: strings.endsWithLoss(lost) };
+  const deposed = deposedLeaders(trace);
+  if (deposed >= MANY_DEPOSED && verdicts.every(({ holds }) => holds !== false))
+    return { result: 'harm', text: strings.endsUnstable(deposed) };
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader };
   const office = strings.endsWithLeader(leader, serverIn(world, leader).term);

@@ -214,7 +214,8 @@ export const asksForVotes = (process: string, forced: boolean, term: number, cou
 export const getsVote = (voter: string, process: string, count: number, all: number) =>
   `${voter} votes for ${process}. That makes ${count}, and a majority takes ${all}.`;
 export const endsWithLeader = (process: string, term: number) => `${process} is the leader of term ${term}.`;
-export const endsWithLoss = (count: number) => `${count} committed ${count === 1 ? 'entry is' : 'entries are'} lost.`;
+export const endsWithLoss = (count: number) =>
+  `${count} committed ${count === 1 ? 'entry is' : 'entries are'} lost. Raft assumes that disks last.`;
 
 export const refusesOldLog = (process: string, candidate: string) =>
   `${process} refuses to vote for ${candidate}, whose log is less up to date than its own. This rule protects committed entries.`;
@@ -241,3 +242,6 @@ export const inTerm = (process: string, term: number) => `${process} (term ${ter
 export const lostCount = 'The number of lost committed entries';
 export const staleCount = 'The number of stale reads';
 export const deposedCount = 'The number of deposed leaders';
+export const lostConfirmed = (process: string, index: number, leader: string) =>
+  `${process} has lost entry ${index}. ${leader} still counts that copy, and does not send it again.`;
+export const titleLostLog = 'Confirmed, then lost';

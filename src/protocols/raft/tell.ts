@@ -7,7 +7,7 @@ import type { StepSpecs } from '../../sim/define/messages.ts';
 import type { Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { tellRetry } from '../common/retries.ts';
-import { entryAt, termAt } from './log.ts';
+import { entryAt, lastIndex, termAt } from './log.ts';
 import { type AppendEntriesReply, steps } from './messages.ts';
 import { missedWrite } from './outcome.ts';
 import {
@@ -29,6 +29,7 @@ import {
   serverOf,
   type Told,
 } from './tell-election.ts';
+import { serverIn } from './work.ts';
 
 type Detail = Extract<TraceEvent, { kind: 'step' }>['detail'];
 
@@ -56,7 +57,8 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         return { text: strings.tellsToStand(event.from, process), title: strings.titleHandOver };
       if (event.type === 'PreVoteReply' && !Object(event.payload).granted)
         return { text: strings.refusesPreVote(event.from, process), title: strings.titleRefused, weight: 'key' };
-      if (event.type === 'AppendEntriesReply') return ofOldEntry(told, Object(event.payload));
+      if (event.type === 'AppendEntriesReply')
+        return Object(event.payload).success ? ofOldEntry(told, Object(event.payload)) : ofLostLog(told, [event.from]);
       return event.type === 'RequestVoteReply' ? ofVote(told, event.from, Object(event.payload)) : undefined;
     default:
       return undefined;
@@ -130,6 +132,8 @@ function ofCommit(told: Told, index: number): Telling | undefined {
     ? configurationAt(state, index)
     : configurationOf(state);
   const holders = having.filter((one) => isVoter(inForce, one));
+  const lost = ofLostLog(told, holders);
+  if (lost !== undefined) return lost;
   const all = inForce.voters.length;
   if (!isMajority(inForce, holders))
     return {
@@ -162,13 +166,13 @@ function ofCommit(told: Told, index: number): Telling | undefined {
 }
 
 /** The leader learns that a majority has an entry of an older term, which is not enough (§5.4.2). */
-function ofOldEntry(told: Told, { success, match }: AppendEntriesReply): Telling | undefined {
+function ofOldEntry(told: Told, { match }: AppendEntriesReply): Telling | undefined {
   const { past, event, process } = told;
   // The request that this reply answers rules out most replies without a replay.
   const request = past.cause(past.cause(past.cause(event.id)));
   const { term, commit, entries = [], prevTerm } = Object(past.extra(request));
   if (entries.length === 0 && past.kind(past.cause(request)) === 'timer') return undefined;
-  if (!success || match <= commit || (entries.at(-1)?.term ?? prevTerm) === term) return undefined;
+  if (match <= commit || (entries.at(-1)?.term ?? prevTerm) === term) return undefined;
   const state = serverOf(told);
   const index = reachedByMajority(state, state.matchIndex, state.commitIndex);
   if (state.leader !== process || index === 0 || termAt(state.log, index) === state.term) return undefined;
@@ -182,6 +186,24 @@ function ofOldEntry(told: Told, { success, match }: AppendEntriesReply): Telling
       counted: { type: 'AppendEntriesReply', where: (one: AppendEntriesReply) => one.success && one.term === term },
     },
   };
+}
+
+/** A leader never lowers what a follower has confirmed, so it does not repair a lost disk. */
+function ofLostLog(told: Told, followers: readonly string[]): Telling | undefined {
+  const { process, scenario, world } = told;
+  const wiped = followers.filter((id) => scenario.faults.some((one) => one.kind === 'wipe' && one.process === id));
+  for (const id of wiped) {
+    const { leader, matchIndex } = serverOf(told);
+    const index = matchIndex[scenario.processes.indexOf(id)] ?? 0;
+    if (leader === process && lastIndex(serverIn(world(), id).log) < index)
+      return {
+        text: strings.lostConfirmed(id, index, process),
+        title: strings.titleLostLog,
+        weight: 'key',
+        focus: LAST_MESSAGE,
+      };
+  }
+  return undefined;
 }
 
 function ofAppend(told: Told, index: number, value: unknown): Telling | undefined {

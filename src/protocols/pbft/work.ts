@@ -1,18 +1,21 @@
-/** What replicas and clients wait for, and why PBFT survives a fault. */
+/** What the replicas are for, what they and their clients wait for, and why PBFT survives a fault. */
 
 import { count, joined, listOf } from '../../base/words.ts';
 import {
   type Fault,
   inReach,
+  operationWork,
   type ProcessId,
   type RunSoFar,
   stateIn,
   statesIn,
   type Wait,
+  type Work,
   type World,
   withStatus,
 } from '../../sim/define.ts';
 import { takesAway } from '../common/leader.ts';
+import { outageJobs } from '../common/outages.ts';
 import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
 import { liarsAt } from './lies.ts';
 import { commandText } from './messages.ts';
@@ -20,6 +23,22 @@ import { votesFor } from './phases.ts';
 import { primaryOf, quorumOf, replyQuorumOf } from './quorums.ts';
 import { replica } from './replica.ts';
 import { isPrimary, type Replica, slotOf } from './state.ts';
+
+/** Without a quorum the service is out, even if no client asks. */
+export function work(_world: World, run: RunSoFar): readonly Work[] {
+  const quorum = quorumOf(run.scenario.processes.length, run.scenario.flaws);
+  const service: Work = {
+    id: 'quorum',
+    isOngoing: true,
+    jobs: outageJobs(run, ['role'], undefined, ({ running, reach }) =>
+      running.some((id) => reach(id).length >= quorum),
+    ),
+    tell: ({ waiting }) =>
+      waiting > 0 ? `No quorum of ${count(quorum, 'replica')} is in touch.` : 'The replicas had a quorum.',
+    wait: 'The longest time without a quorum',
+  };
+  return [...operationWork(run), service];
+}
 
 export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
   const state = stateIn(replica, world, process);

@@ -1,0 +1,185 @@
+/** Edited runs of the protocols that elect or agree: their colour, what they must say, and what would be false. */
+import { expect, it } from 'vitest';
+import { explainRun } from '../../src/api/explain.ts';
+import { runText, textOf } from '../support/gallery-run.ts';
+
+const clicked = (path: string, ...lines: string[]) => [textOf(path), ...lines].join('\n');
+
+it.each([
+  [
+    'a lost majority',
+    `raft seed=42 duration=5s
+@1s..4s every=400ms C1 write x
+@1035ms crash S4
+@1.5s crash S3
+@2s crash S2`,
+    'allowed',
+    /only 2 of 5 servers.*S2, S3 and S4 are down/,
+    /split the votes/,
+  ],
+  [
+    'three crashes',
+    clicked('raft/start-up', '@1035ms crash S1', '@1035ms crash S2', '@1035ms crash S3'),
+    'allowed',
+    /S1, S2 and S3 crash.*cannot commit it for now/,
+    null,
+  ],
+  [
+    'Raft without clients or a majority',
+    'raft processes=3 duration=2s\n@1s crash S1\n@1s crash S2',
+    'allowed',
+    /no working leader.*S1 and S2 are down/,
+    null,
+  ],
+  [
+    'a failover without clients',
+    'raft seed=42 duration=2s\n@1s crash S4',
+    'fine',
+    /enough to elect a leader.*instead of S4/,
+    null,
+  ],
+  [
+    'an entry of an old term',
+    `raft duration=2s
+network delay=10ms
+set S1 electionTimeout=100ms
+@305ms C1 write x=1
+@340ms crash S1`,
+    'fine',
+    /only for entries of its own term/,
+    null,
+  ],
+  ['figure 8', clicked('raft/figure-8'), 'fine', /A majority has entry 2 of term 2, but S1 does not commit it/, null],
+  [
+    'a refused vote',
+    `raft duration=2s
+network delay=10ms
+set S1 electionTimeout=100ms
+@300ms cut S1-S4
+@300ms cut S1-S5
+@305ms C1 write x=1
+@340ms crash S1
+@340ms crash S2`,
+    'fine',
+    /S3 refuses to vote for S5, whose log/,
+    null,
+  ],
+  [
+    'a lost disk',
+    `raft processes=3 duration=2s
+network delay=10ms
+set S1 electionTimeout=100ms
+@0s..600ms isolate S3
+@305ms C1 write x=1
+@400ms crash S1
+@450ms..600ms crash S2
+@500ms wipe S2`,
+    'broken',
+    /1 committed entry is lost.*assumes/,
+    null,
+  ],
+  [
+    'a follower that loses its disk',
+    clicked('raft/start-up', '@2s wipe S1'),
+    'fine',
+    /S1 has lost entry 3. S4 still counts/,
+    null,
+  ],
+  [
+    'a candidate that crashes at once',
+    clicked('raft/forget-vote', '@100ms crash S2'),
+    'broken',
+    /S2 crashes/,
+    /S2 is in touch/,
+  ],
+  [
+    'a second value',
+    `consensus duration=1s
+network delay=10ms
+set P1 timeout=5s
+@0s cut P1-P2
+@0s cut P1-A3
+@0s drop P1-A2.2
+@0s drop P2-A1.1
+@0s drop P2-A2.2
+@100ms C1 write x=red
+@250ms C2 write x=blue`,
+    'open',
+    /accepts blue after red. It may/,
+    null,
+  ],
+  [
+    'Paxos without a majority',
+    clicked('consensus/one-proposer', '@0s crash A1', '@0s crash A2'),
+    'allowed',
+    /only 1 of 3 acceptors.*No value is chosen/,
+    null,
+  ],
+  [
+    'Multi-Paxos without a majority',
+    clicked('multi-paxos/new-leader', '@811ms pause S2'),
+    'allowed',
+    /no working leader.*Server 2 is paused/,
+    null,
+  ],
+  [
+    'PBFT without a quorum',
+    clicked('pbft/three-phases', '@200ms crash S2', '@200ms crash S3'),
+    'allowed',
+    /No quorum of 3/,
+    null,
+  ],
+  [
+    'a crashed replica',
+    clicked('smr/same-log', '@300ms crash S3'),
+    'fine',
+    /Replica 1 and Replica 2 have applied the whole log/,
+    null,
+  ],
+  [
+    'a replica that is cut off',
+    clicked('smr/same-log', '@300ms isolate S3'),
+    'allowed',
+    /Replica 3 lacks part of the log/,
+    null,
+  ],
+  ['a lost OK', clicked('election/bully', '@141ms..161ms cut S2-S3'), 'allowed', /two nodes led/, /does not answer/],
+  [
+    'a node without a leader',
+    clicked('election/bully', '@200ms cut S3-S1'),
+    'allowed',
+    /Node 1 is cut off from Node 3/,
+    null,
+  ],
+  [
+    'a late order',
+    `byzantine-generals processes=3 duration=200ms
+network delay=15..40ms
+model timing=synchronous process=arbitrary
+@0s corrupt S3 behaviour=lie-to-all
+@0s..53ms crash S1`,
+    'allowed',
+    /No order reached Lieutenant 2 in time.*attacks alone/,
+    /lied|outvote/,
+  ],
+  [
+    'a lost order',
+    'byzantine-generals duration=200ms\n@0s drop S1-S2.1',
+    'fine',
+    /Lieutenant 2 got no order in time/,
+    /lies/,
+  ],
+  [
+    'a forged order',
+    clicked('byzantine-generals/accept-unsigned'),
+    'broken',
+    /checks no signatures/,
+    /Commander is a traitor/,
+  ],
+])('tells %s', (_, scenario, result, said, unsaid) => {
+  const { moments, effects, outcome } = explainRun(runText(scenario));
+  const story = [...moments, outcome, ...effects].map(({ text }) => text).join(' ');
+  expect(outcome.result, story).toBe(result);
+  expect(story).toMatch(said);
+  if (unsaid) expect(story).not.toMatch(unsaid);
+});
