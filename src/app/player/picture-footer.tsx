@@ -8,9 +8,11 @@ import controls from '../../views/ui/controls.module.css';
 import { anchorOf } from '../../views/ui/on-screen.ts';
 import { useHasHold, useSession } from '../shell/session.ts';
 import { openPopover } from '../shell/ui.ts';
+import { useMediaQuery } from '../shell/use-media-query.ts';
 import styles from './player.module.css';
 
-export function PictureFooter({ hasTimeline = false }: { readonly hasTimeline?: boolean }) {
+/** `canCompare`: a timeline is in view, and so is the inspector that shows the comparison. */
+export function PictureFooter({ canCompare = false }: { readonly canCompare?: boolean }) {
   const protocol = useSession((state) => state.simulation.protocol);
   const isRecorded = useSession(({ recording }) => recording !== undefined);
   const mayPartition = useSession(({ simulation, cursor }) => cursor < boundedFrom(simulation.scenario.model));
@@ -20,9 +22,11 @@ export function PictureFooter({ hasTimeline = false }: { readonly hasTimeline?: 
   return (
     <div className={styles.footer}>
       <p className={controls.hint}>
-        {hasTimeline
-          ? strings.howToCompare
-          : mayPartition && <span className={styles.sliceHint}>{strings.howToPartition}</span>}
+        {canCompare ? (
+          <CompareHint />
+        ) : (
+          mayPartition && <span className={styles.sliceHint}>{strings.howToPartition}</span>
+        )}
       </p>
       {(min < max || takesClients(protocol)) && (
         <button
@@ -37,4 +41,8 @@ export function PictureFooter({ hasTimeline = false }: { readonly hasTimeline?: 
       )}
     </div>
   );
+}
+
+function CompareHint() {
+  return useMediaQuery('(pointer: coarse)') ? strings.howToCompareByTouch : strings.howToCompare;
 }

@@ -101,7 +101,7 @@ function Parts(props: PlayerProps) {
           </div>
           <EditAnswer />
           {props.view === undefined && !picture && pictureScale === undefined && (
-            <PictureFooter hasTimeline={hasTimeline} />
+            <PictureFooter canCompare={hasTimeline && Boolean(aside)} />
           )}
           {props.below}
         </section>
