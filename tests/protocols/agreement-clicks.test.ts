@@ -7,6 +7,13 @@ const clicked = (path: string, ...lines: string[]) => [textOf(path), ...lines].j
 
 it.each([
   [
+    'a server that cannot join',
+    clicked('raft/add-server', '@300ms crash S4'),
+    'allowed',
+    /did not carry out “add/,
+    null,
+  ],
+  [
     'a lost majority',
     `raft seed=42 duration=5s
 @1s..4s every=400ms C1 write x

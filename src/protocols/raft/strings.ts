@@ -214,8 +214,7 @@ export const asksForVotes = (process: string, forced: boolean, term: number, cou
 export const getsVote = (voter: string, process: string, count: number, all: number) =>
   `${voter} votes for ${process}. That makes ${count}, and a majority takes ${all}.`;
 export const endsWithLeader = (process: string, term: number) => `${process} is the leader of term ${term}.`;
-export const endsWithLoss = (count: number) =>
-  `${count} committed ${count === 1 ? 'entry is' : 'entries are'} lost. Raft assumes that disks last.`;
+export const endsWithLoss = (count: number) => `${count} committed ${count === 1 ? 'entry is' : 'entries are'} lost.`;
 
 export const refusesOldLog = (process: string, candidate: string) =>
   `${process} refuses to vote for ${candidate}, whose log is less up to date than its own. This rule protects committed entries.`;
@@ -245,3 +244,4 @@ export const deposedCount = 'The number of deposed leaders';
 export const lostConfirmed = (process: string, index: number, leader: string) =>
   `${process} has lost entry ${index}. ${leader} still counts that copy, and does not send it again.`;
 export const titleLostLog = 'Confirmed, then lost';
+export const changeRefused = (change: string) => `The leader did not carry out “${change}”.`;

@@ -3,6 +3,8 @@ import { waitsForAnswer } from '#strings/cluster.ts';
 import { present } from '../../base/assert.ts';
 import {
   type Fault,
+  type OperationJob,
+  operationJobs,
   operationText,
   operationWork,
   type ProcessId,
@@ -51,7 +53,14 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
     },
     hasChanges ? ['append'] : [],
   );
-  return [...operationWork(run), leader];
+  // A membership change or a transfer that fails is answered with `false`.
+  const jobs = operationJobs(run).map(
+    (job): OperationJob =>
+      job.input.args && job.operation?.result === false
+        ? { ...job, status: 'refused', reason: strings.changeRefused(operationText(job.input)) }
+        : job,
+  );
+  return [...operationWork(run, jobs), leader];
 }
 
 export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {

@@ -9,7 +9,7 @@ export const lacksMajority = (process: string, count: number, all: number) =>
 export const waitsForLeader = (process: string) => `${process} waits for a leader, or for its own election timeout.`;
 export const leaderIs = (process: string, leader: string) => `${process} waits to hear from the leader, ${leader}.`;
 export const leaderKeepsMajority = (leader: string, count: number, all: number) =>
-  `It leaves the leader, ${leader}, with a majority: ${count} of ${all} servers.`;
+  `Right after it, the leader ${leader} still has a majority: ${count} of ${all} servers.`;
 export const majorityRemains = (count: number, all: number) =>
   `It leaves ${count} of ${all} servers in touch, enough to elect a leader.`;
 
