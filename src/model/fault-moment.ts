@@ -45,7 +45,8 @@ export function faultMoment(
     [listTitles(run, changes), group, next?.text ?? last?.text],
   );
   const phrases = Object.fromEntries(Object.entries(main.phrases ?? {}).filter(([, one]) => text.includes(one)));
-  const isClick = main.weight === 'turn' && changes.some(({ index }) => originOf(run).ownFaults.includes(index));
+  const { isEdited, ownFaults } = originOf(run);
+  const isClick = isEdited && main.weight === 'turn' && changes.some(({ index }) => ownFaults.includes(index));
   const { title } = (isClick && first) || main;
   return { ...main, title, text, phrases, faults, weight: main.weight === 'detail' && first ? 'turn' : main.weight };
 }

@@ -30,7 +30,11 @@ export function tellHandler(simulation: Simulation, { id, process = '' }: TraceE
   if (step !== undefined) return told;
   // A message that sets off a broadcast usually begins the next phase.
   const weight = trace.kind(id) === 'receive' && sends.length > types.length ? 'key' : 'turn';
-  if (types[0] !== undefined) return { ...told, title: strings.sendsType(process, types[0]), weight };
+  if (sends[0] !== undefined) {
+    const type = trace.word(sends[0]);
+    const what = told.text.includes(type) ? type : protocol.caption(type, payloadOf(trace, sends[0]));
+    return { ...told, title: strings.sendsType(process, what), weight };
+  }
   const field = changes[0]?.name;
   return field === undefined ? { ...told, weight: 'detail' } : { ...told, title: strings.setsField(process, field) };
 }

@@ -12,6 +12,7 @@ import { defaultTelling, defaultTitle } from './default-telling.ts';
 import { marksAt } from './fault-marks.ts';
 import { faultMoment } from './fault-moment.ts';
 import type { Moment } from './moment-type.ts';
+import { findingOf } from './standing.ts';
 import { tellFault } from './tell-fault.ts';
 
 export type { Moment };
@@ -72,7 +73,8 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
     : faultMoment(simulation, marks, other, (event) => momentOfEvent(simulation, event));
 }
 
-function withBrokenClaim({ trace, verdicts }: Simulation, at: TrueTime, best: Moment | undefined): Moment | undefined {
+function withBrokenClaim(run: Simulation, at: TrueTime, best: Moment | undefined): Moment | undefined {
+  const { trace, verdicts } = run;
   const broken = verdicts.find((one) => one.holds === false && one.type === 'safety' && one.at === at);
   if (broken === undefined) return best;
   if (best?.weight === 'harm') return { ...best, result: 'broken' };
@@ -81,7 +83,7 @@ function withBrokenClaim({ trace, verdicts }: Simulation, at: TrueTime, best: Mo
     at,
     event,
     process: trace.lanes[trace.lane(event)],
-    text: shortened(broken.translation ?? broken.message),
+    text: shortened(findingOf(run, broken)),
     title: strings.claimBreaks,
     focus: best?.focus,
     weight: 'harm',

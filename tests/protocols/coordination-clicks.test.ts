@@ -57,7 +57,7 @@ it.each([
   [LEASE, '@632ms skew S1 by=-500ms', 'none', /monotonic clock/],
   ['lease/holder-dies', '', 'slower', /lease of Client 1 expires, and Client 2 gets a new one/],
   ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /same outcome/],
-  ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /undone without it too/],
+  ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /With or without it: No write succeeds/],
   ['lease/store-leader-dies', '', 'absorbed', /2 of the store’s 3 members/],
 ])('%s with %j has the effect %s', (path, more, kind, text) => {
   expect(explainRun(runWith(path, more)).effects.at(-1)).toMatchObject({ kind, text: expect.stringMatching(text) });

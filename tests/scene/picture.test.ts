@@ -197,7 +197,7 @@ describe('a scene as a file', () => {
     const run = galleryRun('dns/walk');
     const captioned = runToEnd({ ...run.scenario }, { ...run.protocol, scene: () => ({ caption: 'Mine.' }) });
     expect(sceneSvg(captioned, 300_000)).toContain('<title>Mine.');
-    expect(sceneSvg(captioned, run.reached)).toContain('<title>Every lookup');
+    expect(sceneSvg(captioned, run.reached)).toContain('<title>Every answer was up to date');
   });
 
   it('keeps what users wrote as text', () => {

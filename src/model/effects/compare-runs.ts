@@ -26,17 +26,18 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
   const decisive = (['slower', 'better'] as const).find((kind) => changes.some((one) => one.kind === kind));
   if (found === undefined && changes.length === 0) {
     const reach = yield* tellReach(run, without);
-    if (reach === undefined) return { kind: 'none', text: strings.nothingChanges };
+    if (reach === undefined && onlyBrokenIn(other, now) === undefined)
+      return { kind: 'none', text: strings.nothingChanges };
     return { kind: 'absorbed', text: joined([reach, tellSame(now, other, changes)]) };
   }
   const kind = found?.kind ?? decisive ?? 'absorbed';
   const listed = changes
     .filter((one) => kind === 'better' || one.kind !== 'better')
     .sort((a, b) => Number(b.kind === kind) - Number(a.kind === kind));
-  const details = [...new Set(listed.map(({ text }) => text))].slice(0, found ? 1 : MOST_CHANGES);
+  const details = [...new Set(listed.map(({ text }) => text))].slice(0, MOST_CHANGES);
   if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])) };
   const avoided = kind === 'better' ? '' : tellAvoided(now, other);
-  return { kind, text: shortened(joined([found.text || details[0], avoided])) };
+  return { kind, text: shortened(joined([found.text || joined(details), avoided])) };
 }
 
 /** The worst thing that only this run has. */
@@ -104,6 +105,7 @@ function isOnlyExcused({ claim, type }: Verdict, { run, told, status }: Account)
 
 /** What stays as it is. */
 function tellSame(now: Account, other: Account, changes: readonly Change[]): string {
+  if (onlyBrokenIn(other, now) !== undefined) return joined([strings.harmAnyway, strings.onlyExcuses]);
   if (isBroken(now)) return strings.breaksAnyway;
   if (now.told?.result === 'harm')
     return changes.length === 0 && now.told.text === other.told?.text ? strings.sameHarm : strings.harmAnyway;

@@ -37,6 +37,8 @@ function* findEffects(run: Simulation): Pieces<readonly FaultEffect[]> {
     if (fault === undefined || effects.has(index)) continue;
     if (!applied.has(index) && run.status === 'finished') {
       effects.set(index, { fault: index, kind: 'none', text: joined([strings.nothingChanges, tellMoot(run, fault)]) });
+      // Another fault may have taken its target, and so cover for it.
+      if (groupOf(run, index).length === 1 && !isAction(run, fault)) harmless.push(index);
       continue;
     }
     const group = groupOf(run, index).filter((one) => one === index || applied.has(one));
@@ -48,7 +50,10 @@ function* findEffects(run: Simulation): Pieces<readonly FaultEffect[]> {
       if (isHarmless(kind) && !isAction(run, fault)) harmless.push(index);
     }
   }
-  const covered = yield* coveredEffect(run, harmless, allowance);
+  const unnoticed = harmless.filter((index) => effects.get(index)?.kind !== 'slower');
+  const covered =
+    (yield* coveredEffect(run, harmless, DAMAGE, allowance)) ??
+    (yield* coveredEffect(run, unnoticed, ['slower'], allowance));
   if (covered !== undefined) share(effects, covered.faults, covered);
   return [...effects.values()].sort((a, b) => a.fault - b.fault);
 }
@@ -84,11 +89,12 @@ function* effectOf(
 function* coveredEffect(
   run: Simulation,
   harmless: readonly number[],
+  kinds: readonly EffectKind[],
   allowance: Allowance,
 ): Pieces<(Effect & { readonly faults: readonly number[] }) | undefined> {
   if (harmless.length < 2) return undefined;
   const all = yield* effectOf(run, [], harmless, allowance);
-  if (!DAMAGE.includes(all.kind)) return undefined;
+  if (!kinds.includes(all.kind)) return undefined;
   function* suffice(kept: readonly number[]): Pieces<boolean> {
     const absent = harmless.filter((one) => !kept.includes(one));
     return kept.length > 0 && (yield* effectOf(run, absent, harmless, allowance)).kind === all.kind;

@@ -23,10 +23,13 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind): str
     return strings.isDownAlready(fault.process);
   const own = protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
   if (own !== undefined) return own;
-  const losses = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault)).length;
-  if (kind === 'none') return losses > 0 ? strings.noTraffic : ofNothing(run, fault, begin);
-  if (losses === 0) return undefined;
-  return fault.kind === 'crash' ? strings.lostAtProcess(losses, fault.process) : strings.lostOnLinks(losses);
+  const losses = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault));
+  if (kind === 'none') return losses.length > 0 ? strings.noTraffic : ofNothing(run, fault, begin);
+  const isShared = scenario.faults.some((other) => other !== fault && losses.some(isLostTo(trace, other)));
+  if (losses.length === 0 || isShared) return undefined;
+  return fault.kind === 'crash'
+    ? strings.lostAtProcess(losses.length, fault.process)
+    : strings.lostOnLinks(losses.length);
 }
 
 function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | undefined {

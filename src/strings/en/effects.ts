@@ -11,7 +11,7 @@ export const eitherWay = (text: string) => `With or without it: ${text}`;
 export const countedFrom = (wait: string, time: string) => `${wait} (from ${time})`;
 export const breaksAnother = (finding: string) => `It breaks another claim. ${finding}`;
 export const noClaimBreaks = 'No claim breaks.';
-export const breaksClaim = (finding: string) => `It breaks a claim. ${finding}`;
+export const breaksClaim = (finding: string) => `It makes a claim break: ${finding}`;
 export const savesClaim = (finding: string) => `Without it, a claim would break: ${finding}`;
 export const anotherBreaks = 'Another claim breaks either way.';
 export const withoutIt = (text: string) => `Without it: ${text}`;
@@ -40,3 +40,4 @@ export const noTimerFires = (process: string) => `No timer of ${process} fires a
 export const noTraffic = 'It stops no message that would have arrived.';
 export const wouldBeIdle = (process: string) => `${process} would have done nothing in that time.`;
 export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;
+export const onlyExcuses = 'Only there does that break a claim: with this change, the claim does not cover the case.';
