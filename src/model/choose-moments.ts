@@ -4,6 +4,7 @@ import type { Weight } from '../sim/protocol/telling.ts';
 import { isRequired, marksAt } from './fault-marks.ts';
 import type { Moment } from './moment.ts';
 import { isAction, originOf } from './origin.ts';
+import { ownCalls } from './own-calls.ts';
 
 /** Without the outcome, which follows them. A run with many faults gets more. */
 const USUAL = 8;
@@ -42,22 +43,27 @@ export function chooseMoments(
   const faults = candidates.filter(({ at }) => marksAt(run, at).some((mark) => isRequired(run, mark)));
   const { ownFaults, isEdited } = originOf(run);
   const clicks = faults.filter(({ at }) => marksAt(run, at).some(({ index }) => ownFaults.includes(index)));
-  const start = clicks[0]?.at ?? Infinity;
-  const after = candidates.filter(({ at }) => at > start && marksAt(run, at).length === 0);
+  const calls = candidates.filter(({ at }) => isOwnCall(run, at));
+  const start = Math.min(clicks[0]?.at ?? Infinity, calls[0]?.at ?? Infinity);
+  const after = candidates.filter(({ at }) => at > (clicks[0]?.at ?? Infinity) && marksAt(run, at).length === 0);
   const news = without ? newsAmong(after, without) : [];
   const losses = candidates.filter(({ at }) => marksAt(run, at).some(({ phase }) => phase === 'loss'));
-  const required = new Set([...faults, ...clicks.flatMap((click) => consequencesOf(click, news, losses))]);
+  const required = new Set([...faults, ...calls, ...clicks.flatMap((click) => consequencesOf(click, news, losses))]);
   const best = rate(run, candidates, new Set(news))
     .filter(({ moment }) => !required.has(moment))
     .sort((a, b) => b.score - a.score);
   const before = best.filter(({ moment, isFiller }) => !isFiller && moment.at < start && moment.result === undefined);
   const kept = MOST_UNCHANGED + faults.filter(({ at }) => at > 0 && at < start).length;
-  const seen = new Set(isEdited && clicks.length > 0 ? before.slice(kept) : []);
+  const seen = new Set(isEdited && start < Infinity ? before.slice(kept) : []);
   const turns = best
     .filter((one) => !one.isFiller && !seen.has(one))
     .slice(0, Math.max(USUAL - required.size, FEWEST_FREE));
   const fillers = best.filter(({ isFiller }) => isFiller).slice(0, Math.max(FEWEST - turns.length - required.size, 0));
   return [...required, ...[...turns, ...fillers].map(({ moment }) => moment)].sort((a, b) => a.at - b.at);
+}
+
+function isOwnCall(run: Simulation, at: number): boolean {
+  return ownCalls(run).some((event) => run.trace.at(event) === at);
 }
 
 /** The first thing that differs. Where the protocol has no great answer to the fault, its first lost message too. */
@@ -106,8 +112,11 @@ function rate(run: Simulation, candidates: readonly Moment[], news: ReadonlySet<
   let factor = 1;
   return candidates.map((moment): Rated => {
     const { at, title, weight, result } = moment;
-    const isFault = marksAt(run, at).some(({ fault, phase }) => phase !== 'loss' && !isAction(run, fault));
-    const isFiller = weight === 'detail' || (titles.has(title) && result === undefined && !isFault);
+    const isFault =
+      isOwnCall(run, at) || marksAt(run, at).some(({ fault, phase }) => phase !== 'loss' && !isAction(run, fault));
+    const isMereLoss =
+      marksAt(run, at).some(({ phase, event }) => phase === 'loss' && event === moment.event) && weight === 'turn';
+    const isFiller = weight === 'detail' || isMereLoss || (titles.has(title) && result === undefined && !isFault);
     if (isFault) {
       titles.clear();
       sinceFault.clear();

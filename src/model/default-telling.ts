@@ -10,12 +10,14 @@ import type { TraceEvent } from '../sim/trace/trace-event.ts';
 import { marksAt } from './fault-marks.ts';
 import { endsOf } from './find-messages.ts';
 import { causeText, tellHandler } from './handler-telling.ts';
+import { ownCalls } from './own-calls.ts';
 import { tellFault } from './tell-fault.ts';
 
 export function defaultTelling(simulation: Simulation, event: TraceEvent): Telling | undefined {
   const { scenario, protocol, trace } = simulation;
   const { process = '' } = event;
   const isUntold = protocol.tell === undefined;
+  const isOwn = () => ownCalls(simulation).includes(event.id);
   // Under a hold nothing is routine: each move gets a sentence.
   const isMove = holdAt(scenario, event.at) !== undefined;
   switch (event.kind) {
@@ -30,9 +32,11 @@ export function defaultTelling(simulation: Simulation, event: TraceEvent): Telli
       };
     }
     case 'invoke':
-      return isUntold ? { text: strings.asks(process, operationText(trace.asked(event.operation))) } : undefined;
+      return isUntold || isOwn()
+        ? { text: strings.asks(process, operationText(trace.asked(event.operation))) }
+        : undefined;
     case 'respond':
-      return isUntold ? { text: answerText(trace, event.operation), weight: 'key' } : undefined;
+      return isUntold || isOwn() ? { text: answerText(trace, event.operation), weight: 'key' } : undefined;
     case 'lost': {
       const isFault = marksAt(simulation, event.at).some((mark) => mark.event === event.id);
       if (!isMove || isFault) return undefined;

@@ -46,7 +46,7 @@ export function lengthened(scenario: Scenario, until: TrueTime, at: TrueTime, wi
     const until = Math.max(duration - Math.max(rest, 0), when.until, from);
     if (from >= duration) return [request];
     if (from === tickAfter(when.until)) return [{ ...request, when: { ...when, until } }];
-    return [request, { ...request, when: until > from ? { ...when, from, until } : { at: from } }];
+    return [request, { ...request, when: { ...when, from, until: until > from ? until : duration } }];
   });
   return { ...scenario, duration, workload };
 }

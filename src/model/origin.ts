@@ -5,7 +5,7 @@ import { isSame, sameGlobalFields } from '../sim/engine/difference.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import type { GalleryRun } from '../sim/protocol/presentation.ts';
 import { promptNamed, promptsOf } from '../sim/protocol/runtime.ts';
-import type { Fault, Scenario } from '../sim/scenario.ts';
+import type { Fault, Request, Scenario } from '../sim/scenario.ts';
 
 export interface Origin {
   /** The gallery run with the same title. */
@@ -14,6 +14,8 @@ export interface Origin {
   readonly isEdited: boolean;
   /** The indices of the faults that the gallery run lacks; all, if there is no such run. */
   readonly ownFaults: readonly number[];
+  /** The single requests that were added to the gallery run. */
+  readonly ownRequests: readonly Request[];
 }
 
 type Run = Pick<Simulation, 'scenario' | 'protocol'>;
@@ -31,7 +33,8 @@ function findOrigin({ scenario, protocol }: Run): Origin {
   const line = `title ${JSON.stringify(scenario.title)}`;
   const gallery = protocol.gallery.find(({ text }) => text.includes(line));
   const read = gallery && (parsed.get(gallery) ?? parseText(gallery.text, () => protocol));
-  if (gallery === undefined || !read?.ok) return { gallery, isEdited: false, ownFaults: [...scenario.faults.keys()] };
+  if (gallery === undefined || !read?.ok)
+    return { gallery, isEdited: false, ownFaults: [...scenario.faults.keys()], ownRequests: [] };
   parsed.set(gallery, read);
   const original = read.value;
   const isIntact =
@@ -42,7 +45,10 @@ function findOrigin({ scenario, protocol }: Run): Origin {
   const ownFaults = scenario.faults.flatMap((fault, index) =>
     original.faults.some((one) => isSame(one, fault)) ? [] : [index],
   );
-  return { gallery, isEdited: !isIntact, ownFaults };
+  const ownRequests = scenario.workload.filter(
+    (request) => 'at' in request.when && !original.workload.some((one) => isSame(one, request)),
+  );
+  return { gallery, isEdited: !isIntact, ownFaults, ownRequests };
 }
 
 /** Whether the line drives the run rather than disturbs it: a prompt such as "Send to S2", or a move by hand. */

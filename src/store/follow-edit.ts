@@ -51,7 +51,9 @@ export function* makeRoom(session: SessionStore, before: Scenario, isTask = fals
   if (span === undefined && sameGlobalFields(before, scenario)) return;
   const { at = 0, last = 0, isDrawing = false } = span ?? {};
   if (isTask && at < reached) return;
+  // More work would overwrite the user's own request.
+  const withWork = !isTask && isSame(before.workload, scenario.workload);
   // A sheet must not change its scale while somebody draws on it.
-  const settled = yield* settledRun(simulation, at, isDrawing && at < reached ? 0 : last, !isTask);
+  const settled = yield* settledRun(simulation, at, isDrawing && at < reached ? 0 : last, withWork);
   if (settled !== simulation && session.getState().simulation === simulation) session.setState({ simulation: settled });
 }

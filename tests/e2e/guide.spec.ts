@@ -31,7 +31,7 @@ test('on a phone, search results and the guide come into view, also in a frame',
   await expect(result).toBeInViewport({ ratio: 0.9 });
   await result.click();
   await expect(page.getByTestId('claims-summary')).toContainText('No claim forbids');
-  const cure = page.getByRole('button', { name: 'Make the database serializable' });
+  const cure = page.getByRole('button', { name: 'Make the database serializable', exact: true });
   await page.getByRole('button', { name: /Things to try|Try a change/ }).click();
   await expect(cure).toBeInViewport();
   await cure.click();

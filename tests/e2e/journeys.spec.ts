@@ -28,7 +28,7 @@ test('a first visit to the workbench shows a run that plays, and leads from one 
   await expect(page.getByTestId('moment')).toContainText('the leader of term 1', { timeout: 20_000 });
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(page.locator('[data-fault="0"]')).toBeVisible();
-  await expect(page.getByTestId('moment')).toContainText('crashed');
+  await expect(page.getByTestId('moment')).toContainText('crashes');
   await expect(page.getByRole('button', { name: 'Cut the network in two' })).toBeVisible();
 });
 

@@ -50,7 +50,7 @@ test('a stroke across the scene partitions the network while the run plays on', 
   await page.mouse.move(x + 20, right.y - 60, { steps: 8 });
   await page.mouse.up();
   await expect(page.locator('[data-main-stage]').getByText('partition', { exact: true })).toBeVisible();
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   // Faster, because the player rests at each moment.
   for (let press = 0; press < 3; press += 1) await page.keyboard.press('+');
   await expect(onStage(page, 'S1')).toHaveAttribute('aria-label', /decision abort/);

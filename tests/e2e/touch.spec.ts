@@ -104,9 +104,10 @@ test('two fingers zoom the timeline, one drags a clip along', async ({ page }) =
   const grip = { x: from.x + 40, y: from.y + from.height / 2 };
   await touch(hand, 'touchStart', grip);
   for (let step = 1; step <= 6; step += 1) await touch(hand, 'touchMove', { ...grip, x: grip.x - step * 10 });
+  // Once the finger lifts, the run plays from the fault and the view follows.
+  await expect.poll(async () => (await clip.boundingBox())?.x).toBeLessThan(from.x - 30);
   await touch(hand, 'touchEnd');
   await expect(clip).not.toHaveAttribute('aria-label', label ?? '');
-  expect((await clip.boundingBox())?.x).toBeLessThan(from.x - 30);
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 

@@ -25,7 +25,7 @@ test('a lesson of three steps with a question and a task is written, tried, kept
   await page.locator('[data-key="S2"]').click();
   await page.keyboard.press('Escape');
   await page.keyboard.press('c');
-  await expect(page.getByText('S2 crashed').first()).toBeVisible();
+  await expect(page.getByText('S2 crashes').first()).toBeVisible();
   await add.click();
   await text.fill('One process has crashed.');
   await step.getByRole('combobox', { name: 'Kind of question' }).selectOption('Press a process');

@@ -106,6 +106,18 @@ describe('the story', () => {
     expect(story(textOf('raft/start-up')).title).toMatch(/^Start-up/);
   });
 
+  it('tells a request that the user adds after many like it', () => {
+    const { moments } = story(textOf('chain/one-write'), '@2.85s C1 write x=101');
+    const texts = moments.filter(({ at }) => at >= 2_850_000).map(({ text }) => text);
+    expect(texts.filter((text) => text.includes('x=101')).length).toBeGreaterThanOrEqual(2);
+  });
+
+  it('finds an outage that begins after the last operation', () => {
+    const down = (...ids) => story(textOf('consensus/two-proposers'), ...ids.map((id) => `@990ms crash ${id}`));
+    expect(down('A1').outcome.result).toBe('fine');
+    expect(down('P1', 'P2').outcome).toMatchObject({ result: 'allowed', text: expect.stringMatching(/new request/) });
+  });
+
   it('is the same from the command and the library', async () => {
     const text = `${RAFT}\n@1.39s crash S4`;
     const told = await explain(text);

@@ -22,7 +22,8 @@ export function afterEdit({ before, after }: LastEdit): void {
     const { cursor: now, simulation: run } = session.getState();
     // An event that is drawn elsewhere on the timeline shows at once. One that is made at the playhead is played.
     if (span === undefined || !allowsMotion() || (span.isDrawing && span.at !== now)) return;
-    if (span.at >= run.scenario.duration) return;
+    // A lesson's author records the playhead with the step.
+    if (span.at >= run.scenario.duration || useUi.getState().writing) return;
     // A message that is dropped in flight is a fault at its send, so the playhead may go back.
     session.seek(span.at);
     playOn();

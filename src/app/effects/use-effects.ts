@@ -63,7 +63,8 @@ function* findEffects(run: Simulation, before: UndoEntry | undefined): Pieces<Ef
 
 function* editEffect(run: Simulation, { scenario, protocol, label }: UndoEntry): Pieces<Effects['edit']> {
   const isTold = sameGlobalFields(scenario, run.scenario) && scenario.faults.length <= run.scenario.faults.length;
-  if (isTold || protocol !== run.protocol || run.status !== 'finished') return undefined;
+  const hasOtherClients = scenario.clients.length !== run.scenario.clients.length;
+  if (isTold || hasOtherClients || protocol !== run.protocol || run.status !== 'finished') return undefined;
   const before = yield* extraRun(run, { ...scenario, duration: run.scenario.duration });
   return before && { ...(yield* compareRuns(run, before)), label };
 }

@@ -1,4 +1,5 @@
 /** A three-way merge: applies the difference between two scenarios to a third. */
+import { isSame } from '../../sim/engine/difference.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 
 export interface Change {
@@ -20,13 +21,6 @@ export function isApplied(scenario: Scenario, change: Change): boolean {
 
 export function reversed({ before, after }: Change): Change {
   return { before: after, after: before };
-}
-
-/** Deep equality of plain data, whatever the order of keys. */
-export function isSame(one: unknown, other: unknown): boolean {
-  if (one === other) return true;
-  if (!isObject(one) || !isObject(other)) return false;
-  return keysOf(one, other).every((key) => isSame(one[key], other[key]));
 }
 
 function merge(now: unknown, before: unknown, after: unknown, key: string): unknown {

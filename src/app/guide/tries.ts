@@ -7,11 +7,12 @@ import { fail, type Result } from '../../base/result.ts';
 import { editText } from '../../lesson/edit-text.ts';
 import { formatProblem } from '../../scenario/problems.ts';
 import { parseText } from '../../scenario/text.ts';
+import { isSame } from '../../sim/engine/difference.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { GalleryRun, GalleryTry } from '../../sim/protocol/presentation.ts';
 import type { Catalog } from '../../sim/protocol.ts';
 import type { Fault, Scenario, TrueTime } from '../../sim/scenario.ts';
-import { applyChange, type Change, isSame } from './change.ts';
+import { applyChange, type Change } from './change.ts';
 
 export interface Try extends Change {
   /** The button's label, with process ids instead of display names. */

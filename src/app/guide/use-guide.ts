@@ -2,11 +2,11 @@
 import { useMemo } from 'react';
 import { loaded } from '../../protocols/loading.ts';
 import { parseText } from '../../scenario/text.ts';
+import { isSame } from '../../sim/engine/difference.ts';
 import type { GalleryRun } from '../../sim/protocol/presentation.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { usePage } from '../shell/page.ts';
 import { useSession } from '../shell/session.ts';
-import { isSame } from './change.ts';
 import { commonTries, galleryTries, startOfWork, type Try } from './tries.ts';
 
 /** The gallery run that was opened, edited or not. undefined for any other run, and once the protocol is changed. */

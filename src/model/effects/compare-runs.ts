@@ -36,7 +36,7 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
     .sort((a, b) => Number(b.kind === kind) - Number(a.kind === kind));
   const details = [...new Set(listed.map(({ text }) => text))].slice(0, MOST_CHANGES);
   if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])) };
-  const avoided = kind === 'better' ? '' : tellAvoided(now, other);
+  const avoided = kind === 'better' || kind === 'absorbed' ? '' : tellAvoided(now, other);
   return { kind, text: shortened(joined([found.text || joined(details), avoided])) };
 }
 
@@ -84,7 +84,10 @@ function ofGain(now: Account, other: Account): Effect | undefined {
   if (avoided === '' && entries.length === 0) return undefined;
   const peers = entries.flatMap((one) => peerOf(one, now) ?? []);
   const text = avoided || joined([tellEntries(peers), strings.withoutIt(tellEntries(entries))]);
-  return { kind: 'better', text: joined([text, avoided && isBroken(now) ? strings.anotherBreaks : '']) };
+  return {
+    kind: avoided && isBroken(now) ? 'absorbed' : 'better',
+    text: joined([text, avoided && isBroken(now) ? strings.anotherBreaks : '']),
+  };
 }
 
 /** The damage that only the other run has. */

@@ -19,7 +19,7 @@ export const timerFires = 'A timer fires';
 export const messageDuplicated = 'A duplicate';
 export const messageDelayed = 'A message is late';
 export const messageArrives = 'A message arrives';
-export const noTarget = 'No target';
+export const noTarget = 'Does not happen';
 export const noChange = 'No change';
 export const editedFrom = (title: string) => `Edited from: ${title}`;
 export const reconnected = 'Connected again';

@@ -64,7 +64,7 @@ export const isDelayed = (message: string, time: string) => `The network delays 
 export const isDelivered = (message: string) => `The message ${message} is delivered.`;
 
 export const neverSent = (from: string, to: string, number: string) =>
-  `A fault aims at message ${number} from ${from} to ${to}, which is not sent.`;
+  `${from} sends no message number ${number} to ${to} in this run, so the fault on it does nothing.`;
 export const cannotMove = (from: string, to: string, number: string) =>
   `Message ${number} from ${from} to ${to} cannot be delivered or lost now.`;
 export const isNotDown = (process: string) => `${process} cannot restart, because it is not down.`;

@@ -1,0 +1,40 @@
+import { expect, expectClean, known, leaders, onStage, test, time } from './lab.ts';
+
+test('a crash at the end makes the run go on, is answered, and is one step of Undo', async ({ page }) => {
+  const button = (name) => page.getByRole('button', { name, exact: true });
+  await page.goto('./#/raft/start-up~t=10000');
+  await known(page);
+  await onStage(page, 'S4').click();
+  await button('Crash').click();
+  await expect(page.getByLabel('Title of the scenario')).toHaveValue(/^Edited from: /);
+  await expect(page.getByTestId('effect').filter({ visible: true })).toContainText(/S4 is down: slower.*instead of/);
+  await expect(page.locator('[data-fault="0"]')).toContainText('slower');
+  await expect(leaders(page).and(page.locator(':not([data-key="S4"])'))).toHaveCount(1, { timeout: 40_000 });
+  await page.locator('[data-moment]').last().click();
+  expect(await time(page)).toBeGreaterThan(10);
+  await page.locator('[data-fault="0"]').click();
+  await expect(page.getByRole('dialog').getByTestId('effect')).toContainText('instead of');
+  await expectClean(page);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Control+z');
+  await expect(page.getByTestId('time')).toHaveText('10.000 s');
+  await expect(page.locator('[data-fault]')).toHaveCount(0);
+  await button('Go on').click();
+  await expect.poll(() => time(page)).toBeGreaterThan(10);
+});
+
+test('on a phone the front page answers a press, and a server says what it waits for', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./');
+  await page.locator('[data-moment]').nth(1).click();
+  await onStage(page, 'S4').click();
+  await expect(page.getByTestId('waits')).toContainText('votes');
+  await page.keyboard.press('Escape');
+  await page.locator('[data-moment]').last().click();
+  await onStage(page, 'S4').click();
+  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await expect(page.getByTestId('effect')).toContainText('instead of');
+  await expect(page.getByRole('button', { name: /S[1235] is leader/ })).toBeVisible();
+  await expectClean(page);
+});
