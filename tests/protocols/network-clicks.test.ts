@@ -39,6 +39,15 @@ it.each([
   ['process-models/crash-recovery', '@2s wipe S1', 'replied before', 'lost its disk'],
   ['timeouts/slow', '@1ms drift C1 ppm=1000000', 'No reply for 300 ms', 'drifting clock'],
   ['retry-storm/recovery', '@9s degrade port->S1 duplicate=50%', 'too late', 'every reply comes in time'],
+  ['links/forger-refused', '@430ms wipe S1', 'arrives after item', 'accepts the new item 1'],
+  ['links/reliable', '@400ms..500ms cut S1-S2\n@450ms wipe S1', 'until it is acknowledged', 'sender forgets'],
+  ['timeouts/wait-for-ever', '@201ms..651ms cut C1-S1', 'request 1. Server is down', 'has no timeout'],
+  ['ping-heartbeat/never-trust-again', '@2s..2.5s crash S3', 'is broken. Node', 'never withdraw'],
+  ['phi-accrual/forget-intervals', '', 'learns how', 'does not learn'],
+  ['retry-storm/collapse', '@2.268s..2.768s partition S1,S2/port,S3', 'requests surge', 'began at 2.000 s'],
+  ['udp-game/reordered', '@538ms crash P2', 'With 50', 'With 0 snapshots lost'],
+  ['udp-game/udp', '@1s wipe S1', 'already shows', 'for an old one'],
+  ['monotonic/set-back', '@660ms crash S1\n@2s duplicate S2-S1.2', 'only the first reply', 'does not arrive'],
   ['tcp-flow/silly-window', '', 'its buffer is full', 'reports room 0'],
   ['head-of-line-blocking/no-loss', '@0s drop C1-S1.38', 'later packets only', 'no acknowledgement for a packet'],
 ])('%s with “%s” does not say “%s”', (path, lines, wrong, right) => {
@@ -53,4 +62,9 @@ it('a counter whose server stays down to the end of the run is out of service', 
     result: 'allowed',
     text: expect.stringContaining('no answer since'),
   });
+});
+
+it('a disk that is wiped before the first write is not said to have kept the count', () => {
+  const run = runText('process-models duration=1s\n@10ms wipe S1');
+  expect(explainRun(run).outcome.text).toBe('No acknowledged addition is lost.');
 });

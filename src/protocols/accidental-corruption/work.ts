@@ -40,7 +40,7 @@ export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
   const accepted = stepsIn('accept', trace);
   return [
     harmMeasure('The number of wrong times accepted', accepted.filter(isOutOfBound).length),
-    countMeasure('The number of times accepted', accepted.length),
+    countMeasure('The number of rounds with an accepted time', accepted.length),
     countMeasure('The number of answers filtered out', trace.steps('reject').length + trace.steps('outvote').length),
     countMeasure('The number of answers used', accepted.flatMap(({ detail }) => detail.servers).length),
   ];
@@ -76,7 +76,8 @@ export function whyHarmless(
   { scenario, trace }: EndedRun,
 ): string | undefined {
   const [client, ...servers] = scenario.processes;
-  if (fault.kind === 'duplicate') return `${client} uses at most one answer from each server in a round.`;
+  if (fault.kind === 'duplicate' && effect !== 'none')
+    return `${client} uses at most one answer from each server in a round.`;
   const later = stepsIn('accept', trace).filter(({ at }) => at > world.at);
   const hasFailed = trace.steps('undecided', world.events).length > 0 || later.some(isOutOfBound);
   if (later.length === 0 || hasFailed || scenario.flaws.length > 0) return undefined;

@@ -8,6 +8,7 @@ import {
   type Measure,
   operationJobs,
   type ProcessId,
+  type RunSoFar,
   stateIn,
   type Tally,
   type Wait,
@@ -55,7 +56,7 @@ export function measures(_world: World, { scenario, trace }: EndedRun): readonly
   ];
 }
 
-export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
   const { inFlight = [] } = stateIn(server, world, process) ?? {};
   if (inFlight.length > 0)
     return {
@@ -72,6 +73,7 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   return {
     text: joined([
       `${process} waits for ${awaited}.`,
+      scenario.flaws.includes('no-retransmission') && `${state.server} never sends a lost packet again.`,
       isForgotten && `${state.server} has restarted and forgotten the connection.`,
     ]),
     needs: [state.server],

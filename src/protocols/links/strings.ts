@@ -99,3 +99,5 @@ export const sendsAgain = 'A reliable link sends an item again until it is ackno
 export const discardsCopies = 'A reliable link discards copies by their sequence numbers.';
 export const lacksKey = 'An authenticated link refuses messages that lack the right key.';
 export const restIsChance = 'Any other difference comes from random losses and delays.';
+export const countsAnew = (sender: string, receiver: string, number: number) =>
+  `${sender} lost its disk and began to count from 1 again. ${receiver} accepts the new item ${number}.`;

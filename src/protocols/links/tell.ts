@@ -22,6 +22,8 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   if (number >= FORGED_FROM)
     return { text: strings.acceptsForged(process, from), title: strings.fakeAccepted, weight: 'harm' };
   if (previous >= FORGED_FROM) return undefined;
+  if (isRenumbered(past))
+    return { text: strings.countsAnew(from, process, number), title: strings.itemArrives(number), weight: 'key' };
   if (number === previous) return ofDuplicate(number, from, process, past);
   if (number < previous) return { text: strings.arrivesLate(number, previous, process), title: strings.outOfOrder };
   const lacks = (item: number) =>
@@ -41,6 +43,14 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
     title: strings.itemArrives(number),
     weight: previous === 0 ? 'turn' : 'detail',
   };
+}
+
+/** Whether the sender lost its disk between sending the last two accepted items. */
+function isRenumbered(past: Trace): boolean {
+  const [before = 0, last = 0] = stepsIn('accept', past, { latest: 2 }).map(({ id }) => past.cause(past.cause(id)));
+  return past
+    .landmarks(before, last)
+    .some((id) => past.kind(id) === 'restart' && past.lane(id) === 0 && past.word(id) === 'wiped');
 }
 
 function ofDuplicate(number: number, sender: string, receiver: string, past: Trace): Telling {
@@ -76,7 +86,7 @@ function ofLoss(
     return { text: strings.refusesForged(from, sender, receiver), title: strings.fakeRefused, weight: 'key' };
   if (from !== sender || reason === 'crashed' || reason === 'cut') return undefined;
   // The loss of a second copy changes nothing.
-  const fate = deliveries(past, sender, receiver, SHOWN).find((item) => item.number === number)?.fate;
+  const fate = deliveries(past, sender, receiver, SHOWN).find((item) => item.send === send)?.fate;
   if (fate !== 'lost' && fate !== 'missing') return undefined;
   const copies = [...world().flights, ...world().processes.flatMap(({ inbox }) => inbox)];
   if (copies.some((copy) => copy.send === send)) return undefined;

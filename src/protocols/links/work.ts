@@ -110,7 +110,8 @@ export function whyHarmless(
   if (fault.kind === 'duplicate') return strings.discardsCopies;
   const loses =
     fault.kind === 'crash' ? fault.process !== sender : ['drop', 'cut', 'isolate', 'partition'].includes(fault.kind);
-  return loses ? strings.sendsAgain : undefined;
+  const crash = lastCrashOfSender(trace);
+  return loses && (crash < 0 || trace.at(crash) < fault.at) ? strings.sendsAgain : undefined;
 }
 
 /** The processes of which each is part of everything that the fault hits. */

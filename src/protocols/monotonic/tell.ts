@@ -61,7 +61,7 @@ export function tell(
   const wrong = `seems to take ${durationText(job.wall)}`;
   return {
     title: job.wall < 0 ? 'A negative duration' : 'A wrong duration',
-    text: `The time of day of ${process} is ${set} during a job, so the job ${wrong}. The monotonic clock never jumps: it measures ${right}.`,
+    text: `The time of day of ${process} was ${set} during a job, so the job ${wrong}. The monotonic clock never jumps: it measures ${right}.`,
     phrases: { now: set, fault: wrong, settled: `measures ${right}` },
     weight: job.wall < 0 ? 'harm' : Math.abs(job.wall - job.monotonic) < VISIBLE ? 'detail' : 'key',
   };

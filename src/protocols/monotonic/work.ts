@@ -30,7 +30,7 @@ export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
       jumped.filter(({ duration, wall }) => duration === wall).length,
     ),
     countMeasure('The number of jobs that time out', jobs.filter(({ tooLong }) => tooLong).length),
-    countMeasure('The number of jobs that all processes finish', jobs.length),
+    countMeasure('The total number of finished jobs', jobs.length),
     countMeasure('The number of clock corrections', trace.steps('adjust').length),
     { name: 'The largest jump during a job', text: durationText(largest) },
     countMeasure('The number of jobs with a jump of 1 ms or more', jumped.length),
@@ -41,10 +41,11 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const { source, round } = stateIn(measureProcess, world, process) ?? {};
   const request = eventsOfKind(trace, 'send').findLast((id) => trace.lanes[trace.lane(id)] === process);
   if (!source || request === undefined || Object(trace.extra(request)).round !== round) return undefined;
-  return { text: `${process} has asked ${source} for the time, and has no reply. Its jobs go on.`, needs: [source] };
+  return { text: `${process} has asked ${source} for the time, and has no reply.`, needs: [source] };
 }
 
-export function whyHarmless(fault: Fault, _: string, _world: World, { scenario }: EndedRun): string | undefined {
+export function whyHarmless(fault: Fault, effect: string, _world: World, { scenario }: EndedRun): string | undefined {
+  if (effect === 'none') return undefined;
   if (fault.kind === 'duplicate') return 'A worker uses only the first reply to a request.';
   if (fault.kind === 'drift') return 'Drift affects both clocks of a process alike.';
   if (scenario.flaws.length > 0) return undefined;

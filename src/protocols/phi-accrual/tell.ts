@@ -26,7 +26,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   if (event.kind === 'receive' && event.from === plotted && messageOf(event)?.payload.number === SETTLED)
     return {
       title: 'Heartbeats arrive',
-      text: `${event.process} learns how regularly the heartbeats of ${plotted} arrive. Each one resets its suspicion φ to 0.`,
+      text: `${event.process} ${scenario.flaws.includes('forget-intervals') ? 'does not learn' : 'learns'} how regularly the heartbeats of ${plotted} arrive. Each one resets its suspicion φ to 0.`,
       phrases: { settled: 'heartbeats', now: 'suspicion φ' },
     };
   const step = stepOf(event);
@@ -80,6 +80,6 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
   return {
     result: 'harm',
     title: count(wrong, 'false suspicion'),
-    text: `${noticed}A live node was suspected ${count(wrong, 'time')}. A threshold allows that: a long silence looks like a crash.`,
+    text: `${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}. A threshold allows that: a long silence looks like a crash.`,
   };
 }

@@ -7,6 +7,9 @@ import * as strings from './strings.ts';
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
   const { scenario, trace, verdicts } = run;
+  const isStubborn = verdicts.some(({ claim, holds }) => claim === 'trusted-again' && holds === false);
+  if (isStubborn && scenario.flaws.includes('never-trust-again'))
+    return { result: 'harm', text: strings.neverWithdrawn };
   const spans = opinionsOf(run);
   const mistakes = falseSuspicions(trace).length;
   const late = spans.filter(({ state }) => state === 'late');
@@ -15,8 +18,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
     0,
   );
   // Other spans begin after the crash: at the observer's restart, or at a delayed heartbeat.
-  const noticed =
-    delay > 0 && late.every(({ before = 'up' }) => before === 'up') ? `${strings.noticedWithin(inMs(delay, 0))} ` : '';
+  const isLongest = late.every(({ before = 'up', from, until }) => before === 'up' && until - from <= delay);
+  const noticed = delay > 0 && isLongest ? `${strings.noticedWithin(inMs(delay, 0))} ` : '';
   if (mistakes > 0) {
     if (verdicts.some(({ holds }) => holds === false)) return undefined;
     const isTampered =

@@ -27,7 +27,7 @@ export const wronglySuspects = (names: readonly string[]) => `wrongly suspects $
 export const suspectsCrash = (names: readonly string[]) => `suspects that ${listOf(names)} crashed`;
 
 export const tellTrust = (observer: string, subject: string) =>
-  `${observer} hears from ${subject} again and trusts it.`;
+  `A message from ${subject} arrives, so ${observer} trusts it again.`;
 export const tellOldDeadline = (observer: string, subject: string, verdict: string) =>
   `The timeout of an earlier message runs out: ${observer} suspects ${subject}. ${verdict}`;
 export const tellNoPong = (subject: string, time: string, observer: string, verdict: string) =>
@@ -60,3 +60,4 @@ export const neverHeard = (observer: string, subject: string) =>
 export const mistakeCount = (count: number) => `False suspicions: ${count}.`;
 export const tellOddTimeout = (cause: string, subject: string, verdict: string) =>
   `${cause} It suspects ${subject}. ${verdict}`;
+export const neverWithdrawn = 'These nodes never withdraw a suspicion, even when they hear from the suspect again.';

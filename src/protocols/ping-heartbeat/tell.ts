@@ -1,7 +1,15 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
 
-import { msText } from '../../base/words.ts';
-import { type Scenario, stateIn, type Telling, type Trace, type TraceEvent, type World } from '../../sim/define.ts';
+import { joined, msText } from '../../base/words.ts';
+import {
+  type Scenario,
+  stateIn,
+  type Telling,
+  type Trace,
+  type TraceEvent,
+  tellObstacles,
+  type World,
+} from '../../sim/define.ts';
 import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { detector, suspectsOf } from './detector.ts';
 import { stepOf } from './messages.ts';
@@ -11,7 +19,10 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   if (event.kind !== 'step' || event.process === undefined) return undefined;
   const { process: observer, name } = event;
   const subject = stepOf(event)?.detail.process ?? '';
-  if (name === 'trust') return { text: strings.tellTrust(observer, subject), title: strings.isTrusted(subject) };
+  if (name === 'trust') {
+    const text = joined([strings.tellTrust(observer, subject), tellObstacles(world(), undefined, [subject])]);
+    return { text, title: strings.isTrusted(subject) };
+  }
   if (name === 'role') return event.at === 0 ? { text: opening(world()), title: strings.allWatch } : undefined;
   if (name !== 'suspect') return undefined;
   const now = world();

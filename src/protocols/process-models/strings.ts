@@ -41,7 +41,7 @@ export const startsAgain = (process: string, count: number) =>
   `${process} starts again and reads ${count} from its disk.`;
 export const additionsLost = (count: number) => `${counted(count, 'acknowledged addition')} lost.`;
 export const lies = (server: string, count: number, client: string, told: number) =>
-  `${server} lies: it has counted ${count} and tells ${client} ${told}.`;
+  `${server} has lied: it had counted ${count}, but its reply tells ${client} ${told}.`;
 
 export const comesBackWith = (process: string, kept: number, acknowledged: number) =>
   `${process} comes back with ${kept} additions; ${acknowledged} were acknowledged`;

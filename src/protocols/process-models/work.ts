@@ -56,6 +56,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   if (world.processes[0]?.status === 'crashed') return end('open', tellObstacles(world, undefined, [server]));
   const restart = stepsIn('load', trace).slice(1).at(-1);
   if (restart === undefined) return end('fine', strings.endCalm(server, keptIn(world).count));
+  if (trace.word(trace.cause(restart.id)) === 'wiped') return end('fine', strings.nothingLost);
   const phrases = { fault: strings.erasedMemory, settled: strings.diskKept(restart.detail.count) };
   return { ...end('fine', strings.endRecovered(phrases.fault, phrases.settled, server)), phrases };
 }

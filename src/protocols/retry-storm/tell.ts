@@ -1,5 +1,5 @@
 /** Tells whether the server works on requests that somebody still waits for. */
-import { count } from '../../base/words.ts';
+import { count, timeText } from '../../base/words.ts';
 import { scanSince } from '../../scene/plot/parts.ts';
 import {
   type EndedRun,
@@ -100,8 +100,8 @@ function ofLoad(event: TraceEvent, served: number, world: () => World, past: Tra
   if (late > 0)
     return {
       title: 'Some replies are late',
-      text: 'Some requests take longer than the timeout. Their senders ignore the late replies.',
-      phrases: { fault: 'longer than the timeout' },
+      text: 'Not every reply comes while its sender still waits. A late reply is ignored.',
+      phrases: { fault: 'A late reply' },
     };
   const isSurging = surgePhase(world(), RECENT) === 'on';
   if (done === 0 || (!isSurging && surgePhase(world(), 0) === 'on')) return undefined;
@@ -113,20 +113,25 @@ function ofLoad(event: TraceEvent, served: number, world: () => World, past: Tra
       text: 'The full queue drops requests. Those that get in are answered in time.',
       phrases: { settled: 'answered in time' },
     };
-  if (isSurging)
-    return {
-      title: 'The load surges',
-      text: `New requests surge. The server can answer only ${capacityOf(world())} per second; any more must wait in its queue.`,
-      phrases: { now: 'New requests surge' },
-    };
+  if (isSurging) return ofSurge(world());
   const phrases = { settled: 'Replies come in time' };
-  if (hasRetried(past))
-    return { title: 'In time again', text: 'The queue is short enough. Replies come in time again.', phrases };
+  if (hasRetried(past)) return { title: 'In time again', text: 'Replies come in time again.', phrases };
   return {
     title: 'Normal load',
     text: `The server can answer ${capacityOf(world())} requests per second. Replies come in time.`,
     phrases,
     weight: served < 2 * EVERY ? 'detail' : 'turn',
+  };
+}
+
+/** The surge has begun some time ago. A drifting clock hides when. */
+function ofSurge(world: World): Telling {
+  const isTrueTime = world.processes.every(({ clock }) => clock.monotonic === world.at);
+  const state = isTrueTime ? `began at ${timeText(surgeOf(world)[0])}` : 'is under way';
+  return {
+    title: 'During the surge',
+    text: `A surge of requests ${state}. The server can answer only ${capacityOf(world)} per second; any more must wait in its queue.`,
+    phrases: { now: 'surge of requests' },
   };
 }
 

@@ -15,7 +15,7 @@ import { tcpProcess } from './machine.ts';
 import { bytes, stepsIn } from './messages.ts';
 import { isFinReceived, type TcpContext } from './state.ts';
 
-export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
   const end = stateIn(tcpProcess, world, process);
   const peer = stateIn(tcpProcess, world, end?.peer);
   if (end === undefined || peer === undefined) return undefined;
@@ -29,6 +29,7 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
     state === 'listen' && stateName(world, peer.id) === 'established' && withStatus(world, 'up', [peer.id]).length > 0;
   const text = joined([
     awaited && `${process} waits for ${awaited}.`,
+    awaited && scenario.flaws.includes('no-retransmission') && 'This TCP has no retransmission timer.',
     isHalfOpen && `${peer.id} still has a connection that ${process} has forgotten.`,
     quitter && `${quitter.id} has aborted its connection, and opens no new one.`,
   ]);

@@ -140,7 +140,7 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
     { name: 'The number of bytes read', text: String(bytesRead(world, trace)) },
     { name: 'The number of retransmissions', text: String(retransmissions(trace).length) },
     ...directionsOf(world, trace).flatMap(({ reader, ends, planned }, _, all) =>
-      ends.slice(-1).map((at) => ({
+      (ends.length < planned ? [] : ends.slice(-1)).map((at) => ({
         name: all.length === 1 && planned === 1 ? STREAM_TIME : `The finishing time of ${reader}`,
         text: roundedLength(at),
       })),

@@ -84,3 +84,4 @@ export const executionCount = 'The number of executions';
 export const falseFailureCount = 'The number of executed requests that are reported as failed';
 export const awaitsReply = (client: string, request: number) => `${client} waits for the reply to request ${request}.`;
 export const ignoresCopy = 'A client uses only the first reply to a request.';
+export const hasNoTimeout = 'It has no timeout, and does not ask again.';

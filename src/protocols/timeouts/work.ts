@@ -11,6 +11,7 @@ import {
   type OutcomeTelling,
   operationJobs,
   type ProcessId,
+  type RunSoFar,
   stateIn,
   type Tally,
   type Trace,
@@ -75,11 +76,13 @@ export function measures(_world: World, { trace }: EndedRun): readonly Measure[]
   ];
 }
 
-export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
   const state = stateIn(client, world, process);
   const value = world.processes.find(({ id }) => id === process)?.snapshot.value ?? {};
   const isWaiting = Object.values(value).some((one) => one === 'waiting' || one === 'probing');
-  return state && isWaiting ? { text: strings.awaitsReply(process, state.request), needs: [state.server] } : undefined;
+  if (!state || !isWaiting) return undefined;
+  const flaw = scenario.flaws.includes('wait-for-ever') && strings.hasNoTimeout;
+  return { text: joined([strings.awaitsReply(process, state.request), flaw]), needs: [state.server] };
 }
 
 export function whyHarmless({ kind }: Fault, effect: string): string | undefined {

@@ -24,7 +24,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   if (event.kind !== 'lost' && event.kind !== 'step') return undefined;
   const player = (event.kind === 'lost' ? past.lanes[past.to(event.id)] : event.process) ?? '';
   if (player !== followed(scenario)) return undefined;
-  if (event.kind === 'step') return ofDropped(event, player, world) ?? ofShown(event, player, world, past);
+  if (event.kind === 'step') return ofDropped(event, player, past) ?? ofShown(event, player, world, past);
   const message = messageAt(past, past.cause(event.id));
   if (message?.type !== 'Snapshot' || event.reason === 'crashed') return undefined;
   const lost = `${past.copy(event.id) > 1 ? 'A copy of snapshot' : 'Snapshot'} ${message.payload.number} is lost`;
@@ -43,13 +43,15 @@ function ofFreeze(event: TraceEvent, world: World, past: Trace): Telling | undef
   return { title: `${process} is frozen`, text: joined([text, tellObstacles(world, process, [state.server])]) };
 }
 
-function ofDropped(event: TraceEvent, player: ProcessId, world: () => World): Telling | undefined {
+function ofDropped(event: TraceEvent, player: ProcessId, past: Trace): Telling | undefined {
   const late = detailOf('late', event);
   if (late === undefined) return undefined;
-  if ((statesIn(server, world())[0]?.number ?? 0) < late.shown)
+  const [shown = event] = stepsIn('show', past, { process: player, latest: 1 });
+  const isNewer = past.cause(past.cause(event.id)) > past.cause(past.cause(shown.id));
+  if (isNewer && late.number <= late.shown)
     return {
       title: 'Numbers start again',
-      text: `The server counts from 1 again. ${player} has seen snapshot ${late.shown}, so it takes the new snapshot ${late.number} for an old one.`,
+      text: `Without its disk, the server counts from 1 again. ${player} has seen snapshot ${late.shown}, so it takes the new snapshot ${late.number} for an old one.`,
       weight: 'harm',
     };
   if (late.number === late.shown)
@@ -109,7 +111,7 @@ function ofShown(event: TraceEvent, player: ProcessId, world: () => World, past:
       title: 'An old picture',
       text: `${player} sees snapshot ${number}, but the server is at ${newest}: the picture is ${count(newest - number, 'tick')} old.`,
     };
-  if (number !== 1) return undefined;
+  if (number !== 1 || world().processes[0]?.status !== 'up') return undefined;
   return {
     title: 'Snapshots flow',
     text: 'The server sends each player a snapshot of the whole game, many times a second.',

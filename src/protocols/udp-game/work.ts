@@ -54,7 +54,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined
       title: 'The game stalled',
       text: `The game stalled for ${worst.id}: its picture was up to ${age} old.`,
     };
-  const fresh = `With ${count(lossesIn(run.trace), 'lost snapshot')}, no picture was ever more than ${age} old.`;
+  const fresh = `With ${count(lossesIn(run.trace), 'snapshot')} lost on the way, no picture was ever more than ${age} old.`;
   return {
     result: 'fine',
     title: 'The game went on',
@@ -83,7 +83,9 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(player, world, process);
   if (state === undefined) return undefined;
   const { shown, flaws } = state;
-  const next = flaws.includes('wait-for-each') ? `snapshot ${shown + 1}` : `a snapshot after number ${shown}`;
+  const next = flaws.includes('wait-for-each')
+    ? `snapshot ${shown + 1}, and drops all later ones`
+    : `a snapshot after number ${shown}`;
   return { text: `${process} waits for ${shown === 0 ? 'a first snapshot' : next}.`, needs: [state.server] };
 }
 
@@ -96,6 +98,7 @@ export function whyHarmless(
   if (effect === 'none') return undefined;
   if (fault.kind === 'crash' && isPlayer(fault.process)) return 'The server does not wait for any player.';
   const source = 'message' in fault ? fault.message : fault.kind === 'cut' && !fault.bothWays ? fault.from : undefined;
+  if (trace.streams && fault.kind === 'duplicate') return 'The stream discards copies by their sequence numbers.';
   if (source === undefined || trace.streams) return undefined;
   if (isPlayer(source)) return 'It hits only input: the server steers by the newest input that it has.';
   return scenario.flaws.length === 0
@@ -119,8 +122,10 @@ function oldestPictures(
   });
 }
 
-/** The snapshots of which a transmission was lost. */
+/** The snapshots of which a transmission was lost on the way. */
 function lossesIn(trace: Trace): number {
-  const sends = eventsOfKind(trace, 'lost').map((id) => trace.cause(id));
+  const sends = eventsOfKind(trace, 'lost')
+    .filter((id) => trace.word(id) !== 'crashed')
+    .map((id) => trace.cause(id));
   return new Set(sends.filter((send) => trace.word(send) === 'Snapshot')).size;
 }
