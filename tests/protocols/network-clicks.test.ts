@@ -68,3 +68,9 @@ it('a disk that is wiped before the first write is not said to have kept the cou
   const run = runText('process-models duration=1s\n@10ms wipe S1');
   expect(explainRun(run).outcome.text).toBe('No acknowledged addition is lost.');
 });
+
+it('an end that has given up is not said to wait for old segments', () => {
+  const setup = 'tcp-connection seed=4 duration=2.8s\nnetwork delay=50ms\nset bytes=20 answer=20 opening=both msl=50ms';
+  const run = runText(`${setup}\n@61ms..361ms cut S1-S2\n@1.161s..1.581s crash S2`);
+  expect(explainRun(run).outcome.text).toContain('opens no new one');
+});

@@ -21,7 +21,7 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   if (end === undefined || peer === undefined) return undefined;
   const state = stateName(world, process);
   if (state === 'timeWait') return { text: `${process} waits for old segments to die out.` };
-  if (state === 'closed' && end.quiet)
+  if (state === 'closed' && end.quiet && !hasGivenUp(end, trace))
     return { text: `${process} stays quiet until segments of an earlier connection have died out.` };
   const awaited = awaitedBy(end, state, peer);
   const quitter = [end, peer].find((one) => hasGivenUp(one, trace));
