@@ -14,7 +14,7 @@ import { faultsOf, tellMarks } from './fault-moment.ts';
 import { firstThatFits } from './fit.ts';
 import { findDiskNotes } from './lost-disk.ts';
 import { type Moment, shortened } from './moment.ts';
-import { countOf, findingOf, shownClaims } from './standing.ts';
+import { countOf, datedFinding, shownClaims } from './standing.ts';
 import { tellEntries, tellHindrance, tellLater, tellUnsent, tellWhy } from './tell-account.ts';
 
 export type Outcome = Moment & Required<Pick<Moment, 'result'>>;
@@ -118,7 +118,7 @@ function checkedClaims(run: Simulation): ReturnType<typeof shownClaims> {
 /** Code of one's own has only its findings to tell the end, so a second one is added. */
 function ofBroken(run: Simulation): string {
   const { protocol, verdicts } = run;
-  const findings = verdicts.filter(({ holds }) => holds === false).map((one) => findingOf(run, one));
+  const findings = verdicts.filter(({ holds }) => holds === false).map((one) => datedFinding(run, one));
   const [first = '', second] = findings;
   if (second === undefined || protocol.tell !== undefined) return strings.isBroken(shortened(first));
   return shortened(strings.areBroken(findings.length, first.replace(/\.$/, ''), second));

@@ -1,7 +1,8 @@
 /** How the page presents a verdict. The verdicts in the trace know nothing of this. */
 
 import * as strings from '#strings/moments.ts';
-import { asSentence } from '../base/words.ts';
+import { atTime } from '#strings/work.ts';
+import { asSentence, timeText } from '../base/words.ts';
 import { resolveOptions } from '../sim/engine/resolve-options.ts';
 import { monitorMemories, type Simulation } from '../sim/engine/simulation.ts';
 import { NO_REASON, type RunFacts, type Verdict } from '../sim/protocol/claims.ts';
@@ -52,4 +53,10 @@ export function findingOf({ protocol }: Simulation, { claim, message, translatio
   const finding = translation ?? asSentence(message);
   const words = protocol.monitors.find(({ id }) => id === claim)?.claim;
   return message === NO_REASON && words !== undefined ? strings.doesNotHold(words) : finding;
+}
+
+/** A finding speaks in the present, so anywhere but at its own moment it needs its time. */
+export function datedFinding(run: Simulation, verdict: Verdict): string {
+  const finding = findingOf(run, verdict);
+  return verdict.at === null || verdict.at >= run.reached ? finding : atTime(timeText(verdict.at), finding);
 }

@@ -40,6 +40,11 @@ describe('the effect of a fault', () => {
     expect(told.effects[0].together).toEqual([0, 1, 2, 3]);
   });
 
+  it('says when it needs other faults', () => {
+    expect(story(RAFT, ...crashes('S1', 'S2', 'S3')).effects[0].text).toContain('only together with');
+    expect(story(RAFT, ...crashes('C1', 'S2')).effects[0].text).not.toContain('only together with');
+  });
+
   it('is told once for many like faults', () => {
     const told = story(RAFT, ...Array.from({ length: 40 }, (_, index) => `@0s drop S4-S2.${index + 5}`));
     expect(told.moments.length).toBeLessThanOrEqual(9);

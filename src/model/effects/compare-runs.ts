@@ -9,7 +9,7 @@ import { type Account, accountOf, type Entry, isClearlyLonger, longestWait, wait
 import type { Allowance } from '../extra-run.ts';
 import { shortened } from '../moment.ts';
 import { PROBE } from '../probe.ts';
-import { findingOf } from '../standing.ts';
+import { datedFinding } from '../standing.ts';
 import { tellEntries, tellLater, tellWhy } from '../tell-account.ts';
 import { type Change, changedMeasures, changedResult } from './changes.ts';
 import type { Effect } from './effect.ts';
@@ -21,7 +21,8 @@ const MOST_CHANGES = 2;
 /** Both runs must be finished. */
 export function* compareRuns(run: Simulation, without: Simulation, allowance?: Allowance): Pieces<Effect> {
   const [now, other] = [yield* accountOf(run), yield* accountOf(without, allowance)];
-  const changes = [...changedMeasures(run, without), ...changedWaits(now, other), ...changedResult(run, without)];
+  const measures = changedMeasures(run, without);
+  const changes = [...measures, ...changedWaits(now, other, measures), ...changedResult(run, without)];
   const found = ofLoss(now, other, changes) ?? ofGain(now, other);
   const decisive = (['slower', 'better'] as const).find((kind) => changes.some((one) => one.kind === kind));
   if (found === undefined && changes.length === 0) {
@@ -46,7 +47,7 @@ function ofLoss(now: Account, other: Account, changes: readonly Change[]): Effec
   if (broken !== undefined)
     return {
       kind: 'broken',
-      text: (isBroken(other) ? strings.breaksAnother : strings.breaksClaim)(findingOf(now.run, broken)),
+      text: (isBroken(other) ? strings.breaksAnother : strings.breaksClaim)(datedFinding(now.run, broken)),
     };
   const entries = lessDoneIn(now, other);
   if (now.told?.result === 'harm' && other.told?.result !== 'harm' && !isBroken(other)) {
@@ -95,7 +96,8 @@ function tellAvoided(now: Account, other: Account): string {
   // The same harm, which a claim has merely not judged this time.
   if (!isBroken(now) && now.told?.result === 'harm' && now.told.text === other.told?.text) return '';
   const broken = onlyBrokenIn(other, now);
-  if (broken !== undefined) return isOnlyExcused(broken, now) ? '' : strings.savesClaim(findingOf(other.run, broken));
+  if (broken !== undefined)
+    return isOnlyExcused(broken, now) ? '' : strings.savesClaim(datedFinding(other.run, broken));
   const isAvoided = other.told?.result === 'harm' && now.told?.result !== 'harm' && !isBroken(now);
   return isAvoided ? strings.withoutIt(other.told.text) : '';
 }
@@ -123,12 +125,12 @@ function tellSame(now: Account, other: Account, changes: readonly Change[]): str
 }
 
 /** For each kind of work, the wait that has grown most, or else the one that has shrunk most. */
-function changedWaits(now: Account, other: Account): readonly Change[] {
+function changedWaits(now: Account, other: Account, measures: readonly Change[]): readonly Change[] {
   return now.entries.flatMap((entry): Change[] => {
     const pairs = waitPairs(entry, peerOf(entry, other)).sort(([a, b], [c, d]) => c - d - (a - b));
     const longer = pairs.find(([wait, before]) => isClearlyLonger(now.run.scenario, wait, before));
     const pair = longer ?? pairs.findLast(([wait, before]) => isClearlyLonger(now.run.scenario, before, wait));
-    if (pair === undefined) return [];
+    if (pair === undefined || measures.some(({ text }) => text.startsWith(entry.work.wait))) return [];
     const name = pair[2] ? strings.countedFrom(entry.work.wait, timeText(pair[2])) : entry.work.wait;
     const text = strings.instead(name, roundedLength(pair[0]), roundedLength(pair[1]));
     return [{ kind: longer ? 'slower' : 'better', text }];

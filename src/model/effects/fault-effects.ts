@@ -45,8 +45,12 @@ function* findEffects(run: Simulation): Pieces<readonly FaultEffect[]> {
     const { kind, text } = yield* effectOf(run, [], group, allowance);
     if (group.length > 1) share(effects, group, { kind, text: strings.ofGroup(group.length, text) });
     else {
-      const reason = reasonFor(run, index, kind);
-      effects.set(index, { fault: index, kind, text: joined(kind === 'none' ? [text, reason] : [reason, text]) });
+      const reason = DAMAGE.includes(kind) ? yield* needOfOthers(run, index, allowance) : reasonFor(run, index, kind);
+      effects.set(index, {
+        fault: index,
+        kind,
+        text: joined(kind === 'none' || DAMAGE.includes(kind) ? [text, reason] : [reason, text]),
+      });
       if (isHarmless(kind) && !isAction(run, fault)) harmless.push(index);
     }
   }
@@ -56,6 +60,15 @@ function* findEffects(run: Simulation): Pieces<readonly FaultEffect[]> {
     (yield* coveredEffect(run, unnoticed, ['slower'], allowance));
   if (covered !== undefined) share(effects, covered.faults, covered);
   return [...effects.values()].sort((a, b) => a.fault - b.fault);
+}
+
+/** A short delay can push work into another fault's outage. The sentence then names that outage, so this explains it. */
+function* needOfOthers(run: Simulation, index: number, allowance: Allowance): Pieces<string | undefined> {
+  const { faults } = run.scenario;
+  const others = faults.flatMap((fault, other) => (other === index || isAction(run, fault) ? [] : [other]));
+  if (others.length === 0 || !originOf(run).ownFaults.includes(index)) return undefined;
+  const { kind } = yield* effectOf(run, others, [...others, index], allowance);
+  return isHarmless(kind) ? strings.onlyWithOthers : undefined;
 }
 
 function isHarmless(kind: EffectKind): boolean {
