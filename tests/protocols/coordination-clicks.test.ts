@@ -16,7 +16,7 @@ it.each([
   [LEASE, '@632ms crash S2', 'fine', /12 writes from S1/],
   [LEASE, '@1.1s wipe R1', 'allowed', /R1 lost its disk, and with it 2 updates/],
   [LEASE, '@640ms wipe K1\n@640ms crash S1', 'allowed', /S2 .* its write was taken for a copy/],
-  [TWO, '@64ms crash S1', 'allowed', /^All 9 writes aborted\..*S1, which was down/],
+  [TWO, '@64ms crash S1', 'allowed', /^All 9 transactions aborted\..*S1, which was down/],
   [TWO, '@110ms crash T1', 'allowed', /Data are still locked.*T1 is down/],
   [TWO, '@2.9s wipe S1', 'allowed', /S1 has no record of it/],
   ['three-phase-commit/crash-after-precommit', '', 'allowed', /3 databases committed without the coordinator/],
@@ -56,8 +56,8 @@ it.each([
 it.each([
   [LEASE, '@632ms skew S1 by=-500ms', 'none', /monotonic clock/],
   ['lease/holder-dies', '', 'slower', /lease of Client 1 expires, and Client 2 gets a new one/],
-  ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /same outcome/],
-  ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /With or without it: No write succeeds/],
+  ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /goes wrong without it too.*does not cover/],
+  ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /goes wrong without it too.*does not cover/],
   ['lease/store-leader-dies', '', 'absorbed', /2 of the store’s 3 members/],
 ])('%s with %j has the effect %s', (path, more, kind, text) => {
   expect(explainRun(runWith(path, more)).effects.at(-1)).toMatchObject({ kind, text: expect.stringMatching(text) });

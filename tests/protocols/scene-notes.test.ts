@@ -79,5 +79,6 @@ describe('three generals', () => {
 });
 
 it('a holder is not said to stop writing while its write is under way', () => {
-  expect(sentence('fencing/figure-8-5', 3203)).toMatch(/write with token 33 is already under way/);
+  expect(sentence('fencing/figure-8-5', 3200)).toMatch(/write with token 33 is already under way/);
+  expect(sentence('fencing/figure-8-5', 3203)).not.toMatch(/stops/);
 });

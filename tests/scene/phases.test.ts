@@ -85,7 +85,7 @@ describe('the outcome', () => {
     ['pbft/first-reply', 'broken', 'a liar made up'],
     ['consensus/two-proposers', 'fine', 'Only red is chosen'],
     ['consensus/minority-quorum', 'broken', 'red and blue'],
-    ['two-phase-commit/one-votes-no', 'fine', '2 transactions aborted'],
+    ['two-phase-commit/one-votes-no', 'allowed', 'Both transactions aborted'],
     ['three-phase-commit/all-vote-yes', 'fine', '9 transactions committed'],
     ['three-phase-commit/partition', 'allowed', 'not atomic'],
     ['saga/no-compensation', 'broken', 'has paid'],

@@ -1,6 +1,7 @@
 /** Why a fault does no damage, where the protocol or the kernel knows. */
 import * as strings from '#strings/effects.ts';
 import { present } from '../../base/assert.ts';
+import { withStatus } from '../../sim/define/obstacles.ts';
 import { eventsOfKind } from '../../sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../sim/engine/simulation.ts';
 import type { Fault } from '../../sim/scenario.ts';
@@ -21,7 +22,14 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind): str
   if (trace.at(begin) === run.reached) return strings.atTheEnd;
   if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
     return strings.isDownAlready(fault.process);
-  const own = protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
+  // A process that was stopped already would have drawn the protocol's reaction without this fault.
+  const before = passingWorld(run, Math.max(trace.at(begin) - 1, 0));
+  const wasStopped =
+    fault.at > 0 &&
+    ['crash', 'pause', 'isolate'].includes(fault.kind) &&
+    'process' in fault &&
+    withStatus(before, 'up', [fault.process]).length === 0;
+  const own = wasStopped ? undefined : protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
   if (own !== undefined) return own;
   const losses = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault));
   if (kind === 'none') return losses.length > 0 ? strings.noTraffic : ofNothing(run, fault, begin);

@@ -97,8 +97,15 @@ export function measures(world: World, run: RunSoFar): readonly Measure[] {
   const retreat = loyalWith('retreat', world, run).length;
   return [
     {
-      name: 'The count among loyal generals',
-      text: `${attack} for attack and ${retreat} for retreat`,
+      name: 'The decision of the loyal generals',
+      text:
+        attack === 0
+          ? retreat === 0
+            ? 'none'
+            : 'retreat'
+          : retreat === 0
+            ? 'attack'
+            : `${attack} for attack and ${retreat} for retreat`,
       cost: { value: Math.min(attack, retreat), kind: 'harm' },
     },
   ];

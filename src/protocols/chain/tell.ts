@@ -14,6 +14,7 @@ import {
 } from '../../sim/define.ts';
 import { chainOf, isController, positionOf, predecessorOf, successorOf } from './configuration.ts';
 import { type ControlState, controlPlane, leads } from './control-plane.ts';
+import { decidedChain } from './decided-chain.ts';
 import { type Command, stepOf, type steps, stepsIn, type Update } from './messages.ts';
 import { serverIn, serverOf } from './server.ts';
 import { inProcess, isSynced, placeOf, type ServerState } from './state.ts';
@@ -199,6 +200,12 @@ function ofUpdate(
   const next = successorOf(state.configuration, process);
   const focus = { chain: 0, also: wayOf(state, detail.seq), key: 'Update', settled: { type: ['Ack', 'Reply'] } };
   if (detail.state === 'clean') {
+    if (!chainOf(decidedChain(world)).includes(process))
+      return {
+        text: `${process} stores ${update} as the tail of an old chain. It is not in the current one.`,
+        title: 'An old tail',
+        focus,
+      };
     const isAlone = placeOf(state) === 'alone';
     const now = isAlone ? `${process} is the whole chain` : `${update} has reached the tail`;
     const settled = isAlone ? `commits ${update}` : 'it is committed';

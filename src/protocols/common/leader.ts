@@ -41,6 +41,9 @@ export function workingLeader({ world, servers, groupsOf }: Cluster): ProcessId 
   });
 }
 
+/** Among equals, a leader that cannot work needs the explanation most. */
+const TIE_BREAK: readonly unknown[] = ['candidate', 'leader'];
+
 /** The working leader, or else the running voter that is in touch with the most. */
 function bestPlaced(cluster: Cluster): ProcessId | undefined {
   const { world, servers, groupsOf } = cluster;
@@ -48,7 +51,8 @@ function bestPlaced(cluster: Cluster): ProcessId | undefined {
   // A leader that is heard but hears nobody keeps the others from electing another.
   const isHeard = (id: ProcessId) => roleIn(world, id) === 'leader' && running.every((to) => !isCut(world, id, to));
   const score = (id: ProcessId) =>
-    inReach(world, id, servers).length + (isHeard(id) ? servers.length : roleIn(world, id) === 'candidate' ? 0.5 : 0);
+    inReach(world, id, servers).length +
+    (isHeard(id) ? servers.length : (TIE_BREAK.indexOf(roleIn(world, id)) + 1) / 4);
   return workingLeader(cluster) ?? running.toSorted((a, b) => score(b) - score(a))[0];
 }
 

@@ -201,6 +201,16 @@ function ofAccepted(who: ProcessId, { ballot, value }: Proposal, run: RunSoFar):
       focus,
     };
   }
+  const earlier = accepts.filter(
+    ({ at, detail }) => at < (accepts.at(-1)?.at ?? 0) && isSame(detail.ballot, ballot) && detail.value === value,
+  );
+  if (new Set(earlier.map(({ process }) => process)).size >= quorum)
+    return {
+      text: joined([`${now} in ballot ${ballotText(ballot)}. It was chosen already.`, replaced]),
+      title: `${who} accepts too`,
+      weight: replaced ? 'turn' : 'detail',
+      focus,
+    };
   const settled = `${value} is chosen`;
   const isFirst = !accepts.some(({ detail }) => isBelow(detail.ballot, ballot));
   return {

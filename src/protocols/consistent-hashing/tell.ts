@@ -47,6 +47,7 @@ export function tell(event: TraceEvent, world: () => World, { clients }: Scenari
       return { text, title: `${who} takes over`, phrases: { now }, focus: { chain: 1, effects: false } };
     }
     case 'delete': {
+      if (step.detail.keys.length === 0) return undefined;
       const now = `${step.detail.to} has confirmed`;
       const text = `${now}, so ${who} deletes ${keysText(step.detail.keys)}.`;
       return { text, title: 'Old copies go', phrases: { now }, focus: { chain: 1, effects: false } };

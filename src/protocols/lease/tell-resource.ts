@@ -1,6 +1,8 @@
 /** The sentences for reads and writes that the resource accepts or refuses. */
+
 import { roundedLength } from '../../base/words.ts';
 import { type MessageQuery, type StepsOf, statesIn, type Telling, type Trace, type World } from '../../sim/define.ts';
+import { isDownAtEnd } from '../common/past-events.ts';
 import { type steps, stepsIn } from './messages.ts';
 import { currentGrant } from './owner.ts';
 import { resourceMachine } from './resource.ts';
@@ -26,10 +28,11 @@ export function ofAccepted({ name, at, process, detail }: Access, past: Trace): 
     const gap = at - (previous?.at ?? at);
     const isAfterGap =
       last?.token === token && before?.detail.token === token && gap > LONG_GAP * (at - gap - before.at);
-    const now = `${client} writes with token ${token}`;
+    const isDown = isDownAtEnd(past, client);
+    const now = `${client} ${isDown ? 'wrote' : 'writes'} with token ${token}${isDown ? ' before it crashed' : ''}`;
     return {
       text: `${now}, and ${process} accepts the write${isAfterGap ? `, the first for ${roundedLength(gap)}` : ''}.`,
-      title: `${client} writes${isAfterGap ? ' again' : ''}`,
+      title: isDown ? 'A delayed write' : `${client} writes${isAfterGap ? ' again' : ''}`,
       weight: last?.token === token && !isAfterGap ? 'detail' : 'turn',
       phrases: { now, settled: 'accepts the write' },
       focus: { chain: 1, settled: { type: 'Written' } },

@@ -29,7 +29,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     tell({ waiting, done }) {
       if (waiting === 0) return `${count(done, 'round')} ended with a correction.`;
       const who = clients.length === 1 ? clients[0] : `${waiting} of ${clients.length} clients`;
-      return `${who} still ${waiting === 1 ? 'waits' : 'wait'} for a correction.`;
+      return `${who} still ${waiting === 1 ? 'waits' : 'wait'} for ${done > 0 && clients.length === 1 ? 'its next' : 'a'} correction.`;
     },
   };
   return [corrections, runningWork(world, clients, 'No client asks for the time any more.')];

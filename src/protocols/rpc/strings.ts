@@ -117,7 +117,7 @@ export const allBooked = 'Every confirmed payment is booked.';
 export const noneTwice = (count: number) => `Payments booked: ${count}, and none of them twice.`;
 export const waitForReply = 'The wait for one reply';
 export const waitForBooking = 'The time from one confirmation to its booking';
-export const extraEntries = 'The number of double bookings';
+export const extraEntries = 'The number of surplus entries in the ledger at the end';
 export const ledgerEntries = 'The number of entries in the ledger';
 export const clientRetries = 'The number of retries by clients';
 export const knownCopies = 'The number of copies that the server recognises';
@@ -126,3 +126,4 @@ export const waitsForAck = (process: string, server: string, number: number) =>
 export const waitsForReply = (process: string, request: number) =>
   `${process} waits for the reply to payment ${request}.`;
 export const firstReplyCounts = 'Only the first reply to a request counts.';
+export const nobodyHolds = 'No queue holds them any more.';

@@ -25,7 +25,15 @@ import { stepsIn } from './messages.ts';
 import * as strings from './strings.ts';
 import { REPLIES } from './tell.ts';
 
-export function work(_: World, run: RunSoFar): readonly Work[] {
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const keeper = stateIn(broker, world, brokerOf(run.scenario.processes) ?? '');
+  // Only a broker that holds payments can still get them booked.
+  const bookings = bookingJobs(run).map(
+    (job): Job =>
+      job.status === 'done' || (keeper && heldBy(keeper) > 0) || world.flights.length > 0
+        ? job
+        : { ...job, reason: strings.nobodyHolds },
+  );
   return [
     {
       id: 'replies',
@@ -36,7 +44,7 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
     },
     {
       id: 'bookings',
-      jobs: bookingJobs(run),
+      jobs: bookings,
       tell: ({ planned, done }) =>
         done === planned ? strings.allBooked : strings.confirmedNotBooked(planned - done, planned),
       wait: strings.waitForBooking,

@@ -28,7 +28,7 @@ import type { Voting } from './voting.ts';
 
 type Databases = readonly NamedDatabase[];
 
-/** Writes should commit, and locks should end. */
+/** Locks should end, and transactions should commit. Locks come first, so that an outcome explains blocking. */
 export function workWith(databases: Databases, world: World, run: RunSoFar): readonly Work[] {
   const writes = operationJobs(run).map(
     (job): Job => ({
@@ -39,13 +39,8 @@ export function workWith(databases: Databases, world: World, run: RunSoFar): rea
       },
     }),
   );
+  const blocked = databases.filter(({ id, prepared }) => prepared && withStatus(world, 'crashed', [id]).length === 0);
   return [
-    {
-      id: 'writes',
-      jobs: writes,
-      tell: (tally) => tellAnswers(tally, 'write', { done: 'committed', refused: 'aborted' }),
-      wait: 'The wait for one write',
-    },
     {
       id: 'locks',
       jobs: lockJobs(databases, world, run),
@@ -53,8 +48,14 @@ export function workWith(databases: Databases, world: World, run: RunSoFar): rea
       tell: ({ waiting }) =>
         waiting === 0
           ? 'No running database is blocked.'
-          : `Data are still locked for ${count(waiting, 'transaction')}.`,
+          : `Data are still locked in ${count(blocked.length, 'database')}.`,
       wait: 'The longest time that data are locked',
+    },
+    {
+      id: 'writes',
+      jobs: writes,
+      tell: (tally) => tellAnswers(tally, 'transaction', { done: 'committed', refused: 'aborted' }),
+      wait: 'The wait for one transaction',
     },
   ];
 }
@@ -180,7 +181,7 @@ export function outcomeWith(databases: Databases, { scenario, trace }: RunSoFar)
   return {
     result: 'fine',
     text: `${ends}. No database decided otherwise, ${rest}.`,
-    safe: isAlone ? alone : 'No decision is split.',
+    safe: isAlone ? alone : 'No two databases disagree.',
   };
 }
 
@@ -193,7 +194,7 @@ export function waitForVotes(who: ProcessId, { current, participants, yes }: Vot
 
 export function waitOfClient(who: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
   const needs = scenario.processes.filter(isCoordinator);
-  return waitingClient(world, who) && { text: `${who} needs a reply.`, needs };
+  return waitingClient(world, who) && { text: `${who} waits for the coordinator.`, needs };
 }
 
 /** The reasons that hold in both protocols. `databases` are those at the fault. */
