@@ -1,4 +1,4 @@
-import { expect, expectClean, known, leaders, onStage, test, time } from './lab.ts';
+import { expect, expectClean, known, leaders, onStage, open, test, time } from './lab.ts';
 
 test('a crash at the end makes the run go on, is answered, and is one step of Undo', async ({ page }) => {
   const button = (name) => page.getByRole('button', { name, exact: true });
@@ -21,6 +21,13 @@ test('a crash at the end makes the run go on, is answered, and is one step of Un
   await expect(page.locator('[data-fault]')).toHaveCount(0);
   await button('Go on').click();
   await expect.poll(() => time(page)).toBeGreaterThan(10);
+});
+
+test('Restart ends the clip of the crash', async ({ page }) => {
+  await open(page, ['raft duration=4s', '@1s crash S2']);
+  await onStage(page, 'S2').click();
+  await page.getByRole('button', { name: 'Restart', exact: true }).click();
+  await expect(page.locator('[data-fault]')).toHaveAttribute('aria-label', /1\.000 s to 2\.00/);
 });
 
 test('on a phone the front page answers a press, and a server says what it waits for', async ({ page }) => {

@@ -32,7 +32,7 @@ export function LatestEffect() {
   if (useHidesEffects() || (!hasOwnFault && latest === undefined)) return null;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a long answer scrolls
-    <div className={styles.latest} role="status" tabIndex={0}>
+    <div className={styles.latest} role="status" data-answer tabIndex={0}>
       {latest && <EffectText {...latest} />}
     </div>
   );

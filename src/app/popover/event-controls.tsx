@@ -1,14 +1,22 @@
 /** The popover for an event: its details and causal relations. */
 import { useStore } from 'zustand';
+import { chooseOther } from '#strings/event-details.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
 import { EventDetail } from '../../views/inspector/event-detail.tsx';
 import { goToEvent } from '../shell/go-to-event.ts';
 import { session, useSimulation } from '../shell/session.ts';
+import { closePopover } from '../shell/ui.ts';
 
 export function EventControls({ event, other }: { readonly event: EventId; readonly other?: EventId | undefined }) {
   const { trace, protocol, scenario } = useSimulation();
   const comparing = useStore(session, (state) => state.comparing === event);
   if (event >= trace.length) return null;
+  const compare = (isOn: boolean) => {
+    session.compareWithNext(isOn ? event : undefined);
+    // The popover would cover the other event.
+    closePopover();
+    if (isOn) session.tell(chooseOther);
+  };
   return (
     <EventDetail
       trace={trace}
@@ -17,7 +25,7 @@ export function EventControls({ event, other }: { readonly event: EventId; reado
       event={event}
       onSelectEvent={goToEvent}
       comparing={comparing}
-      onCompare={(next) => session.compareWithNext(next ? event : undefined)}
+      onCompare={compare}
       {...(other === undefined || other >= trace.length ? {} : { other })}
     />
   );

@@ -1,4 +1,5 @@
 /** When two events are selected for comparison, shows the Events tab, which compares them. */
+import { revealAside } from '../player/reveal-aside.ts';
 import { session } from './session.ts';
 import { useUi } from './ui.ts';
 
@@ -7,5 +8,7 @@ export function showComparisons(): () => void {
   return session.subscribe(({ selection }, { selection: before }) => {
     if (selection === before || selection?.kind !== 'event' || selection.other === undefined) return;
     useUi.setState({ tab: 'events', popover: undefined });
+    session.setState({ notice: undefined });
+    setTimeout(revealAside); // once the tab is drawn
   });
 }

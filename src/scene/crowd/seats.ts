@@ -40,6 +40,7 @@ export interface Ring {
 }
 
 const PLATE_GAP = 7;
+const MOST_UNTURNED = 5;
 /** Thresholds to try. A plate goes beside its disc if |sin(angle)| exceeds the threshold, else above or below. */
 const SIDE_LIMITS = [0.1, -1, 0.8, 2];
 /** The ellipse's maximum aspect ratio. With a visible outline it stays almost circular. */
@@ -52,7 +53,10 @@ export function seatRing(members: readonly Member[], area: Box, hasLine: boolean
   const squeeze = clients === 1 && members.length < 8 ? 0.2 : 0;
   const step = 1 / (members.length - 2 * squeeze);
   const opening = ((clients + 1) / 2 - squeeze) * step;
-  const starts = clients === 0 ? [0, -step / 2, 0.75 + step / 2] : [0.75 + opening, 0.5 + opening];
+  // A few discs have one rotation, so that they do not move when an edit makes a plate wider.
+  const free =
+    members.length <= MOST_UNTURNED ? [members.length % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
+  const starts = clients === 0 ? free : [0.75 + opening, 0.5 + opening];
   const rings = starts.flatMap((start) => {
     const turns = members.map(({ isClient }, index) => start + (index - (isClient ? squeeze : 0)) * step);
     return SIDE_LIMITS.map((limit) => fitRing(members, turns, limit, area, hasLine));

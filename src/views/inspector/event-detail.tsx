@@ -3,6 +3,7 @@
 import { useMemo } from 'react';
 import * as strings from '#strings/event-details.ts';
 import { abridged, timeText } from '../../base/words.ts';
+import { namedRun, withNames } from '../../model/names.ts';
 import type { Json, Scenario } from '../../sim/scenario.ts';
 import { causalPath } from '../../sim/trace/causal-path.ts';
 import { type ClockKind, clockText, eventsKnown, readClock } from '../../sim/trace/logical-clock.ts';
@@ -56,7 +57,7 @@ export function EventDetail(props: EventDetailProps) {
         {strings.eventPlace(placeText(trace, trace.at(event)), event, kindWord(trace, event))}
         {countedAs(trace, event, own) !== undefined && ` · ${eventName(trace, event, own)}`}
       </p>
-      {other !== undefined && <Compared {...props} other={other} />}
+      {other === undefined ? <Compare {...props} /> : <Compared {...props} other={other} />}
       {cause >= 0 && (
         <p className={styles.cause}>
           {strings.because}{' '}
@@ -67,7 +68,6 @@ export function EventDetail(props: EventDetailProps) {
       )}
       {payload !== undefined && <Payload payload={payload} />}
       {trace.lane(event) >= 0 && <Clocks trace={trace} event={event} own={protocol.logicalClock} />}
-      {other === undefined && <Compare {...props} />}
     </section>
   );
 }
@@ -152,6 +152,7 @@ function Compare({ comparing = false, onCompare }: EventDetailProps) {
 
 function Compared({ trace, protocol, scenario, event, other, onSelectEvent }: EventDetailProps & { other: EventId }) {
   const own = protocol.logicalClock !== undefined;
+  const named = (text: string) => withNames(namedRun(protocol, trace.lanes, scenario?.names), text);
   const { order, title, why } = compareEvents(trace, event, other, own);
   const a = countedAs(trace, event, own);
   const b = countedAs(trace, other, own);
@@ -160,7 +161,7 @@ function Compared({ trace, protocol, scenario, event, other, onSelectEvent }: Ev
   const path = useMemo(() => causalPath(trace, first, last), [trace, first, last]);
   return (
     <div className={styles.compared} data-order={order}>
-      <h4 className={controls.heading}>{title}</h4>
+      <h4 className={controls.heading}>{named(title)}</h4>
       <p className={styles.cause}>
         {strings.theOtherIs}{' '}
         <button type="button" className={styles.link} onClick={() => onSelectEvent(other)}>
@@ -173,16 +174,17 @@ function Compared({ trace, protocol, scenario, event, other, onSelectEvent }: Ev
             trace={trace}
             events={[a, b]}
             own={own}
+            named={named}
             showsStamps={protocol.logicalClock === 'vector' && scenario?.flaws.length === 0}
           />
         )}
-        <p className={styles.why}>{why}</p>
+        <p className={styles.why}>{named(why)}</p>
       </div>
       {comparable && path !== undefined && (
         <>
           <p className={styles.why}>
             {path.length === 0
-              ? strings.onOneProcess(String(trace.lanes[trace.lane(event)]))
+              ? strings.onOneProcess(named(String(trace.lanes[trace.lane(event)])))
               : strings.informedBy(path.length)}
           </p>
           <ol className={styles.path}>
@@ -208,20 +210,23 @@ interface VectorsProps {
   readonly trace: Trace;
   readonly events: readonly [EventId, EventId];
   readonly own: boolean;
+  readonly named: (text: string) => string;
   /** The processes keep correct vectors themselves, which need not start at zero. */
   readonly showsStamps: boolean;
 }
 
-function Vectors({ trace, events, own, showsStamps }: VectorsProps) {
+function Vectors({ trace, events, own, named, showsStamps }: VectorsProps) {
   const countAt = (event: EventId, lane: number): number => {
     const stamp = showsStamps ? readClock(trace, event, 'vector', true)?.value : undefined;
     return typeof stamp === 'object' ? (stamp[lane] ?? 0) : eventsKnown(trace, event, lane, own);
   };
   const [a, b] = events;
+  // Whole names are too wide for columns, but the A of "Process A" fits.
+  const letters = trace.lanes.map((id) => / ([A-Z])$/.exec(named(id))?.[1]);
   const signs = trace.lanes.map((_, lane) => signOf(countAt(a, lane), countAt(b, lane)));
   const row = (event: EventId, larger: string) => (
     <tr>
-      <th scope="row">{eventName(trace, event, own)}</th>
+      <th scope="row">{named(eventName(trace, event, own))}</th>
       {trace.lanes.map((process, lane) => (
         <td key={process} className={signs[lane] === larger ? styles.larger : undefined}>
           {countAt(event, lane)}
@@ -231,7 +236,12 @@ function Vectors({ trace, events, own, showsStamps }: VectorsProps) {
   );
   return (
     <div className={styles.scroll}>
-      <Table columns={[null, ...trace.lanes]} label={strings.theTwoVectors} className={styles.vectors} isBare>
+      <Table
+        columns={[null, ...(letters.every((one) => one !== undefined) ? letters : trace.lanes)]}
+        label={strings.theTwoVectors}
+        className={styles.vectors}
+        isBare
+      >
         {row(a, '>')}
         <tr className={styles.signs}>
           <th scope="row">{strings.is}</th>

@@ -6,18 +6,21 @@ import { load } from '../../../protocols/loading.ts';
 import { langOf } from '../../../views/ui/english-only.tsx';
 import { PagePlayer } from '../../player/page-player.tsx';
 import { startRun } from '../../player/playing.ts';
-import type { BorrowingRun } from '../../shell/borrowed-session.ts';
+import { type BorrowingRun, useBorrower } from '../../shell/borrowed-session.ts';
 import { openGalleryRun } from '../../shell/gallery-runs.ts';
+import { useSession } from '../../shell/session.ts';
 
 /** Give it a `key` where the run can change. */
 export function LiveRun({ protocol, path }: { readonly protocol: string; readonly path: string }) {
   const [opened, setOpened] = useState<BorrowingRun | 'failed'>();
   useEffect(() => void open(protocol, path).then(setOpened, () => setOpened('failed')), [protocol, path]);
   const run = opened === 'failed' ? undefined : opened;
+  const isOpen = useBorrower((state) => run !== undefined && state.run === run);
+  const shown = useSession(({ simulation, dragBase }) => (isOpen ? (dragBase ?? simulation).scenario : undefined));
   return (
     <PagePlayer name={strings.aRunOfThisTopic} run={run} onOpened={({ shows }) => startRun(shows)}>
       {opened === 'failed' && <p>{strings.runNotLoaded}</p>}
-      {run && <p lang={langOf(`protocol:${protocol}`)}>{shownTitle(run.scenario, run.protocol)}</p>}
+      {run && <p lang={langOf(`protocol:${protocol}`)}>{shownTitle(shown ?? run.scenario, run.protocol)}</p>}
     </PagePlayer>
   );
 }

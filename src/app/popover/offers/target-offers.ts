@@ -23,7 +23,7 @@ export function processOffers(point: EditPoint, { id: process, status, client }:
   const lies = scenario.model.process === 'arbitrary' && !client ? protocol.behaviours : [];
   return [
     ...(status === 'crashed'
-      ? [faultOffer(point, strings.restart, { kind: 'restart', process, at })]
+      ? [restartOffer(point, process)]
       : [faultOffer(point, strings.crash, { kind: 'crash', process, at }), pause]),
     ...(status === 'up' && briefPause.note === undefined ? [briefPause] : []),
     isolateOffer(point, process),
@@ -33,6 +33,17 @@ export function processOffers(point: EditPoint, { id: process, status, client }:
       faultOffer(point, strings.misbehave(behaviour), { kind: 'corrupt', process, behaviour, at }),
     ),
   ];
+}
+
+/** Ends the crash if that is enough, so that its clip ends where the process comes back. By hand, a restart is a move. */
+function restartOffer(point: EditPoint, process: ProcessId): Offer {
+  const { scenario, world, at } = point;
+  const restart = faultOffer(point, strings.restart, { kind: 'restart', process, at });
+  const isCrash = isOn('crash', process);
+  const active = scenario.faults.filter((one) => isCrash(one) && one.at <= at && (endOf(one) ?? Infinity) > world.at);
+  const canEnd =
+    restart.obstacle === undefined && !world.isHeld && active.length === 1 && active.every((one) => one.at < world.at);
+  return (canEnd && endOffers(point, strings.restart, isCrash)[0]) || restart;
 }
 
 export function pauseOffer(point: EditPoint, process: ProcessId): Offer {
@@ -92,7 +103,7 @@ export function linkOffers(point: EditPoint, one: ProcessId, other: ProcessId): 
   ];
 }
 
-function isOn(kind: 'pause' | 'isolate', process: ProcessId): (fault: Fault) => boolean {
+function isOn(kind: 'crash' | 'pause' | 'isolate', process: ProcessId): (fault: Fault) => boolean {
   return (fault) => fault.kind === kind && fault.process === process;
 }
 
