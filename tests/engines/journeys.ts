@@ -103,6 +103,15 @@ describe.each(chosen)('%s', (_, start) => {
     await plays();
   });
 
+  it('goes on after a crash at the end, and says what the crash did', async () => {
+    await open('#/raft/start-up~t=10000');
+    await hand.press('[data-key="S4"]');
+    await hand.press('[role="dialog"] button', /^Crash$/);
+    await hand.find('[data-fault="0"]', /S4 is down/);
+    await hand.until('the effect', `document.querySelector('[data-effect="slower"]') !== null`);
+    await expect.poll(() => hand.time(), { timeout: TIMEOUT_MS }).toBeGreaterThan(10);
+  });
+
   it('drags a fault, undoes it, drags it again, and keeps the work over a reload', async () => {
     await open(SPLIT);
     const { digest: before } = await share();

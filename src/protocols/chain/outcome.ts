@@ -12,7 +12,8 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
-import { countStaleReads, harmCount, type Outage, serviceWork } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
+import { countStaleReads, type Outage, serviceWork } from '../common/store-work.ts';
 import { chainOf, headOf } from './configuration.ts';
 import { decidedChain } from './decided-chain.ts';
 import { serverIn } from './server.ts';
@@ -60,8 +61,8 @@ function outageOf(world: World, { operations }: Trace): Outage | undefined {
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   return [
     { name: 'The chain at the end', text: chainOf(decidedChain(world)).join(' → ') || 'not known' },
-    harmCount('acknowledged writes that the head lacks', countLostWrites(world, trace)),
-    harmCount('stale reads', countStaleReads(trace)),
+    damageCount('acknowledged writes that the head lacks', countLostWrites(world, trace)),
+    damageCount('stale reads', countStaleReads(trace)),
   ];
 }
 

@@ -1,7 +1,7 @@
 /** The sentences of reads: at the tail, and with CRAQ at any server. */
 
 import type { EventId, ProcessId, StepsOf, Telling, Trace, World } from '../../sim/define.ts';
-import { clientIn } from '../common/store-clients.ts';
+import { clientIn } from '../common/retries.ts';
 import { tailOf } from './configuration.ts';
 import { decidedChain } from './decided-chain.ts';
 import { type Command, type Query, type steps, stepsIn } from './messages.ts';

@@ -13,8 +13,10 @@ import {
   type World,
   withStatus,
 } from '../../sim/define.ts';
-import { type Call, clientIn, storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { aimedType, isUp, stoppedBy } from '../common/store-work.ts';
+import { typeHitBy } from '../common/request-words.ts';
+import { clientIn } from '../common/retries.ts';
+import { type Call, storeClients, tellUnreachable } from '../common/store-clients.ts';
+import { isUp, stoppedBy } from '../common/store-work.ts';
 import { type Configuration, chainOf, isController, predecessorOf, tailOf } from './configuration.ts';
 import { controlPlane, leads } from './control-plane.ts';
 import { decidedChain } from './decided-chain.ts';
@@ -161,7 +163,7 @@ function tellQuery({ self, asking, configuration }: ServerState, world: World): 
 
 export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
   if (fault.kind === 'skew') return 'Leases and timeouts use the monotonic clock, which does not jump.';
-  const type = aimedType(fault, trace);
+  const type = typeHitBy(fault, trace);
   if (fault.kind === 'duplicate' && type === 'Update') return 'Updates are numbered, so a server takes each only once.';
   if (fault.kind === 'duplicate' && type === 'Request')
     return 'Requests are numbered, so a copy causes no second write.';

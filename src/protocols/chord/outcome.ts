@@ -15,7 +15,8 @@ import {
   type World,
   withStatus,
 } from '../../sim/define.ts';
-import { harmCount, type Outage, serviceWork } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
+import { type Outage, serviceWork } from '../common/store-work.ts';
 import { ownerOf } from './identifiers.ts';
 import { payloadAt, stepsIn } from './messages.ts';
 import { liveSuccessor, type Members, membersAmong, ringDefect, withWrongSuccessor } from './ring.ts';
@@ -70,8 +71,8 @@ export function measures(world: World, { trace, matches }: EndedRun): readonly M
   const last = stepsIn('found', trace).findLast(({ detail }) => detail.purpose === 'client')?.detail;
   const stranded = [...members.keys()].filter((id) => liveSuccessor(members, id) === undefined);
   return [
-    harmCount('wrong answers', matches.filter(({ situation }) => situation === 'wrong-owner').length),
-    harmCount('nodes without a live successor', stranded.length),
+    damageCount('wrong answers', matches.filter(({ situation }) => situation === 'wrong-owner').length),
+    damageCount('nodes without a live successor', stranded.length),
     ...(last ? [{ name: `The last route to key ${last.key}`, text: [...last.path, last.owner].join(' → ') }] : []),
     { name: 'The number of running members', text: String(runningMembers(world).size) },
   ];

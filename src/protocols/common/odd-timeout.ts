@@ -1,7 +1,8 @@
 /** A timeout proves a silence of its length only if nothing has tampered with its timer. */
 
 import * as strings from '#strings/detection.ts';
-import type { ProcessId, RunSoFar, Trace, TraceEvent, World } from '../../sim/define.ts';
+import type { ProcessId, RunSoFar, TraceEvent, World } from '../../sim/define.ts';
+import { hasJustResumed } from './past-events.ts';
 
 type Happening = Pick<TraceEvent, 'id' | 'at' | 'process'>;
 
@@ -13,15 +14,8 @@ export function tellOddTimeout(event: Happening, world: World, { scenario, trace
   const { process = '', at } = event;
   if (scenario.faults.some((fault) => fault.kind === 'trigger' && fault.process === process && fault.at === at))
     return strings.forced(process);
-  if (hasJustResumed(event, trace)) return strings.overdue(process);
+  if (hasJustResumed(trace, event.process)) return strings.overdue(process);
   return hasDrifted(process, world) ? strings.drifted(process) : undefined;
-}
-
-/** The process then handles, in one instant, all that came due during its pause. */
-export function hasJustResumed({ id, at }: Happening, trace: Trace): boolean {
-  return trace
-    .landmarks(trace.countAt(at - 1), id)
-    .some((one) => trace.kind(one) === 'resume' && trace.lane(one) === trace.lane(id));
 }
 
 export function hasDrifted(process: ProcessId, { processes }: World): boolean {

@@ -35,7 +35,7 @@ export function isDownAtEnd(trace: Trace, process: ProcessId): boolean {
 }
 
 /** Whether a pause of the process ends in the trace's last instant. */
-export function hasJustResumed(trace: Trace, process: ProcessId): boolean {
+export function hasJustResumed(trace: Trace, process: ProcessId | undefined): boolean {
   const first = trace.countAt(trace.at(trace.length - 1) - 1);
   for (let id = trace.next('resume', first); id < trace.length; id = trace.next('resume', id + 1))
     if (trace.lanes[trace.lane(id)] === process) return true;

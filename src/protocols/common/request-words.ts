@@ -1,13 +1,14 @@
 /** Sentences on requests and their answers, for protocols whose clients are a `retryingClient`. */
+
 import { count, joined, roundedLength } from '../../base/words.ts';
 import type { ClientState, Fault, Measure, ProcessId, Tally, Trace, World } from '../../sim/define.ts';
 import { findSend } from '../../sim/trace/find-send.ts';
 import { receivedSince } from './past-events.ts';
+import { clientIn } from './retries.ts';
 
 /** The state of a client that waits for an answer. */
 export function waitingClient<Memory>(world: World, process: ProcessId): ClientState<Memory> | undefined {
-  const found = world.processes.find(({ id, client }) => client && id === process);
-  const state = found?.snapshot.context as ClientState<Memory> | undefined; // the context of every retrying client
+  const state = clientIn<Memory>(world, process);
   return state?.current ? state : undefined;
 }
 

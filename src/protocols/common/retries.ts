@@ -3,6 +3,7 @@ import * as strings from '#strings/cluster.ts';
 import { asSentence } from '../../base/words.ts';
 import { tellGiveUp } from '../../sim/define/tell.ts';
 import {
+  type ClientState,
   type Fault,
   type OperationInput,
   operationText,
@@ -15,11 +16,14 @@ import {
 import { findSend } from '../../sim/trace/find-send.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 
+export function clientIn<Memory>({ processes }: World, process: ProcessId): ClientState<Memory> | undefined {
+  // The callers' protocols have no other kind of client.
+  return processes.find(({ id, client }) => client && id === process)?.snapshot.context as ClientState<Memory>;
+}
+
 /** The operation that a client waits for; undefined for an idle client and for a server. */
 export function currentOperation(world: World, process: ProcessId): OperationInput | undefined {
-  return (
-    Object(world.processes.find(({ id, client }) => client && id === process)?.snapshot.context).current ?? undefined
-  );
+  return clientIn(world, process)?.current ?? undefined;
 }
 
 export function tellRetry(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {

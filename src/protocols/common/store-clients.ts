@@ -1,7 +1,7 @@
 /** Sentences on a `retryingClient` of a data store: what it waits for, its retries, and giving up. */
+
 import { joined } from '../../base/words.ts';
 import { tellObstacles } from '../../sim/define/obstacles.ts';
-import type { ClientState } from '../../sim/define/retrying-client.ts';
 import type { Telling } from '../../sim/protocol/telling.ts';
 import type { Wait } from '../../sim/protocol/work.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
@@ -9,6 +9,7 @@ import { operationText } from '../../sim/trace/operation-text.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { EventId, OperationInput, TraceEvent } from '../../sim/trace/trace-event.ts';
 import type { World } from '../../sim/world.ts';
+import { clientIn } from './retries.ts';
 
 /** A client's open operation. */
 export interface Call {
@@ -90,11 +91,6 @@ export function storeClients({
 /** Empty if the call's server is up and in reach. */
 export function tellUnreachable({ client, server }: Call, world: World): string {
   return tellObstacles(world, client, server === undefined ? [] : [server]);
-}
-
-export function clientIn<Memory>({ processes }: World, process: ProcessId): ClientState<Memory> | undefined {
-  // The callers' protocols have no other kind of client.
-  return processes.find(({ id, client }) => client && id === process)?.snapshot.context as ClientState<Memory>;
 }
 
 function nameOf(operation: OperationInput): string {

@@ -1,8 +1,7 @@
 /** Work and measures that replicated data stores share. */
 import { countWhile } from '../../base/count-while.ts';
-import type { Measure, Work } from '../../sim/protocol/work.ts';
+import type { Work } from '../../sim/protocol/work.ts';
 import type { Fault, ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
-import { findSend } from '../../sim/trace/find-send.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { Operation } from '../../sim/trace/trace-event.ts';
 import type { World } from '../../sim/world.ts';
@@ -24,17 +23,6 @@ export function serviceWork({ at }: World, outage: Outage | undefined): Work {
     tell: () => outage?.text ?? 'The system is in service at the end.',
     wait: 'The outage',
   };
-}
-
-/** `things`: a plural, such as "stale reads". */
-export function harmCount(things: string, value: number): Measure {
-  return { name: `The number of ${things}`, text: String(value), cost: { value, kind: 'harm' } };
-}
-
-/** The type of the message that a fault aims at. */
-export function aimedType(fault: Fault, trace: Trace): string | undefined {
-  const send = 'message' in fault ? findSend(trace, fault.message) : undefined;
-  return send === undefined ? undefined : trace.word(send);
 }
 
 /** The process that a fault takes away, and until when. */

@@ -18,7 +18,8 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
-import { harmCount, isUp, type Outage, serviceWork } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
+import { isUp, type Outage, serviceWork } from '../common/store-work.ts';
 import { controller } from './controller.ts';
 import { changeText, stepsIn } from './messages.ts';
 import { hashOf, ownerAmong, percentOf, SIZE } from './placement.ts';
@@ -59,7 +60,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   const unserved = unservedHashes(world);
   return [
-    harmCount('lost writes', lostWrites(world, trace).length),
+    damageCount('lost writes', lostWrites(world, trace).length),
     { name: 'The share of hashes out of service', text: percentOf(unserved), cost: { value: unserved, kind: 'harm' } },
     { name: 'The number of keys handed over', text: String(movedKeys(trace)) },
   ];

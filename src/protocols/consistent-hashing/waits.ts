@@ -1,4 +1,5 @@
 /** What a handover waits for, and why it survives some faults. */
+
 import { joined, listOf } from '../../base/words.ts';
 import {
   type Fault,
@@ -10,8 +11,9 @@ import {
   type Wait,
   type World,
 } from '../../sim/define.ts';
+import { typeHitBy } from '../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { aimedType, stoppedBy } from '../common/store-work.ts';
+import { stoppedBy } from '../common/store-work.ts';
 import { controller } from './controller.ts';
 import { isController } from './options.ts';
 import { server, serves } from './server.ts';
@@ -47,7 +49,7 @@ export function handoverWait(process: ProcessId, world: World): Wait | undefined
 export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
   if (fault.kind === 'wipe' && !isController(fault.process))
     return 'In this model, a server with an empty disk gets back the keys that it had at the start.';
-  const type = aimedType(fault, trace) ?? '';
+  const type = typeHitBy(fault, trace) ?? '';
   if (effect !== 'none' && ['Move', 'Keys', 'Stored', 'Moved'].includes(type)) {
     if (fault.kind === 'duplicate') return 'Each change has a number, so no key is taken over twice.';
     if (fault.kind === 'drop') return 'The controller repeats its order until the handover is reported done.';

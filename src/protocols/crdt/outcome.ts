@@ -14,7 +14,7 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../common/replication.ts';
-import { harmCount } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
 import type { Update } from './data.ts';
 import { stepsIn } from './messages.ts';
 import { haveSameState } from './monitors.ts';
@@ -80,7 +80,7 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
         60,
       ) || 'empty',
   );
-  return [...finalValue(values), harmCount('discarded concurrent writes', lost.size)];
+  return [...finalValue(values), damageCount('discarded concurrent writes', lost.size)];
 }
 
 function survivingStates(world: World): readonly Replica[] {

@@ -1,8 +1,9 @@
 /** Which replica still lacks which update, and why a fault costs little. */
+
 import type { Fault, ProcessId, RunSoFar, Wait, World } from '../../sim/define.ts';
 import { type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
+import { typeHitBy } from '../common/request-words.ts';
 import { storeClients } from '../common/store-clients.ts';
-import { aimedType } from '../common/store-work.ts';
 import { payloadAt, requestText, stepsIn, updateText } from './messages.ts';
 
 export const { tellClient, clientWait } = storeClients({ name: (operation) => `“${requestText(operation)}”` });
@@ -38,7 +39,7 @@ export function whyHarmless(
   { trace, scenario }: RunSoFar,
 ): string | undefined {
   if (fault.kind === 'skew') return 'Updates are ordered by logical time, not by the time of day.';
-  const type = aimedType(fault, trace);
+  const type = typeHitBy(fault, trace);
   if (fault.kind === 'duplicate' && type === 'State' && scenario.flaws.length === 0)
     return 'Merging a state twice gives the same as merging it once.';
   if (fault.kind === 'duplicate' && (type === 'Operations' || type === 'Request'))

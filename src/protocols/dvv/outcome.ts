@@ -13,7 +13,7 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../common/replication.ts';
-import { harmCount } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
 import { judge, noHistory } from './history.ts';
 import { type Version, valuesText } from './messages.ts';
 import { type Replica, replica } from './replica.ts';
@@ -82,8 +82,8 @@ export function measures(world: World, { trace, verdicts }: EndedRun): readonly 
     history = next;
   }
   return [
-    harmCount('writes discarded by mistake', wrong.lost.size),
-    harmCount('writes kept by mistake', wrong['false-sibling'].size),
+    damageCount('writes discarded by mistake', wrong.lost.size),
+    damageCount('writes kept by mistake', wrong['false-sibling'].size),
     ...finalValue(survivingStates(world).map((state) => abridged(contentOf(state).join(', '), 60) || 'empty')),
   ];
 }

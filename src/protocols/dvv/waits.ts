@@ -2,8 +2,8 @@
 
 import type { Fault, ProcessId, RunSoFar, Wait, World } from '../../sim/define.ts';
 import { type Progress, type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
+import { typeHitBy } from '../common/request-words.ts';
 import { storeClients } from '../common/store-clients.ts';
-import { aimedType } from '../common/store-work.ts';
 import { payloadAt, stepAt } from './messages.ts';
 
 export const { tellClient, clientWait } = storeClients();
@@ -44,7 +44,7 @@ export function replicationOf({ trace, scenario }: RunSoFar): Replication {
 
 export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
   if (fault.kind === 'skew') return 'Version vectors count writes, and do not use the time of day.';
-  const type = aimedType(fault, trace);
+  const type = typeHitBy(fault, trace);
   if (fault.kind === 'duplicate' && type === 'Put') return 'Requests are numbered, so a copy causes no second write.';
   if (fault.kind === 'drop' && type === 'Sync' && effect !== 'none')
     return 'Each round of gossip sends all data again.';

@@ -13,7 +13,8 @@ import {
   type World,
   withStatus,
 } from '../../sim/define.ts';
-import { harmCount, isUp, serviceWork } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
+import { isUp, serviceWork } from '../common/store-work.ts';
 import { broker } from './broker.ts';
 import { controller } from './controller.ts';
 import { isSameRecord, type LogRecord } from './log.ts';
@@ -95,8 +96,8 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
   const absent = leader.settings.options.acks === '0' ? producedIn(trace).filter((one) => !kept.has(idOf(one))) : [];
   const lost = new Set([...lostRecords(leader, world, trace), ...absent].map(({ value }) => value));
   return [
-    harmCount('missing records', lost.size),
-    harmCount('duplicates in the log', leader.log.length - kept.size),
+    damageCount('missing records', lost.size),
+    damageCount('duplicates in the log', leader.log.length - kept.size),
     { name: 'The elected leader at the end', text: partition.leader ?? 'nobody' },
     { name: 'The in-sync set at the end', text: listOf(partition.isr) || 'empty' },
   ];

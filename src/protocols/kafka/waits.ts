@@ -12,8 +12,9 @@ import {
   type Wait,
   type World,
 } from '../../sim/define.ts';
+import { typeHitBy } from '../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { aimedType, isUp, type Outage, stoppedBy } from '../common/store-work.ts';
+import { isUp, type Outage, stoppedBy } from '../common/store-work.ts';
 import { broker } from './broker.ts';
 import { controller } from './controller.ts';
 import { stepsIn } from './messages.ts';
@@ -100,7 +101,7 @@ export function outageOf(world: World): Outage | undefined {
 
 export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
   const [control] = statesIn(controller, world);
-  const type = aimedType(fault, trace);
+  const type = typeHitBy(fault, trace);
   if (fault.kind === 'duplicate' && type === 'Produce' && control?.isIdempotent)
     return 'With idempotence, the leader knows a copy by its sequence number.';
   if (effect === 'none') return undefined;

@@ -3,7 +3,7 @@
 import type { Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
 import { stateIn } from '../../sim/define.ts';
 import { deliveries } from '../common/deliveries.ts';
-import { hasJustResumed } from '../common/odd-timeout.ts';
+import { hasJustResumed } from '../common/past-events.ts';
 import { FORGED_FROM, payloadAt, stepOf, stepsIn } from './messages.ts';
 import { linkProcess } from './process.ts';
 import { SHOWN } from './scene.ts';
@@ -36,7 +36,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const last = past.streams ? (stateIn(linkProcess, world(), process)?.last ?? 0) : 0;
   const isFirstOfInstant = stepsIn('accept', past, { latest: 2 }).at(-2)?.at !== event.at;
   if (!isFirstOfInstant) return undefined;
-  if (last > number && last < FORGED_FROM && !hasJustResumed(event, past))
+  if (last > number && last < FORGED_FROM && !hasJustResumed(past, event.process))
     return { text: strings.fillsHole(number, process, last), title: strings.gapFilled, weight: 'key' };
   return {
     text: strings.acceptsFirst(process, number, from),

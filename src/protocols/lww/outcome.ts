@@ -14,7 +14,7 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { finalValue, replicationWork, survivors, survivorsDo } from '../common/replication.ts';
-import { harmCount } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
 import { happenedBefore, writeText } from './losses.ts';
 import { stepsIn, type Version } from './messages.ts';
 import { type Replica, replica } from './replica.ts';
@@ -53,7 +53,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   const values = survivingStates(world).map((state) => named(contentOf(state), 'key') || 'empty');
-  return [harmCount('lost writes', lostWrites(world, trace).size), ...finalValue(values)];
+  return [damageCount('lost writes', lostWrites(world, trace).size), ...finalValue(values)];
 }
 
 /** By name, the writes that went with a disk, or were discarded only for writes that did not know of them. */

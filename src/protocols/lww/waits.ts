@@ -1,8 +1,9 @@
 /** Which replica still lacks which update, and why a fault costs little. */
+
 import { eventsOfKind, type Fault, type ProcessId, type RunSoFar, type Wait, type World } from '../../sim/define.ts';
 import { type Progress, type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
+import { typeHitBy } from '../common/request-words.ts';
 import { storeClients } from '../common/store-clients.ts';
-import { aimedType } from '../common/store-work.ts';
 import { writeText } from './losses.ts';
 import { isLater, payloadAt, stepsIn, type Version } from './messages.ts';
 
@@ -50,7 +51,7 @@ export function whyHarmless(
       ? 'A hybrid timestamp stays above all that its replica has seen.'
       : 'Lamport timestamps do not use the time of day.';
   }
-  if (effect === 'none' || aimedType(fault, trace) !== 'Spread') return whyStillAvailable(fault, effect, world);
+  if (effect === 'none' || typeHitBy(fault, trace) !== 'Spread') return whyStillAvailable(fault, effect, world);
   return fault.kind === 'duplicate'
     ? 'A second copy has the same timestamps, so it replaces nothing.'
     : 'Each round of gossip sends all data again.';

@@ -13,7 +13,8 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../common/detection.ts';
-import { hasDrifted, hasJustResumed } from '../common/odd-timeout.ts';
+import { hasDrifted } from '../common/odd-timeout.ts';
+import { hasJustResumed } from '../common/past-events.ts';
 import { levelText, subjectAt } from './courses.ts';
 import { detector } from './detector.ts';
 import { messageOf, stepOf, stepsIn } from './messages.ts';
@@ -43,7 +44,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       title: `${observer} trusts again`,
       text: `A heartbeat arrives and φ falls, so ${observer} trusts ${subject} again.`,
       phrases: { settled: 'A heartbeat arrives' },
-      weight: subject === plotted || !hasJustResumed(event, past) ? 'turn' : 'detail',
+      weight: subject === plotted || !hasJustResumed(past, event.process) ? 'turn' : 'detail',
     };
   const level = stepsIn('phi', past, { process: observer, latest: scenario.processes.length }).findLast(
     ({ detail }) => detail.process === subject,
@@ -52,7 +53,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const isRight = isDown(past, subject, event.at);
   const time = `${inMs(level.elapsed, 0)}${hasDrifted(observer, world()) ? ` by the clock of ${observer}` : ''}`;
   const silent = `silent for ${time}`;
-  const isResumed = hasJustResumed(event, past);
+  const isResumed = hasJustResumed(past, event.process);
   const usual = `usual ${inMs(level.mean, 0)}`;
   const lead = isResumed
     ? `After the pause, ${subject} seems ${silent}.`

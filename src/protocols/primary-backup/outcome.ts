@@ -13,7 +13,8 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
-import { countStaleReads, harmCount, serviceWork } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
+import { countStaleReads, serviceWork } from '../common/store-work.ts';
 import { monitor } from './failover.ts';
 import { contains } from './log.ts';
 import { misses, type Of, pairText, stepsIn } from './messages.ts';
@@ -62,8 +63,8 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   const newest = newestLog(world);
   return [
-    harmCount('lost writes', newest ? lostWrites(newest, trace).length : 0),
-    harmCount('stale reads', countStaleReads(trace)),
+    damageCount('lost writes', newest ? lostWrites(newest, trace).length : 0),
+    damageCount('stale reads', countStaleReads(trace)),
     { name: 'The monitor’s choice of primary at the end', text: statesIn(monitor, world)[0]?.primary ?? 'nobody' },
   ];
 }

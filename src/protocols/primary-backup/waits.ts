@@ -12,8 +12,9 @@ import {
   type Wait,
   type World,
 } from '../../sim/define.ts';
+import { typeHitBy } from '../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { aimedType, isUp, type Outage, stoppedBy } from '../common/store-work.ts';
+import { isUp, type Outage, stoppedBy } from '../common/store-work.ts';
 import { monitor } from './failover.ts';
 import { entryAt } from './log.ts';
 import { copiesOf } from './members.ts';
@@ -110,7 +111,7 @@ export function outageOf(world: World): Outage | undefined {
 }
 
 export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  const type = aimedType(fault, trace);
+  const type = typeHitBy(fault, trace);
   if (fault.kind === 'duplicate' && type === 'Write')
     return 'Requests are numbered, so a primary appends each only once.';
   if (fault.kind === 'duplicate' && type === 'Append') return 'A backup skips the entries that it already has.';

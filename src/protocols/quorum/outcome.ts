@@ -14,7 +14,8 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
-import { countStaleReads, harmCount, isUp, type Outage, serviceWork } from '../common/store-work.ts';
+import { damageCount } from '../common/request-words.ts';
+import { countStaleReads, isUp, type Outage, serviceWork } from '../common/store-work.ts';
 import { client } from './client.ts';
 import { isNewer } from './entry.ts';
 import { isStandIn, replicasOf } from './options.ts';
@@ -62,7 +63,7 @@ function failedAntiEntropy(world: World, { scenario }: RunSoFar): Outage | undef
 export function measures(world: World, { trace, scenario }: RunSoFar): readonly Measure[] {
   const behind = behindAmong(replicasOf(scenario.processes), world);
   return [
-    harmCount('stale reads', countStaleReads(trace)),
+    damageCount('stale reads', countStaleReads(trace)),
     { name: 'The number of replicas that are behind at the end', text: String(behind.length) },
   ];
 }

@@ -12,7 +12,8 @@ import {
   type Wait,
   type World,
 } from '../../sim/define.ts';
-import { aimedType, type Outage, stoppedBy } from '../common/store-work.ts';
+import { typeHitBy } from '../common/request-words.ts';
+import { type Outage, stoppedBy } from '../common/store-work.ts';
 import { client } from './client.ts';
 import { standIn } from './stand-in.ts';
 
@@ -46,7 +47,7 @@ export function whyHarmless(fault: Fault, effect: string, world: World, { trace 
   const setup = clients[0]?.setup;
   if (setup === undefined || effect !== 'absorbed') return undefined;
   const { readQuorum, writeQuorum, replicas } = setup;
-  const type = aimedType(fault, trace) ?? '';
+  const type = typeHitBy(fault, trace) ?? '';
   const needed = { Read: readQuorum, Value: readQuorum, Write: writeQuorum, Ack: writeQuorum }[type];
   if (needed !== undefined && fault.kind === 'duplicate') return 'A client counts each replica only once.';
   if (needed !== undefined && needed < replicas.length)

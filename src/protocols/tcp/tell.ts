@@ -2,7 +2,8 @@
 
 import type { EventId, FocusSpec, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
 import { stateIn, withStatus } from '../../sim/define.ts';
-import { hasJustResumed, tellOddTimeout } from '../common/odd-timeout.ts';
+import { tellOddTimeout } from '../common/odd-timeout.ts';
+import { hasJustResumed } from '../common/past-events.ts';
 import { tellBreakdown, tellReopening } from './breakdown-tell.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, messageAt, stepOf, stepsIn, type WindowReason } from './messages.ts';
@@ -102,7 +103,7 @@ function ofRetransmission(
   const now = 'sends that segment again';
   const named = send.una === 0 ? 'the SYN' : send.una > total ? 'the FIN' : `byte ${send.una}`;
   // After a pause, later acks of the same instant may have moved on.
-  const first = hasJustResumed(event, run.trace) ? 'the same byte' : named;
+  const first = hasJustResumed(run.trace, event.process) ? 'the same byte' : named;
   return isTimeout
     ? {
         text: `No ack for ${first} has come in time, so ${id} ${now}.`,

@@ -12,7 +12,7 @@ import {
   tellObstacles,
   type World,
 } from '../../sim/define.ts';
-import { hasJustResumed } from '../common/odd-timeout.ts';
+import { hasJustResumed } from '../common/past-events.ts';
 import { detailOf, messageAt, stepsIn } from './messages.ts';
 import { player as playerProcess } from './player.ts';
 import { followed } from './plot.ts';
@@ -77,7 +77,7 @@ function ofShown(event: TraceEvent, player: ProcessId, world: () => World, past:
   if (shown === undefined) return undefined;
   const { number, missed } = shown;
   const burst = stepsIn('show', past, { process: player, since: event.at }).filter(({ at }) => at === event.at);
-  if (hasJustResumed(event, past))
+  if (hasJustResumed(past, event.process))
     return {
       title: `${player} reads its inbox`,
       text: `${player} runs through the snapshots that came during its pause, and shows snapshot ${number}.`,
