@@ -32,6 +32,11 @@ it.each([
   ],
   ['rpc/synchronous', '@1.9s wipe S1', 'allowed', /ledger lacks payments that were confirmed: 3 of 3/],
   ['dns/walk', '@1ms crash root', 'allowed', /gave up on root, which was down/],
+  ['truetime/commit-wait', '@1.5s wipe S1', 'allowed', /S1 lost its disk, and with it the committed write x=1/],
+  ['mutex/central-survives', '@0s drop S3-S1.1', 'allowed', /answer of S3 was lost/],
+  ['mutex/ricart-agrawala', '@0s drop S1-S3.1', 'allowed', /request to S3 was lost/],
+  ['three-phase-commit/no-termination', '@500ms..600ms crash S1', 'allowed', /no database may take over/],
+  ['rpc/broker-forgets', '@1.1s crash B1', 'allowed', /No queue holds them/],
 ])('%s with %j ends %s', (path, more, result, text) => {
   expect(outcomeOf(runWith(path, more))).toMatchObject({ result, text: expect.stringMatching(text) });
 });
@@ -45,6 +50,18 @@ it.each([
   ['mutex/ricart-agrawala', '@40ms crash S2', /S2 crashes while it waits/, /so S2 waits/],
   ['quorum-membership/one-opinion', '@2.99s..3.36s pause S2', /may work again\./, /new member/],
   ['rpc/synchronous', '@0s duplicate C1-S1.1', /same key as an earlier one/, /retry/],
+  [LEASE, '@700ms wipe K1\n@710ms pause S1', /S1 is paused/, /while it holds the lease/],
+  [LEASE, '@629ms pause S1', /S1 wrote with token 1 before its pause/, /S1 writes/],
+  [LEASE, '@667ms crash S1', /S1 asked to renew its lease before it crashed/, /S1 renews/],
+  ['fencing/write-in-flight', '', /S1 sent a write with token 33 before it crashed/, /but writes/],
+  ['lease/never-expires', '', /never expires/, /time limit/],
+  ['isolation/write-skew', '@135ms crash C1', /C1 commits.*sent this before crashing/, /C2 sent this/],
+  [
+    'three-phase-commit/no-termination',
+    '@500ms..600ms crash S1',
+    /asks the others again/,
+    /asks the others again.*is back/s,
+  ],
 ])('%s with %j tells %s, not %s', (path, more, right, wrong) => {
   const run = runWith(path, more);
   const times = new Set(Array.from({ length: run.trace.length }, (_, id) => run.trace.at(id)));
@@ -59,6 +76,11 @@ it.each([
   ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /goes wrong without it too.*does not cover/],
   ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /goes wrong without it too.*does not cover/],
   ['lease/store-leader-dies', '', 'absorbed', /2 of the store’s 3 members/],
+  ['isolation/side-by-side', '@288ms wipe S1', 'harm', /disk is lost/],
+  ['saga/no-compensation', '@900ms wipe S1', 'harm', /disk is lost/],
+  ['dns/change-seen-late', '@1.5s wipe auth', 'harm', /disk is lost instead of kept\. The number of answers from/],
+  ['rpc/consumer-down', '@900ms crash S1\n@1s wipe B1', 'harm', /no ledger or queue is 3 instead of 0/],
+  ['two-phase-commit/partition', '@140ms crash C1', 'none', /changes nothing/],
 ])('%s with %j has the effect %s', (path, more, kind, text) => {
   expect(explainRun(runWith(path, more)).effects.at(-1)).toMatchObject({ kind, text: expect.stringMatching(text) });
 });

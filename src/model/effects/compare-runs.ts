@@ -2,7 +2,7 @@
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../base/pieces.ts';
 import { joined, roundedLength, timeText } from '../../base/words.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import { passingWorld, type Simulation } from '../../sim/engine/simulation.ts';
 import type { Verdict } from '../../sim/protocol/claims.ts';
 import type { Job } from '../../sim/protocol/work.ts';
 import { type Account, accountOf, type Entry, isClearlyLonger, longestWait, waitOf } from '../account.ts';
@@ -77,10 +77,15 @@ function withNewFailuresFirst(entry: Entry, peer: Entry | undefined): Entry {
 
 function ofGain(now: Account, other: Account): Effect | undefined {
   const avoided = tellAvoided(now, other);
+  const canAsk = passingWorld(now.run, now.run.reached).processes.some(
+    ({ client, status }) => client && status === 'up',
+  );
   // Work that a crashed process no longer waits for is not done for that.
   const entries = lessDoneIn(other, now).filter(
     (one) =>
-      one.work.id === PROBE || one.work.isOngoing || countIn(peerOf(one, now), ['done']) > countIn(one, ['done']),
+      (one.work.id === PROBE && canAsk) ||
+      one.work.isOngoing ||
+      countIn(peerOf(one, now), ['done']) > countIn(one, ['done']),
   );
   if (avoided === '' && entries.length === 0) return undefined;
   const peers = entries.flatMap((one) => peerOf(one, now) ?? []);

@@ -50,3 +50,12 @@ export function wipedAt({ scenario, trace }: RunSoFar, process: ProcessId): True
   );
   return Math.max(-1, ...wipes.map(({ at }) => at));
 }
+
+/** For a message that outlives its sender: " before it crashed", " before its pause", or nothing if the sender runs. */
+export function beforeStop(trace: Trace, sender: ProcessId): string {
+  const changes = (['crash', 'restart', 'pause', 'resume'] as const)
+    .flatMap((kind) => eventsOfKind(trace, kind))
+    .filter((id) => trace.lanes[trace.lane(id)] === sender);
+  const last = changes.length > 0 && trace.kind(Math.max(...changes));
+  return last === 'crash' ? ' before it crashed' : last === 'pause' ? ' before its pause' : '';
+}

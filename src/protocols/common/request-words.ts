@@ -37,6 +37,15 @@ export function damageCount(things: string, value: number): Measure {
   return { name: `The number of ${things}`, text: String(value), cost: { value, kind: 'harm' } };
 }
 
+/** Shows the harm of a wipe also in a run that goes wrong without it. */
+export function diskMeasure(isLost: boolean): Measure {
+  return {
+    name: 'The content of a disk',
+    text: isLost ? 'lost' : 'kept',
+    cost: { value: Number(isLost), kind: 'harm' },
+  };
+}
+
 /** The type of the message that the fault aims at. */
 export function typeHitBy(fault: Fault, trace: Trace): string | undefined {
   const send = 'message' in fault ? findSend(trace, fault.message) : undefined;

@@ -1,20 +1,19 @@
 /** How a run ended for the clients that looked names up. */
 
 import { count } from '../../base/words.ts';
-import type { OutcomeTelling, RunSoFar, Trace, World } from '../../sim/define.ts';
+import type { OutcomeTelling, RunSoFar, World } from '../../sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
 
 import { AUTHORITY } from './cast.ts';
 import { stepsIn } from './messages.ts';
 
-export function outcome(_: World, { trace, scenario }: RunSoFar): OutcomeTelling {
+export function outcome(_: World, run: RunSoFar): OutcomeTelling {
+  const { trace, scenario } = run;
   const lookups = trace.operations.filter(({ op }) => op === 'read');
   const answers = stepsIn('answer', trace);
-  const wipe = wipedAt({ trace, scenario }, AUTHORITY);
-  const hadRecords = scenario.initial[AUTHORITY] !== undefined || stepsIn('change', trace).some(({ at }) => at < wipe);
-  if (wipe >= 0 && hadRecords)
+  if (hasLostZone(run))
     return { result: 'harm', text: `${AUTHORITY} lost its disk, and with it the records of its zone.` };
-  const old = oldAnswers(trace);
+  const old = oldAnswers(run);
   if (old.length > 0) {
     const fault = `${old.length} of ${count(answers.length, 'answer')} ${old.length === 1 ? 'was' : 'were'} out of date`;
     const why =
@@ -35,10 +34,20 @@ export function outcome(_: World, { trace, scenario }: RunSoFar): OutcomeTelling
 }
 
 /** The answers that differed from the authority's record when they were sent. */
-export function oldAnswers(trace: Trace) {
-  const changes = stepsIn('change', trace);
-  return stepsIn('answer', trace).filter(({ id, detail }) => {
+export function oldAnswers(run: RunSoFar) {
+  const changes = stepsIn('change', run.trace);
+  const wipe = wipedAt(run, AUTHORITY);
+  return stepsIn('answer', run.trace).filter(({ id, at, detail }) => {
     const latest = changes.findLast((change) => change.id < id && change.detail.name === detail.name);
+    if (wipe <= at && wipe > (latest?.at ?? -1)) return detail.value !== null;
     return latest !== undefined && latest.detail.value !== detail.value;
   });
+}
+
+export function hasLostZone(run: RunSoFar): boolean {
+  const wipe = wipedAt(run, AUTHORITY);
+  return (
+    wipe >= 0 &&
+    (run.scenario.initial[AUTHORITY] !== undefined || stepsIn('change', run.trace).some(({ at }) => at < wipe))
+  );
 }

@@ -18,11 +18,18 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { isDownAtEnd, receivedSince } from '../common/past-events.ts';
-import { damageCount, tellAnswers, tellResent, typeHitBy, waitingClient } from '../common/request-words.ts';
+import {
+  damageCount,
+  diskMeasure,
+  tellAnswers,
+  tellResent,
+  typeHitBy,
+  waitingClient,
+} from '../common/request-words.ts';
 
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import { stepsIn } from './messages.ts';
-import { oldAnswers } from './outcome.ts';
+import { hasLostZone, oldAnswers } from './outcome.ts';
 import { resolver } from './resolver.ts';
 
 export function work(_: World, run: RunSoFar): readonly Work[] {
@@ -51,9 +58,11 @@ function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | und
   return `At ${timeText(failure.at)} ${failure.process} gave up on ${server}, ${isDownAtEnd(trace.prefix(failure.id), server) ? 'which was down' : 'from which no answer came in time'}.`;
 }
 
-export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
+export function measures(_: World, run: RunSoFar): readonly Measure[] {
+  const { trace } = run;
   return [
-    damageCount('outdated answers', oldAnswers(trace).length),
+    diskMeasure(hasLostZone(run)),
+    damageCount('outdated answers', oldAnswers(run).length),
     {
       name: 'The number of answers from a cache',
       text: String(stepsIn('answer', trace).filter(({ detail }) => detail.cached).length),

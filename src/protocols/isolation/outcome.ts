@@ -43,7 +43,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   };
 }
 
-function lostData(run: RunSoFar): OutcomeTelling | undefined {
+export function lostData(run: RunSoFar): OutcomeTelling | undefined {
   const [id = ''] = run.scenario.processes;
   const wipe = wipedAt(run, id);
   const hadData = run.scenario.initial[id] !== undefined || stepsIn('begin', run.trace).some(({ at }) => at < wipe);

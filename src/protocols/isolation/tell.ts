@@ -12,7 +12,7 @@ import {
   type World,
   withStatus,
 } from '../../sim/define.ts';
-import { triggerOf } from '../common/past-events.ts';
+import { isDownAtEnd, triggerOf } from '../common/past-events.ts';
 
 import { tellRetry } from '../common/retries.ts';
 
@@ -44,7 +44,20 @@ export function tell(event: TraceEvent, world: () => World, _: Scenario, past: T
   if (step.name === 'begin') return undefined;
   const [store] = statesIn(database, world());
   if (store === undefined) return undefined;
-  const { name, detail } = step;
+  const told = ofStep(step, event, store, past);
+  const { client } = step.detail;
+  const isOwnAct = step.name !== 'decide' || step.detail.outcome === 'commit';
+  return isOwnAct && isDownAtEnd(past, client)
+    ? { ...told, text: `${told.text} ${client} sent this before crashing.` }
+    : told;
+}
+
+function ofStep(
+  { name, detail }: Exclude<StepsOf<typeof steps>, { name: 'begin' }>,
+  event: TraceEvent,
+  store: Store,
+  past: Trace,
+): Telling {
   const { client } = detail;
   switch (name) {
     case 'read':

@@ -15,11 +15,12 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
-import { damageCount, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
+import { damageCount, diskMeasure, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
 
 import { statementOf } from './client.ts';
 import { obstaclesOf } from './locks.ts';
 import { itemText, payloadAt, short, statementText, stepsIn } from './messages.ts';
+import { lostData } from './outcome.ts';
 import { dataOf } from './state.ts';
 import { database } from './store.ts';
 
@@ -49,10 +50,12 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
   ];
 }
 
-export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const { trace } = run;
   const ends = stepsIn('decide', trace).map(({ detail }) => detail);
   const commits = ends.filter(({ outcome }) => outcome === 'commit');
   return [
+    diskMeasure(lostData(run) !== undefined),
     damageCount('dirty reads', stepsIn('read', trace).filter(({ detail }) => detail.dirty).length),
     { name: 'The number of commits', text: String(commits.length) },
     {

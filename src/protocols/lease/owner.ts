@@ -1,7 +1,8 @@
 /** Who has the lease, and who believes so. */
-import { type ProcessId, stateIn, type Trace, type World } from '../../sim/define.ts';
+import { type ProcessId, stateIn, statesIn, type Trace, type World } from '../../sim/define.ts';
 import { holderMachine } from './holder-machine.ts';
 import { stepsIn } from './messages.ts';
+import { storeMachine } from './store-machine.ts';
 
 /** The latest grant, unless the store has ended it. */
 export function currentGrant(trace: Trace) {
@@ -18,5 +19,6 @@ export function tokenOf(world: World, process: ProcessId): number {
 /** Whether client and store agree that the client holds the lease. */
 export function holdsLease(process: ProcessId, world: World, trace: Trace): boolean {
   const grant = currentGrant(trace)?.detail;
-  return grant?.client === process && grant.token === tokenOf(world, process);
+  const isForgotten = statesIn(storeMachine, world).some((one) => one.part === 'store' && one.holder !== process);
+  return !isForgotten && grant?.client === process && grant.token === tokenOf(world, process);
 }

@@ -2,7 +2,7 @@
 
 import { roundedLength } from '../../base/words.ts';
 import { type MessageQuery, type StepsOf, statesIn, type Telling, type Trace, type World } from '../../sim/define.ts';
-import { isDownAtEnd } from '../common/past-events.ts';
+import { beforeStop } from '../common/past-events.ts';
 import { type steps, stepsIn } from './messages.ts';
 import { currentGrant } from './owner.ts';
 import { resourceMachine } from './resource.ts';
@@ -28,11 +28,11 @@ export function ofAccepted({ name, at, process, detail }: Access, past: Trace): 
     const gap = at - (previous?.at ?? at);
     const isAfterGap =
       last?.token === token && before?.detail.token === token && gap > LONG_GAP * (at - gap - before.at);
-    const isDown = isDownAtEnd(past, client);
-    const now = `${client} ${isDown ? 'wrote' : 'writes'} with token ${token}${isDown ? ' before it crashed' : ''}`;
+    const earlier = beforeStop(past, client);
+    const now = `${client} ${earlier ? 'wrote' : 'writes'} with token ${token}${earlier}`;
     return {
       text: `${now}, and ${process} accepts the write${isAfterGap ? `, the first for ${roundedLength(gap)}` : ''}.`,
-      title: isDown ? 'A delayed write' : `${client} writes${isAfterGap ? ' again' : ''}`,
+      title: earlier ? 'A delayed write' : `${client} writes${isAfterGap ? ' again' : ''}`,
       weight: last?.token === token && !isAfterGap ? 'detail' : 'turn',
       phrases: { now, settled: 'accepts the write' },
       focus: { chain: 1, settled: { type: 'Written' } },
@@ -57,11 +57,13 @@ export function ofRefusal({ name, process, detail }: Access, world: World, past:
   const { client, token, version } = detail;
   const { token: highest = 0, check } = statesIn(resourceMachine, world)[0] ?? {};
   const grant = currentGrant(past)?.detail;
-  const isOld = token < highest && grant?.token !== token;
+  const earlier = beforeStop(past, client);
+  const isOld = !earlier && token < highest && grant?.token !== token;
   const byVersion = name === 'write' && check === 'version';
+  const verb = earlier ? `sent a ${name}` : `${name}s`;
   const now = byVersion
-    ? `writes on top of version ${detail.seen}`
-    : `${name}s with ${isOld ? 'its old ' : ''}token ${token}`;
+    ? `${verb} on top of version ${detail.seen}`
+    : `${verb} with ${isOld ? 'its old ' : ''}token ${token}`;
   const settled = byVersion
     ? `is at version ${version} by now`
     : `has already seen ${token < highest ? `token ${highest}` : 'a later request'}`;
@@ -72,7 +74,7 @@ export function ofRefusal({ name, process, detail }: Access, world: World, past:
     withToken(byVersion ? 'Write' : ['Write', 'Fetch'], highest),
   ];
   return {
-    text: `${client} ${isOld && grant?.client !== client ? 'has lost the lease, but ' : ''}${now}. ${process} ${settled}, so it ${fault}.`,
+    text: `${client} ${isOld && grant?.client !== client ? 'has lost the lease, but ' : ''}${now}${earlier}. ${process} ${settled}, so it ${fault}.`,
     title: `The ${name} is refused`,
     weight: 'key',
     phrases: { now, settled, fault },

@@ -2,7 +2,7 @@
 
 import { listOf, secondsText } from '../../base/words.ts';
 import type { MessageQuery, Scenario, StepsOf, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { isCausedByTimer } from '../common/past-events.ts';
+import { beforeStop, isCausedByTimer } from '../common/past-events.ts';
 
 import { partOf } from './cast.ts';
 import { stepOf, type steps, stepsIn } from './messages.ts';
@@ -71,14 +71,17 @@ function ofStep(event: TraceEvent, world: () => World, scenario: Scenario, past:
         focus: { chain: 0, effects: false, also: exchange('Acquire', 'Grant', step), settled: { type: 'Grant' } },
       };
     }
-    case 'renew':
+    case 'renew': {
+      const earlier = beforeStop(past, detail.client ?? '');
+      const now = earlier ? 'asked to renew its lease' : 'renews its lease';
       return {
-        text: `${detail.client} renews its lease in time, and the store extends it${lengthOf(detail.ttl, scenario)}.`,
+        text: `${detail.client} ${now}${earlier || ' in time'}, and the store extends it${lengthOf(detail.ttl, scenario)}.`,
         title: `${detail.client} renews`,
         weight: isAboutLeases ? 'turn' : 'detail',
-        phrases: { now: 'renews its lease' },
+        phrases: { now },
         focus: { ...NO_MESSAGES, also: exchange('Renew', 'Renewed', step), key: 'Renew' },
       };
+    }
     case 'deny':
       return isAboutLeases
         ? ofDenial(step, past, !scenario.flaws.includes('never-expire'))
@@ -125,10 +128,10 @@ function exchange(
   ];
 }
 
-function ofStart({ processes }: Scenario): Telling {
+function ofStart({ processes, flaws }: Scenario): Telling {
   const holders = processes.filter((id) => partOf(id) === 'holder');
   const who = holders.length > 4 ? `${holders.length} clients` : listOf(holders);
-  const text = `${who} ${holders.length === 1 ? 'wants' : 'want'} to write. A writer must hold the lease, which is a lock with a time limit.`;
+  const text = `${who} ${holders.length === 1 ? 'wants' : 'want'} to write. A writer must hold the lease, which ${flaws.includes('never-expire') ? 'never expires in this run' : 'is a lock with a time limit'}.`;
   return { text, title: 'Who may write?', focus: NO_MESSAGES };
 }
 

@@ -105,7 +105,7 @@ export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
       ? []
       : [
           {
-            name: 'The order of entry',
+            name: 'The order of the first entries',
             text: entries
               .slice(0, FIRST_TURNS)
               .map(({ process }) => process)
@@ -116,14 +116,14 @@ export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
   ];
 }
 
-export function waitsFor(who: ProcessId, world: World): Wait | undefined {
+export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
   const snapshot = world.processes.find(({ id }) => id === who)?.snapshot;
   const state = snapshot?.value === 'waiting' ? stateOf(node, snapshot) : undefined;
   if (state === undefined) return undefined;
   const { algorithm } = state.options;
   if (algorithm === 'token-ring')
     return { text: joined([`${who} waits for the token.`, tellObstacles(world, undefined, othersOf(state))]) };
-  if (algorithm === 'central') return waitForGrant(state, world);
+  if (algorithm === 'central') return waitForGrant(state, world, trace);
   const needs = missingReplies(state);
   const ahead = algorithm === 'lamport' && needs.length === 0 ? aheadOf(state) : undefined;
   if (ahead) return behind(who, ahead, who, world);
@@ -136,19 +136,40 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
     needs,
     text: joined([
       `${who} needs a reply from ${needs.length > 3 ? count(needs.length, 'more node') : listOf(needs)}.`,
+      tellLoss(state, needs, trace),
       deferring[0] && `${deferring[0]} has deferred its reply.`,
       early && `It holds back a message from ${early.from}, because an earlier one is missing.`,
     ]),
   };
 }
 
-function waitForGrant(state: Node, world: World): Wait {
+function waitForGrant(state: Node, world: World, trace: Trace): Wait {
   const coordinator = coordinatorOf(state);
   const queue = stateIn(node, world, coordinator)?.queue ?? [];
   const place = queue.findIndex((one) => isSame(one, ownRequest(state)));
   if (queue[0] && place > 0) return behind(state.id, queue[0], coordinator, world);
   const detail = place < 0 ? 'its request is not in the queue' : 'it was sent, but has not arrived';
-  return { text: `${state.id} waits for a grant from ${coordinator}: ${detail}.`, needs: [coordinator] };
+  const loss = tellLoss(state, [coordinator], trace);
+  return {
+    text: `${state.id} waits for a grant from ${coordinator}${loss ? `. ${loss}` : `: ${detail}.`}`,
+    needs: [coordinator],
+  };
+}
+
+/** The loss of the node's current request to one of `peers`, or of the answer to it. */
+function tellLoss({ id, timestamp }: Node, peers: readonly ProcessId[], trace: Trace): string | undefined {
+  if (trace.streams) return undefined;
+  const asked = trace.steps('role').findLast((one) => trace.lanes[trace.lane(one)] === id) ?? 0;
+  for (const loss of eventsOfKind(trace, 'lost')) {
+    const send = trace.seen(trace.cause(loss));
+    if (send.kind !== 'send' || send.at < trace.at(asked) || Object(send.payload).timestamp !== timestamp) continue;
+    const { type, process: from = '', to } = send;
+    if (from === id && peers.includes(to) && ['Request', 'Acquire'].includes(type))
+      return `Its request to ${to} was lost, and is not sent again.`;
+    if (to === id && peers.includes(from) && ['Reply', 'Grant'].includes(type))
+      return `The answer of ${from} was lost, and is not sent again.`;
+  }
+  return undefined;
 }
 
 /** `keeper` has the queue. */

@@ -22,18 +22,15 @@ import { broker, heldBy } from './broker.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { client, keyOf, openPayments } from './client.ts';
 import { stepsIn } from './messages.ts';
+import { server } from './server.ts';
 import * as strings from './strings.ts';
 import { REPLIES } from './tell.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
-  const keeper = stateIn(broker, world, brokerOf(run.scenario.processes) ?? '');
-  // Only a broker that holds payments can still get them booked.
-  const bookings = bookingJobs(run).map(
-    (job): Job =>
-      job.status === 'done' || (keeper && heldBy(keeper) > 0) || world.flights.length > 0
-        ? job
-        : { ...job, reason: strings.nobodyHolds },
-  );
+  const confirmed = bookingJobs(run);
+  const isLost = isLostIn(world);
+  const areAllLost = confirmed.every((job) => job.status === 'done' || isLost(job));
+  const bookings = areAllLost ? confirmed.map((job) => ({ ...job, reason: strings.nobodyHolds })) : confirmed;
   return [
     {
       id: 'replies',
@@ -50,6 +47,20 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       wait: strings.waitForBooking,
     },
   ];
+}
+
+/** Whether a confirmed payment is neither booked, nor queued at the broker, nor under way at the server. */
+function isLostIn(world: World): (job: Job) => boolean {
+  const held = world.processes.flatMap(({ id, status }) => {
+    const keeper = stateIn(broker, world, id);
+    if (status === 'crashed' && (keeper === undefined || keeper.inMemory)) return [];
+    return (
+      keeper?.messages.slice(keeper.taken) ??
+      [...(stateIn(server, world, id)?.jobs.entries() ?? [])].map(([, job]) => job)
+    );
+  });
+  const keys = new Set(held.map((one) => keyOf(one.client, one.payment.request)));
+  return ({ id = '', status }) => status !== 'done' && !keys.has(id);
 }
 
 /** The entries that are still in the ledger. */
@@ -103,10 +114,12 @@ export function outcome(_: World, run: EndedRun): OutcomeTelling | undefined {
   };
 }
 
-export function measures(_: World, run: RunSoFar): readonly Measure[] {
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const lost = bookingJobs(run).filter(isLostIn(world)).length;
   const extra = extraEntries(run);
   return [
     { name: strings.extraEntries, text: String(extra), cost: { value: extra, kind: 'harm' } },
+    { name: strings.lostPayments, text: String(lost), cost: { value: lost, kind: 'harm' } },
     { name: strings.ledgerEntries, text: String(ledgerOf(run).length) },
     { name: strings.clientRetries, text: String(stepsIn('retry', run.trace).length) },
     { name: strings.knownCopies, text: String(stepsIn('repeat', run.trace).length) },

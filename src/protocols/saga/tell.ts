@@ -97,7 +97,7 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const orders = historiesOf(run.trace);
   if (orders.size === 0)
     return { result: 'open', text: 'No order has been created.', safe: 'No order has been created.' };
-  const lost = stepsIn('decide', run.trace).find(({ process, at }) => at < wipedAt(run, process));
+  const lost = lostStep(run);
   if (lost !== undefined)
     return {
       result: 'harm',
@@ -120,6 +120,11 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
     text: `The run ends with ${listOf(ends)}, and nothing half done. ${balance}`,
     safe: balance,
   };
+}
+
+/** The first commit that a wipe has erased. */
+export function lostStep(run: RunSoFar) {
+  return stepsIn('decide', run.trace).find(({ process, at }) => at < wipedAt(run, process));
 }
 
 /** An order's charges less its refunds. */

@@ -14,12 +14,12 @@ import {
   type World,
 } from '../../sim/define.ts';
 import { isDownAtEnd, triggerOf, wipedAt } from '../common/past-events.ts';
-import { damageCount, shareOf, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
+import { damageCount, diskMeasure, shareOf, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
 
 import { type Outcome, stepsIn } from './messages.ts';
 import { ORDERS, PAYMENTS } from './options.ts';
 import { service } from './service.ts';
-import { historiesOf, owed } from './tell.ts';
+import { historiesOf, lostStep, owed } from './tell.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
   const commits = stepsIn('decide', run.trace, { process: ORDERS });
@@ -54,11 +54,13 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
   ];
 }
 
-export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const { trace } = run;
   const histories = [...historiesOf(trace).values()];
   const having = (outcome: Outcome) => histories.filter((one) => one.includes(outcome));
   const reads = trace.operations.filter(({ args, status }) => args?.item === undefined && status === 'ok');
   return [
+    diskMeasure(lostStep(run) !== undefined),
     damageCount(
       'extra refunds',
       histories.reduce((sum, one) => sum + Math.max(0, -owed(one)), 0),

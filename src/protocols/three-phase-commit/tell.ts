@@ -38,7 +38,14 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const { process = '' } = event;
   if (event.kind === 'crash')
     return ofCrash(process, world(), stateIn(coordinator, world(), process) ?? stateIn(participant, world(), process));
-  if (event.kind === 'send' && event.type === 'AskOutcome')
+  const isAsking = event.kind === 'send' && event.type === 'AskOutcome';
+  if (isAsking && triggerOf(trace, event.id)?.kind === 'timer')
+    return {
+      text: `${process} has heard no decision since its restart, so it asks the others again.`,
+      title: `${process} asks`,
+      focus: { chain: 0 },
+    };
+  if (isAsking)
     return {
       text: `${process} is back from a crash with an unfinished transaction. It may not decide alone, so it asks the others.`,
       covers: (fault) =>

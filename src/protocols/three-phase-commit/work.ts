@@ -39,6 +39,11 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   if (state === undefined) return waitOfClient(who, world, run);
   const { txn, awaited, others } = state;
   const role = world.processes.find(({ id }) => id === who)?.snapshot.value;
+  if ('prepared' in state && state.prepared && run.scenario.flaws.includes('no-termination'))
+    return {
+      text: `${who} voted yes and needs a decision. In this run no database may take over.`,
+      needs: others.filter(isCoordinator),
+    };
   if (role === 'recovering')
     return {
       text: `${who} has restarted, and must learn from the others how transaction ${txn} ended.`,

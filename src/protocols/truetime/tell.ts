@@ -11,6 +11,7 @@ import {
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
+import { wipedAt } from '../common/past-events.ts';
 import { truetimeServer } from './machine.ts';
 import { detailOf, payloadAt, stepsIn } from './messages.ts';
 import { latestWrites, scanWrites, type Write, wholeMs } from './writes.ts';
@@ -83,6 +84,9 @@ export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTe
   const writes = scanSince(scanWrites(), trace, 0).filter(({ known }) => known !== undefined);
   const [early, late] = misordered(writes)[0] ?? [];
   if (early && late) return { ...wrongOrder(early, late), result: 'harm', isKey: true };
+  const lost = lostWrite(writes, { scenario, trace });
+  if (lost)
+    return { result: 'harm', text: `${lost.server} lost its disk, and with it the committed write ${lost.label}.` };
   const [first, second] = writes.slice(-2);
   if (first === undefined || second === undefined)
     return {
@@ -115,6 +119,11 @@ export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTe
     text: `${first.server} ${waits}, until the timestamp of ${first.label} is surely past. So the later write ${second.label} gets a ${higher}.`,
     phrases: { settled: waits, now: higher },
   };
+}
+
+/** The last committed write that a wipe has erased. */
+export function lostWrite(writes: readonly Write[], run: RunSoFar): Write | undefined {
+  return writes.findLast(({ server, known = Infinity }) => known < wipedAt(run, server));
 }
 
 /** Pairs of a write, and one that was stamped after its commit but has no higher timestamp. */

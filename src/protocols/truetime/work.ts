@@ -15,16 +15,19 @@ import {
   type Wait,
   type World,
 } from '../../sim/define.ts';
+import { diskMeasure } from '../common/request-words.ts';
 import { countMeasure, harmMeasure } from '../common/upkeep.ts';
 import { truetimeServer } from './machine.ts';
 import { ownerOf, stepsIn } from './messages.ts';
-import { misordered } from './tell.ts';
+import { lostWrite, misordered } from './tell.ts';
 import { scanWrites, wholeMs } from './writes.ts';
 
-export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
+export function measures(_: World, run: EndedRun): readonly Measure[] {
+  const { trace } = run;
   const writes = scanSince(scanWrites(), trace, 0).filter(({ known }) => known !== undefined);
   const latest = new Map(writes.slice(-2).map(({ label, timestamp }) => [label, timestamp]));
   return [
+    diskMeasure(lostWrite(writes, run) !== undefined),
     harmMeasure('The number of writes with too low a timestamp', misordered(writes).length),
     countMeasure('The number of committed writes', writes.length),
     ...[...latest].map(([label, timestamp]) => countMeasure(`The timestamp of ${label}`, wholeMs(timestamp))),
