@@ -1,6 +1,7 @@
 // npm run bench -- [NAME…] [--beside COMMIT-OR-FOLDER] [--turns N]: see docs/benchmarks.md.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
@@ -59,7 +60,8 @@ function printRow(figure, ...values) {
 function checkoutOf(beside) {
   if (existsSync(resolve(beside, 'package.json'))) return resolve(beside);
   const commit = execFileSync('git', ['rev-parse', '--verify', `${beside}^{commit}`], { encoding: 'utf8' }).trim();
-  const folder = resolve(CACHE, 'commits', commit);
+  // Outside node_modules, where its build would take its own source for a package without a licence.
+  const folder = resolve(homedir(), '.cache/lightcone/commits', commit);
   if (!existsSync(resolve(folder, 'node_modules'))) {
     mkdirSync(folder, { recursive: true });
     const input = execFileSync('git', ['archive', commit], { maxBuffer: 2 ** 30 });
