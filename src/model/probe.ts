@@ -1,7 +1,7 @@
 /** Finds an outage that began after the last planned operation, by letting the clients ask once more, unseen. */
 import * as strings from '#strings/work.ts';
 import type { Pieces } from '../base/pieces.ts';
-import { roundedLength } from '../base/words.ts';
+import { joined, roundedLength } from '../base/words.ts';
 import { tellObstacles, tellWorstCut, withStatus } from '../sim/define/obstacles.ts';
 import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
 import type { Work } from '../sim/protocol/work.ts';
@@ -14,10 +14,12 @@ export const PROBE = 'probe';
 export function* failedProbe(run: Simulation, until: TrueTime, allowance?: Allowance): Pieces<Work | undefined> {
   const { scenario, reached } = run;
   const world = passingWorld(run, reached);
-  const reason = [tellObstacles(world, undefined, scenario.processes), tellWorstCut(world)].join(' ').trim();
   const requests = withStatus(world, 'up', scenario.clients)
     .flatMap((id) => scenario.workload.find(({ client }) => client === id) ?? [])
     .map((request) => ({ ...request, when: { at: reached + 1 } }));
+  const ofClient = tellObstacles(world, requests[0]?.client, scenario.processes);
+  const ofServers = tellObstacles(world, undefined, scenario.processes);
+  const reason = ofClient === ofServers ? joined([ofServers, tellWorstCut(world)]) : ofClient;
   if (reason === '' || requests.length === 0) return undefined;
   const workload = [...scenario.workload, ...requests];
   const later = yield* extraRun(run, { ...scenario, duration: until, workload }, allowance);

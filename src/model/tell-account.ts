@@ -25,6 +25,7 @@ export function tellLater(account: Account, entries: readonly Entry[]): string {
   );
   if (waiting.every(({ status }) => status === 'done'))
     return strings.doneLater(roundedLength(lastDoneAt({ ...account, entries }) - run.reached));
+  if (waiting.some(({ status }) => status === 'refused')) return '';
   const isSame = waiting.every(({ status }) => status === 'waiting' || status === 'abandoned');
   return (isSame ? strings.stillSo : strings.partlyLater)(roundedLength(later.reached - run.reached));
 }

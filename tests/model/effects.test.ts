@@ -72,6 +72,12 @@ describe('the effect of a fault', () => {
 describe('the account', () => {
   const statuses = (...lines) => operationJobs(runText([RAFT, ...lines].join('\n'))).map(({ status }) => status);
 
+  it('blames no claim when only the answers cannot reach a DNS client', () => {
+    expect(
+      story(textOf('dns/change-seen-late').replace(/duration=\S+/, 'duration=9s'), '@2.624s cut R1->C1').outcome.result,
+    ).toBe('allowed');
+  });
+
   it('counts requests that never began', () => {
     expect(statuses('@1.2s isolate C1')).toEqual(['done', 'waiting', 'waiting', 'waiting', 'waiting']);
     expect(statuses('@1.2s..2s crash C1')).toEqual(['done', 'abandoned', 'abandoned', 'done', 'done']);

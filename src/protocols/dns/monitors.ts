@@ -5,7 +5,7 @@ import { PersistentMap } from '../../base/persistent-map.ts';
 import { inMs } from '../../base/words.ts';
 import { whileTimely } from '../../check/timely.ts';
 import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TrueTime } from '../../sim/define.ts';
-import { allConnected, broken, upheld } from '../../sim/define.ts';
+import { allConnected, broken, connectedBothWays, upheld } from '../../sim/define.ts';
 import { isResolver } from './cast.ts';
 import { stepOf, type steps } from './messages.ts';
 
@@ -80,7 +80,8 @@ function longestLookup(world: LiveWorld): number {
 }
 
 function isLate(world: LiveWorld, client: ProcessId, since: TrueTime): boolean {
-  const reaches = world.statusOf(client) === 'up' && world.processes.every((one) => world.connected(client, one));
+  const reaches =
+    world.statusOf(client) === 'up' && world.processes.every((one) => connectedBothWays(world, client, one));
   return reaches && allConnected(world) && world.now - since > longestLookup(world);
 }
 
