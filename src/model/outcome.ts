@@ -14,6 +14,7 @@ import { faultsOf, tellMarks } from './fault-moment.ts';
 import { firstThatFits } from './fit.ts';
 import { findDiskNotes } from './lost-disk.ts';
 import { type Moment, shortened } from './moment.ts';
+import { originOf } from './origin.ts';
 import { countOf, datedFinding, shownClaims } from './standing.ts';
 import { tellEntries, tellHindrance, tellLater, tellUnsent, tellWhy } from './tell-account.ts';
 
@@ -40,7 +41,10 @@ function* conclude(run: Simulation): Pieces<Outcome> {
   const broken = run.verdicts.find(({ holds }) => holds === false);
   if (broken !== undefined) {
     const said = told?.result === 'harm' ? told : { text: ofBroken(run) };
-    ending = { ...said, text: joined([said.text, (yield* findDiskNotes(run)).get(broken.claim)]), result: 'broken' };
+    // After an edit, the protocol's harm need not be the one that breaks the claim.
+    const finding = said === told && originOf(run).isEdited ? ofBroken(run) : '';
+    const text = firstThatFits(run, [said.text, finding], [said.text]);
+    ending = { ...said, text: joined([text, (yield* findDiskNotes(run)).get(broken.claim)]), result: 'broken' };
   } else if (run.status === 'finished') ending = ofAccount(yield* accountOf(run));
   const { title = strings.outcome, phrases, focus, result } = ending;
   const end = { at: Math.max(run.reached, 0), event: undefined, process: undefined };

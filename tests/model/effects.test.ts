@@ -78,6 +78,15 @@ describe('the account', () => {
     ).toBe('allowed');
   });
 
+  it('counts writes among the operations where there are other kinds', () => {
+    const lines = ['@1.2s isolate C1', '@1.3s C1 remove server=S1'];
+    expect(story(RAFT, ...lines).outcome.text).toMatch(/^5 of 6 operations got no answer/);
+  });
+
+  it('is not green when the only log is wiped', () => {
+    expect(story(textOf('smr/replay-reads-clock'), '@900ms wipe S1').outcome.result).toBe('allowed');
+  });
+
   it('counts requests that never began', () => {
     expect(statuses('@1.2s isolate C1')).toEqual(['done', 'waiting', 'waiting', 'waiting', 'waiting']);
     expect(statuses('@1.2s..2s crash C1')).toEqual(['done', 'abandoned', 'abandoned', 'done', 'done']);

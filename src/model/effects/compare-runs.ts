@@ -37,8 +37,9 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
     .sort((a, b) => Number(b.kind === kind) - Number(a.kind === kind));
   const details = [...new Set(listed.map(({ text }) => text))].slice(0, MOST_CHANGES);
   if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])) };
+  const price = kind === 'better' && changes.find((one) => one.kind === 'slower')?.text;
   const avoided = kind === 'better' || kind === 'absorbed' ? '' : tellAvoided(now, other);
-  return { kind, text: shortened(joined([found.text || joined(details), avoided])) };
+  return { kind, text: shortened(joined([found.text || joined(details), avoided, price])) };
 }
 
 /** The worst thing that only this run has. */
@@ -134,10 +135,20 @@ function changedWaits(now: Account, other: Account, measures: readonly Change[])
   return now.entries.flatMap((entry): Change[] => {
     const pairs = waitPairs(entry, peerOf(entry, other)).sort(([a, b], [c, d]) => c - d - (a - b));
     const longer = pairs.find(([wait, before]) => isClearlyLonger(now.run.scenario, wait, before));
-    const pair = longer ?? pairs.findLast(([wait, before]) => isClearlyLonger(now.run.scenario, before, wait));
+    const shorter = pairs.findLast(([wait, before]) => isClearlyLonger(now.run.scenario, before, wait));
+    const pair = longer ?? shorter;
     if (pair === undefined || measures.some(({ text }) => text.startsWith(entry.work.wait))) return [];
     const name = pair[2] ? strings.countedFrom(entry.work.wait, timeText(pair[2])) : entry.work.wait;
     const text = strings.instead(name, roundedLength(pair[0]), roundedLength(pair[1]));
+    const [most, mostBefore] = [entry, peerOf(entry, other)].map((one) => longestWait([...(one?.jobs.values() ?? [])]));
+    const hasMoved = longer && shorter && !isClearlyLonger(now.run.scenario, most ?? 0, mostBefore ?? 0);
+    if (hasMoved)
+      return [
+        {
+          kind: 'absorbed',
+          text: joined([text, strings.anotherWait(roundedLength(shorter[0]), roundedLength(shorter[1]))]),
+        },
+      ];
     return [{ kind: longer ? 'slower' : 'better', text }];
   });
 }

@@ -58,7 +58,10 @@ function* findEffects(run: Simulation): Pieces<readonly FaultEffect[]> {
   const covered =
     (yield* coveredEffect(run, harmless, DAMAGE, allowance)) ??
     (yield* coveredEffect(run, unnoticed, ['slower'], allowance));
-  if (covered !== undefined) share(effects, covered.faults, covered);
+  if (covered !== undefined) {
+    const hasMoot = covered.faults.some((index) => !applied.has(index));
+    share(effects, covered.faults, { ...covered, text: joined([covered.text, hasMoot && strings.oneIsMoot]) });
+  }
   return [...effects.values()].sort((a, b) => a.fault - b.fault);
 }
 

@@ -12,6 +12,7 @@ import type { EffectKind } from './effect.ts';
 
 /** The fault must have been applied, unless its effect is unknown. */
 export function reasonFor(run: Simulation, index: number, kind: EffectKind): string | undefined {
+  if (kind === 'better' && run.scenario.network.loss + run.scenario.network.duplicate > 0) return strings.mayBeLuck;
   if (kind !== 'none' && kind !== 'absorbed' && kind !== 'slower') return undefined;
   const { scenario, protocol, trace } = run;
   const fault = present(scenario.faults[index], 'fault');

@@ -114,7 +114,8 @@ export function survivorsDo(world: World, singular: string, plural: string): str
 /** `values`: what each survivor holds. */
 export function finalValue(values: readonly string[]): readonly Measure[] {
   const [first, other] = new Set(values);
-  return first === undefined ? [] : [{ name: 'The final value', text: other === undefined ? first : 'unsettled' }];
+  const text = other === undefined ? first : 'different on different replicas';
+  return text === undefined ? [] : [{ name: 'The final value', text }];
 }
 
 function replicasIn({ processes }: World): readonly ProcessId[] {

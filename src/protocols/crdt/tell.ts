@@ -192,9 +192,10 @@ function ofSets(who: ProcessId, { own, arrived }: Merge, data: Data): Telling | 
   if (removed === undefined) return undefined;
   const { element } = removed;
   if (holds(data, removed)) {
-    const fault = `the removed item ${element} is back`;
+    const fate = holds(own, removed) ? 'stays' : 'is back';
+    const fault = `the removed item ${element} ${fate}`;
     const text = `${who} takes the union of both sets, so ${fault}. A union cannot tell "removed" from "not added yet".`;
-    return { text, title: 'A removed item is back', weight: 'harm', phrases: { fault } };
+    return { text, title: `A removed item ${fate}`, weight: 'harm', phrases: { fault } };
   }
   if (data.set.some((one) => one.element === element)) return undefined;
   const settled = 'it stays removed';

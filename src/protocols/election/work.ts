@@ -61,7 +61,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       isOngoing: true,
       jobs,
       tell: ({ waiting }) => (waiting > 0 ? lack : success),
-      wait: 'The longest wait until every running node has a leader',
+      wait: 'The longest time in which a running node has no leader in reach',
     },
   ];
 }

@@ -96,7 +96,11 @@ export function whyHarmless(
     const isRumor = trace.word(findSend(trace, fault.message) ?? 0) !== 'Pull';
     return isRumor && informed.includes(to) ? `${to} already knows the rumor.` : undefined;
   }
-  if (fault.kind === 'crash' && later.some((id) => Object(trace.extra(id)).from !== fault.process))
+  if (
+    fault.kind === 'crash' &&
+    informed.includes(fault.process) &&
+    later.some((id) => Object(trace.extra(id)).from !== fault.process)
+  )
     return 'Other nodes pass the rumor on.';
   return undefined;
 }

@@ -133,7 +133,7 @@ function ofTakeover({ process: who, detail: { epoch } }: Step<'lead'>, state: Re
     offset === last.offset || nextOffset === last.offset + 1;
   const told = { type, from: last.broker, where };
   return {
-    text: `${now}, but ${fault}. That data is lost, although ${read.length > 0 ? 'a consumer was sent' : `${last.broker} had acknowledged`} it.`,
+    text: `${now}, but ${fault}. That data is lost under this leader, although ${read.length > 0 ? 'a consumer was sent' : `${last.broker} had acknowledged`} it.`,
     title: `Lost: ${namesOf(lost)}`,
     weight: 'harm',
     phrases: { now, fault },

@@ -24,7 +24,10 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   if (previous >= FORGED_FROM) return undefined;
   if (isRenumbered(past))
     return { text: strings.countsAnew(from, process, number), title: strings.itemArrives(number), weight: 'key' };
-  if (number === previous) return ofDuplicate(number, from, process, past);
+  const copies = stepsIn('accept', past, { latest: RECENT }).filter((one) => one.detail.number === number);
+  // A reliable link without its duplicate filter repeats items that are older than the last.
+  if (number === previous || (past.streams && number < previous && copies.length > 1))
+    return ofDuplicate(number, from, process, past);
   if (number < previous) return { text: strings.arrivesLate(number, previous, process), title: strings.outOfOrder };
   const lacks = (item: number) =>
     stepsIn('accept', past, { latest: RECENT }).every((one) => one.detail.number !== item);

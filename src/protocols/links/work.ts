@@ -106,7 +106,7 @@ export function whyHarmless(
       strings.onlyOutsider(outsider, receiver),
       trace.streams && scenario.network.loss > 0 && strings.restIsChance,
     ]);
-  if (!trace.streams || scenario.flaws.length > 0) return undefined;
+  if (!trace.streams || scenario.flaws.length > 0 || targetsOf(fault).includes(outsider ?? '')) return undefined;
   if (fault.kind === 'duplicate') return strings.discardsCopies;
   const loses =
     fault.kind === 'crash' ? fault.process !== sender : ['drop', 'cut', 'isolate', 'partition'].includes(fault.kind);

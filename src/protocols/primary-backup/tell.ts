@@ -75,6 +75,8 @@ function ofTakeover(state: Server | undefined, epoch: number, past: Trace): Tell
   const { id } = state;
   const title = `${id} is primary`;
   const [promotion] = stepsIn('promote', past, { latest: 1 });
+  // It may have learned of a later epoch in the same instant.
+  if (state.epoch > epoch) return undefined;
   if ((promotion?.detail.epoch ?? 1) > epoch)
     return {
       text: `${id} takes itself for the primary of epoch ${epoch}. It does not know that it was replaced.`,

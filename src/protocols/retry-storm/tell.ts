@@ -161,7 +161,7 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
     return {
       result: 'harm',
       title: 'Requests still fail',
-      text: `In the last second, ${done} ${done === 1 ? 'reply' : 'replies'} came in time and ${late} too late. The queue dropped ${count(drops, 'request')}.`,
+      text: `In the last second, ${done} ${done === 1 ? 'reply' : 'replies'} came in time and ${late} too late${drops > 0 ? `, and the queue dropped ${count(drops, 'request')}` : ''}.`,
       isKey,
     };
   if (losses)

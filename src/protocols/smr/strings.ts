@@ -98,3 +98,4 @@ export const needsSequencer = (process: string, sequencer: string) =>
 export const appliesOnce = 'A replica applies each command only once.';
 export const fetchesMissing = 'Replicas keep asking the sequencer for missing entries.';
 export const needsNoReplica = 'The sequencer waits for no other replica.';
+export const entriesLost = 'A disk was lost, and no replica’s log has all the entries that were appended.';

@@ -72,7 +72,10 @@ function behindIn(world: World): readonly ProcessId[] {
   return running(world).flatMap(({ id, applied }) => (applied < length ? id : []));
 }
 
-export function outcome(world: World, { scenario, verdicts }: EndedRun): OutcomeTelling {
+export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling {
+  const longest = Math.max(...statesIn(replica, world).map(({ log }) => log.length));
+  const isWiped = scenario.faults.some(({ kind }) => kind === 'wipe');
+  if (isWiped && stepsIn('append', trace).length > longest) return { result: 'harm', text: strings.entriesLost };
   const behind = behindIn(world);
   if (behind.length > 0) return { result: 'open', text: strings.lackEntries(behind, behind.length) };
   const replicas = running(world);

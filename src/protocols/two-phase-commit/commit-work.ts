@@ -206,6 +206,8 @@ export function whyHarmlessWith(databases: Databases, fault: Fault, run: RunSoFa
   if (fault.kind === 'duplicate' && type === 'Vote')
     return 'The coordinator counts at most one vote from each database.';
   if (fault.kind === 'duplicate' && type === 'Decision') return 'A database decides each transaction only once.';
+  // A peer may have told the decision long before it was sent again.
+  if (type === 'Decision' && run.scenario.options.termination === 'cooperative') return undefined;
   if (fault.kind !== 'crash' || run.scenario.flaws.length > 0 || wipedAt(run, fault.process) >= 0)
     return tellResent(fault, trace);
   const txn = databases.find(({ id }) => id === fault.process)?.prepared?.txn;

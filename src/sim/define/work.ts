@@ -18,11 +18,13 @@ export interface OperationJob extends Job {
 /** A client may skip requests. An operation's own request is looked for among this many. */
 const LOOK_AHEAD = 8;
 
-/** The default work of a protocol: writes, reads and other operations. */
+/** The default work of a protocol: writes and reads, or operations if there are other kinds. */
 export function operationWork(run: RunSoFar, jobs: readonly OperationJob[] = operationJobs(run)): readonly Work[] {
+  // "Operations" would seem to include the writes and reads, so it does.
+  const isMixed = jobs.some(({ input }) => input.args !== undefined);
   return (['write', 'read', 'operation'] as const).map((id) => ({
     id,
-    jobs: jobs.filter(({ input: { op, args } }) => id === (args ? 'operation' : op === 'read' ? op : 'write')),
+    jobs: jobs.filter(({ input: { op } }) => id === (isMixed ? 'operation' : op === 'read' ? op : 'write')),
     tell: (tally) => tellOperations(id, tally),
     wait: strings.waitForOne(id),
   }));
