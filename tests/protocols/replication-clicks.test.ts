@@ -39,6 +39,29 @@ it.each([
   ['consistent-hashing/add-a-server', '@300ms wipe S2', 'allowed', /25 % of all hashes have two owners/],
   ['chord/lookup', '@500ms partition N1,N8,N14/N21,N32,N38,N42,N48,N51,N56', 'allowed', /The ring is cut/],
   ['chord/lookup', '@140ms drop N51-C1.1', 'open', /times out and retries the lookup of key 54/],
+  [
+    'craq/reply-from-head',
+    '@1.35s wipe S2',
+    'broken',
+    /Server 3 has x=1 as its update 1, and Server 2 before it has x=\d\d there/,
+  ],
+  ['dvv/ignore-context', '@1.2s wipe S1', 'broken', /A false conflict arose/],
+  ['dvv/one-replica', '@600ms wipe S1', 'broken', /empty disk.\nClient 1 writes x=c.*discards x=c: a lost write/s],
+  [
+    'crdt/counter',
+    '@450ms wipe S2',
+    'open',
+    /A replica lost its disk and has not got all its data back. The waiting work needs \d/,
+  ],
+  ['crdt/merge-by-union', '', 'broken', /Replica B takes the union of both sets, so the removed item eggs stays/],
+  ['kafka/acks-1', '@250ms wipe B2', 'allowed', /are lost.* Broker 2 has also lost its disk/],
+  ['quorum/read-repair', '@240ms wipe S2', 'broken', /Replica 2 was behind when it answered/],
+  [
+    'consistent-hashing/write-during-a-move',
+    '@160ms wipe S4',
+    'broken',
+    /Server 4 has lost them with its disk.*does not serve fox now/s,
+  ],
 ])('%s with %j ends %s', (path, faults, result, sentence) => {
   const { moments, outcome } = explainRun(runText(`${textOf(path)}\n${faults}`));
   expect(moments.map(({ text }) => text).join('\n')).toMatch(sentence);

@@ -30,17 +30,25 @@ export const oneChain: Monitor<Chains, Step<typeof steps, 'configure'>> = {
   },
 };
 
-/** By process: the event of its latest update. */
+/** By process: the event of its latest update. Under `wipeKey`: its latest restart with an empty disk. */
 type Latest = PersistentMap<EventId>;
+type Restart = TraceEvent & { readonly kind: 'restart' };
 
-export const updatePropagation: Monitor<Latest, Step<typeof steps, 'update' | 'sync'>> = {
+const wipeKey = (process: ProcessId | undefined): string => `wiped ${process}`;
+
+function withRestart(latest: Latest, { id, process, wiped }: Restart): Latest {
+  return wiped ? latest.set(wipeKey(process), id) : latest;
+}
+
+export const updatePropagation: Monitor<Latest, Step<typeof steps, 'update' | 'sync'> | Restart> = {
   id: 'update-propagation',
   claim: 'In one epoch each server has only updates that its predecessor has, in the same order.',
   type: 'safety',
   source: `${SOURCE}, §3.1: Update Propagation Invariant`,
-  on: ['update', 'sync'],
+  on: ['update', 'sync', 'restart'],
   start: PersistentMap.empty(),
   observe(latest, world, step) {
+    if (step.kind === 'restart') return [withRestart(latest, step), undefined];
     const next = step.name === 'sync' ? latest : latest.set(step.process, step.id);
     return [next, atUpdate(latest, world, step, step.process)];
   },
@@ -57,18 +65,19 @@ function atUpdate(latest: Latest, world: LiveWorld, event: TraceEvent, process: 
   const from = detailOf('sync', event) === undefined ? own.history.length - 1 : 0;
   const strange = firstStrange(own, before, Math.max(0, from));
   if (strange === undefined) return undefined;
-  return broken(
-    [latest.get(neighbour) ?? event.id, event.id],
-    `${process} has version ${strange.version} of ${strange.key} as its update ${strange.place}, and ${neighbour} before it has ${strange.there}.`,
-  );
+  const isWiped = world.processes.some((id) => latest.get(wipeKey(id)) !== undefined);
+  // After a wipe, two writes can have the same version.
+  const name = ({ key, value, version }: Update) => (isWiped ? `${key}=${value}` : `version ${version} of ${key}`);
+  const { here, there, place } = strange;
+  const message = `${process} has ${name(here)} as its update ${place}, and ${neighbour} before it has ${there ? `${name(there)} there` : 'no such update'}.`;
+  return broken([latest.get(neighbour) ?? event.id, event.id], message);
 }
 
 function firstStrange(own: ServerState, before: ServerState, from: number) {
   for (let index = from; index < own.history.length; index += 1) {
     const [here, there] = [own.history.get(index), before.history.get(index)];
     if (here === undefined || isSame(here, there)) continue;
-    const other = there === undefined ? 'no such update' : `version ${there.version} of ${there.key} there`;
-    return { ...here, place: index + 1, there: other };
+    return { here, there, place: index + 1 };
   }
   return undefined;
 }
@@ -77,14 +86,15 @@ function isSame(one: Update, other: Update | undefined): boolean {
   return other !== undefined && one.seq === other.seq && one.client === other.client && one.request === other.request;
 }
 
-export const inProcessRequests: Monitor<Latest, Step<typeof steps, 'clean' | 'update' | 'sync'>> = {
+export const inProcessRequests: Monitor<Latest, Step<typeof steps, 'clean' | 'update' | 'sync'> | Restart> = {
   id: 'in-process',
   claim: 'If a server counts an update as acknowledged, every server after it has the update.',
   type: 'safety',
   source: `${SOURCE}, §3.2: Inprocess Requests Invariant`,
-  on: ['clean', 'update', 'sync'],
+  on: ['clean', 'update', 'sync', 'restart'],
   start: PersistentMap.empty(),
   observe(latest, world, step) {
+    if (step.kind === 'restart') return [withRestart(latest, step), undefined];
     const { process } = step;
     if (step.name !== 'clean') return [latest.set(process, step.id), undefined];
     const { seq } = step.detail;
@@ -93,7 +103,8 @@ export const inProcessRequests: Monitor<Latest, Step<typeof steps, 'clean' | 'up
     const chain = chainOf(own.configuration);
     const lacking = chain.slice(chain.indexOf(process) + 1).find((other) => lacks(world, own, other, seq));
     if (lacking === undefined) return [latest, undefined];
-    const message = `${process} counts update ${seq} as acknowledged, and ${lacking} after it has never had it.`;
+    const lack = latest.get(wipeKey(lacking)) === undefined ? 'has never had it' : 'does not have it';
+    const message = `${process} counts update ${seq} as acknowledged, and ${lacking} after it ${lack}.`;
     return [latest, broken([latest.get(lacking) ?? step.id, step.id], message)];
   },
 };

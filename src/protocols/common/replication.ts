@@ -35,14 +35,23 @@ export function replicationWork(world: World, replication: Replication): readonl
   const arrivalOf = arrivalsOf(replication, world.at);
   // A replica that loses its disk later has not lagged until then.
   const firstArrivalOf = arrivalsOf(replication, 0);
-  const jobs = (owed.length === 0 || wipeHarm(world, replication) ? [] : replication.updates).map((update): Job => {
-    const process = owed.find((id) => arrivalOf(update, id) === Infinity);
+  const updates = owed.length === 0 || wipeHarm(world, replication) ? [] : replication.updates;
+  const jobs = updates.map((update): Job => {
+    const process = owed.find((id) => firstArrivalOf(update, id) === Infinity);
     const times = all.map((id) => firstArrivalOf(update, id)).filter(Number.isFinite);
     // Lags are compared only if they cover the same replicas, or a crash would seem to help.
     const skipped = all.filter((id) => !owed.includes(id) && arrivalOf(update, id) === Infinity);
     const job = { id: `${update.process} ${update.at} ${skipped}`, process, from: update.at };
     if (process !== undefined) return { ...job, status: 'waiting' };
     return { ...job, status: 'done', until: Math.max(update.at, ...times) };
+  });
+  const refills = replication.scenario.faults.flatMap((fault): Job[] => {
+    if (fault.kind !== 'wipe' || fault.at > world.at || !owed.includes(fault.process)) return [];
+    const { process, at: from } = fault;
+    const erased = updates.filter((one) => firstArrivalOf(one, process) < from);
+    if (erased.length === 0) return [];
+    const until = erased.reduce((latest, one) => Math.max(latest, arrivalOf(one, process)), from);
+    return [until === Infinity ? { process, from, status: 'waiting' } : { process, from, until, status: 'done' }];
   });
   const every = `every ${owed.length < all.length ? 'remaining ' : ''}replica`;
   const tell = ({ planned, waiting }: Tally): string => {
@@ -52,8 +61,13 @@ export function replicationWork(world: World, replication: Replication): readonl
   };
   return [
     { id: 'replication', jobs, tell, wait: 'The replication lag of one update' },
+    { id: 'refill', jobs: refills, tell: tellRefills, wait: 'The time to refill an empty disk' },
     serviceWork(world, all.some((id) => isUp(world, id)) ? undefined : { text: 'No replica is running.' }),
   ];
+}
+
+function tellRefills({ waiting }: Tally): string {
+  return `A replica lost its disk and has ${waiting > 0 ? 'not ' : ''}got all its data back.`;
 }
 
 /** An update that went with a disk, or an id that was given twice after that. */

@@ -38,11 +38,15 @@ export const nothingLost: Claim<PersistentMap<Written>, Step<typeof steps, 'writ
   observe(written, world, { id, process, name, detail }) {
     if (name === 'write') return [written.set(detail.key, { value: detail.value, events: [id] }), undefined];
     const holder = name === 'read' ? process : detail.to;
-    const entries = stateOf(server, world.snapshotOf(holder))?.entries;
+    const { entries, change } = stateOf(server, world.snapshotOf(holder)) ?? {};
+    // A server saves the change before it confirms any keys.
+    const isWiped = name === 'delete' && change?.epoch === 0;
     for (const key of name === 'read' ? [detail.key] : detail.keys) {
       const [last, held] = [written.get(key), entries?.get(key)?.value];
       if (last === undefined || last.value === held) continue;
-      const message = `The last write was ${key}=${last.value}, but ${holder} serves ${held ?? 'nothing'}.`;
+      const message = isWiped
+        ? `${process} deletes the keys that it has handed over, but ${holder} has lost them with its disk.`
+        : `The last write was ${key}=${last.value}, but ${holder} serves ${held ?? 'nothing'}.`;
       return [written, broken([...last.events, id], message)];
     }
     return [written, undefined];

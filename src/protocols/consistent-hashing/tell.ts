@@ -11,6 +11,7 @@ import {
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
+import { wipedAt } from '../common/past-events.ts';
 import { type Controller, controller } from './controller.ts';
 import { changeText, type Entry, keysText, stepOf } from './messages.ts';
 import { type Change, hashOf, movesOf, ownerAmong, percentOf } from './placement.ts';
@@ -18,7 +19,7 @@ import { keysOf } from './scene.ts';
 import { server, serves } from './server.ts';
 import { handoverWait, tellClient } from './waits.ts';
 
-export function tell(event: TraceEvent, world: () => World, { clients }: Scenario, past: Trace): Telling | undefined {
+export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
   const step = stepOf(event);
   if (event.kind === 'timer' && event.timer === 'resend') {
     const wait = handoverWait(event.process ?? '', world());
@@ -55,13 +56,13 @@ export function tell(event: TraceEvent, world: () => World, { clients }: Scenari
     case 'changed': {
       const state = stateIn(controller, world(), who);
       if (state?.change.epoch !== step.detail.epoch) return undefined;
-      return { ...ofChange(world(), state), weight: clients.length === 0 ? 'key' : 'turn' };
+      return { ...ofChange(world(), state), weight: scenario.clients.length === 0 ? 'key' : 'turn' };
     }
     case 'write':
     case 'read':
       return ofAccess(who, step.name, step.detail, world());
     case 'refuse':
-      return ofRefusal(who, step.detail.key, step.detail.client, world());
+      return ofRefusal(who, step.detail.key, step.detail.client, world(), wipedAt({ scenario, trace: past }, who) >= 0);
   }
 }
 
@@ -114,7 +115,8 @@ function ofAccess(
   };
 }
 
-function ofRefusal(who: ProcessId, key: string, client: ProcessId, world: World): Telling {
+function ofRefusal(who: ProcessId, key: string, client: ProcessId, world: World, isWiped: boolean): Telling {
+  const lack = isWiped ? `${who} does not serve ${key} now` : `The key ${key} has not reached ${who} yet`;
   const state = stateIn(server, world, who);
   const owner = state && ownerAmong(state.placement, state.change.after)(hashOf(key));
   const isMoving = !statesIn(server, world).some((one) => serves(one, key));
@@ -122,7 +124,7 @@ function ofRefusal(who: ProcessId, key: string, client: ProcessId, world: World)
   return {
     text:
       owner === who || state?.change.epoch === 0
-        ? `The key ${key} has not reached ${who} yet, so it refuses. ${client} must try again later.`
+        ? `${lack}, so it refuses. ${client} must try again later.`
         : `The key ${key} ${isMoving ? 'is moving' : 'belongs'} to ${owner}. ${who} refuses, and tells ${client} the new list of servers.`,
     title: `${who} refuses`,
     weight: 'key',

@@ -52,6 +52,7 @@ export function judge(history: History, event: TraceEvent): Judged {
 }
 
 function judgeAnew(history: History, event: TraceEvent): Judged {
+  if (event.kind === 'restart' && event.wiped) return [withEmptyDisk(history, event.process), []];
   const step = stepOf(event);
   if (step === undefined) return [history, []];
   if (step.name === 'basis') return [withWrite(history, step.detail, step.id), []];
@@ -74,6 +75,12 @@ function judgeAnew(history: History, event: TraceEvent): Judged {
     held = held.set(place, ids);
   }
   return [{ ...history, held }, mistakes];
+}
+
+/** A value that goes with a disk is not discarded, and another replica may still have it. */
+function withEmptyDisk(history: History, replica: ProcessId | undefined): History {
+  const places = history.held.entries().filter(([place]) => place.split('/')[1] === replica);
+  return { ...history, held: places.reduce((held, [place]) => held.delete(place), history.held) };
 }
 
 /** What a `step state` tells of an encoding; undefined: the run does not keep it. */

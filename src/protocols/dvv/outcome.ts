@@ -3,7 +3,6 @@
 import { abridged } from '../../base/words.ts';
 import {
   type EndedRun,
-  eventsOfKind,
   type Measure,
   type OutcomeTelling,
   operationWork,
@@ -76,7 +75,8 @@ export function measures(world: World, { trace, verdicts }: EndedRun): readonly 
   const wrong = { lost: new Set<string>(), 'false-sibling': new Set<string>() };
   let history = noHistory;
   // Judging costs as much as the run, and finds nothing where the claims hold.
-  for (const id of verdicts.some(({ holds }) => holds === false) ? eventsOfKind(trace, 'step') : []) {
+  const end = verdicts.some(({ holds }) => holds === false) ? trace.length : 0;
+  for (let id = 0; id < end; id += 1) {
     const [next, mistakes] = judge(history, trace.seen(id));
     for (const one of mistakes) if (one.answers) wrong[one.kind].add(one.id);
     history = next;

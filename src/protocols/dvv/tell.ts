@@ -44,7 +44,7 @@ export function tell(event: TraceEvent, world: () => World, { faults }: Scenario
   const before = states.at(-2)?.siblings ?? [];
   const isNewConflict =
     siblings.some(({ id }) => !detail.arrived.includes(id)) && siblings.some((one) => !has(before, one));
-  if (!isNewConflict)
+  if (!isNewConflict || hasFalseSibling(detail, past))
     return {
       text: `${process} syncs with another replica and has ${values} for ${key}.`,
       title: `${process} syncs`,
@@ -128,6 +128,14 @@ function ofWrite(
     phrases: { now, settled },
     focus,
   };
+}
+
+/** Whether the writer of one sibling had seen another. */
+function hasFalseSibling({ siblings, stamps }: StateDetail, past: Trace): boolean {
+  const ids = new Set(siblings.map(({ id }) => id));
+  return stepsIn('basis', past, { latest: LOOKED_AT }).some(
+    ({ detail }) => ids.has(detail.id) && detail.basis[stamps]?.some((id) => ids.has(id)),
+  );
 }
 
 /** Whether the writer had got an answer and then restarted. */

@@ -13,6 +13,7 @@ import {
   type World,
   withStatus,
 } from '../../sim/define.ts';
+import { wipedAt } from '../common/past-events.ts';
 import { damageCount } from '../common/request-words.ts';
 import { isUp, serviceWork } from '../common/store-work.ts';
 import { broker } from './broker.ts';
@@ -23,7 +24,8 @@ import { type ExposedRecord, exposedRecords, latestLeader, missingFrom, namesOf 
 import { type Replica, storedOf } from './replica.ts';
 import { outageOf } from './waits.ts';
 
-export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | undefined {
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  const { trace, verdicts } = run;
   const leader = latestLeader(world, trace);
   if (leader === undefined) return undefined;
   const isBroken = verdicts.some(({ holds }) => holds === false);
@@ -35,7 +37,12 @@ export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTel
       new Set(gone.map(({ value }) => value)).size === 1
         ? `Record ${namesOf(gone)} was acknowledged and is lost.`
         : `Records ${namesOf(gone)} were acknowledged and are lost.`;
-    return harm('Acked, but lost', loss, whyLost(leader, gone, trace));
+    const wiped = leader.settings.brokers.find((id) => gone.some(({ at }) => at <= wipedAt(run, id)));
+    return harm(
+      'Acked, but lost',
+      loss,
+      joined([whyLost(leader, gone, trace), wiped && `${wiped} has also lost its disk.`]),
+    );
   }
   const vanished = isLeading ? missingFrom(leader, exposedRecords('serve', trace)) : [];
   if (vanished.length > 0)

@@ -1,6 +1,6 @@
 /** What has become of the records: the figure, the sentences and the outcome agree on it. */
 import { listOf } from '../../base/words.ts';
-import { type ProcessId, statesIn, type Trace, type World } from '../../sim/define.ts';
+import { type ProcessId, statesIn, type Trace, type TrueTime, type World } from '../../sim/define.ts';
 import { broker } from './broker.ts';
 import { stepsIn } from './messages.ts';
 import type { Replica } from './replica.ts';
@@ -17,12 +17,13 @@ export interface ExposedRecord {
   readonly offset: number;
   readonly epoch: number;
   readonly broker: ProcessId;
+  readonly at: TrueTime;
 }
 
 /** The records that were acknowledged, or given to a consumer. */
 export function exposedRecords(how: 'acknowledge' | 'serve', trace: Trace): readonly ExposedRecord[] {
-  return stepsIn(how, trace).flatMap(({ process, detail: { values, offset, epoch } }) =>
-    values.map((value, index) => ({ value, offset: offset + index, epoch, broker: process })),
+  return stepsIn(how, trace).flatMap(({ process, at, detail: { values, offset, epoch } }) =>
+    values.map((value, index) => ({ value, offset: offset + index, epoch, broker: process, at })),
   );
 }
 

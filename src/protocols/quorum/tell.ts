@@ -22,7 +22,7 @@ import { waitsFor } from './waits.ts';
 
 const STORED: Readonly<Record<Route, (who: ProcessId, entry: string) => string>> = {
   write: (who, entry) => `${who} stores ${entry} and acknowledges it.`,
-  repair: (who, entry) => `Read repair: ${who} answered with an older value, and now gets ${entry}.`,
+  repair: (who, entry) => `Read repair: ${who} was behind when it answered, and now gets ${entry}.`,
   handoff: (who, entry) => `Hinted handoff: ${who} gets ${entry}, which a stand-in kept for it.`,
   'anti-entropy': (who, entry) => `Anti-entropy: ${who} gets ${entry} from another replica.`,
 };
