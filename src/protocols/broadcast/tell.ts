@@ -76,10 +76,10 @@ function ofDelivery(state: Member, { id, text }: Named, isRelayed: boolean): Tel
   const before = chat[place - 1];
   if (post !== undefined && lacksQuestion(chat, place))
     return {
-      text: `${who} delivers the reply "${text}" but has not seen the question.`,
+      text: `${who} delivers the reply "${text}" but its chat lacks the question.`,
       title: 'The reply is first',
       weight: 'harm',
-      phrases: { now: `the reply "${text}"`, fault: 'has not seen the question' },
+      phrases: { now: `the reply "${text}"`, fault: 'lacks the question' },
       focus: {
         effects: false,
         also: [{ ...copiesOf(post.replyTo, who), to: [post.sender, who] }],

@@ -1,6 +1,6 @@
 /** A broadcast is there to bring each message to every surviving member. */
 
-import { listOf } from '../../base/words.ts';
+import { joined, listOf } from '../../base/words.ts';
 import {
   type EndedRun,
   type EventId,
@@ -89,9 +89,12 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   const state = stateIn(member, world, process);
   const [held] = state?.queue ?? [];
   const others = scenario.processes.filter((id) => id !== process);
-  if (state && held)
-    return { text: `${process} holds "${held.text}" back, and waits for ${awaitedBy(state, held)}.`, needs: others };
-  const due = deliveriesIn(world, trace).find(({ reader, until }) => reader === process && until === undefined);
+  const holds = state && held && `${process} holds "${held.text}" back, and waits for ${awaitedBy(state, held)}.`;
+  const due = deliveriesIn(world, trace).find(
+    ({ id, reader, until }) =>
+      reader === process && until === undefined && !state?.queue.some((post) => idOf(post) === id),
+  );
+  if (holds && !due?.isRead) return { text: holds, needs: others };
   if (due === undefined) return undefined;
   if (!due.isRead && state?.setup.options.order === 'total')
     return {
@@ -102,7 +105,10 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   const isComing = [...world.flights, ...world.undelivered].some(
     ({ to, payload }) => to === process && idOf(Object(payload)) === due.id,
   );
-  return { text: `${isComing ? 'A' : 'No'} copy of "${due.text}" is on its way to ${process}.`, needs: others };
+  return {
+    text: joined([holds, `${isComing ? 'A' : 'No'} copy of "${due.text}" is on its way to ${process}.`]),
+    needs: others,
+  };
 }
 
 export function whyHarmless(

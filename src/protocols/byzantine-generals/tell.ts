@@ -163,6 +163,7 @@ function ofReport({ path, value }: Report, state: General | undefined, past: Tra
   const said = own(state.heard, commander);
   if (path.length > 2 || said === undefined || said === value) return undefined;
   const reports = reportsOf(past, past.length);
+  if (own(state.heard, keyOf(path)) !== value) return undefined;
   const hasLie = [reportKey([commander], witness), reportKey([commander], state.id), reportKey(path, state.id)].some(
     (key) => reports.get(key)?.isLie && reports.get(key)?.outcome === 'heard',
   );

@@ -109,7 +109,9 @@ export function clusterWait(
   const asked = (id: ProcessId) => id === trace.lanes[trace.to(send)] && roleIn(world, id) === 'leader';
   const via = inReach(world, process, servers).find(asked) ?? bestPlaced(cluster);
   const wait = via && clusterWait(cluster, via, trace, ofServer);
-  return wait ? { ...wait, via } : { text: strings.waitsForAnswer(process, operationText(operation)), needs: servers };
+  return wait
+    ? { ...wait, via }
+    : { text: strings.waitsForAnswer(process, operationText(operation)), needs: forLeader?.needs ?? servers };
 }
 
 /** For a fault that takes servers out of reach. The cluster is that just after the fault. */

@@ -212,9 +212,11 @@ function ofAccepted(who: ProcessId, { ballot, value }: Proposal, run: RunSoFar):
       focus,
     };
   const settled = `${value} is chosen`;
+  const start = accepts.find(({ detail }) => isSame(detail.ballot, ballot))?.id ?? 0;
+  const wasChosen = chosenValues({ ...run, trace: run.trace.prefix(start) }, RECENT).length > 0;
   const isFirst = !accepts.some(({ detail }) => isBelow(detail.ballot, ballot));
   return {
-    text: joined([`${now} in ballot ${ballotText(ballot)}: ${settled}.`, replaced]),
+    text: joined([`${now} in ballot ${ballotText(ballot)}: ${settled}${wasChosen ? ' again' : ''}.`, replaced]),
     title: isFirst ? 'A value is chosen' : 'A later ballot wins',
     weight: isFirst ? 'key' : 'turn',
     phrases: { now, settled },

@@ -69,6 +69,8 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
   const acceptors = those('acceptor', processes);
   const quorum = quorumOf(acceptors.length, flaws);
   if (fault.kind === 'duplicate') return 'Paxos counts no request, promise or acceptance twice.';
+  if ('message' in fault && those('learner', processes).some((id) => fault.message.includes(`-${id}.`)))
+    return 'A learner has no vote.';
   if (['Prepare', 'Promise', 'Accept', 'Accepted'].includes(missedType(fault, run)))
     return `A ballot needs ${quorum} of ${count(acceptors.length, 'acceptor')}, and a proposer that fails tries again.`;
   if (takesAway(fault, those('learner', processes)) && fault.kind !== 'partition') return 'A learner has no vote.';

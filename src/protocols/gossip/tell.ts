@@ -36,7 +36,8 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   const unaware = left + past.steps('learn', past.countAt(since - 1)).length;
   if (unaware === 0) return undefined;
   const counts = countsSince(past, since);
-  const isRegular = counts.isClosed && isInStep(world(), scenario, startOfRound(scenario, round + 1));
+  const isRelearned = past.steps('learn', past.countAt(since - 1)).some((id) => hasLearnedBefore(id, past));
+  const isRegular = counts.isClosed && !isRelearned && isInStep(world(), scenario, startOfRound(scenario, round + 1));
   const unread = world().processes.flatMap(({ inbox }) => inbox.filter(({ sentAt }) => sentAt >= since));
   // A learning step follows its arrival, so the round is over only after the last such step.
   const isOver = counts.underWay === unread.length && world().flights.length + world().undelivered.length === 0;
@@ -44,10 +45,14 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
     return ofRound(round, counts, unaware, scenario, past);
   if (!isLearning) return undefined;
   return {
-    text: `${event.process} hears the rumor from ${event.detail.from}.${isRegular ? '' : ` Now ${all - left} of ${all} nodes know it.`}`,
+    text: `${event.process} hears the rumor ${hasLearnedBefore(event.id, past) ? 'again, ' : ''}from ${event.detail.from}.${isRegular ? '' : ` Now ${all - left} of ${all} nodes know it.`}`,
     title: `${event.process} learns`,
     weight: isRegular ? 'detail' : 'turn',
   };
+}
+
+function hasLearnedBefore(step: number, trace: Trace): boolean {
+  return trace.steps('learn', 0, step).some((id) => trace.lane(id) === trace.lane(step));
 }
 
 /** Whether the event's process does more in the same instant. */
@@ -181,7 +186,8 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   const nodes = statesIn(node, world);
   const left = nodes.filter((state) => !knows(state)).map(({ id }) => id);
   if (left.length === 0) {
-    const rounds = count(roundAt(scenario, trace.at(trace.steps('learn').at(-1) ?? 0)), 'round');
+    const last = trace.steps('learn').findLast((id) => !hasLearnedBefore(id, trace));
+    const rounds = count(roundAt(scenario, trace.at(last ?? 0)), 'round');
     const settled = `all ${nodes.length} nodes`;
     return {
       result: 'fine',
@@ -191,7 +197,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   }
   const down = withStatus(world, 'crashed', left);
   if (down.length < left.length)
-    return { result: 'open', text: 'The rumor has not reached every node.', safe: '', isKey: hasDiedOut(world) };
+    return { result: 'open', text: 'Not every node knows the rumor.', safe: '', isKey: hasDiedOut(world) };
   return {
     result: 'fine',
     text: `Every surviving node knows the rumor. ${listOf(down)} ${down.length === 1 ? 'is down and does' : 'are down and do'} not know it.`,

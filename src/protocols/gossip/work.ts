@@ -3,6 +3,7 @@
 import { count, listOf } from '../../base/words.ts';
 import {
   type EndedRun,
+  eventsOfKind,
   type Fault,
   inReach,
   type Measure,
@@ -31,6 +32,16 @@ function informedIn(world: World): readonly ProcessId[] {
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
   const informed = informedIn(world);
   const times = new Map(trace.steps('learn').map((id) => [trace.lane(id), trace.at(id)]));
+  const wipes = eventsOfKind(trace, 'restart').filter((id) => trace.word(id) === 'wiped');
+  // A node that learns the rumor again has waited since it forgot it.
+  const since = (lane: number) => {
+    const before =
+      trace
+        .steps('learn')
+        .filter((id) => trace.lane(id) === lane)
+        .at(-2) ?? Infinity;
+    return trace.at(wipes.find((id) => trace.lane(id) === lane && id > before) ?? 0);
+  };
   const survivors = world.processes.filter(({ status }) => status !== 'crashed');
   const left = survivors.map(({ id }) => id).filter((id) => !informed.includes(id));
   const surviving = survivors.length < trace.lanes.length ? 'surviving ' : '';
@@ -39,8 +50,8 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
     id: 'rumor',
     jobs: survivors.map(({ id, lane }) =>
       left.includes(id)
-        ? { process: id, from: 0, status: 'waiting' }
-        : { process: id, from: 0, until: times.get(lane) ?? 0, status: 'done' },
+        ? { id, process: id, from: 0, status: 'waiting' }
+        : { id, process: id, from: since(lane), until: times.get(lane) ?? 0, status: 'done' },
     ),
     wait: 'One node’s wait for the rumor',
     tell: () =>
@@ -99,7 +110,7 @@ export function whyHarmless(
   if (
     fault.kind === 'crash' &&
     informed.includes(fault.process) &&
-    later.some((id) => Object(trace.extra(id)).from !== fault.process)
+    later.some((id) => trace.at(id) < (fault.until ?? Infinity) && Object(trace.extra(id)).from !== fault.process)
   )
     return 'Other nodes pass the rumor on.';
   return undefined;

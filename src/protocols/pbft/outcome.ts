@@ -27,8 +27,9 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   return {
     result: 'fine',
     safe: 'No two loyal replicas disagree.',
-    text:
-      operations.length === 1
+    text: scenario.faults.some(({ kind }) => kind === 'wipe')
+      ? `Every request is answered, and ${replicas} ${done === 1 ? 'is' : 'are'} up to date.`
+      : operations.length === 1
         ? `The request is answered, and ${replicas} executed it.`
         : `Every request is answered, and ${replicas} executed them all in the same order.`,
   };

@@ -195,7 +195,7 @@ function ofExecution(context: Context, { seq, command }: Entry): Telling {
   const executions = stepsIn('execute', past, RECENT).filter(
     ({ process, detail }) => detail.seq === seq && !liars.includes(process),
   );
-  const rival = executions.find(({ detail }) => !isSameCommand(detail.command, command));
+  const rival = executions.find(({ process, detail }) => process !== who && !isSameCommand(detail.command, command));
   if (rival !== undefined && !liars.includes(who)) {
     const fault = 'Two loyal replicas disagree';
     return {

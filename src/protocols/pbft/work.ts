@@ -18,7 +18,7 @@ import { takesAway } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';
 import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
 import { liarsAt } from './lies.ts';
-import { commandText } from './messages.ts';
+import { commandText, stepsIn } from './messages.ts';
 import { votesFor } from './phases.ts';
 import { primaryOf, quorumOf, replyQuorumOf } from './quorums.ts';
 import { replica } from './replica.ts';
@@ -100,7 +100,8 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
   if (type === 'Request') return whyRetried(fault, effect, run);
   if (effect === 'absorbed' && type === 'Reply')
     return `A client needs only ${replyQuorumOf(all, flaws)} of ${all} replies.`;
-  if (effect === 'absorbed' && type !== '' && quorum < all) return `Each vote needs only ${quorum} of ${all} replicas.`;
+  if (effect === 'absorbed' && type !== '' && quorum < all && keepsUp(fault, run))
+    return `Each vote needs only ${quorum} of ${all} replicas.`;
   const loyal = withStatus(world, 'up', processes).filter((id) => !liars.includes(id));
   const isConnected = (group: readonly ProcessId[]) =>
     group.every((id) => inReach(world, id, group).length === group.length);
@@ -118,4 +119,14 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
   )
     return undefined;
   return `It leaves ${count(group.length, 'loyal replica')} in touch, and a quorum takes ${quorum}.`;
+}
+
+/** Whether the receiver of the fault's message executes as far as any replica. */
+function keepsUp(fault: Fault, { trace }: RunSoFar): boolean {
+  const steps = stepsIn('execute', trace);
+  const last = steps.reduce((most, { detail }) => Math.max(most, detail.seq), 0);
+  return (
+    'message' in fault &&
+    steps.some(({ process, detail }) => detail.seq === last && fault.message.includes(`-${process}.`))
+  );
 }

@@ -8,6 +8,7 @@ import type { Trace } from '../../sim/trace/trace.ts';
 import { lackOfMajority, roleIn } from '../common/leader.ts';
 import { votesOf } from './describe.ts';
 import { isLogGoodEnough } from './election.ts';
+import { lastIndex } from './log.ts';
 import { raftProcess } from './machine.ts';
 import type { RequestVoteReply } from './messages.ts';
 import { configurationOf, isVoter } from './quorum.ts';
@@ -169,6 +170,8 @@ export function ofRefusal(told: Told, candidate: ProcessId): Telling | undefined
     focus: { chain: 1, key: 'RequestVoteReply' },
   } as const;
   if (request.term < state.term) return { ...shared, text: strings.refusesOldTerm(process, candidate, state.term) };
+  // A late request shows a log that the candidate no longer has.
+  if (request.lastIndex !== lastIndex(serverIn(told.world(), candidate).log)) return undefined;
   if (!isLogGoodEnough(state, request))
     return { ...shared, text: strings.refusesOldLog(process, candidate), title: strings.titleOldLog, weight: 'turn' };
   return { ...shared, text: strings.refusesSecondVote(process, candidate, state.term) };

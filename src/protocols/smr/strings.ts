@@ -99,3 +99,6 @@ export const appliesOnce = 'A replica applies each command only once.';
 export const fetchesMissing = 'Replicas keep asking the sequencer for missing entries.';
 export const needsNoReplica = 'The sequencer waits for no other replica.';
 export const entriesLost = 'A disk was lost, and no replica’s log has all the entries that were appended.';
+export const lostCount = 'The number of entries that the sequencer loses';
+export const reusesIndex = (process: string, command: string, index: number) =>
+  `${process}, the sequencer, puts ${command} at index ${index}. It has lost its old log and counts from 1 again.`;

@@ -33,7 +33,11 @@ export function tell(
     const entry = stateIn(replica, world(), process)?.log.get(index - 1);
     return (
       entry && {
-        text: strings.putsAtIndex(process, commandText(entry), index),
+        text: (past.steps('append').length > index ? strings.reusesIndex : strings.putsAtIndex)(
+          process,
+          commandText(entry),
+          index,
+        ),
         title: strings.indexGiven(index),
         weight: index <= FIRST_ENTRIES ? 'turn' : 'detail',
         focus: { effects: false, also: [{ type: 'Entries', from: process, since: event.at }], key: 'Entries' },
@@ -83,8 +87,13 @@ function ofHarm(
   const earlier = stepsIn('apply', past, { latest: RECALLED });
   const title = strings.replicasDiffer;
   const first = earlier.find(({ detail }) => detail.index === index);
-  if (first !== undefined && first.detail.command !== command)
-    return { title, text: strings.appliesAnother(who, what, index, first.process, first.detail.what) };
+  if (first !== undefined && first.detail.command !== command) {
+    if (who === past.lanes[0] && past.steps('append').length > index)
+      return { title, text: strings.reusesIndex(who, what, index) };
+    // Two requests can read the same.
+    const [ours, theirs] = first.detail.what === what ? [command, first.detail.command] : [what, first.detail.what];
+    return { title, text: strings.appliesAnother(who, ours, index, first.process, theirs) };
+  }
   if (first?.detail.log === log && first.detail.state !== state) return { title, text: strings.readsOwnClock(who) };
   return effective && isRepeat(who, { command, index }, past)
     ? { title: strings.appliedTwice, text: strings.appliesAgain(who, what, index) }

@@ -15,6 +15,7 @@ import {
   type RunSoFar,
   stateIn,
   statesIn,
+  type Trace,
   tellObstacles,
   type Wait,
   type Work,
@@ -72,6 +73,10 @@ function behindIn(world: World): readonly ProcessId[] {
   return running(world).flatMap(({ id, applied }) => (applied < length ? id : []));
 }
 
+function lostEntries(world: World, trace: Trace): number {
+  return Math.max(0, trace.steps('append').length - (statesIn(replica, world)[0]?.log.length ?? 0));
+}
+
 export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling {
   const longest = Math.max(...statesIn(replica, world).map(({ log }) => log.length));
   const isWiped = scenario.faults.some(({ kind }) => kind === 'wipe');
@@ -103,6 +108,7 @@ export function measures(world: World, { trace }: RunSoFar): readonly Measure[] 
   const astray = steps.filter(({ detail }) => first.get(detail.index)?.state !== detail.state);
   const commands = [...first.values()].flatMap(({ effective, command }) => (effective ? command : []));
   return [
+    harm(strings.lostCount, lostEntries(world, trace)),
     harm(strings.astrayCount, new Set(astray.map(({ process }) => process)).size),
     harm(strings.repeatCount, commands.length - new Set(commands).size),
     { name: strings.logLength, text: String(sequencer?.log.length) },

@@ -2,6 +2,7 @@
 
 import { joined, listOf } from '../../base/words.ts';
 import {
+  eventsOfKind,
   type OutcomeTelling,
   type ProcessId,
   type RunSoFar,
@@ -24,7 +25,7 @@ export function wrongedIn(world: World): readonly ProcessId[] {
 export function outcome(world: World, { scenario: { processes }, trace }: RunSoFar): OutcomeTelling {
   const wronged = wrongedIn(world);
   if (wronged.length > 0) return ofWronged(wronged, world);
-  const safe = 'No living node is removed.';
+  const safe = 'When the run ends, no living node is removed.';
   const down = withStatus(world, 'crashed', processes);
   const doubted = processes.filter(
     (id) => !down.includes(id) && presentMembers(world).some((one) => entryOf(one, id).status === 'suspect'),
@@ -34,6 +35,15 @@ export function outcome(world: World, { scenario: { processes }, trace }: RunSoF
       result: 'open',
       safe,
       text: `The run ends while ${listOf(doubted)} ${doubted.length === 1 ? 'is' : 'are'} suspected, but not down.`,
+    };
+  const early = down.filter((id) => {
+    const crash = eventsOfKind(trace, 'crash').find((one) => trace.lanes[trace.lane(one)] === id) ?? 0;
+    return trace.steps('remove', 0, crash).some((one) => Object(trace.extra(one)).member === id);
+  });
+  if (early.length > 0)
+    return {
+      result: 'harm',
+      text: `${listOf(early)} ${early.length === 1 ? 'was' : 'were'} removed while still alive, and crashed only later.`,
     };
   if (down.length > 0)
     return {

@@ -52,7 +52,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
 
 export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
   return [
-    harmMeasure('The number of living nodes that were removed', wrongedIn(world).length),
+    harmMeasure('The number of nodes that end up alive but removed', wrongedIn(world).length),
     countMeasure('The number of pings that time out', trace.steps('no-ack').length),
     countMeasure('The number of refutations', trace.steps('refute').length),
     countMeasure('The number of probes', trace.steps('probe').length),
