@@ -23,6 +23,7 @@ export function tellLater(account: Account, entries: readonly Entry[]): string {
   const waiting = entries.flatMap(({ jobs }) =>
     [...jobs.values()].filter(({ until = Infinity }) => until > run.reached),
   );
+  if (waiting.length === 0) return '';
   if (waiting.every(({ status }) => status === 'done'))
     return strings.doneLater(roundedLength(lastDoneAt({ ...account, entries }) - run.reached));
   if (waiting.some(({ status }) => status === 'refused')) return '';

@@ -83,6 +83,16 @@ describe('the account', () => {
     expect(story(RAFT, ...lines).outcome.text).toMatch(/^5 of 6 operations got no answer/);
   });
 
+  it.each(['quorum/overlap', 'multi-paxos/stable-leader', 'pbft/three-phases'])(
+    'is amber if %s loses every disk',
+    (path) => {
+      const { scenario, protocol } = galleryRun(path);
+      const wipes = scenario.processes.map((process) => ({ kind: 'wipe', process, at: scenario.duration }));
+      const run = runToEnd({ ...scenario, duration: 3e6, faults: [...scenario.faults, ...wipes] }, protocol);
+      expect(explainRun(run).outcome).toMatchObject({ result: 'allowed', text: expect.stringContaining('disk') });
+    },
+  );
+
   it('is not green when the only log is wiped', () => {
     expect(story(textOf('smr/replay-reads-clock'), '@900ms wipe S1').outcome.result).toBe('allowed');
   });

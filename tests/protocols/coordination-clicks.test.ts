@@ -73,8 +73,8 @@ it.each([
 it.each([
   [LEASE, '@632ms skew S1 by=-500ms', 'none', /monotonic clock/],
   ['lease/holder-dies', '', 'slower', /lease of Client 1 expires, and Client 2 gets a new one/],
-  ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /goes wrong without it too.*does not cover/],
-  ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /goes wrong without it too.*does not cover/],
+  ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /goes wrong without it too.*not judged broken/],
+  ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /goes wrong without it too.*not judged broken/],
   ['lease/store-leader-dies', '', 'absorbed', /2 of the store’s 3 members/],
   ['isolation/side-by-side', '@288ms wipe S1', 'harm', /disk is lost/],
   ['saga/no-compensation', '@900ms wipe S1', 'harm', /disk is lost/],

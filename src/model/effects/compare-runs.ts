@@ -90,6 +90,8 @@ function ofGain(now: Account, other: Account): Effect | undefined {
   );
   if (avoided === '' && entries.length === 0) return undefined;
   const peers = entries.flatMap((one) => peerOf(one, now) ?? []);
+  // The runs may differ only after their end.
+  if (avoided === '' && tellEntries(peers) === tellEntries(entries)) return undefined;
   const text = avoided || joined([tellEntries(peers), strings.withoutIt(tellEntries(entries))]);
   return {
     kind: avoided && isBroken(now) ? 'absorbed' : 'better',

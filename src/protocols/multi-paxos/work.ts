@@ -38,13 +38,21 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
   return [...operationWork(run), leaderWork(clusterOf(world), run)];
 }
 
-export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
+export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
   const safe = 'No slot has two chosen values.';
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader, safe };
   if (trace.operations.length === 0)
     return { result: 'fine', text: `${leader} leads. No client sent a command.`, safe };
   const slots = Math.max(0, ...statesIn(server, world).map(({ applied }) => applied));
+  const lost =
+    scenario.faults.some(({ kind }) => kind === 'wipe') &&
+    stepsIn('apply', trace).find(({ detail }) => detail.slot > slots);
+  if (lost)
+    return {
+      result: 'harm',
+      text: `A disk was lost. Slot ${lost.detail.slot} had been applied, and is now in no server’s state.`,
+    };
   const leaders = stepsIn('lead', trace).length;
   const settled = 'Every command is answered, and no slot has two chosen values.';
   const text = `${settled} Phase 1 was completed ${leaders === 1 ? 'once' : `${leaders} times`} for ${count(slots, 'slot')}.`;

@@ -23,6 +23,9 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (fooled) return { result: 'harm', text: `${fooled.client} accepted a result that a liar made up.` };
   if (operations.length === 0) return { result: 'open', text: 'No client has sent a request.' };
   const done = upToDate(world, run);
+  const isAnswered = operations.every(({ status }) => status === 'ok');
+  if (isAnswered && done === 0 && scenario.faults.some(({ kind }) => kind === 'wipe'))
+    return { result: 'harm', text: 'A disk was lost, and no loyal replica has every answered request any more.' };
   const replicas = `${done} of ${count(loyal.length, liars.length > 0 ? 'loyal replica' : 'replica')}`;
   return {
     result: 'fine',

@@ -17,7 +17,8 @@ import {
 import { damageCount } from '../common/request-words.ts';
 import { countStaleReads, isUp, type Outage, serviceWork } from '../common/store-work.ts';
 import { client } from './client.ts';
-import { isNewer } from './entry.ts';
+import { type Entry, entryText, isNewer } from './entry.ts';
+import { stepsIn } from './messages.ts';
 import { isStandIn, replicasOf } from './options.ts';
 import { replica } from './replica.ts';
 import { outageOf } from './waits.ts';
@@ -33,6 +34,9 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     Object.entries(HARMS).find(([id]) => run.matches.some(({ situation }) => situation === id)) ?? [];
   if (harm !== undefined && fault !== undefined)
     return { result: 'harm', text: `${fault}.${excuseFor(harm, world, run)}`, phrases: { fault } };
+  const wiped = wipedWrite(world, run);
+  if (wiped !== undefined)
+    return { result: 'harm', text: `A disk was lost, and no replica has the finished write ${entryText(wiped)}.` };
   const { operations } = run.trace;
   if (operations.length === 0) return { result: 'open', text: 'Nobody has read or written.' };
   if (!operations.some(({ op, status }) => op === 'read' && status === 'ok'))
@@ -44,6 +48,15 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     phrases: { settled },
     safe: `${settled}.`,
   };
+}
+
+function wipedWrite(world: World, { scenario, trace }: RunSoFar): Entry | undefined {
+  if (!scenario.faults.some(({ kind }) => kind === 'wipe')) return undefined;
+  const replicas = statesIn(replica, world);
+  return stepsIn('write', trace).findLast(
+    ({ detail: { entry, quorum } }) =>
+      !quorum.some(isStandIn) && replicas.every(({ entries }) => isNewer(entry, entries.get(entry.key))),
+  )?.detail.entry;
 }
 
 export function work(world: World, run: RunSoFar): readonly Work[] {

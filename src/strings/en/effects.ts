@@ -40,7 +40,7 @@ export const noTimerFires = (process: string) => `No timer of ${process} fires a
 export const noTraffic = 'It stops no message that a process would have received.';
 export const wouldBeIdle = (process: string) => `${process} would have done nothing in that time.`;
 export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;
-export const onlyExcuses = 'Only there does that break a claim: with this change, the claim does not cover the case.';
+export const onlyExcuses = 'There a claim breaks that is not judged broken here.';
 export const onlyWithOthers = 'It has this effect only together with the run’s other faults.';
 export const anotherWait = (now: string, before: string) => `Another is ${now} instead of ${before}.`;
 export const oneIsMoot = 'Not all of them act in this run: a fault can take away another’s target.';
