@@ -34,7 +34,8 @@ export function faultMoment(
   const main = [next, first, last].find((one) => one?.weight === 'harm') ?? next ?? first ?? last;
   if (main === undefined) return undefined;
   const more = faults.length - marks.filter(isStart).length;
-  const group = more > 0 ? strings.moreOfThisKind(more) : '';
+  const isOneKind = marks.every(({ fault }) => fault.kind === marks[0]?.fault.kind);
+  const group = more > 0 ? (isOneKind ? strings.moreOfThisKind : strings.moreOfTheseKinds)(more) : '';
   // A process that sends and then crashes is told in that order.
   const isEarlier = changes.every(({ event }) => event > (next?.event ?? Infinity));
   const inOrder = (own: string | undefined) => (isEarlier ? [next?.text, own, group] : [own, group, next?.text]);

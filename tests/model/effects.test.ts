@@ -93,6 +93,12 @@ describe('the account', () => {
     },
   );
 
+  it('tells no restart of a server that is wiped while it is down', () => {
+    const { text } = story(textOf('head-of-line-blocking/http3'), '@521ms crash S1', '@641ms wipe S1').outcome;
+    expect(text).toContain('Server is down');
+    expect(text).not.toContain('restarted');
+  });
+
   it('is not green when the only log is wiped', () => {
     expect(story(textOf('smr/replay-reads-clock'), '@900ms wipe S1').outcome.result).toBe('allowed');
   });

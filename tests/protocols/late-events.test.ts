@@ -4,6 +4,7 @@ import { sentenceOf } from '../../src/model/moment.ts';
 import { runText, textOf } from '../support/gallery-run.ts';
 
 it.each([
+  ['primary-backup/forget-epoch', '', /rejects the log of S1\.$/],
   [
     'craq/reply-from-head',
     '@961ms..2.461s pause S3\n@2.555s..3.08s crash C1\n@1.301s..2.591s cut M1-C2',

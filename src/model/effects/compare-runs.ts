@@ -39,7 +39,7 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
   if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])) };
   const price = kind === 'better' && changes.find((one) => one.kind === 'slower')?.text;
   const avoided = kind === 'better' || kind === 'absorbed' ? '' : tellAvoided(now, other);
-  return { kind, text: shortened(joined([found.text || joined(details), avoided, price])) };
+  return { kind, text: shortened(joined([price, found.text || joined(details), avoided])) };
 }
 
 /** The worst thing that only this run has. */

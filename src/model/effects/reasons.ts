@@ -22,7 +22,7 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind): str
   );
   if (trace.at(begin) === run.reached) return strings.atTheEnd;
   if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
-    return strings.isDownAlready(fault.process);
+    return kind === 'none' ? strings.isDownAlready(fault.process) : undefined;
   // A process that was stopped already would have drawn the protocol's reaction without this fault.
   const before = passingWorld(run, Math.max(trace.at(begin) - 1, 0));
   const wasStopped =

@@ -74,7 +74,7 @@ export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFa
     text: joined([
       `${process} waits for ${awaited}.`,
       scenario.flaws.includes('no-retransmission') && `${state.server} never sends a lost packet again.`,
-      isForgotten && `${state.server} has restarted and forgotten the connection.`,
+      isForgotten && `${state.server} has crashed and forgotten the connection.`,
     ]),
     needs: [state.server],
   };

@@ -36,12 +36,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       title: `${process} syncs`,
       weight: 'key',
     };
-  if (event.kind === 'send' && event.type === 'Rejected')
-    return {
-      text: `${process} rejects the log of ${event.to}, the primary of an older epoch.`,
-      title: 'An old epoch is rejected',
-      focus: { chain: 1 },
-    };
+  if (event.kind === 'send' && event.type === 'Rejected') return ofRejection(event, past);
   if (event.kind === 'send' && event.type === 'Mismatch')
     return {
       text: `${process} lacks a part of the log of ${event.to}, and asks for it.`,
@@ -68,6 +63,16 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   return state
     ? ofServer(step, state, scenario.faults.length === 0)
     : watcher && ofMonitor(step, watcher, isForced(scenario, step));
+}
+
+/** A monitor that forgets its epoch can give the same one to two primaries. */
+function ofRejection({ id, process, to, payload }: TraceEvent & { kind: 'send' }, past: Trace): Telling {
+  const isOlder = Object(past.extra(past.cause(id))).epoch < Object(payload).epoch;
+  return {
+    text: `${process} rejects the log of ${to}${isOlder ? ', the primary of an older epoch' : ''}.`,
+    title: isOlder ? 'An old epoch is rejected' : 'A log is rejected',
+    focus: { chain: 1 },
+  };
 }
 
 function ofTakeover(state: Server | undefined, epoch: number, past: Trace): Telling | undefined {
@@ -198,7 +203,8 @@ function ofMonitor(
   switch (name) {
     case 'suspect': {
       const begins = `It begins epoch ${detail.epoch} and asks the servers how far their logs go.`;
-      if (isEarly)
+      // A monitor that has forgotten its epoch may hear heartbeats and not count them.
+      if (isEarly || flaws.includes('forget-epoch'))
         return { text: `${who} suspects ${detail.process}. ${begins}`, title: 'Failover begins', weight: 'key' };
       const fault = `no heartbeat from ${detail.process}`;
       const missing = { type: 'Heartbeat', from: detail.process, since: at, words: 'no heartbeat' };

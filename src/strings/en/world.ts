@@ -92,3 +92,4 @@ export const none = 'none';
 export const requests = 'requests';
 export const tries = 'tries';
 export const waiting = 'waiting';
+export const moreOfTheseKinds = (count: number) => `${count} later faults are like one of these.`;
