@@ -66,7 +66,7 @@ function isOwnCall(run: Simulation, at: number): boolean {
   return ownCalls(run).some((event) => run.trace.at(event) === at);
 }
 
-/** The first thing that differs. Where the protocol has no great answer to the fault, its first lost message too. */
+/** The first new moment after a click, and the first new key moment or else the first lost message. */
 function consequencesOf(click: Moment, news: readonly Moment[], losses: readonly Moment[]): readonly Moment[] {
   const later = news.filter(({ at }) => at > click.at);
   const key = later.find(({ weight }) => weight === 'key' || weight === 'harm');

@@ -81,7 +81,7 @@ function ofGain(now: Account, other: Account): Effect | undefined {
   const canAsk = passingWorld(now.run, now.run.reached).processes.some(
     ({ client, status }) => client && status === 'up',
   );
-  // Work that a crashed process no longer waits for is not done for that.
+  // Fewer undone jobs are a gain only if more are done: a crash may just remove the process that waited.
   const entries = lessDoneIn(other, now).filter(
     (one) =>
       (one.work.id === PROBE && canAsk) ||

@@ -11,6 +11,7 @@ import {
   type TraceEvent,
   type World,
 } from '../../sim/define.ts';
+import { hasWipe } from '../common/has-wipe.ts';
 import { type Get, type Put, type StateDetail, stepOf, stepsIn, type Version, valuesText } from './messages.ts';
 import { tellClient } from './waits.ts';
 
@@ -35,7 +36,7 @@ export function tell(event: TraceEvent, world: () => World, { faults }: Scenario
     };
   }
   const isWipe = (id: EventId) => past.lane(id) === past.lane(step.id) && past.word(id) === 'wiped';
-  const wipe = faults.some(({ kind }) => kind === 'wipe') ? eventsOfKind(past, 'restart').findLast(isWipe) : undefined;
+  const wipe = hasWipe(faults) ? eventsOfKind(past, 'restart').findLast(isWipe) : undefined;
   const states = stepsIn('state', past, { process, latest: LOOKED_AT })
     .filter(({ id }) => id > (wipe ?? -1))
     .map((one) => one.detail)

@@ -16,6 +16,7 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
+import { hasWipe } from '../common/has-wipe.ts';
 import { type Cluster, clusterWait, leaderWork, roleIn, whyMajority, workingLeader } from '../common/leader.ts';
 import { missedType, whyRetried } from '../common/retries.ts';
 import { compareBallots } from '../consensus/ballot.ts';
@@ -45,9 +46,7 @@ export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTel
   if (trace.operations.length === 0)
     return { result: 'fine', text: `${leader} leads. No client sent a command.`, safe };
   const slots = Math.max(0, ...statesIn(server, world).map(({ applied }) => applied));
-  const lost =
-    scenario.faults.some(({ kind }) => kind === 'wipe') &&
-    stepsIn('apply', trace).find(({ detail }) => detail.slot > slots);
+  const lost = hasWipe(scenario.faults) && stepsIn('apply', trace).find(({ detail }) => detail.slot > slots);
   if (lost)
     return {
       result: 'harm',

@@ -2,6 +2,7 @@
 
 import { count } from '../../base/words.ts';
 import { type Measure, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../sim/define.ts';
+import { hasWipe } from '../common/has-wipe.ts';
 import { isExecuted } from './execution.ts';
 import { FAKE, liarsAt } from './lies.ts';
 import { isSameCommand, stepsIn } from './messages.ts';
@@ -24,13 +25,13 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   if (operations.length === 0) return { result: 'open', text: 'No client has sent a request.' };
   const done = upToDate(world, run);
   const isAnswered = operations.every(({ status }) => status === 'ok');
-  if (isAnswered && done === 0 && scenario.faults.some(({ kind }) => kind === 'wipe'))
+  if (isAnswered && done === 0 && hasWipe(scenario.faults))
     return { result: 'harm', text: 'A disk was lost, and no loyal replica has every answered request any more.' };
   const replicas = `${done} of ${count(loyal.length, liars.length > 0 ? 'loyal replica' : 'replica')}`;
   return {
     result: 'fine',
     safe: 'No two loyal replicas disagree.',
-    text: scenario.faults.some(({ kind }) => kind === 'wipe')
+    text: hasWipe(scenario.faults)
       ? `Every request is answered, and ${replicas} ${done === 1 ? 'is' : 'are'} up to date.`
       : operations.length === 1
         ? `The request is answered, and ${replicas} executed it.`

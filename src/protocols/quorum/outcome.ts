@@ -14,6 +14,7 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
+import { hasWipe } from '../common/has-wipe.ts';
 import { damageCount } from '../common/request-words.ts';
 import { countStaleReads, isUp, type Outage, serviceWork } from '../common/store-work.ts';
 import { client } from './client.ts';
@@ -51,7 +52,7 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
 }
 
 function wipedWrite(world: World, { scenario, trace }: RunSoFar): Entry | undefined {
-  if (!scenario.faults.some(({ kind }) => kind === 'wipe')) return undefined;
+  if (!hasWipe(scenario.faults)) return undefined;
   const replicas = statesIn(replica, world);
   return stepsIn('write', trace).findLast(
     ({ detail: { entry, quorum } }) =>

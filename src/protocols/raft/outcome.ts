@@ -2,6 +2,7 @@
 import { lastLeader, nobody, noLeader } from '#strings/cluster.ts';
 import type { EndedRun, Measure, OutcomeTelling, Trace, World } from '../../sim/define.ts';
 import type { Operation } from '../../sim/trace/trace-event.ts';
+import { hasWipe } from '../common/has-wipe.ts';
 import { workingLeader } from '../common/leader.ts';
 import { hasEntry } from './log.ts';
 import * as strings from './strings.ts';
@@ -15,7 +16,7 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
     const stale = operations.find((one) => missedWrite(one, operations));
     if (stale !== undefined) return { result: 'harm', text: strings.endsStale(stale.client, stale.key, reads) };
   }
-  const isWiped = scenario.flaws.length === 0 && scenario.faults.some(({ kind }) => kind === 'wipe');
+  const isWiped = scenario.flaws.length === 0 && hasWipe(scenario.faults);
   const lost = isWiped ? lostEntries(world, trace) : 0;
   if (lost > 0) return { result: 'harm', text: strings.endsWithLoss(lost) };
   const deposed = deposedLeaders(trace);

@@ -21,6 +21,7 @@ import {
   type Work,
   type World,
 } from '../../sim/define.ts';
+import { hasWipe } from '../common/has-wipe.ts';
 import { takesAway } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';
 import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
@@ -79,7 +80,7 @@ function lostEntries(world: World, trace: Trace): number {
 
 export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling {
   const longest = Math.max(...statesIn(replica, world).map(({ log }) => log.length));
-  const isWiped = scenario.faults.some(({ kind }) => kind === 'wipe');
+  const isWiped = hasWipe(scenario.faults);
   if (isWiped && stepsIn('append', trace).length > longest) return { result: 'harm', text: strings.entriesLost };
   const behind = behindIn(world);
   if (behind.length > 0) return { result: 'open', text: strings.lackEntries(behind, behind.length) };

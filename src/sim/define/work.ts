@@ -20,7 +20,7 @@ const LOOK_AHEAD = 8;
 
 /** The default work of a protocol: writes and reads, or operations if there are other kinds. */
 export function operationWork(run: RunSoFar, jobs: readonly OperationJob[] = operationJobs(run)): readonly Work[] {
-  // "Operations" would seem to include the writes and reads, so it does.
+  // With custom operations, count all together: a reader takes "3 operations" to include writes and reads.
   const isMixed = jobs.some(({ input }) => input.args !== undefined);
   return (['write', 'read', 'operation'] as const).map((id) => ({
     id,

@@ -1,0 +1,5 @@
+import type { Fault } from '../../sim/define.ts';
+
+export function hasWipe(faults: readonly Fault[]): boolean {
+  return faults.some(({ kind }) => kind === 'wipe');
+}
