@@ -63,7 +63,7 @@ function checkOf(history: RecordedHistory, model: HistoryModel): Check {
     if (object === 'bank') return checkBank(operations, initial === null ? undefined : Number(initial));
     if (object === 'echo') return checkEcho(operations);
     if (object === 'unique-ids') return checkUniqueIds(operations);
-    if (object === 'kafka') return checkKafka(operations, unsettled);
+    if (object === 'kafka') return checkKafka(operations, { unsettled });
     return object === 'set'
       ? checkSet(operations, model, unsettled)
       : checkCounter(operations, model, Number(initial ?? 0));

@@ -14,6 +14,7 @@ export function checkEcho(operations: readonly HistoryOperation[]): HistoryVerdi
       `Wrong echo: ${first.client} sends ${abridged(first.value ?? '')} and gets back ${abridged(String(first.result))}. The echo differs in ${wrong.length} of ${count(answered.length, 'answer')}.`,
     );
   const missing = operations.length - answered.length;
+  if (missing > answered.length) return undecided(`${missing} of ${count(operations.length, 'request')} got no echo`);
   const rest = missing === 0 ? '' : ` ${count(missing, 'request')} got no echo, which Maelstrom counts as an error.`;
   const message = `Correct echoes: ${count(answered.length, 'answer')}, and each repeats its request.${rest}`;
   return { verdict: 'holds', order: [], message };

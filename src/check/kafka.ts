@@ -16,6 +16,7 @@ interface Sighting {
 }
 
 interface Anomaly {
+  readonly key: string;
   readonly operations: readonly HistoryOperation[];
   readonly message: string;
 }
@@ -23,11 +24,26 @@ interface Anomaly {
 /** Everything known about one key. */
 interface Log {
   readonly sends: Map<string, HistoryOperation>;
+  /** Without those that only repeat what an earlier poll showed: there can be millions. */
   readonly sightings: Sighting[];
+  /** By offset: the last of `sightings` that is a poll's. */
+  readonly polled: Map<number, Sighting>;
 }
 
-/** `unsettled`: why the last messages had no chance to be polled. */
-export function checkKafka(operations: readonly HistoryOperation[], unsettled?: string): HistoryVerdict {
+/** Clauses that say why a message may be in no poll although it is not lost. */
+export interface Doubts {
+  /** The last messages had no chance to be polled. */
+  readonly unsettled?: string | undefined;
+  /** The history lacks polls, which may have any message. */
+  readonly missingPolls?: string | undefined;
+}
+
+/** `log` is the key of the log with the violation. */
+export function checkKafka(
+  operations: readonly HistoryOperation[],
+  { unsettled, missingPolls = unrecordedPolls(operations) }: Doubts = {},
+): HistoryVerdict & { readonly log?: string } {
+  const doubt = missingPolls ?? unsettled;
   const logs = logsOf(operations);
   const sends = operations.filter(({ op }) => op === 'send');
   if (logs.reduce((sum, log) => sum + log.sends.size, 0) < sends.length)
@@ -38,16 +54,15 @@ export function checkKafka(operations: readonly HistoryOperation[], unsettled?: 
     inAnyLog(contradiction) ??
     inAnyLog(unsentMessage) ??
     clientDisorder(operations, logs) ??
-    inAnyLog(lostWrite) ??
-    (unsettled === undefined ? unseenWrite(operations, unseen) : undefined);
-  if (anomaly !== undefined)
-    return violatedBy(
-      [...new Set(anomaly.operations)].map((operation) => operations.indexOf(operation)),
-      anomaly.message,
-    );
+    (missingPolls === undefined ? inAnyLog(lostWrite) : undefined) ??
+    (doubt === undefined ? unseenWrite(operations, unseen) : undefined);
+  if (anomaly !== undefined) {
+    const conflict = [...new Set(anomaly.operations)].map((operation) => operations.indexOf(operation));
+    return { ...violatedBy(conflict, anomaly.message), log: anomaly.key };
+  }
   if (unseen.length > 0)
     return undecided(
-      `no poll returned ${count(unseen.length, 'acknowledged message')}, but ${unsettled ?? 'no final poll was answered'}`,
+      `no poll returned ${count(unseen.length, 'acknowledged message')}, but ${doubt ?? 'no final poll was answered'}`,
     );
   const sent = sends.filter(({ status }) => status === 'ok').length;
   if (sent === 0) return undecided('no send is known to have succeeded');
@@ -55,18 +70,38 @@ export function checkKafka(operations: readonly HistoryOperation[], unsettled?: 
   return { verdict: 'holds', order: [], message };
 }
 
+/** A clause, if polls succeeded whose answers the history does not have. */
+export function unrecordedPolls(operations: readonly HistoryOperation[]): string | undefined {
+  const { length } = operations.filter(isUnrecorded);
+  return length === 0 ? undefined : `the answer is not recorded for ${count(length, 'poll')}`;
+}
+
+function isUnrecorded({ op, status, polled }: HistoryOperation): boolean {
+  return op === 'poll' && status === 'ok' && polled === undefined;
+}
+
 function logsOf(operations: readonly HistoryOperation[]): readonly Log[] {
   const logs = new Map<string, Log>();
   const logOf = (key: string): Log => {
-    const log: Log = logs.get(key) ?? { sends: new Map(), sightings: [] };
+    const log: Log = logs.get(key) ?? { sends: new Map(), sightings: [], polled: new Map() };
     logs.set(key, log);
     return log;
   };
   for (const operation of operations) {
     if (operation.op === 'send') logOf(operation.key).sends.set(operation.value ?? '', operation);
-    for (const sighting of sightingsOf(operation)) logOf(sighting.key).sightings.push(sighting);
+    for (const sighting of sightingsOf(operation)) addSighting(logOf(sighting.key), sighting);
   }
   return [...logs.values()];
+}
+
+function addSighting({ sightings, polled }: Log, sighting: Sighting): void {
+  const { operation, offset, message } = sighting;
+  if (operation.op === 'poll') {
+    const known = polled.get(offset);
+    if (known?.message === message && (known.operation.return ?? 0) <= (operation.return ?? 0)) return;
+    polled.set(offset, sighting);
+  }
+  sightings.push(sighting);
 }
 
 function sightingsOf(operation: HistoryOperation): readonly Sighting[] {
@@ -91,12 +126,13 @@ function contradiction({ sightings }: Log): Anomaly | undefined {
 
 function unsentMessage({ sends, sightings }: Log): Anomaly | undefined {
   for (const sighting of sightings) {
-    const { operation } = sighting;
+    const { operation, key } = sighting;
     const send = sends.get(sighting.message);
     if (send === undefined || send.invoke > (operation.return ?? send.invoke))
-      return { operations: [operation], message: `${head('Unsent message', sighting)}, but nobody had sent it.` };
+      return { key, operations: [operation], message: `${head('Unsent message', sighting)}, but nobody had sent it.` };
     if (send.status === 'fail')
       return {
+        key,
         operations: [send, operation],
         message: `${head('Aborted read', sighting)}, although ${send.client} was told that its send failed.`,
       };
@@ -119,6 +155,7 @@ function clientDisorder(operations: readonly HistoryOperation[], logs: readonly 
         for (const key of byKey.keys()) if (!kept.has(key)) byKey.delete(key);
       continue;
     }
+    if (isUnrecorded(operation)) latest.poll.clear();
     // Jepsen does not compare polls across an empty list for the key.
     for (const [key, entries] of polled) if (entries.length === 0) latest.poll.delete(key);
     for (const sighting of sightingsOf(operation)) {
@@ -144,13 +181,13 @@ function disorder(before: Sighting, after: Sighting, successor: Sighting | undef
     return pair(isPoll ? 'Poll goes back' : 'Send goes back', before, 'and then', after);
   if (!isPoll || successor === undefined || successor.offset === after.offset) return undefined;
   return {
+    key: after.key,
     operations: [successor.operation, before.operation, after.operation],
     message: `${head('Poll skips a message', before)} and then offset ${after.offset}, but ${clause(successor)}.`,
   };
 }
 
-function unpolled({ sightings }: Log): readonly Sighting[] {
-  const polled = new Set(sightings.filter(({ operation }) => operation.op === 'poll').map(({ offset }) => offset));
+function unpolled({ sightings, polled }: Log): readonly Sighting[] {
   return sightings.filter(({ offset }) => !polled.has(offset));
 }
 
@@ -174,6 +211,7 @@ function unseenWrite(operations: readonly HistoryOperation[], unseen: readonly S
     const missed = assigned.map((key) => unseenIn.get(key)).find(Boolean);
     if (poll !== undefined && missed !== undefined)
       return {
+        key: missed.key,
         operations: [missed.operation, poll],
         message: `${head('Unseen write', missed)}, but not even ${client}’s final poll returns it. The polls miss ${count(unseen.length, 'acknowledged message')}.`,
       };
@@ -183,6 +221,7 @@ function unseenWrite(operations: readonly HistoryOperation[], unseen: readonly S
 
 function pair(name: string, first: Sighting, conjunction: string, second: Sighting): Anomaly {
   return {
+    key: first.key,
     operations: [first.operation, second.operation],
     message: `${head(name, first)}, ${conjunction} ${clause(second)}.`,
   };

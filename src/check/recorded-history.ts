@@ -29,6 +29,7 @@ export type PolledLog = readonly [key: string, entries: readonly (readonly [offs
  */
 export interface HistoryOperation extends Omit<Operation, 'op'> {
   readonly op: OperationKind | 'add' | 'transfer' | 'echo' | 'generate' | 'send' | 'poll' | 'assign' | 'crash';
+  /** Left out if the poll's answer is not recorded. */
   readonly polled?: readonly PolledLog[];
   /** The keys that the client polls after this `assign`. A final one starts them at offset 0. */
   readonly assigned?: readonly string[];

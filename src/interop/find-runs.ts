@@ -1,5 +1,6 @@
 /** Finds the histories among the files of a folder: a store of Jepsen or Maelstrom, a report of etcd, or any other. */
 import { fail, ok, type Result } from '../base/result.ts';
+import { unrecordedPolls } from '../check/kafka.ts';
 import { HEAD_BYTES, kindOf } from './file-kind.ts';
 import { type HistoryOptions, MAX_HISTORY_BYTES } from './history-content.ts';
 import { messagesInResults, resultsNote } from './jepsen-results.ts';
@@ -24,6 +25,8 @@ export interface Run<Source> {
   readonly name: string;
   /** Together they are the history. */
   readonly files: readonly InputFile<Source>[];
+  /** The same history in another form, for answers that `files` lack. */
+  readonly spare?: InputFile<Source> | undefined;
   readonly results?: InputFile<Source> | undefined;
   readonly log?: InputFile<Source> | undefined;
 }
@@ -69,8 +72,11 @@ function storedRuns<Source>(files: readonly InputFile<Source>[]): readonly Run<S
     const named = (wanted: string): InputFile<Source> | undefined =>
       inside.find(({ path }) => path === (name === '' ? wanted : `${name}/${wanted}`));
     const forms = FORMS.flatMap((form) => named(form) ?? []);
-    const best = forms.find(({ size }) => size > 0 && size <= MAX_HISTORY_BYTES) ?? forms[0];
-    return best === undefined ? [] : [{ name, files: [best], results: named('results.edn'), log: named('jepsen.log') }];
+    const [best = forms[0], ...others] = forms.filter(({ size }) => size > 0 && size <= MAX_HISTORY_BYTES);
+    const spare = others.find(({ path }) => !path.endsWith('.json'));
+    return best === undefined
+      ? []
+      : [{ name, files: [best], spare, results: named('results.edn'), log: named('jepsen.log') }];
   });
   // `independent/KEY` repeats a part of its run's history.
   const whole = new Set(
@@ -89,7 +95,7 @@ function withoutLinks<Source>(runs: readonly Run<Source>[]): readonly Run<Source
 }
 
 export async function readRun<Source>(
-  { files, results, log }: Run<Source>,
+  { files, spare, results, log }: Run<Source>,
   read: ReadText<Source>,
   options: HistoryOptions,
 ): Promise<Result<History, string>> {
@@ -103,6 +109,13 @@ export async function readRun<Source>(
   }
   const parsed = readHistory(texts.join('\n'), options);
   if (!parsed.ok) return parsed;
+  const gap = gapIn(parsed.value);
+  if (gap !== undefined && spare !== undefined) {
+    const other = await readRun({ name: spare.path, files: [spare], results, log }, read, options);
+    const note = `${spare.path} was read, because in ${files[0]?.path} ${gap}.`;
+    const isWhole = other.ok && other.value.operations.length >= parsed.value.operations.length;
+    if (isWhole && gapIn(other.value) === undefined) return ok({ ...other.value, notes: [...other.value.notes, note] });
+  }
   const head = log && (await read(log.source, HEAD_BYTES));
   const history = head?.ok ? withJepsenLevels(parsed.value, head.value) : parsed.value;
   if (results === undefined || results.size > MAX_RESULTS_BYTES) return ok(history);
@@ -115,6 +128,10 @@ export async function readRun<Source>(
     ...(messagesPerOperation !== undefined && { figures: { ...history.figures, messagesPerOperation } }),
     notes: [...history.notes, note, ...scopeOfResults(history, note)],
   });
+}
+
+function gapIn(history: History): string | undefined {
+  return history.object === 'kafka' ? unrecordedPolls(history.operations) : undefined;
 }
 
 /** Jepsen's result may be about another model than the verdict beside it. */

@@ -1,5 +1,6 @@
 /** Reads the histories of Maelstrom's echo, unique-ids and kafka workloads. */
 import { fail, ok, type Result } from '../base/result.ts';
+import { unrecordedPolls } from '../check/kafka.ts';
 import type { HistoryObject, HistoryOperation, PolledLog } from '../check/recorded-history.ts';
 import { quote } from '../scenario/sentences.ts';
 import { type Edn, ednText, fieldOf, isList, isMap, membersOf, nameOf } from './edn.ts';
@@ -41,7 +42,9 @@ export function maelstromHistory(calls: readonly Call[], object: MaelstromObject
       );
     operations.push({ client, key: '', invoke, return: end, status, result: null, ...fields });
   }
-  return ok({ object, operations, initial: null, unchecked: [], notes: [] });
+  const gap = unrecordedPolls(operations);
+  const notes = gap === undefined ? [] : [`In this file ${gap}. The run’s history.txt may have more.`];
+  return ok({ object, operations, initial: null, unchecked: [], notes });
 }
 
 /** Maelstrom records the whole body of the answer. */
@@ -70,7 +73,7 @@ function kafkaOf({ f, value, answer, status, final }: Call): Fields | undefined 
   const step = isList(steps) && steps.length === 1 ? steps[0] : null;
   if (!isList(step)) return undefined;
   const [, subject = null, sent] = step;
-  if (f === 'poll') return pollOf(subject ?? new Map());
+  if (f === 'poll') return step.length < 2 ? { op: f } : pollOf(subject ?? new Map());
   if (f !== 'send' || sent === undefined) return undefined;
   const key = nameOf(subject);
   if (status !== 'ok') return { op: f, key, value: ednText(sent) };

@@ -52,7 +52,7 @@ export function flagsOf({ workload, flags }: Challenge): string {
 
 /** The challenges with these settings. Solutions may choose their topology, so it does not count; nor does the seed. */
 export function challengesWith(settings: TestSettings): readonly Challenge[] {
-  const keyOf = ({ seed: _, topology: __, ...rest }: TestSettings) =>
+  const keyOf = ({ seed: _, hard: __, topology: ___, ...rest }: TestSettings) =>
     Object.entries(rest)
       .filter(([, value]) => value !== null && value !== undefined)
       .sort()

@@ -11,18 +11,20 @@ import { MAX_DURATION, MAX_LOG_CHARACTERS } from './limits.ts';
 import { type Answer, Calls, REQUEST_TIMEOUT } from './live/calls.ts';
 import { Clients, type Phase } from './live/clients.ts';
 import { LiveNode } from './live/live-node.ts';
+import { LiveServices } from './live/live-services.ts';
+import { Lookout } from './live/lookout.ts';
 import { type Message, messageOf } from './live/message.ts';
 import { NodeLog } from './live/node-log.ts';
 import { Recorder } from './live/recorder.ts';
 import type { Complaint, Mistake } from './mistake.ts';
-import { nemesisFaults, type Span } from './nemesis.ts';
+import { nemesisFaults } from './nemesis.ts';
+import type { Span } from './nemesis-steps.ts';
 import type { Processes, StartProgram } from './program.ts';
-import { randomSequence } from './random.ts';
 import { delayRangeOf, type Setup, typeOf } from './runtime.ts';
-import { initialService, SERVICE_NAMES, type ServiceState, serve } from './services/services.ts';
-import { clientsOf, nodesOf, settingsProblem, type TestSettings } from './settings.ts';
+import { SERVICE_NAMES } from './services/services.ts';
+import { clientsOf, isClient, loadLengthOf, nodesOf, settingsProblem, type TestSettings } from './settings.ts';
 import type { Tape } from './tape.ts';
-import type { Body, Random } from './workloads/workload.ts';
+import type { Body } from './workloads/workload.ts';
 import { WORKLOADS } from './workloads/workloads.ts';
 
 const INIT_TIMEOUT: Micros = 10_000_000;
@@ -34,6 +36,8 @@ export interface RunOptions {
   /** They replace the nemesis, and must pass `faultsProblem`. Times are as on a tape. */
   readonly faults?: readonly Fault[] | undefined;
   readonly onProgress?: ((progress: Progress) => void) | undefined;
+  /** Gets a sentence when the run is heading for a limit. */
+  readonly onWarning?: ((text: string) => void) | undefined;
   readonly onLog?: ((node: string, text: string) => void) | undefined;
   readonly onMessage?: ((event: 'send' | 'receive', line: string) => void) | undefined;
 }
@@ -66,7 +70,8 @@ export class Cluster {
   private readonly clients: Clients;
   private readonly names: ReadonlySet<string>;
   private readonly nodes = new Map<string, NodeRecord>();
-  private readonly services = new Map<string, { state: ServiceState; readonly random: Random }>();
+  private readonly services: LiveServices;
+  private readonly lookout: Lookout;
   /** Every process that a message was sent to. */
   private readonly addressed = new Set<string>();
 
@@ -97,8 +102,8 @@ export class Cluster {
     this.calls = new Calls(this.recorder);
     this.clients = new Clients(settings, this.recorder, this.calls);
     this.names = new Set([...nodesOf(settings), ...SERVICE_NAMES, ...clientsOf(settings)]);
-    for (const name of SERVICE_NAMES)
-      this.services.set(name, { state: initialService(name), random: randomSequence(settings.seed, name) });
+    this.services = new LiveServices(settings, this.clients);
+    this.lookout = new Lookout(settings, this.recorder, this.clients, options.onWarning);
     for (const [index, id] of nodesOf(settings).entries()) {
       const log = new NodeLog(MAX_LOG_CHARACTERS / settings.nodeCount);
       this.nodes.set(id, { id, client: `c${index % settings.concurrency}`, log, status: 'up', starts: 0 });
@@ -108,6 +113,7 @@ export class Cluster {
 
   /** Takes every step up to `until`. Returns the time of the next one, or undefined if the run is over. */
   advance(until: TrueTime): TrueTime | undefined {
+    this.lookout.look();
     return this.recorder.advance(until);
   }
 
@@ -159,7 +165,7 @@ export class Cluster {
     const { settings } = this.setup;
     const body = WORKLOADS[settings.workload].setup?.(settings);
     this.onAllNodes(
-      (node, done) => this.startNode(node, done),
+      (node, done) => this.startNode(node, ['init'], done),
       () => {
         if (body === undefined) this.startLoad();
         else
@@ -180,11 +186,23 @@ export class Cluster {
     for (const node of this.nodes.values()) begin(node, done);
   }
 
-  private startNode(node: NodeRecord, done?: () => void): void {
+  /** A node that starts again gets the workload's setup again. A repeatable run that is not hard keeps its hash. */
+  private restartNode(node: NodeRecord): void {
+    const { settings } = this.setup;
+    const body = settings.hard || this.realProcesses ? WORKLOADS[settings.workload].setup?.(settings) : undefined;
+    if (body === undefined) this.startNode(node, ['init']);
+    else this.startNode(node, ['init', typeOf(body)], () => this.demand(node, body));
+  }
+
+  private startNode(node: NodeRecord, awaited: readonly string[], done?: () => void): void {
     const { id } = node;
     const { settings } = this.setup;
     const program = this.startProgram(id, hash(settings.seed, `${id}/start/${node.starts++}`));
-    node.live = new LiveNode(id, program, { recorder: this.recorder, processes: this.names, log: this.log.bind(this) });
+    node.live = new LiveNode(id, program, awaited, {
+      recorder: this.recorder,
+      processes: this.names,
+      log: this.log.bind(this),
+    });
     this.demand(node, { type: 'init', node_id: id, node_ids: nodesOf(settings) }, done);
   }
 
@@ -204,7 +222,7 @@ export class Cluster {
       else if (this.clients.phase === 'setup') recorder.stop(`a fault may have kept ${node} from answering "${type}"`);
       else if (this.isWaitingForInit(node)) recorder.stop(`a fault kept "init" from reaching ${node}`);
     };
-    recorder.setTimer(`${node}/setup`, sentAt, () => this.calls.start({ client, node, body, timeout, onEnd }));
+    recorder.setTimer(`${node}/${type}`, sentAt, () => this.calls.start({ client, node, body, timeout, onEnd }));
   }
 
   private isWaitingForInit(id: string): boolean {
@@ -216,7 +234,7 @@ export class Cluster {
     const { settings } = this.setup;
     // Whole milliseconds keep the faults' times readable.
     const at = 1000 * (Math.floor(this.recorder.now / 1000) + 1);
-    const load = { at, until: at + Math.round(settings.timeLimit * 1_000_000) };
+    const load = { at, until: at + loadLengthOf(settings) };
     const faults = this.options.faults?.map((fault) => fitted(fault, load)) ?? nemesisFaults(settings, load);
     this.setup = { ...this.setup, faults };
     this.recorder.kernel.setFaults(faults);
@@ -228,7 +246,7 @@ export class Cluster {
       const before = node.status;
       node.status = this.recorder.kernel.statusOf(node.id);
       if (node.status === before) continue;
-      if (before === 'crashed') this.startNode(node);
+      if (before === 'crashed') this.restartNode(node);
       else if (node.status === 'crashed') this.realProcesses?.kill(node.id);
       else if (node.status === 'paused') this.realProcesses?.pause(node.id);
       else this.realProcesses?.resume(node.id);
@@ -240,14 +258,10 @@ export class Cluster {
     const { src, dest, body, line } = message;
     this.options.onMessage?.('receive', line);
     const node = this.nodes.get(dest);
-    const service = this.services.get(dest);
+    if (isClient(sender)) this.services.noteRequestTo(dest);
     if (node !== undefined) node.live?.receive(message);
-    else if (service === undefined) this.calls.receive(message, sender);
-    else if (isJsonObject(body)) {
-      const [state, answer] = serve(service.state, src, body, service.random);
-      service.state = state;
-      this.recorder.send(dest, messageOf(dest, src, { ...answer, in_reply_to: body.msg_id ?? null }));
-    }
+    else if (isClient(dest)) this.calls.receive(message, sender);
+    else if (isJsonObject(body)) this.recorder.send(dest, messageOf(dest, src, this.services.answer(dest, src, body)));
   }
 }
 

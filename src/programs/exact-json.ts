@@ -19,6 +19,10 @@ export function stringifyExact(value: Json, indent?: number): string {
   return text.includes(MARK) ? text.replace(MARKED, '$1') : text;
 }
 
+export function hasLargeInteger(value: Json): boolean {
+  return JSON.stringify(value).includes(MARK);
+}
+
 /** Equal values have the same text, whatever the order of their fields. */
 export function canonicalText(value: Json): string {
   if (isJsonList(value)) return `[${value.map(canonicalText).join(',')}]`;

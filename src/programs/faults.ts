@@ -17,6 +17,10 @@ export const DELAY_SCHEMA = v.pipe(
   v.check(([low, high]) => low <= high, 'a range of delays ends before it begins'),
 );
 
+export function isCut({ kind }: Fault): boolean {
+  return kind === 'partition' || kind === 'cut' || kind === 'isolate';
+}
+
 /** Why a test cannot have these faults; undefined if it can. */
 export function faultsProblem(settings: TestSettings, faults: readonly Fault[]): string | undefined {
   return v.safeParse(faultsSchema(settings), faults, { abortEarly: true }).issues?.[0].message;

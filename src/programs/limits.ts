@@ -7,7 +7,7 @@ export const MAX_CLIENTS = 100;
 export const MAX_TIME_LIMIT = 600;
 /** In ms. */
 export const MAX_LATENCY = 60_000;
-/** Rate times time limit. An operation takes at least seven of the kernel's 2,000,000 events. */
+/** A longer load is cut short. An operation takes at least seven of the kernel's 2,000,000 events. */
 export const MAX_OPERATIONS = 200_000;
 /** Time limit divided by the nemesis interval. */
 export const MAX_NEMESIS_STEPS = 200;

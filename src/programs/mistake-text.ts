@@ -27,7 +27,8 @@ const STACK_TRACE = /^(?:panic: |fatal error: |Traceback |thread .* panicked|Exc
 /** The run's mistake, or else a node whose behaviour is suspect although it breaks no rule. */
 export function explain(result: TestResult): Explanation | undefined {
   if (result.mistake !== undefined) return explainMistake(result.mistake);
-  const suspect = result.tape.stopped === undefined ? explainSilence(result) : explainTraffic(result);
+  const isAtLimit = result.tape.stopped !== undefined && result.judgement.verdict !== 'violated';
+  const suspect = isAtLimit ? explainTraffic(result) : explainSilence(result);
   if (suspect === undefined) return undefined;
   const log = result.tape.log.filter(({ node }) => node === suspect.node).slice(-LOG_LINES);
   return { ...suspect, log: log.map(({ text }) => text) };
@@ -62,6 +63,7 @@ function adviceFor({ kind, detail, line, log }: Mistake): string {
     case 'not-flushed':
       return `${FLUSH} Read the input one line at a time.`;
     case 'bad-answer':
+      if (detail.includes('2^53')) return 'Use a counter, or a time in microseconds. Maelstrom has no such limit.';
       return 'Compare the reply with the specification of the workload.';
     case 'exit':
       return adviceForExit(detail, log);

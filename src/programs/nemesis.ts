@@ -1,53 +1,27 @@
 /** The faults of `--nemesis`, by the rules of Jepsen's `nemesis.combined`. */
-import type { Fault, TrueTime } from '../sim/scenario.ts';
+import type { Fault } from '../sim/scenario.ts';
+import { hardSteps, randomSteps, type Span } from './nemesis-steps.ts';
 import { pick, randomSequence, shuffled } from './random.ts';
-import { NEMESIS_NAMES, nodesOf, type TestSettings } from './settings.ts';
+import { nodesOf, type TestSettings } from './settings.ts';
 import type { Random } from './workloads/workload.ts';
 
-type Kind = TestSettings['nemesis'][number];
-
-export interface Span {
-  readonly at: TrueTime;
-  readonly until: TrueTime;
-}
-
-/** All faults end with the load. Partitions have one schedule, and kills and pauses share another. */
+/** All faults end with the load, or before. */
 export function nemesisFaults(settings: TestSettings, load: Span): readonly Fault[] {
-  const kinds = NEMESIS_NAMES.filter((kind) => settings.nemesis.includes(kind));
-  return [kinds.filter((kind) => kind === 'partition'), kinds.filter((kind) => kind !== 'partition')]
-    .flatMap((group) => schedule(group, settings, load))
-    .flatMap(({ kind, ...span }) => {
+  return (settings.hard ? hardSteps : randomSteps)(settings, load)
+    .flatMap(({ kind, isWorst, ...span }) => {
       const random = randomSequence(settings.seed, `${kind}/${span.at - load.at}`);
       const nodes = shuffled(nodesOf(settings), random);
-      if (kind === 'partition') return partition(nodes, random, span);
-      return victims(nodes, random).map(
-        (process): Fault => ({ kind: kind === 'kill' ? 'crash' : kind, process, ...span }),
-      );
+      // As in Jepsen, a size can be 0: less than a third of three nodes is none. A hard run then takes one.
+      const least = settings.hard ? 1 : 0;
+      if (kind === 'partition') {
+        const size = isWorst ? half(nodes) : pick([1, minorityThird(nodes), half(nodes), 'ring'], random);
+        if (typeof size !== 'number') return ring(nodes, span);
+        return split(nodes.slice(0, size || least), nodes.slice(size || least), span);
+      }
+      const victims = isWorst ? nodes : nodes.slice(0, victimCount(nodes, random) || least);
+      return inOrder(victims).map((process): Fault => ({ kind: kind === 'kill' ? 'crash' : kind, process, ...span }));
     })
     .sort((a, b) => a.at - b.at);
-}
-
-/**
- * Each step starts or stops one kind. The first is at once, and the others follow after 0.5 to 1.5 intervals. Jepsen
- * waits 0 to 2, but our seed is fixed: a run that is partitioned throughout, or hardly at all, would come every time.
- */
-function schedule(kinds: readonly Kind[], settings: TestSettings, load: Span): readonly (Span & { kind: Kind })[] {
-  const random = randomSequence(settings.seed, `nemesis/${kinds.join()}`);
-  const spans: { kind: Kind; at: TrueTime; until: TrueTime }[] = [];
-  for (let at = load.at; at < load.until; at += 1000 * Math.ceil((0.5 + random()) * 1000 * settings.nemesisInterval)) {
-    const kind = pick(kinds, random);
-    if (kind === undefined) break;
-    const active = spans.find((span) => span.kind === kind && span.until > at);
-    if (active === undefined) spans.push({ kind, at, until: load.until });
-    else active.until = at;
-  }
-  return spans;
-}
-
-/** As in Jepsen, a shape can cut nothing in a small cluster: less than a third of three nodes is none. */
-function partition(nodes: readonly string[], random: Random, span: Span): readonly Fault[] {
-  const size = pick([1, minorityThird(nodes), Math.floor(nodes.length / 2), 'ring'], random);
-  return typeof size === 'number' ? split(nodes.slice(0, size), nodes.slice(size), span) : ring(nodes, span);
 }
 
 /** Each node hears a different majority: its neighbours on a ring. Among three nodes that takes one-way cuts. */
@@ -71,14 +45,18 @@ function split(some: readonly string[], others: readonly string[], span: Span): 
   return [{ kind: 'partition', groups: [inOrder(some), inOrder(others)], ...span }];
 }
 
-function victims(nodes: readonly string[], random: Random): readonly string[] {
+function victimCount(nodes: readonly string[], random: Random): number | undefined {
   const any = 1 + Math.floor(random() * nodes.length);
   const sizes = [any, 1, minorityThird(nodes), majority(nodes) - 1, majority(nodes), nodes.length];
-  return inOrder(nodes.slice(0, pick(sizes, random)));
+  return pick(sizes, random);
+}
+
+function half(nodes: readonly string[]): number {
+  return Math.floor(nodes.length / 2);
 }
 
 function majority(nodes: readonly string[]): number {
-  return Math.floor(nodes.length / 2) + 1;
+  return half(nodes) + 1;
 }
 
 function minorityThird(nodes: readonly string[]): number {

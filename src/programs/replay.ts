@@ -18,7 +18,7 @@ const MAX_MESSAGE_KINDS = 64;
 
 const CLAIMS = {
   workload: 'The answers are correct for the workload.',
-  successes: 'Every kind of operation succeeds at least once.',
+  successes: 'Every kind of operation succeeds often enough to be judged.',
   availability: 'Enough operations succeed.',
 } as const;
 

@@ -1,23 +1,24 @@
 /** The result of a test, computed from its tape alone. */
 import { present } from '../base/assert.ts';
+import { timeText } from '../base/words.ts';
 import type { Mistake } from './mistake.ts';
 import { isClient } from './settings.ts';
 import type { Tape } from './tape.ts';
-import { judge } from './workloads/judge.ts';
+import { certainViolation, judge, judgementBy } from './workloads/judge.ts';
 import type { Judgement, TestOperation } from './workloads/workload.ts';
 
 export interface TestResult {
   readonly tape: Tape;
   /** Its indices are also those of the operations in the replay's trace. */
   readonly history: readonly TestOperation[];
-  /** Undecided if there is a mistake or the run was stopped. */
+  /** Undecided if there is a mistake. A run that was stopped cannot pass. */
   readonly judgement: Judgement;
   readonly mistake: Mistake | undefined;
   readonly messages: { readonly all: number; readonly betweenServers: number };
 }
 
 export function resultOf(tape: Tape): TestResult {
-  const history = historyOf(tape);
+  const history = historyOf(tape.turns);
   const messages = countMessages(tape);
   return {
     tape,
@@ -28,37 +29,28 @@ export function resultOf(tape: Tape): TestResult {
   };
 }
 
-/** An incomplete history is not judged: without recovery and final reads, a late element would look lost. */
-function judgementOf(
-  { settings, mistake, stopped }: Tape,
-  history: readonly TestOperation[],
-  messages: number,
-): Judgement {
-  const why = mistake === undefined ? stopped : `${mistake.node} ${mistake.detail}`;
-  if (why !== undefined) return unjudged(why, history, messages);
+function judgementOf(tape: Tape, history: readonly TestOperation[], messages: number): Judgement {
+  const { settings, mistake, stopped, duration } = tape;
+  const unjudged = (why: string): Judgement =>
+    judgementBy(
+      { name: 'workload', verdict: 'undecided', message: `Undecided: ${why}.`, operations: [] },
+      history,
+      messages,
+    );
+  if (mistake !== undefined) return unjudged(`${mistake.node} ${mistake.detail}`);
   try {
-    return judge(settings, history, messages);
+    if (stopped === undefined) return judge(tape, history, messages);
+    const violation = certainViolation(settings, history);
+    if (violation === undefined) return unjudged(stopped);
+    const notes = [...(violation.notes ?? []), `The test ended early, at ${timeText(duration)}: ${stopped}.`];
+    return { ...judgementBy(violation, history, messages), notes };
   } catch (error) {
     // An edited tape can have operations that no client of this workload performs.
-    return unjudged(`the history cannot be checked as ${settings.workload} (${String(error)})`, history, messages);
+    return unjudged(`the history cannot be checked as ${settings.workload} (${String(error)})`);
   }
 }
 
-function unjudged(why: string, history: readonly TestOperation[], messages: number): Judgement {
-  const finding = { verdict: 'undecided', message: `Undecided: ${why}.`, operations: [] } as const;
-  const counts = { all: history.length, ok: 0, fail: 0, unknown: 0 };
-  for (const { status } of history) counts[status] += 1;
-  return {
-    ...finding,
-    checks: [{ name: 'workload', ...finding }],
-    counts,
-    availability: counts.ok / Math.max(counts.all, 1),
-    messagesPerOperation: messages / Math.max(counts.all, 1),
-    notes: [],
-  };
-}
-
-function historyOf({ turns }: Tape): readonly TestOperation[] {
+export function historyOf(turns: Tape['turns']): readonly TestOperation[] {
   const history: TestOperation[] = [];
   const latest = new Map<string, TestOperation>();
   let position = 0;

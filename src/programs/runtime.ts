@@ -19,13 +19,17 @@ export const PROGRAM_PROTOCOL = 'program';
  * program that polls a service would stop the clock.
  */
 const MIN_VIRTUAL_DELAY = 500;
+/** Maelstrom waits for whole milliseconds, so a message with a constant latency can come this much sooner, µs. */
+const JITTER = 1000;
 const MAX_TYPE_LENGTH = 64;
 
 export type Setup = Pick<Tape, 'program' | 'settings' | 'services' | 'delay' | 'faults' | 'duration'>;
 
-export function delayRangeOf({ latency, latencyDist }: TestSettings, isVirtual: boolean): Range {
+export function delayRangeOf({ latency, latencyDist, hard }: TestSettings, isVirtual: boolean): Range {
   const mean = Math.max(Math.round(latency * 1000), isVirtual ? MIN_VIRTUAL_DELAY : 0);
-  return latencyDist === 'constant' || latency === 0 ? [mean, mean] : [0, 2 * mean];
+  if (latencyDist !== 'constant' && latency > 0) return [0, 2 * mean];
+  if (!hard || !isVirtual) return [mean, mean];
+  return [Math.max(mean - JITTER, 0), Math.max(mean, JITTER)];
 }
 
 export function scenarioOf({ program, settings, services, delay, faults, duration }: Setup): Scenario {
@@ -49,7 +53,7 @@ export function scenarioOf({ program, settings, services, delay, faults, duratio
 }
 
 /** Nodes, services and clients all run `machine`, whose state survives a crash. */
-export function runtimeOf({ settings, services }: Setup, machine: Reducer): ProtocolRuntime {
+export function runtimeOf({ settings, services, delay }: Setup, machine: Reducer): ProtocolRuntime {
   const servers = settings.nodeCount + services.length;
   return {
     machines: { process: machine, client: machine },
@@ -58,7 +62,9 @@ export function runtimeOf({ settings, services }: Setup, machine: Reducer): Prot
     stable: ({ context }) => context,
     delayOf: (from, to, drawn, [low, high]) => {
       if (from >= servers || to >= servers) return 0;
-      if (settings.latencyDist !== 'exponential' || low === high) return drawn;
+      // Without latency, a real delay comes from the scheduler: mostly short, and now and then long.
+      const isScheduling = settings.latency === 0 && low === delay[0] && high === delay[1];
+      if (!(settings.latencyDist === 'exponential' || isScheduling) || low === high) return drawn;
       // Inverse transform sampling, with the mean of the range.
       return low + Math.round(((low - high) / 2) * ln((drawn - low + 0.5) / (high - low + 1)));
     },

@@ -1,6 +1,8 @@
 /** The settings of a test: Maelstrom's flags in their own units, and a seed. */
 import * as v from 'valibot';
+import { secondsText } from '../base/words.ts';
 import { MAX_SEED } from '../scenario/limits.ts';
+import type { Micros } from '../sim/scenario.ts';
 import { MAX_CLIENTS, MAX_LATENCY, MAX_NEMESIS_STEPS, MAX_NODES, MAX_OPERATIONS, MAX_TIME_LIMIT } from './limits.ts';
 import { TOPOLOGY_NAMES, WORKLOAD_NAMES, type WorkloadSettings } from './workloads/workload.ts';
 
@@ -9,6 +11,8 @@ export const LATENCY_DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as c
 
 export interface TestSettings extends WorkloadSettings {
   readonly seed: number;
+  /** Faults, delays and stale reads are chosen to find mistakes (docs/testing-programs.md). */
+  readonly hard?: boolean | undefined;
   /** How long the load lasts, in seconds. */
   readonly timeLimit: number;
   /** The mean delay between servers, in ms. */
@@ -52,16 +56,13 @@ export const SETTINGS_SCHEMA = v.pipe(
     maxTxnLength: v.nullish(integer('--max-txn-length', 1, 100)),
     maxWritesPerKey: v.nullish(integer('--max-writes-per-key', 1, 1_000_000_000)),
     seed: integer('--seed', 0, MAX_SEED),
+    hard: v.optional(v.boolean()),
     timeLimit: number('--time-limit', 0, MAX_TIME_LIMIT),
     latency: number('--latency', 0, MAX_LATENCY),
     latencyDist: v.picklist(LATENCY_DISTRIBUTIONS),
     nemesis: v.array(v.picklist(NEMESIS_NAMES)),
     nemesisInterval: number('--nemesis-interval', 0.001, 1_000_000),
   }),
-  v.check(
-    ({ rate, timeLimit }) => rate * timeLimit <= MAX_OPERATIONS,
-    `--rate times --time-limit must be at most ${MAX_OPERATIONS} operations`,
-  ),
   v.check(
     ({ nemesis, nemesisInterval, timeLimit }) =>
       nemesis.length === 0 || timeLimit <= nemesisInterval * MAX_NEMESIS_STEPS,
@@ -72,6 +73,18 @@ export const SETTINGS_SCHEMA = v.pipe(
 /** Why a test with these settings is beyond the limits; undefined if it can run. */
 export function settingsProblem(settings: TestSettings): string | undefined {
   return v.safeParse(SETTINGS_SCHEMA, settings).issues?.[0].message;
+}
+
+/** How long the load lasts. It is cut short if the rate would give too many operations. */
+export function loadLengthOf({ timeLimit, rate }: TestSettings): Micros {
+  if (rate * timeLimit <= MAX_OPERATIONS) return Math.round(timeLimit * 1_000_000);
+  return 1000 * Math.floor((1000 * MAX_OPERATIONS) / rate);
+}
+
+/** A sentence for a load that is cut short. */
+export function shortLoadNote(settings: TestSettings): string | undefined {
+  if (settings.rate * settings.timeLimit <= MAX_OPERATIONS) return undefined;
+  return `The load is cut short to ${secondsText(loadLengthOf(settings))}: at this rate, that gives the limit of ${MAX_OPERATIONS} operations.`;
 }
 
 export function nodesOf({ nodeCount }: TestSettings): readonly string[] {

@@ -47,6 +47,8 @@ export async function shrinkTest(failed: TestResult, run: (trial: Trial) => Prom
       const result = await run(candidate);
       messages += result.messages.all;
       if (failureOf(result) !== failure) continue;
+      // A run that ended early may be shorter than one with smaller settings.
+      if (settings.hard && smallest.tape.stopped && result.history.length > smallest.history.length) continue;
       smallest = result;
       return true;
     }

@@ -22,7 +22,11 @@ const TYPOGRAPHIC_DASH = /^[–—−][-–—−]?(?=[a-z])/;
 
 /** The ranges of numbers are left to `settingsProblem`. */
 const READERS: {
-  readonly [Name in keyof TestSettings]-?: (text: string, flag: string, nodeCount: number) => TestSettings[Name];
+  readonly [Name in Exclude<keyof TestSettings, 'hard'>]-?: (
+    text: string,
+    flag: string,
+    nodeCount: number,
+  ) => TestSettings[Name];
 } = {
   workload: (text, flag) => readChoice(text.replace(/^=/, ''), flag, WORKLOAD_NAMES),
   nodeCount: numberOf,
@@ -58,7 +62,8 @@ export function readSettings(values: Values, nodeCount: number): Result<TestSett
       const text = values[flagOf(name)];
       return typeof text === 'string' ? [[name, read(text, flagOf(name), nodeCount)]] : [];
     });
-    const settings = settingsOf({ nodeCount, ...Object.fromEntries(given) });
+    const hard = values.hard === true || values.seed === undefined;
+    const settings = settingsOf({ nodeCount, ...Object.fromEntries(given), ...(hard && { hard }) });
     const problem = settingsProblem(settings) ?? workloadProblem(settings);
     return problem === undefined ? ok(settings) : fail(problem);
   } catch (error) {
@@ -72,12 +77,12 @@ export function commandFor(
   { settings, faults }: Trial,
   { bin, args }: { readonly bin: string; readonly args: readonly string[] },
 ): string {
-  const { workload, seed, ...rest } = faults === undefined ? settings : { ...settings, nemesis: [] };
+  const { workload, seed, hard, ...rest } = faults === undefined ? settings : { ...settings, nemesis: [] };
   const usual = new Map(Object.entries({ ...DEFAULT_SETTINGS, concurrency: settings.nodeCount }));
   const flags = Object.entries(rest)
     .filter(([name, value]) => String(value ?? '') !== String(usual.get(name) ?? ''))
     .flatMap(([name, value]) => [`--${flagOf(name)}`, String(value)]);
-  const words = ['test', '-w', workload, '--bin', bin, ...flags, '--seed', String(seed)];
+  const words = ['test', '-w', workload, '--bin', bin, ...flags, ...(hard ? ['--hard'] : []), '--seed', String(seed)];
   if (faults !== undefined && faults.length > 0) words.push('--faults', printFaults(faults));
   if (args.length > 0) words.push('--', ...args);
   return words.map(shellWord).join(' ');

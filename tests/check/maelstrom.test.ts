@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkParsedHistory, parseHistory, readCheckOptions } from '../../src/api/check-history.ts';
-import { readRun } from '../../src/interop/find-runs.ts';
+import { findRuns, readRun } from '../../src/interop/find-runs.ts';
 import { asEdn, historyTxt, said } from '../support/jepsen.ts';
 
 const check = (text: string, options = {}) =>
@@ -15,6 +15,7 @@ const send = (client: number, message: number, end: number | string) =>
 const poll = (entries: string) => `2 poll [[:poll]] > [[:poll {"9" [${entries}]}]]`;
 const ASSIGN = '2 assign ["9"]';
 const THREE = [send(0, 1, 0), send(0, 2, 5), send(0, 3, 9)];
+const UNRECORDED = '2 poll [[:poll]] > [[:poll]]';
 const ALL = poll('[0 1] [5 2] [9 3]');
 
 describe('Maelstrom’s histories', () => {
@@ -36,6 +37,12 @@ describe('Maelstrom’s histories', () => {
       'Consistent logs',
       [send(0, 1, 'info'), send(1, 2, 1), '2 poll [[:poll]] > [[:poll {"9" nil}]]', poll('[0 1] [1 2]')],
     ],
+    ['Undecided: 2 of 3 requests got no echo', ['0 echo "a"', '0 echo "b" > info', '1 echo "c" > info']],
+    [
+      'Undecided: no poll returned 3 acknowledged messages, but the answer is not recorded',
+      [...THREE, ASSIGN, UNRECORDED],
+    ],
+    ['Undecided: no poll returned 1', [...THREE, ASSIGN, poll('[0 1]'), UNRECORDED, poll('[9 3]')]],
     ['Two messages at one offset', [send(0, 1, 0), send(1, 2, 0)], [0, 1]],
     ['Duplicate message', [send(0, 1, 0), poll('[0 1] [1 1]')], [0, 1]],
     ['Unsent message', [poll('[0 1]'), send(0, 1, 0)], [0]],
@@ -88,4 +95,15 @@ describe('Maelstrom’s histories', () => {
     const history = await readRun(run, async (value) => ({ ok: true, value }), {});
     expect(history).toMatchObject({ value: { figures: { availability: 1, messagesPerOperation: 12.5 } } });
   });
+});
+
+it('reads history.txt if history.edn lacks the answers of polls', async () => {
+  const ending = (last: string) => historyTxt([...THREE, ASSIGN, last].join('; '));
+  const texts = { 'run/history.edn': asEdn(ending(UNRECORDED)), 'run/history.txt': ending(ALL) };
+  const files = Object.entries(texts).map(([path, source]) => ({ path, source, size: source.length }));
+  const read = (value: string) => ({ ok: true, value }) as const;
+  const [run] = await findRuns(files, read);
+  const { value: history } = await readRun(run, read, {});
+  expect(history.notes).toEqual([expect.stringContaining('run/history.txt was read')]);
+  expect(checkParsedHistory(history, readCheckOptions({})).verdict).toBe('holds');
 });

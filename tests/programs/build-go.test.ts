@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { buildGo } from '../../src/programs/node/build-go.ts';
+import { findProgram } from '../../src/programs/node/executable.ts';
 import { loadModule } from '../../src/programs/wasm/load-module.ts';
 import { BUILD_TIMEOUT_MS, hasGo } from './go.ts';
 
@@ -40,6 +41,16 @@ describe('a folder that cannot be built', () => {
 });
 
 describe.skipIf(!hasGo)('building a folder (needs Go)', { timeout: BUILD_TIMEOUT_MS }, () => {
+  it('builds one of several programs by its file, with its helpers', async () => {
+    const helped = 'package main\nfunc main() { help() }\n';
+    const folder = folderWith({ ...MODULE, 'a.go': MAIN, 'b.go': helped, 'help.go': 'package main\nfunc help() {}\n' });
+    expect((await buildGo(folder)).error).toContain('Give one file to --bin: a.go, b.go.');
+    for (const name of ['a.go', 'b.go']) {
+      expect(findProgram(join(folder, name), []).value.kind).toBe('go-source');
+      expect((await buildGo(join(folder, name))).error).toBeUndefined();
+    }
+  });
+
   it('needs no go.mod, writes nothing there, and keeps names whatever GOFLAGS says', async () => {
     vi.stubEnv('GOFLAGS', '-ldflags=-s');
     const folder = folderWith({ 'main.go': MAIN });

@@ -143,7 +143,7 @@ describe('a mistake', () => {
 describe('the limits', () => {
   it('refuse settings and faults by name', () => {
     expect(settingsProblem({ ...ECHO, nodeCount: 51 })).toBe('--node-count must be a number from 1 to 50');
-    expect(settingsProblem({ ...ECHO, rate: 100_000 })).toContain('--rate times --time-limit');
+    expect(settingsProblem({ ...ECHO, rate: 200_001 })).toBe('--rate must be a number from 0 to 200000');
     expect(faultsProblem(ECHO, [{ kind: 'crash', process: 'n2', at: 0 }])).toBe('"n2" is not a node of this test');
     expect(faultsProblem(ECHO, [{ kind: 'hold', at: 0 }])).toContain('cannot have the fault "hold"');
   });

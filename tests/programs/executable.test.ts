@@ -27,7 +27,6 @@ describe('a file that cannot be started', () => {
     ['node.py', '\uFEFF#!/bin/sh\n', 0o755, 'byte order mark'],
     ['node.py', '#!/usr/bin/env pithon\n', 0o755, '"pithon", which was not found'],
     ['node.py', '#!/no/python\n', 0o755, '"/no/python", which was not found'],
-    ['main.go', 'package main\n', 0o644, 'Give its folder'],
     ['main.rs', '#![allow(unused)]\n', 0o644, 'Compile it'],
     ['node', '', 0o755, 'is empty'],
   ])('is refused with the cause: %s with %j', (name, text, mode, cause) => {
@@ -80,4 +79,11 @@ describe('a program in real time', { timeout: 60_000 }, () => {
     expect(mistake?.log).toHaveLength(1);
     await expect.poll(() => survivors(mistake?.log ?? []), { timeout: 30_000 }).toEqual([]);
   });
+});
+
+it('lets a program open its standard streams by name', async () => {
+  const { tape } = await run(
+    `set -e; read -r line </dev/stdin; echo '${INIT_OK}' >/dev/stdout; read -r line; echo named >/dev/stderr`,
+  );
+  expect(tape.log.map(({ text }) => text)).toEqual(['named']);
 });

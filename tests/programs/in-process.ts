@@ -9,9 +9,9 @@ interface Host {
   after(ms: number, action: () => void): void;
 }
 
-export async function inProcess(name: string): Promise<StartProgram> {
+export async function inProcess(name: string, exported = 'start'): Promise<StartProgram> {
   const url = pathToFileURL(join(import.meta.dirname, 'js', `${name}.mjs`)).href;
-  const start: (host: Host) => (line: string) => void = (await import(/* @vite-ignore */ url)).start;
+  const start: (host: Host) => (line: string) => void = (await import(/* @vite-ignore */ url))[exported];
   return () => {
     const lines: string[] = [];
     const log: string[] = [];

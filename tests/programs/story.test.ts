@@ -7,12 +7,8 @@ import { programFileKind } from '../../src/app/pages/tape/program-file-kind.ts';
 import { atOnce } from '../../src/base/at-once.ts';
 import { lengthText } from '../../src/base/words.ts';
 import { focusOf } from '../../src/model/focus.ts';
-import { moments } from '../../src/model/moments.ts';
 import { CHALLENGES, challengeNamed, challengesWith, commandOf } from '../../src/programs/challenges.ts';
-import type { StartProgram } from '../../src/programs/program.ts';
 import { readCommand } from '../../src/programs/read-command.ts';
-import { runVirtual } from '../../src/programs/run-virtual.ts';
-import { tellTape } from '../../src/programs/story/tell-tape.ts';
 import { commandFor } from '../../src/programs/test-flags.ts';
 import { WORKLOAD_NAMES } from '../../src/programs/workloads/workload.ts';
 import { repairPath } from '../../src/scenario/repair-link.ts';
@@ -20,30 +16,11 @@ import { arrangeScene, survey } from '../../src/scene/forms.ts';
 import { stillOf } from '../../src/scene/still.ts';
 import { worldAt } from '../../src/sim/engine/simulation.ts';
 import { findSend } from '../../src/sim/trace/find-send.ts';
+import { rewriting, tell } from './commands.ts';
 import { inProcess } from './in-process.ts';
 
 const LINE = '-w broadcast --node-count 3 --topology line --time-limit 3 --rate 10';
 const CUT = `${LINE} --faults '@1s..2s partition n0,n1/n2'`;
-
-function tell(program: StartProgram, flags: string) {
-  const { settings, faults } = orThrow(readCommand(flags));
-  const told = atOnce(tellTape(runVirtual(settings, program, { faults })));
-  const all = moments(told.simulation);
-  return { ...told, all, titles: all.map(({ title }) => title.replace(/\d+/g, '#')) };
-}
-
-/** Changes each line that the program prints. */
-function rewriting(start: StartProgram, change: (line: string) => string): StartProgram {
-  return (node, seed) => {
-    const program = start(node, seed);
-    return {
-      step(now, line) {
-        const output = program.step(now, line);
-        return { ...output, lines: output.lines.map(change) };
-      },
-    };
-  };
-}
 
 describe('the story of a tape', () => {
   it('leads from the partition to the read that lacks the element', async () => {

@@ -6,6 +6,7 @@ import { operationText } from '../../src/programs/workloads/operation-text.ts';
 import { topologyOf } from '../../src/programs/workloads/topology.ts';
 import type { WorkloadName } from '../../src/programs/workloads/workload.ts';
 import { workloadProblem } from '../../src/programs/workloads/workloads.ts';
+import { rewriting } from './commands.ts';
 import { inProcess } from './in-process.ts';
 
 type Given = Partial<TestSettings>;
@@ -15,16 +16,7 @@ const run = (workload: WorkloadName, start: StartProgram, given: Given = {}) =>
 
 /** Runs the right program with a replacement in each line of its output. */
 async function runEdited(workload: WorkloadName, from: RegExp, to: string, given: Given = { nodeCount: 1 }) {
-  const start = await inProcess(workload);
-  const edited: StartProgram = (node, seed) => {
-    const program = start(node, seed);
-    return {
-      step(now, line) {
-        const output = program.step(now, line);
-        return { ...output, lines: output.lines.map((one) => one.replace(from, to)) };
-      },
-    };
-  };
+  const edited = rewriting(await inProcess(workload), (line) => line.replace(from, to));
   return run(workload, edited, given);
 }
 
@@ -73,6 +65,7 @@ describe('a workload', () => {
     ['broadcast', 'it needs "messages", but has "message"', /"messages"/, '"message"'],
     ['pn-counter', '"value" must be an integer', /"value":(-?\d+)/, '"value":"$1"'],
     ['kafka', 'a list of [offset, message]', /\[\d+,(\d+)\]/g, '$1'],
+    ['kafka', 'limit for integers is 2^53', /"offset":/, '"offset":179848524586497510'],
     ['kafka', 'Lost write', /\[0,\d+\],?/g, ''],
     ['kafka', 'Unseen write', /,?\[([3-9]|\d\d),\d+\]/g, ''],
     ['echo', 'no echo succeeded', /"echo_ok"/, '"error","code":11'],

@@ -7,6 +7,7 @@ import type { TestResult } from '../../programs/result.ts';
 import { shrinkTest } from '../../programs/shrink-test.ts';
 import { writeTape } from '../../programs/tape-file.ts';
 import { commandFor, shellWord } from '../../programs/test-flags.ts';
+import { whatWasTried } from '../../programs/tried.ts';
 import { WORKLOAD_NAMES } from '../../programs/workloads/workload.ts';
 import { type Command, EXIT } from '../command.ts';
 import { grouped, showProgress } from '../stderr.ts';
@@ -30,7 +31,7 @@ export const command: Command = {
   usage: ['-w WORKLOAD --bin PROGRAM [options] [-- ARGUMENTS]'],
   notes: [
     `Workloads: ${WORKLOAD_NAMES.join(', ')}.`,
-    'An executable runs in real time. A folder of Go or a .wasm runs on a virtual clock, and can be repeated exactly.',
+    'An executable runs in real time. Go source or a .wasm runs on a virtual clock, and can be repeated exactly.',
     'Example: lightcone test -w echo --bin ./echo.py --node-count 1 --time-limit 10',
     'Exit code: 0 holds, 2 bad input or a program that breaks the protocol or ends, 3 violated, 4 undecided.',
   ],
@@ -76,7 +77,13 @@ async function runSeeds(plan: Plan, run: Runner): Promise<TestResult> {
     // A run on the virtual clock never yields, so the error of a closed pipe can only arrive here.
     await nextTurn();
     if (tried < seeds && !isPipeClosed) continue;
-    if (!isJson(plan)) printLines(['', `${passed} of ${count(tried, 'seed')} passed.`, ...realTimeNotice(result)]);
+    if (!isJson(plan))
+      printLines([
+        '',
+        `${passed} of ${count(tried, 'seed')} passed. In the last run:`,
+        ...whatWasTried(result),
+        ...realTimeNotice(result),
+      ]);
     printExplanation(undecided ?? result);
     return undecided ?? result;
   }
@@ -121,6 +128,7 @@ function observers({ values }: Plan, seed: number): RunOptions {
       showProgress(
         `Seed ${seed}, ${PHASES[phase]}: ${Math.floor((100 * at) / (expected || 1))}%, ${grouped(operations)} operations`,
       ),
+    onWarning: (text) => printLines([`warning: ${text}`], process.stderr),
     onLog(node, text) {
       if (values['log-stderr']) printLines([`${node}: ${text}`], process.stderr);
     },

@@ -18,7 +18,7 @@ export const IGNORED_FLAGS: Command['options'] = {
 
 export const FLAGS: Command['options'] = {
   workload: { value: 'NAME', short: 'w', help: `or -w: what the clients ask for (default: ${USUAL.workload})` },
-  bin: { value: 'PROGRAM', help: 'an executable, a folder of Go, or a .wasm built from Go' },
+  bin: { value: 'PROGRAM', help: 'an executable, a file or folder of Go, or a .wasm built from Go' },
   'node-count': { value: 'N', help: `the number of nodes (default: ${USUAL.nodeCount})` },
   'time-limit': { value: 'S', help: `seconds of load (default: ${USUAL.timeLimit})` },
   rate: { value: 'N', help: `operations per second, over all clients (default: ${USUAL.rate})` },
@@ -36,7 +36,8 @@ export const FLAGS: Command['options'] = {
   'log-stderr': { help: "print the nodes' standard error" },
   'log-net-send': { help: 'print each message when it is sent' },
   'log-net-recv': { help: 'print each message when it arrives' },
-  seed: { value: 'N', help: `decides the operations, delays and faults (default: ${USUAL.seed})` },
+  seed: { value: 'N', help: `draws the operations, delays and faults (default: a hard run with seed ${USUAL.seed})` },
+  hard: { help: 'choose faults, delays and stale reads that find mistakes, also with --seed' },
   seeds: { value: 'N', help: 'try N seeds, stop at the first failure, and shrink it if it is repeatable' },
   faults: { value: 'TEXT', help: "exact faults instead of --nemesis: '@1s..3s partition n0/n1,n2; @4s..5s crash n1'" },
   out: { value: 'FILE', help: 'write the run as a tape, which the lab can play' },

@@ -49,9 +49,9 @@ function readModule(path: string): Result<Uint8Array, string> {
   return fail(`${path} is larger than ${MAX_MODULE_BYTES / MIB} MiB. Build an executable, which runs in real time.`);
 }
 
-async function build(folder: string): Promise<Result<Uint8Array, string>> {
+async function build(path: string): Promise<Result<Uint8Array, string>> {
   const timer = setInterval(() => showProgress('Building the Go program'), PROGRESS_INTERVAL_MS);
-  const built = await buildGo(folder).finally(() => clearInterval(timer));
+  const built = await buildGo(path).finally(() => clearInterval(timer));
   if (!built.ok) return built;
   for (const text of built.value.notes) note(text);
   return ok(built.value.bytes);

@@ -4,7 +4,7 @@ import { InputError, OptionError, orThrow } from '../../api/input-error.ts';
 import { readCount } from '../../api/options.ts';
 import { count } from '../../base/words.ts';
 import { readFaults } from '../../programs/fault-text.ts';
-import { DEFAULT_SETTINGS } from '../../programs/settings.ts';
+import { DEFAULT_SETTINGS, shortLoadNote } from '../../programs/settings.ts';
 import type { Trial } from '../../programs/shrink-test.ts';
 import { listOf, numberOf, readSettings, withPlainDashes } from '../../programs/test-flags.ts';
 import { MAX_SEED } from '../../scenario/limits.ts';
@@ -38,6 +38,8 @@ export async function readPlan(given: Arguments, note: Note): Promise<Plan> {
   const faults = typeof values.faults === 'string' ? readFaults(values.faults, settings) : undefined;
   if (faults?.ok === false) throw new OptionError('faults', `faults: ${faults.error}`);
   if (faults !== undefined && settings.nemesis.length > 0) note('--nemesis has no effect together with --faults.');
+  const shortLoad = shortLoadNote(settings);
+  if (shortLoad !== undefined) note(shortLoad);
   if (values.workload === undefined) note(`There is no -w, so the workload is ${settings.workload}.`);
   for (const [flag, { help }] of Object.entries(IGNORED_FLAGS))
     if (Object.hasOwn(values, flag)) note(`--${flag} ${help}.`);

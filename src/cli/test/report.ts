@@ -3,7 +3,8 @@ import { count, timeText } from '../../base/words.ts';
 import { type Explanation, explain } from '../../programs/mistake-text.ts';
 import type { TestResult } from '../../programs/result.ts';
 import { hashOf } from '../../programs/tape-file.ts';
-import { operationText } from '../../programs/workloads/operation-text.ts';
+import { faultsReached, whatWasTried } from '../../programs/tried.ts';
+import { witnessesOf } from '../../programs/workloads/operation-text.ts';
 import type { Finding, TestOperation } from '../../programs/workloads/workload.ts';
 import { printFaultLine } from '../../scenario/print.ts';
 import { grouped } from '../stderr.ts';
@@ -23,6 +24,7 @@ export function jsonOf(result: TestResult, command: string): object {
     workload: tape.settings.workload,
     repeatable: tape.repeatable,
     seed: tape.settings.seed,
+    hard: tape.settings.hard === true,
     hash: tape.repeatable ? hashOf(tape) : undefined,
     operations: history.length,
     counts: judgement.counts,
@@ -31,8 +33,9 @@ export function jsonOf(result: TestResult, command: string): object {
     messagesPerOperation: judgement.messagesPerOperation,
     stableLatencies: judgement.stableLatencies,
     faults: tape.faults.map(printFaultLine),
+    tried: whatWasTried(result),
     checks: judgement.checks.map(({ name, verdict, message }) => ({ name, verdict, message })),
-    witness: operationsOf(judgement, history).map(operationJson),
+    witness: witnessesOf(judgement, history).map(({ operation }) => operationJson(operation)),
     lost: judgement.lost,
     notes: judgement.notes,
     ...(mistake === undefined ? { suspect: explanation } : { mistake: { kind: mistake.kind, ...explanation } }),
@@ -56,8 +59,8 @@ function operationJson({ client, node, f, value, status, result, error, invokeAt
 
 export function summaryOf(result: TestResult): readonly string[] {
   const { tape, judgement, history, mistake } = result;
-  const { workload, nodeCount, concurrency, timeLimit, seed } = tape.settings;
-  const title = `${workload}: ${count(nodeCount, 'node')}, ${count(concurrency, 'client')}, ${timeLimit} s, seed ${seed}`;
+  const { workload, nodeCount, concurrency, timeLimit, seed, hard } = tape.settings;
+  const title = `${workload}: ${count(nodeCount, 'node')}, ${count(concurrency, 'client')}, ${timeLimit} s, ${hard ? 'hard run, ' : ''}seed ${seed}`;
   if (mistake !== undefined)
     return [title, '', `Stopped at ${timeText(mistake.at)}, after ${count(history.length, 'operation')}.`];
   const violations = judgement.checks.filter(({ verdict }) => verdict === 'violated');
@@ -65,6 +68,7 @@ export function summaryOf(result: TestResult): readonly string[] {
     title,
     ...figures(result),
     ...(violations.length > 0 ? violations : [judgement]).flatMap((finding) => findingLines(finding, history)),
+    ...(judgement.verdict === 'holds' ? whatWasTried(result) : []),
     ...judgement.notes.map((text) => `Note: ${text}`),
   ];
 }
@@ -89,9 +93,10 @@ function figures({ tape, judgement, messages }: TestResult): readonly string[] {
     counts.ok === counts.all
       ? 'all succeeded'
       : `${grouped(counts.ok)} succeeded, ${grouped(counts.fail)} failed, ${grouped(counts.unknown)} unknown`;
-  const faults = tape.faults.slice(0, MAX_FAULTS_SHOWN).map(printFaultLine);
-  if (tape.faults.length > faults.length) faults.push(`and ${tape.faults.length - faults.length} more`);
-  if (faults.length === 0 && tape.settings.nemesis.length > 0)
+  const reached = faultsReached(tape);
+  const faults = reached.slice(0, MAX_FAULTS_SHOWN).map(printFaultLine);
+  if (reached.length > faults.length) faults.push(`and ${reached.length - faults.length} more`);
+  if (tape.faults.length === 0 && tape.settings.nemesis.length > 0)
     faults.push('none: the nemesis hit no node with this seed');
   const rows = {
     Operations: [counts.all === 0 ? 'none' : `${grouped(counts.all)} (${outcomes})`],
@@ -109,14 +114,10 @@ function figures({ tape, judgement, messages }: TestResult): readonly string[] {
 }
 
 function findingLines(finding: Finding, history: readonly TestOperation[]): readonly string[] {
-  const operations = operationsOf(finding, history);
+  const operations = witnessesOf(finding, history);
   const hidden = operations.length - MAX_OPERATIONS_SHOWN;
   const lines = operations
     .slice(-MAX_OPERATIONS_SHOWN)
-    .map((one) => `${timeText(one.invokeAt).padStart(10)}  ${one.client} to ${one.node}  ${operationText(one)}`);
+    .map(({ operation: one, text }) => `${timeText(one.invokeAt).padStart(10)}  ${one.client} to ${one.node}  ${text}`);
   return ['', verdictLine(finding), ...(hidden > 0 ? [`  (--json has ${hidden} more)`] : []), ...lines];
-}
-
-function operationsOf({ operations }: Finding, history: readonly TestOperation[]): readonly TestOperation[] {
-  return operations.flatMap((index) => history[index] ?? []);
 }

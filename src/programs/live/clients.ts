@@ -2,10 +2,10 @@
 
 import { abridged } from '../../base/words.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
-import type { Span } from '../nemesis.ts';
+import type { Span } from '../nemesis-steps.ts';
 import { pick, randomSequence } from '../random.ts';
 import { typeOf } from '../runtime.ts';
-import { clientsOf, type TestSettings } from '../settings.ts';
+import { clientsOf, loadLengthOf, type TestSettings } from '../settings.ts';
 import {
   type Body,
   type Memory,
@@ -66,12 +66,23 @@ export class Clients {
     }));
     this.nextTask = this.workload.load(settings, randomSequence(settings.seed, 'load'));
     this.random = randomSequence(settings.seed, 'clients');
-    this.loadEnd = settings.timeLimit * 1_000_000;
+    this.loadEnd = loadLengthOf(settings);
   }
 
   /** When the run ends if no request times out. */
   get expectedEnd(): TrueTime {
     return this.workload.finalTask === undefined ? this.loadEnd : Math.max(this.loadEnd, this.faultsEnd) + RECOVERY;
+  }
+
+  /** The share of the load's time that has passed. */
+  get progress(): number {
+    if (this.phase !== 'load') return this.phase === 'setup' ? 0 : 1;
+    return 1 - Math.max(this.loadEnd - this.recorder.now, 0) / Math.max(loadLengthOf(this.settings), 1);
+  }
+
+  /** Of the load, at its pace so far. */
+  get operationsLeft(): number {
+    return ((this.tasks.length + 1) * (1 - this.progress)) / this.progress;
   }
 
   start(load: Span, faultsEnd: TrueTime): void {

@@ -2,6 +2,7 @@
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Program } from '../program.ts';
 import { typeOf } from '../runtime.ts';
+import { isClient } from '../settings.ts';
 import { type Message, readMessage } from './message.ts';
 import type { Recorder } from './recorder.ts';
 
@@ -15,28 +16,32 @@ export class LiveNode {
   private readonly id: string;
   private readonly program: Program;
   private readonly context: NodeContext;
-  /** Lines that arrived before `init`, which must be the first. undefined once it has arrived. */
-  private early: string[] | undefined = [];
+  /** The types of the setup's requests that have not arrived yet, `init` first. */
+  private readonly awaited: string[];
+  /** Messages that wait for the setup: all for `init`, and those of clients for the rest of it too. */
+  private readonly early: Message[] = [];
   private wakeAt: TrueTime | undefined;
 
-  constructor(id: string, program: Program, context: NodeContext) {
+  constructor(id: string, program: Program, setup: readonly string[], context: NodeContext) {
+    this.awaited = [...setup];
     this.id = id;
     this.program = program;
     this.context = context;
   }
 
   get isWaitingForInit(): boolean {
-    return this.early !== undefined;
+    return this.awaited[0] === 'init';
   }
 
-  receive({ body, line }: Message): void {
-    if (this.early === undefined) this.step(line);
-    else if (typeOf(body) !== 'init') this.early.push(line);
-    else {
-      const lines = [undefined, line, ...this.early];
-      this.early = undefined;
-      for (const next of lines) this.step(next);
-    }
+  receive(message: Message): void {
+    const [next] = this.awaited;
+    if (next !== undefined && typeOf(message.body) === next) {
+      if (this.isWaitingForInit) this.step(undefined);
+      this.awaited.shift();
+      this.step(message.line);
+      for (const waiting of this.early.splice(0)) this.receive(waiting);
+    } else if (this.isWaitingForInit || (next !== undefined && isClient(message.src))) this.early.push(message);
+    else this.step(message.line);
   }
 
   wake(at: TrueTime | undefined): void {

@@ -15,6 +15,7 @@ import { effectOf, runtimeOf, type Setup, scenarioOf, typeOf } from '../runtime.
 import { isClient } from '../settings.ts';
 import type { Action, Turn } from '../tape.ts';
 import type { Message } from './message.ts';
+import { SharedLists } from './shared-lists.ts';
 
 /** A message of up to this many characters is never abridged. */
 const SHORT_MESSAGE = 200;
@@ -44,6 +45,7 @@ export class Recorder {
   end: End | undefined;
   private readonly listener: Listener;
   private readonly timers = new TimerQueue<Timer>();
+  private readonly lists = new SharedLists();
   private readonly received = new Map<string, number>();
   private readonly counts = { timers: 0, wakeUps: 0, messages: 0 };
   /** `unchecked` were sent since the messages in flight were last measured. */
@@ -87,7 +89,9 @@ export class Recorder {
     this.timers.delete(id);
   }
 
-  send(process: string, message: Message): void {
+  send(process: string, sent: Message): void {
+    const isLongAnswer = isClient(sent.dest) && sent.line.length > SHORT_MESSAGE;
+    const message = isLongAnswer ? { ...sent, body: this.lists.share(sent.body) } : sent;
     const numbered = { ...message, line: `{"id":${this.counts.messages++},${message.line.slice(1)}` };
     this.characters.unchecked += message.line.length;
     this.listener.onSend(numbered);
@@ -111,6 +115,15 @@ export class Recorder {
 
   blame(node: string, complaint: Complaint): void {
     this.end ??= { kind: 'mistake', node, complaint };
+  }
+
+  /** Of the limits on the run's totals. `used` is a share. */
+  nearestLimit(): { readonly name: string; readonly used: number } {
+    return [
+      { name: `${MAX_EVENTS} events`, used: this.kernel.events / MAX_EVENTS },
+      { name: `${MAX_WAKE_UPS} timers`, used: this.counts.wakeUps / MAX_WAKE_UPS },
+      { name: `${MAX_KEPT_CHARACTERS / 1_000_000} MB of messages`, used: this.characters.kept / MAX_KEPT_CHARACTERS },
+    ].reduce((a, b) => (b.used > a.used ? b : a));
   }
 
   private receive(message: Message, sender: string): readonly Effect[] {

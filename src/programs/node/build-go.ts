@@ -1,7 +1,7 @@
-/** Builds a folder of Go into a module for the virtual clock, with the user's own toolchain. */
+/** Builds a file or a folder of Go into a module for the virtual clock, with the user's own toolchain. */
 import { once } from 'node:events';
-import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { isWasm, REAL_TIME_HINT } from '../wasm/load-module.ts';
@@ -18,7 +18,7 @@ type Go = (args: readonly string[], environment?: NodeJS.ProcessEnv) => Promise<
 
 /** Go 1.21 introduced GOOS=wasip1. */
 const OLDEST_MINOR = 21;
-const NEEDS_GO = `A folder needs Go 1.${OLDEST_MINOR} or later (https://go.dev/dl/).`;
+const NEEDS_GO = `Go source needs Go 1.${OLDEST_MINOR} or later (https://go.dev/dl/).`;
 const TARGET = { GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0' };
 /** Neither the folder's path nor its commit may change the module, and GOFLAGS may not strip it. */
 const BUILD: readonly string[] = ['build', '-trimpath', '-buildvcs=false', '-ldflags='];
@@ -26,20 +26,49 @@ const MAX_COMPLAINT_LINES = 30;
 const MAX_SUGGESTIONS = 8;
 const SAME_PID =
   'On the virtual clock, os.Getpid() returns the same number on every node. Use the node id to tell nodes apart.';
+const MAIN = /^func main\(/m;
 
-/** Writes nothing into the folder. */
-export async function buildGo(folder: string): Promise<Result<GoBuild, string>> {
-  const sources = (await readdir(folder)).filter(isSource).sort();
-  if (sources.length === 0) return fail(`The folder ${folder} has no Go files. ${await suggestion(folder)}`);
+interface Source {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** `path` is a folder, or the file with `func main`. Writes nothing into the folder. */
+export async function buildGo(path: string): Promise<Result<GoBuild, string>> {
+  const file = (await stat(path)).isDirectory() ? undefined : basename(path);
+  const folder = file === undefined ? path : dirname(path);
+  const names = (await readdir(folder)).filter((name) => isSource(name) || name === file).sort();
+  if (names.length === 0) return fail(`The folder ${folder} has no Go files. ${await suggestion(folder)}`);
+  const all = await Promise.all(
+    names.map(async (name) => ({ name, text: await readFile(join(folder, name), 'utf8') })),
+  );
+  if (file === undefined) return build(path, folder, all);
+  const alone = await build(
+    path,
+    folder,
+    all.filter(({ name }) => name === file),
+  );
+  // The other files may be other programs, or this one's helpers.
+  const withHelpers = all.filter(({ name, text }) => name === file || !MAIN.test(text));
+  return !alone.ok && alone.error.includes('undefined') && withHelpers.length > 1
+    ? build(path, folder, withHelpers)
+    : alone;
+}
+
+async function build(path: string, folder: string, sources: readonly Source[]): Promise<Result<GoBuild, string>> {
   const scratch = openScratch();
   try {
     const output = join(scratch.folder, 'node.wasm');
-    const problem = await compile(goIn(folder, scratch), folder, sources, output);
+    const problem = await compile(goIn(folder, scratch), path, path === folder, sources, output);
+    const programs = sources.filter(({ text }) => MAIN.test(text)).map(({ name }) => name);
+    if (problem?.includes('redeclared') && programs.length > 1)
+      return fail(
+        `The folder ${folder} has several programs. Give one file to --bin: ${programs.slice(0, MAX_SUGGESTIONS).join(', ')}.`,
+      );
     if (problem !== undefined) return fail(problem);
     const bytes = await readFile(output);
     if (!isWasm(bytes)) return fail(`The Go files in ${folder} are not "package main". ${await suggestion(folder)}`);
-    const texts = await Promise.all(sources.map((name) => readFile(join(folder, name), 'utf8')));
-    return ok({ bytes, notes: texts.some((source) => source.includes('os.Getpid()')) ? [SAME_PID] : [] });
+    return ok({ bytes, notes: sources.some(({ text }) => text.includes('os.Getpid()')) ? [SAME_PID] : [] });
   } finally {
     scratch.close();
   }
@@ -48,17 +77,18 @@ export async function buildGo(folder: string): Promise<Result<GoBuild, string>> 
 /** Returns the problem, if there is one. */
 async function compile(
   go: Go,
-  folder: string,
-  sources: readonly string[],
+  path: string,
+  isFolder: boolean,
+  sources: readonly Source[],
   output: string,
 ): Promise<string | undefined> {
   const settings = await go(['env', 'GOVERSION', 'GOMOD']);
-  if (!settings.ok) return `Cannot build ${folder}:\n${settings.error}`;
+  if (!settings.ok) return `Cannot build ${path}:\n${settings.error}`;
   const [version = '', moduleFile = ''] = settings.value.split(/\r?\n/);
   if (Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0) < OLDEST_MINOR)
     return `The installed Go (${version || 'before go1.16'}) is too old. ${NEEDS_GO} ${REAL_TIME_HINT}`;
   // Outside a module, Go builds only files that are named.
-  const packages = moduleFile.endsWith('go.mod') ? ['.'] : sources.map((name) => `./${name}`);
+  const packages = isFolder && moduleFile.endsWith('go.mod') ? ['.'] : sources.map(({ name }) => `./${name}`);
   let built = await go([...BUILD, '-o', output, ...packages], TARGET);
   // The terminal check of logrus 1.9 has no variant for wasip1. The one for App Engine needs no system call.
   if (!built.ok && /logrus.*terminal_check/.test(built.error))
@@ -67,7 +97,7 @@ async function compile(
   const hint = /undefined: (?:syscall|unix)\.|build constraints exclude/.test(built.error)
     ? `\nThe program may need something that Go lacks for WebAssembly (GOOS=wasip1). ${REAL_TIME_HINT}`
     : '';
-  return `Cannot build ${folder}:\n${built.error}${hint}`;
+  return `Cannot build ${path}:\n${built.error}${hint}`;
 }
 
 function goIn(folder: string, scratch: Scratch): Go {

@@ -7,7 +7,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { shellWord } from '../test-flags.ts';
 
 export interface ProgramFile {
-  readonly kind: 'go-folder' | 'wasm' | 'go-executable' | 'executable';
+  readonly kind: 'go-source' | 'wasm' | 'go-executable' | 'executable';
   /** Absolute, because nodes run in another folder. */
   readonly path: string;
 }
@@ -46,12 +46,14 @@ export function findProgram(name: string, args: readonly string[]): Result<Progr
 
 function inspect(name: string, path: string): Result<ProgramFile, string> {
   const stat = statSync(path);
-  if (stat.isDirectory()) return ok({ kind: 'go-folder', path });
+  if (stat.isDirectory()) return ok({ kind: 'go-source', path });
   if (!stat.isFile()) return fail(`${name} is neither a file nor a folder.`);
   if (stat.size === 0) return fail(`${name} is empty.`);
   const head = readHead(path);
   if (head.startsWith('\0asm') || extname(path) === '.wasm') return ok({ kind: 'wasm', path });
-  const problem = head.startsWith('#!') || !head.includes('\0') ? scriptProblem(name, head) : binaryProblem(name, head);
+  const isText = !head.includes('\0');
+  if (extname(path) === '.go' && isText && !head.startsWith('#!')) return ok({ kind: 'go-source', path });
+  const problem = head.startsWith('#!') || isText ? scriptProblem(name, head) : binaryProblem(name, head);
   if (problem !== undefined) return fail(problem);
   if (!isExecutable(path)) return fail(`${name} is not executable. Run: chmod +x ${shellWord(name)}`);
   return ok({
@@ -65,7 +67,6 @@ function scriptProblem(name: string, head: string): string | undefined {
   if (head.startsWith('\uFEFF#!'))
     return `${name} has a byte order mark before its #! line. Save it as UTF-8 without BOM.`;
   if (/^#!(?!\[)/.test(head)) return shebangProblem(name, head.slice(2).split('\n', 1)[0] ?? '');
-  if (extension === '.go') return `${name} is Go source. Give its folder to --bin, and it is built for you.`;
   if (COMPILED.includes(extension)) return `${name} is source code. Compile it, and give the executable to --bin.`;
   const example = `#!/usr/bin/env ${INTERPRETERS.get(extension) ?? 'python3'}`;
   return `${name} is not executable without a shebang: its very first line must name an interpreter, such as ${example}`;

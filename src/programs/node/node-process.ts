@@ -1,10 +1,11 @@
 /** One node's process in real time: turns its pipes into lines, and bounds what it can make us store. */
+import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { abridged } from '../../base/words.ts';
 import { MAX_LINE_CHARACTERS } from '../limits.ts';
 import type { Complaint } from '../mistake.ts';
 import type { Ending, Output } from '../program.ts';
-import type { Child } from './process-group.ts';
+import type { Child } from './piped-child.ts';
 import { busyTicks } from './process-table.ts';
 
 /** A node floods when it has printed `burst` lines more than its input and the passing time account for. */
@@ -26,7 +27,7 @@ export class NodeProcess {
   readonly child: Child;
   private readonly clock: () => number;
   private report: (output: Output) => void;
-  private readonly closed: Promise<void>;
+  private readonly closed: Promise<unknown>;
   /** The text after the last newline. */
   private readonly partial = { stdout: '', stderr: '' };
   private readonly excess = { lines: 0, at: 0 };
@@ -38,7 +39,7 @@ export class NodeProcess {
     this.child = child;
     this.clock = clock;
     this.report = report;
-    this.closed = new Promise((resolve) => child.once('close', () => resolve()));
+    this.closed = Promise.allSettled([once(child.stdout, 'close'), once(child.stderr, 'close')]);
     child.on('error', (error: NodeJS.ErrnoException) => this.end('exit', startProblem(error)));
     child.once('exit', async (code, signal) => {
       await this.drained();
@@ -61,7 +62,7 @@ export class NodeProcess {
   disconnect(): void {
     this.flushLog();
     this.report = () => {};
-    for (const stream of this.child.stdio) stream?.destroy();
+    for (const stream of [this.child.stdin, this.child.stdout, this.child.stderr]) stream.destroy();
   }
 
   /** After the run: why the process has printed no message for seconds, if that is so and the cause can be seen. */
@@ -102,7 +103,7 @@ export class NodeProcess {
     return first ?? this.partial.stdout;
   }
 
-  private drained(): Promise<void> {
+  private drained(): Promise<unknown> {
     return Promise.race([this.closed, sleep(DRAIN_MS, undefined, { ref: false })]);
   }
 

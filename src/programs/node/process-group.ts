@@ -2,13 +2,12 @@
  * A temporary folder and child processes that never outlive the command. Each child leads a process group and a session
  * of its own, so one signal also reaches the children of a wrapper script.
  */
-import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type Child, spawnPiped } from './piped-child.ts';
 import { familyOf } from './process-table.ts';
-
-export type Child = ChildProcessWithoutNullStreams;
 
 export interface Scratch {
   readonly folder: string;
@@ -61,7 +60,7 @@ export function openScratch(): Scratch {
     folder,
     close,
     spawn(file, args, options) {
-      const child = spawn(file, args, { cwd: folder, ...options, detached: !IS_WINDOWS });
+      const child = spawnPiped(file, args, { cwd: folder, ...options, detached: !IS_WINDOWS }, folder);
       const { pid } = child;
       if (pid === undefined) return child;
       leaders.add(pid);

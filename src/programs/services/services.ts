@@ -45,7 +45,7 @@ interface Stamped {
 type Served = readonly [state: ServiceState, answer: Body];
 
 /** Versions that `seq-kv` keeps, as in Maelstrom. */
-const KEPT_VERSIONS = 32;
+export const KEPT_VERSIONS = 32;
 const EMPTY = PersistentMap.empty<never>();
 
 export function initialService(kind: ServiceName): ServiceState {

@@ -10,27 +10,19 @@ import { isJsonList, isJsonObject } from '../exact-json.ts';
 import { isClient } from '../settings.ts';
 import { itemsOf } from '../workloads/answers.ts';
 import type { TestOperation } from '../workloads/workload.ts';
-import { EVENTS_PER_PIECE, endsOf, type Replayed } from './replayed.ts';
-
-export interface Carrier {
-  readonly send: EventId;
-  readonly from: string;
-  readonly to: string;
-  readonly fate: 'arrived' | 'lost' | 'under way';
-  /** Its arrival or loss, or else its send. */
-  readonly end: EventId;
-}
+import { EVENTS_PER_PIECE, type Replayed } from './replayed.ts';
+import { type Flight, flightsOf } from './traffic.ts';
 
 export interface ElementPath {
   readonly element: number;
   readonly add: TestOperation;
   /** The read that shows the element to be lost. */
   readonly lackingRead: TestOperation | undefined;
-  readonly carriers: readonly Carrier[];
+  readonly carriers: readonly Flight[];
   /** By server: the first event that shows that it got the element. */
   readonly reached: ReadonlyMap<string, EventId>;
   /** Carriers to the node of `lackingRead`, and to other servers that the element never reached. */
-  readonly failed: readonly Carrier[];
+  readonly failed: readonly Flight[];
   /** Messages after the add whose bodies the tape has not kept. */
   readonly unsearched: number;
 }
@@ -72,18 +64,14 @@ function* findCarriers(
 ): Pieces<Pick<ElementPath, 'carriers' | 'unsearched'>> {
   const added = new Set<Json | undefined>();
   const otherFields = new Set<string>();
-  const found = new Map<EventId, Carrier & { readonly fields: readonly string[] }>();
+  const flights = new Map((yield* flightsOf(trace)).map((flight) => [flight.send, flight]));
+  const found = new Map<Flight, readonly string[]>();
   let unsearched = 0;
   for (let id = 0; id < trace.length; id += 1) {
     if (id % EVENTS_PER_PIECE === 0) yield;
-    const kind = trace.kind(id);
-    if (kind === 'invoke') added.add(history[trace.subject(id)]?.value);
-    const carrier = kind === 'receive' || kind === 'lost' ? found.get(trace.cause(id)) : undefined;
-    if (carrier !== undefined && carrier.fate !== 'arrived')
-      found.set(carrier.send, { ...carrier, end: id, fate: kind === 'lost' ? 'lost' : 'arrived' });
-    if (kind !== 'send') continue;
-    const { from, to } = endsOf(trace, id);
-    if (from === to || isClient(from) || isClient(to)) continue;
+    if (trace.kind(id) === 'invoke') added.add(history[trace.subject(id)]?.value);
+    const flight = flights.get(id);
+    if (flight === undefined || isClient(flight.to)) continue;
     const body = payloadOf(trace, id);
     if (added.has(element) && isJsonObject(body) && '$abridged' in body) unsearched += 1;
     const fields: string[] = [];
@@ -91,14 +79,14 @@ function* findCarriers(
       if (!added.has(number)) otherFields.add(field);
       else if (number === element) fields.push(field);
     });
-    if (fields.length > 0) found.set(id, { send: id, from, to, end: id, fate: 'under way', fields });
+    if (fields.length > 0) found.set(flight, fields);
   }
-  const carriers = [...found.values()].filter(({ fields }) => fields.some((field) => !otherFields.has(field)));
-  return { carriers: carriers.map(({ fields: _, ...carrier }) => carrier), unsearched };
+  const carriers = [...found].filter(([, fields]) => fields.some((field) => !otherFields.has(field)));
+  return { carriers: carriers.map(([carrier]) => carrier), unsearched };
 }
 
 /** Go writes a set of numbers as an object, so keys count too. */
-function visitNumbers(value: Json, field: string, visit: (number: number, field: string) => void): void {
+export function visitNumbers(value: Json, field: string, visit: (number: number, field: string) => void): void {
   if (typeof value === 'number' || (typeof value === 'string' && DIGITS.test(value))) visit(Number(value), field);
   else if (isJsonList(value)) for (const item of value) visitNumbers(item, field, visit);
   else if (isJsonObject(value))

@@ -55,10 +55,10 @@ function readText({ result }: TestOperation): string {
 }
 
 function lookOf(run: Replayed, path: ElementPath | undefined, node: string, { at, events }: World): Card {
-  const { mistake, judgement, history, eventOf } = run;
+  const { mistake, judgement, history, answerOf } = run;
   if (mistake?.node === node && at >= mistake.at) return { tone: 'fault', note: 'stops the test' };
   const rejected = judgement.verdict === 'violated' ? history[judgement.operations.at(-1) ?? -1] : undefined;
-  if (rejected?.node === node && (eventOf.get(rejected) ?? events) < events)
+  if (rejected?.node === node && answerOf(rejected) < events)
     return { tone: 'fault', note: path?.lackingRead && `lacks element ${path.element}` };
   if (path === undefined) return { tone: 'following' };
   return { tone: (path.reached.get(node) ?? events) < events ? 'leading' : 'neutral' };

@@ -7,6 +7,7 @@ import { payloadOf } from '../../sim/trace/payload.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
 import { isJsonList, isJsonObject, stringifyExact } from '../exact-json.ts';
+import { isCut } from '../faults.ts';
 import { isClient } from '../settings.ts';
 import { operationText } from '../workloads/operation-text.ts';
 import type { TestOperation } from '../workloads/workload.ts';
@@ -29,9 +30,9 @@ export function tellDetail({ trace, endedBy, tape }: Replayed, event: EventId): 
   return { text: `${to} receives "${captionAt(trace, event)}" from ${from}.`, weight: 'detail', focus: { chain: 1 } };
 }
 
-export function tellOperation(operation: TestOperation): Telling {
+export function tellOperation(operation: TestOperation, shown: string = operationText(operation)): Telling {
   const { client, node, f, status } = operation;
-  const text = abridged(operationText(operation), 110);
+  const text = abridged(shown, 110);
   const focus = { chain: 1, effects: false };
   if (status === 'ok') return { text: `${node} answers ${client}: ${text}.`, title: `${f} at ${node}`, focus };
   return {
@@ -82,10 +83,6 @@ function tellCuts([first, ...more]: readonly Fault[]): readonly Telling[] {
     return [{ text: 'A partition cuts several links, so some nodes cannot reach each other directly.', title }];
   if (first?.kind !== 'partition') return [];
   return [{ text: `A partition separates ${first.groups.map(namesOf).join(' from ')}.`, title }];
-}
-
-function isCut({ kind }: Fault): boolean {
-  return kind === 'partition' || kind === 'cut' || kind === 'isolate';
 }
 
 export function namesOf(nodes: readonly string[]): string {

@@ -4,13 +4,17 @@ import { aimedAt, endOf } from '../../sim/engine/script.ts';
 import type { OutcomeTelling, Telling } from '../../sim/protocol/telling.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
+import { isCut } from '../faults.ts';
 import { explainMistake } from '../mistake-text.ts';
 import { nodesOf } from '../settings.ts';
 import { itemsOf } from '../workloads/answers.ts';
+import { witnessesOf } from '../workloads/operation-text.ts';
 import type { TestOperation } from '../workloads/workload.ts';
-import type { Carrier, ElementPath } from './element.ts';
+import type { Clue } from './clue.ts';
+import type { ElementPath } from './element.ts';
 import type { Replayed } from './replayed.ts';
 import { captionAt, namesOf, tellFaults, tellLoss, tellOperation } from './sentences.ts';
+import type { Flight } from './traffic.ts';
 
 export interface Story {
   readonly told: ReadonlyMap<EventId, Telling>;
@@ -25,23 +29,34 @@ const MAX_FAULT_MOMENTS = 4;
 const MAX_WITNESSES = 4;
 const MAX_ARROWS = 4;
 
-export function storyOf(run: Replayed, path: ElementPath | undefined): Story {
+export function storyOf(run: Replayed, path: ElementPath | undefined, clues: readonly Clue[]): Story {
   const { trace, tape } = run;
-  const beats = [
-    ...(path ? elementBeats(run, path) : generalBeats(run)),
+  const beats = new Map([
+    ...(path ? elementBeats(run, path) : clues.length > 0 ? [] : generalBeats(run)),
     ...(path?.lackingRead ? [] : witnessBeats(run)),
-  ];
+  ]);
   const byTime = new Map<TrueTime, readonly [EventId, Telling]>();
-  for (const [event, telling] of new Map(beats)) {
+  for (const [event, telling] of [...clues, ...beats]) {
     if (event === undefined) continue;
     // The player tells one sentence for each instant.
-    const before = byTime.get(trace.at(event))?.[1] ?? tellFaults(tape.faults, trace.at(event));
-    const text = before === undefined ? telling.text : `${before.text} ${telling.text}`;
-    byTime.set(trace.at(event), [event, { weight: before?.weight ?? 'key', ...telling, text }]);
+    const [earlier = event, before = tellFaults(tape.faults, trace.at(event))] = byTime.get(trace.at(event)) ?? [];
+    const told = {
+      weight: before?.weight ?? 'key',
+      ...telling,
+      text: [before?.text ?? [], telling.text].flat().join(' '),
+    };
+    const clue = clues.find(([one]) => one === earlier)?.[1];
+    byTime.set(trace.at(event), [event, clue && before ? withClue(told, clue, earlier < event) : told]);
   }
   const room = Math.min(MAX_FAULT_MOMENTS, Math.max(MAX_MOMENTS - byTime.size, 0));
-  const times = new Set([...byTime.keys(), ...faultTimes(run, [...byTime.keys()], path).slice(0, room)]);
+  const times = new Set([...byTime.keys(), ...faultTimes(run, [...byTime.keys()], path, clues).slice(0, room)]);
   return { told: new Map(byTime.values()), times: [...times].sort((a, b) => a - b).slice(-MAX_MOMENTS) };
+}
+
+/** An answer at the instant of its clue. The picture has the messages of both. */
+function withClue(answer: Telling, { title, phrases, focus }: Telling, isItsEffect: boolean): Telling {
+  const chain = 1 + (isItsEffect ? (focus?.chain ?? 0) : 0);
+  return { ...answer, title: isItsEffect ? title : answer.title, phrases, focus: { ...focus, chain, effects: false } };
 }
 
 export function outcomeOf({ judgement, mistake }: Replayed, path: ElementPath | undefined): OutcomeTelling {
@@ -125,26 +140,29 @@ function generalBeats({ trace, history, eventOf, judgement }: Replayed): readonl
   return [...beat(history.at(-1), 'This is the last operation. ', 'Last operation'), ...beat(unanswered, ''), ...start];
 }
 
-function witnessBeats({ history, eventOf, judgement }: Replayed): readonly Beat[] {
-  const witnesses = judgement.operations.slice(-MAX_WITNESSES).flatMap((index) => history[index] ?? []);
-  return witnesses.map((operation, index): Beat => {
-    const telling = tellOperation(operation);
-    if (judgement.verdict !== 'violated') return [eventOf.get(operation), telling];
+function witnessBeats({ history, answerOf, judgement }: Replayed): readonly Beat[] {
+  const witnesses = witnessesOf(judgement, history).slice(-MAX_WITNESSES);
+  return witnesses.map(({ operation, text: shown }, index): Beat => {
+    const telling = tellOperation(operation, shown);
+    if (judgement.verdict !== 'violated') return [answerOf(operation), telling];
     const isLast = index === witnesses.length - 1;
     const fault = isLast ? 'The check rejects this operation' : 'The verdict depends on this operation';
     const text = `${telling.text} ${fault}.`;
     const title = isLast ? `${operation.f} rejected` : telling.title;
-    return [eventOf.get(operation), { ...telling, text, title, phrases: { fault }, ...(isLast && { weight: 'harm' }) }];
+    return [answerOf(operation), { ...telling, text, title, phrases: { fault }, ...(isLast && { weight: 'harm' }) }];
   });
 }
 
 /** Of the faults that last over a moment or that wipe the lacking node; without any, of all faults. */
 function faultTimes(
-  { tape }: Replayed,
+  { tape, trace }: Replayed,
   moments: readonly TrueTime[],
   path: ElementPath | undefined,
+  clues: readonly Clue[],
 ): readonly TrueTime[] {
-  const lasting = tape.faults.filter((fault) => aimedAt(fault) === undefined);
+  // If the clues are about something else, a partition would only distract.
+  const showsCuts = clues.length === 0 || clues.some(([event]) => trace.kind(event) === 'lost');
+  const lasting = tape.faults.filter((fault) => aimedAt(fault) === undefined && (showsCuts || !isCut(fault)));
   const relevant = lasting.filter(
     (fault) =>
       moments.some((at) => fault.at <= at && at <= (endOf(fault) ?? fault.at)) ||
@@ -155,6 +173,6 @@ function faultTimes(
 }
 
 /** The last message on each link. */
-function arrowsOf(carriers: readonly Carrier[]): readonly EventId[] {
+function arrowsOf(carriers: readonly Flight[]): readonly EventId[] {
   return [...new Map(carriers.map(({ from, to, send }) => [`${from} ${to}`, send])).values()].slice(0, MAX_ARROWS);
 }

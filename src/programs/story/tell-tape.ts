@@ -8,7 +8,9 @@ import type { Micros } from '../../sim/scenario.ts';
 import { stringifyExact } from '../exact-json.ts';
 import { replayOf } from '../replay.ts';
 import type { TestResult } from '../result.ts';
+import type { Clue } from './clue.ts';
 import { type ElementPath, followElement } from './element.ts';
+import { findClues } from './find-clues.ts';
 import { EVENTS_PER_PIECE, indexTrace, type Replayed } from './replayed.ts';
 import { sceneOf } from './scene.ts';
 import { captionOf, tellDetail } from './sentences.ts';
@@ -16,6 +18,7 @@ import { outcomeOf, storyOf } from './story.ts';
 
 export interface ToldTape extends Replayed {
   readonly simulation: Simulation;
+  readonly clues: readonly Clue[];
   readonly path: ElementPath | undefined;
 }
 
@@ -46,6 +49,7 @@ export function* tellTape(result: TestResult, onProgress?: (share: number) => vo
   }
   const run = yield* indexTrace(result, simulation.trace);
   const path = yield* followElement(run);
-  const story = storyOf(run, path);
-  return { ...run, simulation, path };
+  const clues = yield* findClues(run);
+  const story = storyOf(run, path, clues);
+  return { ...run, simulation, path, clues };
 }

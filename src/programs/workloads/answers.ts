@@ -2,7 +2,7 @@
 import { own } from '../../base/own.ts';
 import { abridged, listOf, oneLine } from '../../base/words.ts';
 import type { Json } from '../../sim/scenario.ts';
-import { isJsonList, isJsonObject, stringifyExact } from '../exact-json.ts';
+import { hasLargeInteger, isJsonList, isJsonObject, stringifyExact } from '../exact-json.ts';
 import { type Body, type Memory, type Move, TIMEOUT } from './workload.ts';
 
 export interface Shape {
@@ -41,6 +41,8 @@ export function exchange(
   const [name, shape] = field;
   const value = own(answer, name);
   if (value !== undefined && shape.fits(value)) return succeeded(value, memory);
+  if (value !== undefined && hasLargeInteger(value))
+    return { kind: 'malformed', why: mustBe(name, `${shape.text} (Lightcone’s limit for integers is 2^53)`, value) };
   if (value !== undefined && value !== null) return { kind: 'malformed', why: mustBe(name, shape.text, value) };
   const others = Object.keys(answer).filter((other) => other !== name && !ENVELOPE.includes(other));
   if (value === undefined && others.length > 0)

@@ -20,7 +20,7 @@ export function findingOf(found: HistoryVerdict): Finding {
 }
 
 /** The first violation, or else the first undecided finding. */
-export function worstOf(findings: readonly Finding[]): Finding | undefined {
+export function worstOf<Found extends Finding>(findings: readonly Found[]): Found | undefined {
   return (
     findings.find(({ verdict }) => verdict === 'violated') ?? findings.find(({ verdict }) => verdict === 'undecided')
   );

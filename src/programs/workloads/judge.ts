@@ -1,45 +1,63 @@
 /** Judges the history of a test: the workload's own check, and the two that Maelstrom applies to every workload. */
 import { count } from '../../base/words.ts';
-import { availabilityOf, checkAvailability } from '../../check/availability.ts';
-import { undecided } from '../../check/verdict.ts';
+import { checkAvailability } from '../../check/availability.ts';
+import { shortLoadNote } from '../settings.ts';
+import type { Tape } from '../tape.ts';
 import { INCOMPLETE } from './answers.ts';
 import { findingOf, worstOf } from './checking.ts';
-import type { Finding, Judgement, TestOperation, WorkloadSettings } from './workload.ts';
+import { checkSuccesses } from './successes.ts';
+import type { Judgement, TestOperation, WorkloadFinding, WorkloadSettings } from './workload.ts';
 import { WORKLOADS } from './workloads.ts';
 
-/** `messages` counts those without a client at either end. */
-export function judge(settings: WorkloadSettings, history: readonly TestOperation[], messages: number): Judgement {
-  const { stableLatencies, notes = [], ...workload } = WORKLOADS[settings.workload].check(history, settings);
-  const successes = checkSuccesses(history);
+type Check = Judgement['checks'][number];
+
+/** For a run that reached its end. `messages` counts those without a client at either end. */
+export function judge(tape: Tape, history: readonly TestOperation[], messages: number): Judgement {
+  const { settings } = tape;
+  const { stableLatencies, notes = [], ...found } = WORKLOADS[settings.workload].check(history, settings);
+  const workload: Check = { name: 'workload', ...found };
+  const successes: Check = { name: 'successes', ...checkSuccesses(history, tape) };
   const required = settings.availability ?? null;
-  const availability = required === null ? [] : [findingOf(checkAvailability(history, required))];
-  const withStatus = (status: TestOperation['status']): number => history.filter((one) => one.status === status).length;
+  const availability: Check[] =
+    required === null ? [] : [{ name: 'availability', ...findingOf(checkAvailability(history, required)) }];
   return {
-    // If a kind of operation never succeeded, that explains an undecided workload best.
-    ...(worstOf([successes, workload, ...availability]) ?? workload),
-    checks: [
-      { name: 'workload', ...workload },
-      { name: 'successes', ...successes },
-      ...availability.map((finding) => ({ name: 'availability' as const, ...finding })),
-    ],
-    counts: { all: history.length, ok: withStatus('ok'), fail: withStatus('fail'), unknown: withStatus('unknown') },
-    availability: availabilityOf(history),
-    messagesPerOperation: history.length === 0 ? 0 : messages / history.length,
+    // Too few successes explain an undecided workload best.
+    ...judgementBy(worstOf([successes, workload, ...availability]) ?? workload, history, messages),
+    checks: [workload, successes, ...availability],
     ...(stableLatencies && { stableLatencies }),
-    notes: [...notes, ...incompleteAnswers(history)],
+    notes: [notes, incompleteAnswers(history), shortLoadNote(settings) ?? []].flat(),
   };
 }
 
-function checkSuccesses(history: readonly TestOperation[]): Finding {
-  if (history.length === 0) return findingOf(undecided('no operation was tried'));
-  const successful = new Set(history.filter(({ status }) => status === 'ok').map(({ f }) => f));
-  const first = history.find(({ f }) => !successful.has(f));
-  if (first === undefined)
-    return { verdict: 'holds', message: 'Each kind of operation succeeded at least once.', operations: [] };
-  const attempts = count(history.filter(({ f }) => f === first.f).length, 'attempt');
-  const name = first.f === 'assign' ? 'list_committed_offsets' : first.f;
-  const message = `Undecided: no ${name} succeeded in ${attempts}. The first went to ${first.node} (${first.error ?? 'no answer'}).`;
-  return { verdict: 'undecided', message, operations: [history.indexOf(first)] };
+/** A judgement that rests on one check. */
+export function judgementBy(check: Check, history: readonly TestOperation[], messages: number): Judgement {
+  const { name: _, ...finding } = check;
+  const counts = { all: history.length, ok: 0, fail: 0, unknown: 0 };
+  for (const { status } of history) counts[status] += 1;
+  return {
+    ...finding,
+    checks: [check],
+    counts,
+    availability: counts.ok / Math.max(counts.all, 1),
+    messagesPerOperation: messages / Math.max(counts.all, 1),
+    notes: [],
+  };
+}
+
+/** A violation in the beginning of a history that nothing later can explain. */
+export function certainViolation(
+  settings: WorkloadSettings,
+  history: readonly TestOperation[],
+): (Check & WorkloadFinding) | undefined {
+  const { check, finalTask, checkBeginning } = WORKLOADS[settings.workload];
+  // Without recovery and final reads, a late element would look lost.
+  const found = finalTask === undefined ? check(history, settings) : checkBeginning?.(history);
+  if (found?.verdict === 'violated') return { name: 'workload', ...found };
+  if (settings.availability !== 1) return undefined;
+  const ended = history.filter((one) => one.return !== null);
+  const { verdict, message, operations } = findingOf(checkAvailability(ended, 1));
+  const indices = operations.flatMap((index) => ended[index] ?? []).map((one) => history.indexOf(one));
+  return verdict === 'violated' ? { name: 'availability', verdict, message, operations: indices } : undefined;
 }
 
 function incompleteAnswers(history: readonly TestOperation[]): readonly string[] {

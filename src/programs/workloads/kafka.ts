@@ -3,14 +3,24 @@
  * client forget its offsets. The final polls begin with `rewind`, which assigns keys at offset 0.
  */
 import { own } from '../../base/own.ts';
-import { checkKafka } from '../../check/kafka.ts';
+import { checkKafka, type Doubts } from '../../check/kafka.ts';
 import type { HistoryOperation, PolledLog } from '../../check/recorded-history.ts';
 import type { Json } from '../../sim/scenario.ts';
 import { canonicalText } from '../exact-json.ts';
 import { exchange, fieldsOf, INTEGER, isListOf, isObjectOf, itemsOf, type Shape, succeeded } from './answers.ts';
 import { findingOf, recorded } from './checking.ts';
 import { keyPool } from './key-pool.ts';
-import type { Body, Memory, Move, Random, Task, TestOperation, Workload, WorkloadSettings } from './workload.ts';
+import type {
+  Body,
+  Finding,
+  Memory,
+  Move,
+  Random,
+  Task,
+  TestOperation,
+  Workload,
+  WorkloadSettings,
+} from './workload.ts';
 
 const MESSAGES: Shape = {
   text: 'an object with a list of [offset, message] for each key',
@@ -47,8 +57,25 @@ export const kafka: Workload = {
     const delay = received > 0 ? FINAL_POLL_DELAY.afterMessages : FINAL_POLL_DELAY.afterNone;
     return awaited > 0 ? { task: { f: 'poll', value: awaited }, delay } : undefined;
   },
-  check: (history) => findingOf(checkKafka(history.map(operationOf))),
+  check: (history) => check(history, {}),
+  checkBeginning: (history) => check(history, { missingPolls: 'the test has not ended' }),
 };
+
+function check(history: readonly TestOperation[], doubts: Doubts): Finding {
+  // Many polls get the same entries, and share one copy of them.
+  const copies = new Map<string, PolledLog>();
+  const copyOf = ([key, log]: readonly [string, Json]): PolledLog => {
+    const text = JSON.stringify([key, log]);
+    const copy = copies.get(text) ?? polledLog(key, log);
+    copies.set(text, copy);
+    return copy;
+  };
+  const found = checkKafka(
+    history.map((one) => operationOf(one, copyOf)),
+    doubts,
+  );
+  return { ...findingOf(found), log: found.log };
+}
 
 function load(settings: WorkloadSettings, random: Random): () => Task {
   const pool = keyPool(settings, random);
@@ -93,16 +120,16 @@ function poll([pollAnswer, commitAnswer]: readonly Body[], memory: Memory): Move
   return { ...polled, memory: { ...memory, ...Object.fromEntries(next) } };
 }
 
-function operationOf(one: TestOperation): HistoryOperation {
+function operationOf(one: TestOperation, copyOf: (field: readonly [string, Json]) => PolledLog): HistoryOperation {
   const { f, value, result } = one;
   if (f === 'crash') return recorded(one, { op: f });
-  if (f === 'poll') return recorded(one, { op: f, polled: fieldsOf(result).map(polledLog) });
+  if (f === 'poll') return recorded(one, { op: f, polled: fieldsOf(result).map(copyOf) });
   if (f !== 'send') return recorded(one, { op: 'assign', assigned: itemsOf(value).map(String) });
   const [key, message] = itemsOf(value);
   return recorded(one, { op: f, key: String(key), value: String(message), result });
 }
 
-function polledLog([key, log]: readonly [string, Json]): PolledLog {
+function polledLog(key: string, log: Json): PolledLog {
   return [key, itemsOf(log).map((entry) => [offsetOf(entry), canonicalText(itemsOf(entry)[1] ?? null)])];
 }
 

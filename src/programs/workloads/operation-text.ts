@@ -1,9 +1,16 @@
+import { own } from '../../base/own.ts';
 import { abridged } from '../../base/words.ts';
-import { stringifyExact } from '../exact-json.ts';
+import type { Json } from '../../sim/scenario.ts';
+import { isJsonObject, stringifyExact } from '../exact-json.ts';
 import { itemsOf } from './answers.ts';
-import type { TestOperation } from './workload.ts';
+import type { Finding, TestOperation } from './workload.ts';
 
 const MAX_VALUE_LENGTH = 120;
+
+export interface Witness {
+  readonly operation: TestOperation;
+  readonly text: string;
+}
 
 /** The request and its outcome, without client, node and time: `read key 3 → 4`, `add 2 → unknown (timeout)`. */
 export function operationText(operation: TestOperation): string {
@@ -13,6 +20,22 @@ export function operationText(operation: TestOperation): string {
   const failure = `${status === 'fail' ? 'failed' : 'unknown'} (${error ?? 'no answer'})`;
   const outcome = status === 'ok' ? `${f === 'send' ? 'offset ' : ''}${answer}` : failure;
   return `${abridged(requestText(operation), MAX_VALUE_LENGTH)} → ${outcome}`;
+}
+
+/** The operations that show a finding. A poll keeps only the log that the finding is about. */
+export function witnessesOf({ operations, log }: Finding, history: readonly TestOperation[]): readonly Witness[] {
+  return operations
+    .flatMap((index) => history[index] ?? [])
+    .map((operation) => {
+      if (log === undefined || operation.f !== 'poll') return { operation, text: operationText(operation) };
+      const entries = abridged(stringifyExact(entriesOf(operation, log)), MAX_VALUE_LENGTH);
+      return { operation, text: `poll log ${abridged(log)} → ${entries}` };
+    });
+}
+
+/** The `[offset, message]` pairs that a poll got from one log. */
+export function entriesOf({ result }: TestOperation, log: string): readonly Json[] {
+  return itemsOf(isJsonObject(result) ? own(result, log) : null);
 }
 
 export function transactionName({ invoke }: TestOperation): string {

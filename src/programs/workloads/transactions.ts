@@ -1,10 +1,11 @@
 /** The txn-rw-register and txn-list-append workloads. A task's value is a list of steps, `[f, key, value]`. */
 import { count } from '../../base/words.ts';
 import type { Access, Transaction } from '../../check/transactions/transaction.ts';
+import { undecided } from '../../check/verdict.ts';
 import type { Json } from '../../sim/scenario.ts';
 import { canonicalText } from '../exact-json.ts';
 import { ANYTHING, exchange, isListOf, itemsOf, LIST, type Shape } from './answers.ts';
-import { worstOf } from './checking.ts';
+import { findingOf, worstOf } from './checking.ts';
 import { allowsMissedOwnWrites, checkConsistency } from './consistency-models.ts';
 import { keyPool } from './key-pool.ts';
 import { transactionName } from './operation-text.ts';
@@ -15,6 +16,9 @@ type Write = 'w' | 'append';
 const STATUSES = { ok: 'committed', fail: 'aborted', unknown: 'unknown' } as const;
 /** Nodes answer these for a key that nobody wrote. Written values count from 1. */
 const UNWRITTEN: readonly string[] = ['null', '0', '-1', '""', '[]'];
+const NOTHING_READ = 'no read returned a written value from another transaction, so the history shows nothing';
+const NOT_REPLICATED =
+  'No read returned a value that was written at another node. As in Maelstrom, nodes need not replicate to pass.';
 
 export const txnRwRegister: Workload = transactionWorkload('w', ANYTHING);
 export const txnListAppend: Workload = transactionWorkload('append', LIST);
@@ -42,7 +46,12 @@ function transactionWorkload(write: Write, read: Shape): Workload {
       const findings = models.map((model) => checkAgainst(transactions, model));
       const message = findings.map((finding) => finding.message).join(' ');
       const notes = [...notesOn(transactions), ...findings.flatMap((finding) => finding.notes ?? [])];
-      return { ...(worstOf(findings) ?? { verdict: 'holds', message, operations: [] }), notes };
+      const worst = worstOf(findings);
+      if (worst !== undefined) return { ...worst, notes };
+      const reach = reachOfWrites(transactions, history);
+      if (reach === 'nobody') return { ...findingOf(undecided(NOTHING_READ)), notes };
+      if (reach === 'own node' && new Set(history.map(({ node }) => node)).size > 1) notes.push(NOT_REPLICATED);
+      return { verdict: 'holds', message, operations: [], notes };
     },
   };
 }
@@ -73,6 +82,27 @@ function transactionOf(operation: TestOperation, write: Write): Transaction {
     begin: invoke,
     ...(status !== 'unknown' && end !== null && { end }),
   };
+}
+
+/** Who has read what another transaction wrote. */
+function reachOfWrites(
+  transactions: readonly Transaction[],
+  history: readonly TestOperation[],
+): 'nobody' | 'own node' | 'other node' {
+  const writers = new Map<string, TestOperation | undefined>();
+  for (const [index, { accesses }] of transactions.entries())
+    for (const access of accesses)
+      if (access.op === 'write' || access.op === 'append') writers.set(`${access.key} ${access.value}`, history[index]);
+  let isRead = false;
+  for (const [index, { accesses }] of transactions.entries())
+    for (const access of accesses)
+      for (const value of access.op === 'read-list' ? access.values : [access.value]) {
+        const writer = writers.get(`${access.key} ${value}`);
+        if (writer === undefined || writer === history[index]) continue;
+        if (writer.node !== history[index]?.node) return 'other node';
+        isRead = true;
+      }
+  return isRead ? 'own node' : 'nobody';
 }
 
 function checkAgainst(transactions: readonly Transaction[], model: string): WorkloadFinding {

@@ -89,6 +89,8 @@ export interface Finding {
   readonly operations: readonly number[];
   /** For a set: the element that `operations` show to be lost. */
   readonly lost?: Json;
+  /** For logs: the key of the one that `operations` show to be wrong. */
+  readonly log?: string | undefined;
 }
 
 export interface Judgement extends Finding {
@@ -125,6 +127,8 @@ export interface Workload {
     started: readonly Task[],
   ): { readonly task: Task; readonly delay: number } | undefined;
   check(history: readonly TestOperation[], settings: WorkloadSettings): WorkloadFinding;
+  /** For a workload with final tasks: the part of `check` that does not need them. */
+  checkBeginning?(history: readonly TestOperation[]): WorkloadFinding;
 }
 
 export const TIMEOUT: Body = { type: 'error', code: 0, text: 'timeout' };

@@ -32,6 +32,10 @@ export class ForwardRun {
     return nextAt(this.state);
   }
 
+  get events(): number {
+    return this.state.events;
+  }
+
   get limit(): Limit | undefined {
     return limitOf(this.state);
   }

@@ -30,10 +30,12 @@ interface OpenTest {
   readonly seed: string;
   readonly shown?: ShownTest | undefined;
   readonly job?: { readonly title: string; readonly percent?: number } | undefined;
+  /** About the run that is under way. */
+  readonly warning?: string | undefined;
   readonly error?: string | undefined;
 }
 
-export const useOpenTest = create<OpenTest>(() => ({ name: '', flags: '', seed: '1' }));
+export const useOpenTest = create<OpenTest>(() => ({ name: '', flags: '', seed: '' }));
 
 /** The limits of a module count its instructions, which only approximates time. */
 const MAX_RUN_MINUTES = 10;
@@ -133,7 +135,7 @@ function record(
 async function startJob(title: string, work: (signal: AbortSignal) => Promise<Partial<OpenTest>>): Promise<void> {
   if (useOpenTest.getState().job !== undefined) endWorker();
   const { signal } = controller;
-  useOpenTest.setState({ job: { title }, error: undefined });
+  useOpenTest.setState({ job: { title }, warning: undefined, error: undefined });
   try {
     const change = await work(signal);
     if (!signal.aborted) useOpenTest.setState({ ...change, job: undefined });
@@ -150,9 +152,13 @@ function showProgress(title: string, share: number): void {
 }
 
 function connected(): CallWorker<TapeApi> {
-  worker ??= connectWorker<TapeApi, number>(
+  worker ??= connectWorker<TapeApi, number | string>(
     new Worker(new URL('./tape-worker.ts', import.meta.url), { type: 'module' }),
-    { signal: controller.signal, onProgress: (share) => showProgress(strings.running, share) },
+    {
+      signal: controller.signal,
+      onProgress: (news) =>
+        typeof news === 'string' ? useOpenTest.setState({ warning: news }) : showProgress(strings.running, news),
+    },
   );
   return worker;
 }

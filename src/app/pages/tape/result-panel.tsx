@@ -6,10 +6,12 @@ import { challengesWith, meets } from '../../../programs/challenges.ts';
 import { stringifyExact } from '../../../programs/exact-json.ts';
 import { explain } from '../../../programs/mistake-text.ts';
 import { printable } from '../../../programs/printable.ts';
-import type { Carrier, ElementPath } from '../../../programs/story/element.ts';
+import type { ElementPath } from '../../../programs/story/element.ts';
 import { causeOfLoss } from '../../../programs/story/story.ts';
+import type { Flight } from '../../../programs/story/traffic.ts';
 import { commandFor } from '../../../programs/test-flags.ts';
-import { operationText } from '../../../programs/workloads/operation-text.ts';
+import { whatWasTried } from '../../../programs/tried.ts';
+import { type Witness, witnessesOf } from '../../../programs/workloads/operation-text.ts';
 import { payloadOf } from '../../../sim/trace/payload.ts';
 import type { EventId } from '../../../sim/trace/trace-event.ts';
 import controls from '../../../views/ui/controls.module.css';
@@ -26,10 +28,11 @@ interface Props {
 
 interface Row {
   readonly event: EventId;
-  readonly from: string;
-  readonly to: string;
+  /** Without these two, `text` is a sentence. */
+  readonly from?: string;
+  readonly to?: string;
   readonly text: string;
-  readonly fate?: Carrier['fate'];
+  readonly fate?: Flight['fate'];
 }
 
 const FIRST_ROWS = 6;
@@ -37,27 +40,34 @@ const MORE_ROWS = 50;
 const FATES = { arrived: strings.arrived, lost: strings.lost, 'under way': strings.underWay };
 
 export function ResultPanel({ test }: Props) {
-  const { judgement, history, eventOf, path, tape, command } = test;
+  const { judgement, history, answerOf, path, clues, tape, command } = test;
   const violations = judgement.checks.filter(({ verdict }) => verdict === 'violated');
   const findings = test.mistake ? [] : violations.length > 0 ? violations : [judgement];
-  const rowsOf = (index: number): readonly Row[] => {
-    const one = history[index];
-    const event = one && eventOf.get(one);
-    return one && event !== undefined ? [{ event, from: one.client, to: one.node, text: operationText(one) }] : [];
-  };
+  const rowOf = ({ operation, text }: Witness): Row => ({
+    event: answerOf(operation),
+    from: operation.client,
+    to: operation.node,
+    text,
+  });
   return (
     <>
-      {findings.map(({ message, operations }) => (
-        <section key={message}>
+      {findings.map((finding) => (
+        <section key={finding.message}>
           <p>
-            <English>{abridged(message, 2000)}</English>
+            <English>{abridged(finding.message, 2000)}</English>
           </p>
-          <EventList test={test} rows={operations.flatMap(rowsOf)} />
+          <EventList test={test} rows={witnessesOf(finding, history).map(rowOf)} />
         </section>
       ))}
+      {clues.length > 0 && (
+        <section>
+          <h2>{strings.clues}</h2>
+          <EventList test={test} rows={clues.map(([event, { text }]) => ({ event, text }))} />
+        </section>
+      )}
       <Explanation test={test} />
       {path?.lackingRead && <LostElement test={test} path={path} node={path.lackingRead.node} />}
-      {judgement.notes.map((note) => (
+      {[...(judgement.verdict === 'holds' ? whatWasTried(test) : []), ...judgement.notes].map((note) => (
         <p key={note} lang="en">
           {note}
         </p>
@@ -101,7 +111,7 @@ function LostElement({ test, path, node }: Props & { readonly path: ElementPath;
   const title = strings.shouldHaveCarried(String(path.element));
   const failed = new Set(path.failed);
   const others = path.carriers.filter((one) => !failed.has(one));
-  const rowOf = (one: Carrier): Row => ({
+  const rowOf = (one: Flight): Row => ({
     ...one,
     event: one.end,
     text: abridged(stringifyExact(payloadOf(test.trace, one.send))),
@@ -137,8 +147,15 @@ function EventList({ test, rows }: Props & { readonly rows: readonly Row[] }) {
     <div className={styles.events}>
       {rows.slice(0, limit).map(({ event, from, to, text, fate }) => (
         <button key={event} type="button" aria-current={event === selected} onClick={() => show(event)}>
-          <span>{`${timeText(test.trace.at(event))} · ${from} → ${to}`}</span>{' '}
-          {fate && <b data-fate={fate}>{FATES[fate]}</b>} <code>{text}</code>
+          <span>{timeText(test.trace.at(event)) + (from ? ` · ${from} → ${to}` : '')}</span>{' '}
+          {fate && <b data-fate={fate}>{FATES[fate]}</b>}{' '}
+          {from ? (
+            <code>{text}</code>
+          ) : (
+            <span className={styles.sentence} lang="en">
+              {text}
+            </span>
+          )}
         </button>
       ))}
       {rows.length > limit && (

@@ -61,7 +61,7 @@ export function TapePage() {
 
 function Played({ test, name }: { readonly test: ShownTest; readonly name: string }) {
   const { tape, command, original, mistake, judgement } = test;
-  const { workload, nodeCount, seed } = tape.settings;
+  const { workload, nodeCount, seed, hard } = tape.settings;
   const verdict = mistake === undefined ? judgement.verdict : 'stopped';
   const words = {
     holds: strings.passed,
@@ -84,7 +84,10 @@ function Played({ test, name }: { readonly test: ShownTest; readonly name: strin
         <output className={styles.verdict} data-verdict={isBusy ? undefined : verdict} data-testid="verdict">
           {isBusy ? '…' : words[verdict]}
         </output>
-        <p className={styles.setup}>{strings.setup(workload, nodeCount, String(seed))}</p>
+        <p className={styles.setup}>
+          {strings.setup(workload, nodeCount, String(seed))}
+          {hard && ` · ${strings.hardRun}`}
+        </p>
         <Status />
         {!isBusy && (
           <div className={controls.row}>
@@ -123,7 +126,7 @@ function fitsOnTrack(faults: readonly Fault[]): boolean {
 }
 
 function Status() {
-  const { job, error } = useOpenTest();
+  const { job, error, warning } = useOpenTest();
   if (job === undefined)
     return (
       error && (
@@ -139,6 +142,11 @@ function Status() {
       <button type="button" className={controls.button} onClick={cancelJob}>
         {strings.cancel}
       </button>
+      {warning && (
+        <p role="alert" lang="en" className={styles.error}>
+          {warning}
+        </p>
+      )}
     </div>
   );
 }

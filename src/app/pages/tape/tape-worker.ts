@@ -26,7 +26,7 @@ async function read(file: Blob): Promise<Result<Recorded, string>> {
   return tape.ok ? ok({ result: resultOf(tape.value), hash: hashOf(tape.value) }) : tape;
 }
 
-/** Reports its progress as a number from 0 to 1. */
+/** Reports its progress as a number from 0 to 1, and a warning as a sentence. */
 async function run(file: File, { settings, faults, args }: TestCommand): Promise<Result<Recorded, string>> {
   loaded ??= await loadModule(new Uint8Array(await file.arrayBuffer()));
   if (!loaded.ok) return loaded;
@@ -34,6 +34,7 @@ async function run(file: File, { settings, faults, args }: TestCommand): Promise
   const result = runVirtual(settings, hostPrograms(loaded.value, args), {
     program: file.name,
     faults,
+    onWarning: reportProgress,
     onProgress: ({ at, expected }) => isDue() && reportProgress(at / Math.max(expected, 1)),
   });
   return ok({ result, hash: hashOf(result.tape) });

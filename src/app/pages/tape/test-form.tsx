@@ -16,7 +16,7 @@ export function TestForm() {
     const command = readCommand(flags, seed);
     setError(command.ok ? '' : command.error);
     if (!command.ok) return;
-    useOpenTest.setState({ seed: String(command.value.settings.seed) });
+    if (SEED_FLAG.test(flags)) useOpenTest.setState({ seed: String(command.value.settings.seed) });
     void runProgram(command.value);
   };
   return (
@@ -44,6 +44,7 @@ export function TestForm() {
         <input
           className={controls.field}
           inputMode="numeric"
+          placeholder={strings.noSeed}
           value={seed}
           onChange={({ target }) => useOpenTest.setState({ seed: target.value, flags: flags.replace(SEED_FLAG, '') })}
         />
