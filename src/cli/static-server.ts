@@ -5,6 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { extname, join, resolve, sep } from 'node:path';
 import { messageOf, OptionError } from '../api/input-error.ts';
+import { hostRefusal } from './allowed-hosts.ts';
 
 export const DEFAULT_PORT = 4173;
 
@@ -50,6 +51,8 @@ async function respond(
   response: ServerResponse,
   beforeRead: BeforeRead,
 ): Promise<void> {
+  const refusal = hostRefusal(request.headers.host, request.socket.localPort);
+  if (refusal !== undefined) return void response.writeHead(403, PLAIN_TEXT).end(refusal);
   const [pathname = '/'] = (request.url ?? '/').split('?');
   const given = await beforeRead(pathname);
   const file = fileAt(root, pathname);

@@ -2,8 +2,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { get } from 'node:http';
+import { hostname, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { command as site } from '../../src/cli/commands/site.ts';
 import { COMMAND, lightcone } from './lightcone.ts';
@@ -37,6 +39,24 @@ describe('serve', () => {
     expect(lightcone(['serve', '--port', port, '--folder', lab])).toMatchObject({
       ...{ status: 2, stdout: '', stderr: expect.stringContaining(`--port: ${port} is in use`) },
     });
+  });
+
+  it('answers only under its own names, and says how to add one', async () => {
+    const env = { ...process.env, LIGHTCONE_ALLOWED_HOSTS: 'Lab.example, .school.example,https://pasted.example:8/,' };
+    const server = spawn(process.execPath, [COMMAND, 'serve', '--port=0', '--folder', lab], { env });
+    onTestFinished(() => void server.kill());
+    const [line] = await once(server.stdout, 'data');
+    const { port } = new URL(/http\S+/.exec(line)[0]);
+    const ask = async (host: string) => {
+      const [response] = await once(get({ host: '127.0.0.1', port, headers: { host } }), 'response');
+      return `${response.statusCode} ${await text(response)}`;
+    };
+    const own = ['localhost', 'LOCALHOST.:80', 'a.localhost', '127.0.0.1', '[::1]:80', '192.0.2.1', `${hostname()}:80`];
+    for (const host of [...own, 'lab.example', 'school.example', 'a.school.example', 'pasted.example'])
+      expect(await ask(host), host).toBe(`200 ${INDEX}`);
+    for (const host of ['localhost.example', '127.0.0.1.example', 'a.lab.example', 'myschool.example', '[', '.'])
+      expect(await ask(host), host).toMatch(new RegExp(`^403 .*http://localhost:${port}/`, 's'));
+    expect(await ask('other.example:80')).toContain('LIGHTCONE_ALLOWED_HOSTS=other.example\n');
   });
 });
 

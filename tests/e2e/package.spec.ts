@@ -109,6 +109,9 @@ async function useIt(project: string, command: string, page: Page): Promise<void
     expect(JSON.parse(result)).toMatchObject({ verdict: 'holds' });
     const tape = await page.request.get(/http\S+/.exec(line)[0].replace('#/tape?file=', ''));
     expect(await tape.body()).toEqual(readFileSync(join(project, 'my.tape')));
+    expect(tape.url()).toMatch(/\/[0-9a-f-]{36}\/run\.tape$/);
+    expect((await page.request.get(new URL('/run.tape', tape.url()).href)).status()).toBe(404);
+    expect((await page.request.get(tape.url(), { headers: { host: 'other.example' } })).status()).toBe(403);
   } finally {
     tester.kill();
   }

@@ -1,5 +1,6 @@
 /** `--out` and `--open`. */
 import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { accessSync, constants, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { messageOf, OptionError } from '../../api/input-error.ts';
@@ -7,7 +8,6 @@ import type { Page } from '../command.ts';
 import { listen, serveFolder } from '../static-server.ts';
 import { printLines } from './terminal.ts';
 
-const TAPE_NAME = 'run.tape';
 const OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer' };
 
 /** Called before the run, because a run in real time cannot be had again. */
@@ -27,12 +27,14 @@ export function checkOut(file: string, bin: string): void {
 /** The server keeps the command running. The tape is served from memory, so there is no file to remove. */
 export async function openTape(tape: Uint8Array, page: Page, port: number | undefined): Promise<void> {
   await page.build();
+  // The tape has the program's logs, and other users of this computer can reach the port.
+  const tapePath = `${randomUUID()}/run.tape`;
   const beforeRead = async (pathname: string): Promise<Uint8Array | undefined> => {
     if (pathname === '/lightcone.html') await page.buildSingleFile();
-    return pathname === `/${TAPE_NAME}` ? tape : undefined;
+    return pathname === `/${tapePath}` ? tape : undefined;
   };
   const actual = await listen((chosen) => serveFolder(page.folder, chosen, beforeRead), port);
-  const address = `http://localhost:${actual}/#/tape?file=${TAPE_NAME}`;
+  const address = `http://localhost:${actual}/#/tape?file=${tapePath}`;
   printLines([`The run is at ${address} until you press Ctrl+C.`], process.stderr);
   const browser = process.env.BROWSER || (process.stdout.isTTY ? (OPENERS[process.platform] ?? 'xdg-open') : 'none');
   if (browser === 'none') return;

@@ -66,7 +66,7 @@ export async function openTestFile(file: File): Promise<void> {
 
 /** `name` is relative to the lab's address. */
 export function fetchTape(name: string): Promise<void> {
-  const signal = reset(name);
+  const signal = reset(name.slice(name.lastIndexOf('/') + 1));
   return record(strings.reading, async () => {
     const url = new URL(name, location.href);
     if (url.origin !== location.origin || !url.protocol.startsWith('http')) return fail(strings.otherSite);
