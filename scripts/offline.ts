@@ -1,92 +1,46 @@
-/** Generates `sw.js`, a service worker that caches every file of the build except other languages' texts. */
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+/** Builds `sw.js` from `src/app/service-worker` and the list of the lab's files. */
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Plugin } from 'vite';
+import { build, type Plugin, type Rolldown } from 'vite';
+import { assetsIn, type Build, digestOf, PAGE } from '../src/app/service-worker/build.ts';
 
-/** The pause between caching two files. */
-const PAUSE_MS = 10;
+type Files = ReadonlyMap<string, string | Buffer>;
 
 export function offline(): Plugin {
   return {
     name: 'lightcone-offline',
     apply: 'build',
-    generateBundle: {
-      order: 'post',
-      handler(_, bundle) {
-        const open = readdirSync('public', { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('.'));
-        const files = [...Object.keys(bundle), ...open].sort();
-        const version = createHash('sha256');
-        for (const file of files) {
-          const chunk = bundle[file];
-          version.update(file);
-          version.update(
-            chunk === undefined
-              ? readFileSync(join('public', file))
-              : chunk.type === 'chunk'
-                ? chunk.code
-                : chunk.source,
-          );
-        }
-        this.emitFile({
-          type: 'asset',
-          fileName: 'sw.js',
-          source: workerSource(version.digest('hex').slice(0, 12), ['./', ...files.map((file) => `./${file}`)]),
-        });
-      },
+    // The files are read from disk, where no other plugin changes them any more.
+    async writeBundle({ dir = 'dist' }, bundle) {
+      const copied = readdirSync('public', { recursive: true, encoding: 'utf8' })
+        .filter((name) => statSync(join('public', name)).isFile())
+        .map((name) => name.replaceAll('\\', '/'));
+      const names = [...Object.keys(bundle), ...copied].sort();
+      const files = new Map(names.map((name) => [name, readFileSync(join(dir, name))]));
+      writeFileSync(join(dir, 'sw.js'), await workerSource(files));
     },
   };
 }
 
-/** The page is network-first, so that a new version appears at once. Assets have hashed names and are cache-first. */
-export function workerSource(version: string, files: readonly string[]): string {
-  return `// Caches belong to the origin, which other labs may share: the name has this lab's folder.
-// Workers of earlier releases delete whatever begins with "lightcone-".
-const OWN = 'lightcone ' + self.registration.scope + ' ';
-const NAME = OWN + ${JSON.stringify(version)};
-// The page registers sw.js?lang=es. The files of other languages are left out.
-const LANGUAGE = /[?&]lang=([^&]+)/.exec(self.location.search)?.[1];
-const FILES = ${JSON.stringify(files)}.filter((file) => [undefined, LANGUAGE].includes(/language\\.([^.]+)\\.texts/.exec(file)?.[1]));
-self.addEventListener('install', (event) => {
-  event.waitUntil(keepAll().then(() => self.skipWaiting()));
-});
-// One after the other and with pauses: the run that plays meanwhile goes on smoothly. What is kept already stays.
-async function keepAll() {
-  const cache = await caches.open(NAME);
-  for (const file of FILES) {
-    if ((await cache.match(file)) !== undefined) continue;
-    await cache.add(file);
-    await new Promise((done) => setTimeout(done, ${PAUSE_MS}));
-  }
+export async function workerSource(files: Files): Promise<string> {
+  const result = await build({
+    configFile: false,
+    logLevel: 'error',
+    define: { LIGHTCONE_BUILD: JSON.stringify(await describe(files)) },
+    build: {
+      write: false,
+      target: 'es2022',
+      rolldownOptions: { input: 'src/app/service-worker/main.ts', output: { format: 'iife' } },
+    },
+  });
+  // One entry without watching gives one output.
+  return (result as Rolldown.RolldownOutput).output[0].code;
 }
-self.addEventListener('activate', (event) => {
-  event.waitUntil(deleteOld().then(() => self.clients.claim()));
-});
-// The version before this one stays: a page that was open before goes on with its parts.
-async function deleteOld() {
-  const own = [];
-  for (const name of await caches.keys()) if (name !== NAME && (await isOwn(name))) own.push(name);
-  await Promise.all(own.slice(0, -1).map((name) => caches.delete(name)));
-}
-// Earlier releases named a cache by its version alone. It is ours if this lab's page is the only one in it.
-async function isOwn(name) {
-  if (!/^lightcone-[0-9a-f]{12}$/.test(name)) return name.startsWith(OWN);
-  const pages = (await (await caches.open(name)).keys()).filter(({ url }) => url.endsWith('/'));
-  return pages.length === 1 && pages[0].url === self.registration.scope;
-}
-async function kept(request) {
-  const own = await caches.open(NAME);
-  return (await own.match(request, { ignoreSearch: true })) ?? caches.match(request, { ignoreSearch: true });
-}
-self.addEventListener('fetch', (event) => {
-  const { request } = event;
-  if (request.method !== 'GET' || new URL(request.url).origin !== self.location.origin) return;
-  if (request.cache === 'no-store') return; // a page asks which version there is now
-  event.respondWith(
-    request.mode === 'navigate'
-      ? fetch(request).catch(async () => (await kept(request)) ?? (await kept('./')))
-      : kept(request).then((response) => response ?? fetch(request)),
-  );
-});
-`;
+
+async function describe(contents: Files): Promise<Build> {
+  const files: Record<string, string> = {};
+  for (const [name, content] of contents)
+    files[name === 'index.html' ? PAGE : `./${name}`] = await digestOf(Buffer.from(content));
+  const version = await digestOf(Buffer.from(JSON.stringify(files)));
+  return { version, files, firstLoad: assetsIn(String(contents.get('index.html'))) };
 }

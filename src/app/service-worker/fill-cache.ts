@@ -1,0 +1,31 @@
+import { digestOf } from './build.ts';
+import { download } from './download.ts';
+import { BUILD, CACHE_NAME } from './scope.ts';
+
+/** The pause after each file, so that a run plays smoothly meanwhile. */
+const PAUSE_MS = 10;
+
+/** Only adds to this version's cache, so an interruption loses nothing and the next attempt continues. */
+export async function fillCache(): Promise<void> {
+  const sources = await caches.keys();
+  const cache = await caches.open(CACHE_NAME);
+  for (const [file, digest] of Object.entries(BUILD.files)) {
+    if (isOtherLanguage(file) || (await cache.match(file)) !== undefined) continue;
+    await cache.put(file, (await findCopy(file, digest, sources)) ?? (await download(file)));
+    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+  }
+}
+
+/** The page registers `sw.js?lang=es`. */
+function isOtherLanguage(file: string): boolean {
+  const language = /language\.([^.]+)\.texts/.exec(file)?.[1];
+  return language !== undefined && language !== new URLSearchParams(location.search).get('lang');
+}
+
+async function findCopy(file: string, digest: string, cacheNames: readonly string[]): Promise<Response | undefined> {
+  for (const cacheName of cacheNames) {
+    const copy = await caches.match(file, { cacheName });
+    if (copy !== undefined && (await digestOf(await copy.clone().arrayBuffer())) === digest) return copy;
+  }
+  return undefined;
+}

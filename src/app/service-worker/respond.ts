@@ -1,0 +1,33 @@
+import { assetsIn, PAGE } from './build.ts';
+import { download } from './download.ts';
+import { BUILD, CACHE_NAME } from './scope.ts';
+
+/** How long a navigation waits for the network if the cache can answer it. */
+const NETWORK_TIMEOUT_MS = 3_000;
+
+/** Navigations are network-first, so that a new version appears at once. All else is cache-first. */
+export async function respond(request: Request): Promise<Response> {
+  const file = location.origin + new URL(request.url).pathname.replace(/\/index\.html$/, '/');
+  const cached = await caches.match(file, { cacheName: CACHE_NAME });
+  // A tab of an older version finds its files in an older cache.
+  if (request.mode !== 'navigate') return cached ?? (await caches.match(file)) ?? fetch(request);
+  if (cached !== undefined) return fetchInTime(request).catch(() => cached);
+  return fetch(request).catch(async () => (await caches.match(PAGE, { cacheName: CACHE_NAME })) ?? Response.error());
+}
+
+/** The timeout covers the whole page and the new assets that it names, because it cannot start without them. */
+async function fetchInTime(request: Request): Promise<Response> {
+  const controller = new AbortController();
+  const { signal } = controller;
+  const timer = setTimeout(() => controller.abort(), NETWORK_TIMEOUT_MS);
+  try {
+    const response = await fetch(request, { signal });
+    if (response.status >= 500) throw new Error(`The server failed with status ${response.status}.`);
+    const assets = assetsIn(await response.clone().text()).filter((file) => !Object.hasOwn(BUILD.files, file));
+    const cache = await caches.open(CACHE_NAME);
+    await Promise.all(assets.map(async (file) => cache.put(file, await download(file, signal))));
+    return response;
+  } finally {
+    clearTimeout(timer);
+  }
+}
