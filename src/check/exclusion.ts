@@ -2,7 +2,9 @@
  * Finds reads that no order explains, regardless of timing: a value that cannot have been produced, or two that exclude
  * each other, such as `ab` and `ba` when each letter was appended once.
  */
+
 import { atOnce } from '../base/at-once.ts';
+import { partitionPoint } from '../base/count-while.ts';
 import { clustersOf } from './clusters.ts';
 import { type CheckedOperation, isKnown } from './history.ts';
 import { onlyObserves } from './register.ts';
@@ -38,15 +40,9 @@ function firstOf(
   reads: readonly CheckedOperation[],
   excludes: (some: readonly CheckedOperation[]) => boolean,
 ): Exclusion | undefined {
-  let low = 0;
-  let high = reads.length - 1;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (excludes(reads.slice(0, middle + 1))) high = middle;
-    else low = middle + 1;
-  }
-  const read = reads[low];
+  const first = partitionPoint(reads.length - 1, (index) => !excludes(reads.slice(0, index + 1)));
+  const read = reads[first];
   if (read === undefined) return undefined;
-  const earlier = excludes([read]) ? [] : reads.slice(Math.max(0, low - MAX_TRIED), low).reverse();
+  const earlier = excludes([read]) ? [] : reads.slice(Math.max(0, first - MAX_TRIED), first).reverse();
   return { read, other: earlier.find((other) => excludes([other, read])) };
 }

@@ -4,6 +4,7 @@
  * Eventual consistency follows Jepsen's `set-full` and Maelstrom's broadcast checker: no element is lost. As in
  * Jepsen's `set`, no element may appear without an add. The stronger models are in `set-order.ts`.
  */
+import { countWhile } from '../base/count-while.ts';
 import { count } from '../base/words.ts';
 import { valueText } from './operation-clauses.ts';
 import { type HistoryOperation, type IndexedOperation, operationsByKey } from './recorded-history.ts';
@@ -190,11 +191,5 @@ function elementHistories(
 
 /** The number of reads that began after `at`. `reads` must be in order of invocation. */
 function readsAfter(reads: readonly IndexedOperation[], at: number): number {
-  let [low, high] = [0, reads.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((reads[middle]?.invoke ?? at) > at) high = middle;
-    else low = middle + 1;
-  }
-  return reads.length - low;
+  return reads.length - countWhile(reads, ({ invoke }) => invoke <= at);
 }

@@ -2,8 +2,10 @@
  * Tracks which register states the unplaced operations can still observe. The search uses this to prune and to merge
  * states.
  */
+
 import { present } from '../base/assert.ts';
 import { atOnce } from '../base/at-once.ts';
+import { countWhile } from '../base/count-while.ts';
 import type { Pieces } from '../base/pieces.ts';
 import { alphabetical } from './alphabetical.ts';
 import { type CheckedOperation, isKnown } from './history.ts';
@@ -91,20 +93,9 @@ export class ObservedStates {
   }
 
   private withPrefix(text: string): IndexRange {
-    const first = this.firstNot((value) => value < text, 0);
+    const first = countWhile(this.values, (value) => value < text);
     const isAny = this.values[first]?.startsWith(text) === true;
-    return [first, isAny ? this.firstNot((value) => value.startsWith(text), first) : first];
-  }
-
-  /** Binary search from `from` for the first value that does not satisfy `holds`. */
-  private firstNot(holds: (value: string) => boolean, from: number): number {
-    let [low, high] = [from, this.values.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (holds(present(this.values[middle], 'value'))) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return [first, isAny ? countWhile(this.values, (value) => value < text || value.startsWith(text)) : first];
   }
 
   private count(index: number, by: 1 | -1): void {

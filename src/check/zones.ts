@@ -3,6 +3,7 @@
  * Sorting the clusters by zone gives the only candidate order (Gibbons and Korach 1997, “Testing shared memories”, §4).
  * If that order violates real time, every order does.
  */
+import { countWhile } from '../base/count-while.ts';
 import type { Pieces } from '../base/pieces.ts';
 import { type Clusters, clustersOf } from './clusters.ts';
 import { type CheckedOperation, isKnown, precedes } from './history.ts';
@@ -121,12 +122,5 @@ function statesOf(order: readonly CheckedOperation[]): readonly State[] {
 
 /** The last index whose time is before `time`: the earliest position for an operation invoked at `time`. */
 function lastBefore(moments: readonly number[], time: number): number {
-  let low = 0;
-  let high = moments.length - 1;
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if ((moments[middle] ?? time) < time) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return Math.max(countWhile(moments, (at) => at < time) - 1, 0);
 }

@@ -1,5 +1,6 @@
 /** Second pass over one execution: the clocks as numbers, each host's own counters checked and its events put in order. */
 
+import { countWhile } from '../base/count-while.ts';
 import { fail, ok, type Problem, type Result } from '../base/result.ts';
 import { quote } from '../scenario/sentences.ts';
 import { type Irregular, MAX_CLOCK_CELLS, MAX_LOG_HOSTS } from './imported-log.ts';
@@ -199,22 +200,12 @@ function recounted(events: readonly MatchedEvent[], written: WrittenClocks): Clo
   if (missingCounts.count + repeatedCounts.count === 0) return { ...written, unlogged, missingCounts, repeatedCounts };
   const counter = written.pairs.counter.map((count, pair) => {
     const sorted = counts[written.pairs.lane[pair] as number] ?? new Int32Array();
-    const smaller = countBelow(sorted, count);
+    const smaller = countWhile(sorted, (other) => other < count);
     if (sorted[smaller] === count) return smaller + 1;
     unlogged.add(pair);
     return smaller;
   });
   return { ...written, own, pairs: { ...written.pairs, counter }, unlogged, missingCounts, repeatedCounts };
-}
-
-function countBelow(sorted: Int32Array, value: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] as number) < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** The first clock that knows of an event which its host never had. */

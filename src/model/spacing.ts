@@ -2,7 +2,9 @@
  * Even spacing: a map of true time to places on an axis, in which each moment that matters has the same room. It is
  * linear between those moments and strictly increasing, so it can be inverted (docs/scenes.md).
  */
+
 import { present } from '../base/assert.ts';
+import { partitionPoint } from '../base/count-while.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import { isTransportStep } from '../sim/network/transport/steps.ts';
 import type { Micros, TrueTime } from '../sim/scenario.ts';
@@ -126,11 +128,5 @@ function matters({ trace, protocol }: Run, id: EventId): boolean {
 
 /** How many of the first `count` moments are at or before `at`. */
 function countUpTo(moments: readonly TrueTime[], count: number, at: TrueTime): number {
-  let [low, high] = [0, count];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (present(moments[middle], 'time') <= at) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(count, (index) => present(moments[index], 'time') <= at);
 }

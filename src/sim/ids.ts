@@ -1,4 +1,5 @@
 /** A compact, sorted list of event ids with binary search. */
+import { partitionPoint } from '../base/count-while.ts';
 import type { EventId } from './trace/trace-event.ts';
 
 const PAGE_BITS = 12;
@@ -39,13 +40,6 @@ export class IdTable {
     return found;
   }
   countBelow(end: EventId): number {
-    let low = 0;
-    let high = this.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.get(middle) < end) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.length, (index) => this.get(index) < end);
   }
 }

@@ -1,6 +1,6 @@
 /** Estimates how other timeouts would have performed, from the round trips in a run. */
 
-import { present } from '../../base/assert.ts';
+import { countWhile } from '../../base/count-while.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
 import type { Scan } from '../../sim/trace/scan.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
@@ -46,7 +46,7 @@ export function timeoutChoices(trips: readonly RoundTrip[], timeouts: readonly M
   const wait = meanWait(trips.map(({ sentAt }) => sentAt));
   return timeouts.map((timeout) => ({
     timeout,
-    falseShare: took.length === 0 ? 0 : countAbove(took, timeout) / took.length,
+    falseShare: took.length === 0 ? 0 : (took.length - countWhile(took, (time) => time <= timeout)) / took.length,
     detection: wait + timeout,
   }));
 }
@@ -54,16 +54,6 @@ export function timeoutChoices(trips: readonly RoundTrip[], timeouts: readonly M
 /** The durations of the answered requests, ascending. */
 export function answeredAfter(trips: readonly RoundTrip[]): Int32Array {
   return new Int32Array(trips.filter(({ took }) => took !== null).map(({ took }) => took ?? 0)).sort();
-}
-
-function countAbove(sorted: Int32Array, limit: Micros): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (present(sorted[middle], 'time') <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return sorted.length - low;
 }
 
 /**

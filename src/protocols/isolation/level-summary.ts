@@ -1,5 +1,7 @@
 /** What has become of the transactions of a run by some moment: one row of the figure *Levels*. */
+
 import { present } from '../../base/assert.ts';
+import { countWhile } from '../../base/count-while.ts';
 import type { AnomalyName } from '../../check/transactions/transaction.ts';
 import { statesIn, type TrueTime } from '../../sim/define.ts';
 import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
@@ -76,11 +78,5 @@ export function summaryAt(run: LevelRun, now: TrueTime) {
 }
 
 function countUntil(times: readonly TrueTime[], now: TrueTime): number {
-  let [low, high] = [0, times.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (present(times[middle], 'time') <= now) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countWhile(times, (at) => at <= now);
 }

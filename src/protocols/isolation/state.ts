@@ -1,5 +1,5 @@
 /** What the database holds: versions of each key, open and committed transactions, and a session for each client. */
-import { present } from '../../base/assert.ts';
+import { countWhile } from '../../base/count-while.ts';
 import { own } from '../../base/own.ts';
 import type { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
@@ -105,13 +105,9 @@ export function versionsOf({ versions }: Store, key: string): PersistentVector<V
 /** The newest version that was committed by `snapshot`, with its place. */
 export function versionAt(store: Store, key: string, snapshot = Infinity): Version & { readonly index: number } {
   const versions = versionsOf(store, key);
-  let [low, high] = [0, versions.length - 1];
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (present(versions.get(middle), 'version').commit <= snapshot) low = middle;
-    else high = middle - 1;
-  }
-  return { ...(versions.get(low) ?? MISSING), index: low };
+  const committed = countWhile(versions, ({ commit }) => commit <= snapshot);
+  const index = Math.max(committed - 1, 0);
+  return { ...(versions.get(index) ?? MISSING), index };
 }
 
 /** The latest committed value of each key. */

@@ -1,5 +1,5 @@
 /** A replica's log. Offsets count from 0, and an end offset is the first offset after what it describes. */
-import { present } from '../../base/assert.ts';
+import { countWhile } from '../../base/count-while.ts';
 import type { PersistentVector } from '../../base/persistent-vector.ts';
 import type { ProcessId } from '../../sim/define.ts';
 
@@ -19,13 +19,8 @@ export const BATCH = 20;
 
 /** The highest epoch in the log that is not above `epoch`, and where it ends. If there is none, `epoch` ends at 0. */
 export function endOfEpoch(log: Log, epoch: number): EpochEnd {
-  let [low, high] = [0, log.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (present(log.get(middle), 'record').epoch <= epoch) low = middle + 1;
-    else high = middle;
-  }
-  return { epoch: log.get(low - 1)?.epoch ?? epoch, endOffset: low };
+  const endOffset = countWhile(log, (record) => record.epoch <= epoch);
+  return { epoch: log.get(endOffset - 1)?.epoch ?? epoch, endOffset };
 }
 
 /** The offset of the producer's latest record, or -1. */

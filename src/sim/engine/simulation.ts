@@ -1,5 +1,7 @@
 /** The kernel's API. A run is a pure function of its scenario, computed in slices. */
+
 import { assert } from '../../base/assert.ts';
+import { partitionPoint } from '../../base/count-while.ts';
 import type { Match, Verdict } from '../protocol/claims.ts';
 import type { ProtocolDefinition } from '../protocol.ts';
 import type { Scenario, TrueTime } from '../scenario.ts';
@@ -341,12 +343,5 @@ function lastCheckpoint(
   { checkpoints, checkpointCount }: Engine,
   holds: (progress: Keyframe['progress']) => boolean,
 ): number {
-  let low = 0;
-  let high = checkpointCount;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (holds((checkpoints[middle] as Checkpoint).keyframe.progress)) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  return partitionPoint(checkpointCount, (index) => holds((checkpoints[index] as Checkpoint).keyframe.progress)) - 1;
 }

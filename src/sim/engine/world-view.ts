@@ -1,5 +1,6 @@
 /** Converts a simulation state into the `World` that views draw. */
 
+import { partitionPoint } from '../../base/count-while.ts';
 import type { Figures } from '../network/links.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { acknowledgementOf, carriesMessage, isSuperfluous, waitingMessages } from '../network/transport/describe.ts';
@@ -106,14 +107,8 @@ function timerState({ id, name, event, setAt, dueAt }: LocalTimer, lanes: readon
 
 /** The last event before `end` that ticked the lane's clock, or −1. */
 function lastTick(trace: Trace, lane: number, end: EventId): EventId {
-  let low = 0;
-  let high = trace.tickCount(lane);
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (trace.tick(lane, middle + 1) < end) low = middle + 1;
-    else high = middle;
-  }
-  return low === 0 ? -1 : trace.tick(lane, low);
+  const count = partitionPoint(trace.tickCount(lane), (index) => trace.tick(lane, index + 1) < end);
+  return count === 0 ? -1 : trace.tick(lane, count);
 }
 
 function linkStates(state: PastState): LinkState[] {

@@ -1,5 +1,6 @@
 /** The happened-before relation, computed from vector clocks. */
 
+import { partitionPoint } from '../../base/count-while.ts';
 import type { Trace } from './trace.ts';
 import type { EventId, EventKind } from './trace-event.ts';
 
@@ -42,14 +43,9 @@ function pastOn(trace: Trace, event: EventId, own: number, lane: number): EventI
 /** The first event on `lane` that happened after the `counter`-th event of lane `own`. */
 function futureOn(trace: Trace, own: number, counter: number, lane: number): EventId {
   if (lane === own) return counter < trace.tickCount(lane) ? trace.tick(lane, counter + 1) : -1;
-  let low = 1;
-  let high = trace.tickCount(lane) + 1;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (trace.vector(trace.tick(lane, middle), own) >= counter) high = middle;
-    else low = middle + 1;
-  }
-  return low <= trace.tickCount(lane) ? trace.tick(lane, low) : -1;
+  const count = trace.tickCount(lane);
+  const unaware = partitionPoint(count, (index) => trace.vector(trace.tick(lane, index + 1), own) < counter);
+  return unaware < count ? trace.tick(lane, unaware + 1) : -1;
 }
 
 export type Order = 'before' | 'after' | 'concurrent' | 'same';

@@ -1,4 +1,5 @@
 /** Columnar storage for the trace: one typed array per field, in chunks that runs with a common past share. */
+import { partitionPoint } from '../../base/count-while.ts';
 
 /** A chunk holds 2^10 events: few enough that a fork copies little, and enough to keep the chunk count low. */
 export const CHUNK_BITS = 10;
@@ -128,12 +129,5 @@ export function withWord(chunks: readonly Chunk[], wanted: string, first: number
 
 /** The length of the common prefix of two chunk lists. */
 export function countShared(chunks: readonly Chunk[], others: readonly Chunk[]): number {
-  let low = 0;
-  let high = Math.min(chunks.length, others.length);
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (chunks[middle] === others[middle]) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(Math.min(chunks.length, others.length), (index) => chunks[index] === others[index]);
 }

@@ -2,7 +2,9 @@
  * The record of a run, stored in columns so that long runs with vector clocks stay small and fast to search. A `Trace`
  * is an immutable handle on an append-only store. Edited runs share the chunks of their common past.
  */
+
 import { assert } from '../../base/assert.ts';
+import { partitionPoint } from '../../base/count-while.ts';
 import type { Pieces } from '../../base/pieces.ts';
 import { IdTable } from '../ids.ts';
 import type { ProcessId, TrueTime } from '../scenario.ts';
@@ -285,14 +287,7 @@ export class Trace {
 
   /** The number of events up to and including time `at`. */
   countAt(at: TrueTime): number {
-    let low = 0;
-    let high = this.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.at(middle) <= at) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.length, (id) => this.at(id) <= at);
   }
 
   /** The first event of this kind in [first, end), or `end`. Much faster than calling `kind` on each event. */

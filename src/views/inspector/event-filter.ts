@@ -1,6 +1,7 @@
 /** Filters the event list by process and kind. */
 
 import * as strings from '#strings/event-details.ts';
+import { countWhile } from '../../base/count-while.ts';
 import type { ProcessId } from '../../sim/scenario.ts';
 import type { Scan } from '../../sim/trace/scan.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
@@ -61,7 +62,11 @@ export function scanPassing({ process, group }: EventFilter): Scan<Shown> {
   };
   return {
     read,
-    result: () => ({ length: ids.length, id: (row) => ids[row] ?? -1, rowOf: (id) => countBelow(ids, id) }),
+    result: () => ({
+      length: ids.length,
+      id: (row) => ids[row] ?? -1,
+      rowOf: (id) => countWhile(ids, (one) => one < id),
+    }),
   };
 }
 
@@ -74,15 +79,4 @@ export function useShownEvents(trace: Trace, filter: EventFilter): Shown {
 function concerns(trace: Trace, id: EventId, lane: number): boolean {
   if (trace.lane(id) === lane) return true;
   return ['lost', 'astray'].includes(trace.kind(id)) && (trace.from(id) === lane || trace.to(id) === lane);
-}
-
-function countBelow(ids: readonly EventId[], end: EventId): number {
-  let low = 0;
-  let high = ids.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((ids[middle] as EventId) < end) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

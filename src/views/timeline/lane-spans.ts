@@ -1,4 +1,5 @@
 /** Each process's roles, outages and clock changes as spans of time, from one pass over the trace's landmarks. */
+import { countWhile } from '../../base/count-while.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
@@ -200,14 +201,7 @@ function finish(draft: Draft, first: string | undefined): LaneSpan {
 
 /** The index of the first span that ends after `at`. The spans are sorted and disjoint. */
 export function firstAfter(spans: readonly TimeSpan[], at: TrueTime): number {
-  let low = 0;
-  let high = spans.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((spans[middle] as TimeSpan).to <= at) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countWhile(spans, ({ to }) => to <= at);
 }
 
 /** The span that holds `at`, its start included. */
