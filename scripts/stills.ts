@@ -10,13 +10,11 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { atOnce } from '../src/base/at-once.ts';
 import { loadScenario } from '../src/cli/load.ts';
+import { figureSvg } from '../src/media/picture-file.ts';
 import { keyMoment, moments } from '../src/model/moments.ts';
 import { figureTitles } from '../src/protocols/figure-titles.ts';
 import { survey } from '../src/scene/forms.ts';
-import { sceneSvg } from '../src/scene/svg.ts';
 import { runToEnd } from '../src/sim/engine/simulation.ts';
-import { viewAt } from '../src/store/view.ts';
-import { timelineSlide } from '../src/views/timeline/timeline-slide.ts';
 import { SIZES } from '../tests/support/scenes.ts';
 
 const { values, positionals } = parseArgs({
@@ -50,10 +48,7 @@ for (const argument of positionals) {
   for (const at of times?.split(',').map((ms) => Math.round(Number(ms) * 1000)) ?? told.map((one) => one?.at ?? 0))
     for (const size of sizes) {
       const options = { figure, size, theme, room, hasCaption: !values.bare } as const;
-      const svg =
-        figure === 'timeline'
-          ? timelineSlide(simulation, at, viewAt(simulation, at), options)
-          : sceneSvg(simulation, at, options);
+      const svg = figureSvg(simulation, at, options);
       figures.push(`<figure>${svg}<figcaption>${values.bare ? '' : `${named}@${at / 1000}`}</figcaption></figure>`);
     }
 }

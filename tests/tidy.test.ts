@@ -103,7 +103,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   // It draws with the parts of the page that need no browser.
   'cli/commands/draw.ts': {
-    rooms: ['base', 'sim', 'scenario', 'model', 'protocols', 'api', 'scene', 'store', 'views'],
+    rooms: ['base', 'sim', 'scenario', 'model', 'protocols', 'api', 'store', 'media'],
     packages: [],
   },
 };

@@ -62,10 +62,14 @@ export function crossPath(points: readonly number[], arm: number): string {
 
 /** SVG path of discs around the points x, y. */
 export function dotPath(points: readonly number[], radius: number): string {
+  const arc = `a${radius},${radius} 0 1,0 `;
+  return stampPath(points, `m${-radius},0${arc}${radius * 2},0${arc}${-radius * 2},0`);
+}
+
+/** SVG path with the same mark, in relative commands, at each of the points x, y. */
+export function stampPath(points: readonly number[], mark: string): string {
   let path = '';
-  for (let at = 0; at < points.length; at += 2) {
-    path += `M${round((points[at] ?? 0) - radius)},${round(points[at + 1])}a${radius},${radius} 0 1,0 ${radius * 2},0a${radius},${radius} 0 1,0 ${-radius * 2},0`;
-  }
+  for (let at = 0; at < points.length; at += 2) path += `M${round(points[at])},${round(points[at + 1])}${mark}`;
   return path;
 }
 

@@ -1,6 +1,6 @@
 /** Paints a film frame by frame for an encoder, so the file is the same on a slow machine as on a fast one. */
 import type { Film } from './film.ts';
-import { paintSvg, parseSvg } from './paint.ts';
+import { paintIllustration } from './paint.ts';
 
 export interface Encoder {
   readonly context: CanvasRenderingContext2D;
@@ -17,7 +17,7 @@ export async function encodeFilm(film: Film, encoder: Encoder, report: ReportPro
   try {
     for (const [index, frame] of film.frames.entries()) {
       await report(index / film.frames.length);
-      await paintSvg(encoder.context, parseSvg(film.draw(frame).svg));
+      await paintIllustration(encoder.context, film.draw(frame));
       await encoder.add(frame.durationMs);
     }
   } catch (error) {

@@ -3,15 +3,15 @@ import { clamp } from '../base/geometry.ts';
 import type { Pieces } from '../base/pieces.ts';
 import { timeText } from '../base/words.ts';
 import { runTitle } from '../model/title.ts';
+import { layer, placedIn } from '../scene/drawing.ts';
 import type { Shade } from '../scene/palette.ts';
 import { drawSentence, plainText, type SentencePart } from '../scene/sentence.ts';
-import { circle, rect, type Shape, text } from '../scene/shapes.ts';
-import { fileTheme, print } from '../scene/svg.ts';
+import { circle, type Shape, text } from '../scene/shapes.ts';
 import { FONTS, fitted, textWidth } from '../scene/text.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
-import { type Illustration, illustrator, type Shot, type Style } from './illustrator.ts';
+import { type Illustration, illustrator, onSurface, type Shot, type Style } from './illustrator.ts';
 import { shotsBetween } from './pace.ts';
-import { contained, fittingSize } from './slide-layout.ts';
+import { fittingSize } from './slide-layout.ts';
 import { storyboard, type ToldMoment } from './storyboard.ts';
 
 export interface Frame extends Shot {
@@ -54,7 +54,10 @@ export function* planFilm(run: Simulation, style: Style): Pieces<Film> {
   }
   const draw = (frame: Frame) => {
     const words = [...drawHeading(frame), ...drawFooter(frame, title, moments)];
-    return compose(illustrate({ ...frame, hidesFuture: true }), words, style.theme);
+    return onSurface(
+      { ...SCREEN, layers: [layer(words), ...placedIn(PICTURE, illustrate({ ...frame, hidesFuture: true }))] },
+      style.theme,
+    );
   };
   return { frames, theme: style.theme, omitted, draw };
 }
@@ -83,16 +86,4 @@ function drawFooter({ at }: Frame, title: string, moments: readonly ToldMoment[]
     ...dots,
     text(timeText(at), { x: right, y }, FONTS.subscript, 'muted', 'end'),
   ];
-}
-
-function compose(picture: Illustration, words: readonly Shape[], theme: Shade): Illustration {
-  const { width, height } = SCREEN;
-  const place = contained(picture.width / picture.height, PICTURE);
-  const svg = [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
-    ...print([rect({ x: 0, y: 0, width, height }, 0, { fill: 'surface' }), ...words], fileTheme(theme)),
-    `<g transform="translate(${place.x} ${place.y}) scale(${place.width / picture.width})">${picture.svg}</g>`,
-    '</svg>',
-  ].join('\n');
-  return { width, height, svg };
 }

@@ -1,24 +1,33 @@
-/** The pictures of slides, handouts and films: a run's scene or timeline at any time, as SVG without a sentence. */
+/** Any figure of a run at any time, as a drawing without a sentence. Slides, films and picture files come from here. */
+
+import { present } from '../base/assert.ts';
 import { atOnce } from '../base/at-once.ts';
 import type { Size } from '../base/geometry.ts';
 import type { Pieces } from '../base/pieces.ts';
 import type { Moment } from '../model/moment.ts';
+import { nameOf } from '../model/names.ts';
 import { revealing } from '../model/spacing.ts';
 import type { TimeSpan } from '../model/time-span.ts';
+import { type Drawing, layer, placedIn } from '../scene/drawing.ts';
 import { type FocusArrow, focusArrows } from '../scene/focus-arrows.ts';
-import { survey } from '../scene/forms.ts';
-import { colorsOf, type Shade } from '../scene/palette.ts';
-import { stillOf } from '../scene/still.ts';
-import { sceneDrawer } from '../scene/svg.ts';
+import { arrangeScene, survey, withRoomFor } from '../scene/forms.ts';
+import type { Shade } from '../scene/palette.ts';
+import type { Picture } from '../scene/picture.ts';
+import type { Room } from '../scene/room.ts';
+import { sceneDrawing } from '../scene/scene-drawing.ts';
+import { rect } from '../scene/shapes.ts';
+import { type Still, stillOf } from '../scene/still.ts';
 import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../sim/scenario.ts';
+import type { Micros, ProcessId, TrueTime } from '../sim/scenario.ts';
 import { viewAt } from '../store/view.ts';
+import { historyDrawer } from '../views/history/history-drawing.ts';
+import { arrangeChart, chartDrawing } from '../views/statechart/draw-statechart.ts';
 import { withoutNotes } from '../views/timeline/spotlight.ts';
+import { type TimelineInput, timelineDrawing } from '../views/timeline/timeline-drawing.ts';
 import { slideInput } from '../views/timeline/timeline-slide.ts';
-import { frameOf, type TimelineSvgInput, timelineSvg } from '../views/timeline/timeline-svg.ts';
 
 export interface Style {
-  /** `timeline`, or the id of a scene. Any other figure is drawn as the main scene. */
+  /** The id of a figure. An unknown one is drawn as the main scene. */
   readonly figure: string | undefined;
   readonly theme: Shade;
 }
@@ -32,57 +41,115 @@ export interface Shot {
   /** The only processes that a scene draws. */
   readonly only?: readonly ProcessId[] | undefined;
   readonly hidesNotes?: boolean;
-  /** Covers the timeline after `at`. A scene never shows the future. */
+  /** Hides what comes after `at`. A scene never shows the future. */
   readonly hidesFuture?: boolean;
 }
 
-/** A timeline with many lanes is higher than was asked for. */
-export interface Illustration extends Size {
-  readonly svg: string;
+export interface FigureOptions {
+  /** A scene explains its marks, including those that appear later in the run. Defaults to true. */
+  readonly hasKey?: boolean;
+  /** A scene's survey, if the caller has it. */
+  readonly room?: Room;
+  /** Whose statechart it is. Defaults to the first process. */
+  readonly process?: ProcessId | undefined;
+  /** The timeline's spacing, and its span in true time. They default to what the page opens with. */
+  readonly isEven?: boolean;
+  readonly shows?: Micros | undefined;
+}
+
+export interface Illustration extends Drawing {
+  readonly theme: Shade;
 }
 
 export type Illustrator = (shot: Shot) => Illustration;
+/** A timeline with many lanes is higher than was asked for. */
+type Drawer = (shot: Shot) => Drawing;
 
 const NOT_ENDED: readonly FocusArrow['fate'][] = ['under way', 'missing', 'silent'];
+/** Histories and statecharts have small words, so they are laid out for less room and then enlarged. */
+const ENLARGEMENT = 1.4;
 
-/** `hasKey`: a scene explains its marks, including those that appear later in the run. */
 export function* illustrator(
   run: Simulation,
   { figure, theme }: Style,
   size: Size,
   hasKey = true,
 ): Pieces<Illustrator> {
-  if (figure === 'timeline') return (shot) => drawTimeline(run, shot, theme, size);
-  const surveyed = yield* survey(run, figure);
-  const room = hasKey ? surveyed : { ...surveyed, marks: [] };
-  const draw = sceneDrawer(run, { figure, theme, size, room, hasCaption: false });
-  return ({ at, towards, isFast, only, hidesNotes }) => {
-    const world = passingWorld(run, at);
-    const still = { ...stillOf(run, world, figure), only, hidesNotes };
-    if (towards === undefined) return { ...size, svg: draw(still) };
-    const ended = focusArrows(run, still.content.named, towards, world).filter(({ fate }) => !NOT_ENDED.includes(fate));
-    return { ...size, svg: draw({ ...still, focus: ended, isFilmed: true, upcoming: isFast ? [] : undefined }) };
+  const draw = yield* figureDrawer(run, figure, size, { hasKey });
+  return (shot) => onSurface(draw(shot), theme);
+}
+
+export function onSurface({ width, height, layers }: Drawing, theme: Shade): Illustration {
+  return {
+    width,
+    height,
+    theme,
+    layers: [layer([rect({ x: 0, y: 0, width, height }, 0, { fill: 'surface' })]), ...layers],
   };
 }
 
-function drawTimeline(run: Simulation, shot: Shot, theme: Shade, size: Size): Illustration {
+export function* figureDrawer(
+  run: Simulation,
+  figure: Style['figure'],
+  size: Size,
+  options: FigureOptions,
+): Pieces<Drawer> {
+  if (figure === 'timeline') return (shot) => drawTimeline(run, shot, size, options);
+  const small = { width: size.width / ENLARGEMENT, height: size.height / ENLARGEMENT };
+  const enlarged = (drawing: Drawing) => ({ ...size, layers: placedIn({ x: 0, y: 0, ...size }, drawing) });
+  if (figure === 'history') {
+    const whole = yield* historyDrawer(run, small.width);
+    const upTo = (at: TrueTime) =>
+      atOnce(historyDrawer({ ...run, trace: run.trace.prefix(run.trace.countAt(at)) }, small.width));
+    return ({ at, hidesFuture }) => enlarged((hidesFuture ? upTo(at) : whole)(at));
+  }
+  if (figure !== 'statechart') return yield* sceneDrawer(run, figure, size, options);
+  const lane = Math.max(run.trace.lanes.indexOf(options.process ?? ''), 0);
+  const process = present(run.trace.lanes[lane], 'a process');
+  const draw = arrangeChart(run, process, small);
+  return ({ at }) =>
+    enlarged(chartDrawing(draw(present(passingWorld(run, at).processes[lane], process), at), nameOf(run, process)));
+}
+
+/** As in the player, the layout changes only when a still needs more room. */
+function* sceneDrawer(run: Simulation, figure: Style['figure'], size: Size, options: FigureOptions): Pieces<Drawer> {
+  let room = options.room ?? (yield* survey(run, figure));
+  if (options.hasKey === false) room = { ...room, marks: [] };
+  let draw: ((still: Still) => Picture) | undefined;
+  return (shot) => {
+    const still = stillFor(run, figure, shot);
+    const needed = withRoomFor(room, still);
+    if (draw === undefined || needed !== room) draw = arrangeScene(needed, size);
+    room = needed;
+    return sceneDrawing(draw(still), still.world.at, size);
+  };
+}
+
+function stillFor(run: Simulation, figure: Style['figure'], { at, towards, isFast, only, hidesNotes }: Shot): Still {
+  const world = passingWorld(run, at);
+  const still = { ...stillOf(run, world, figure), only, hidesNotes };
+  if (towards === undefined) return still;
+  const ended = focusArrows(run, still.content.named, towards, world).filter(({ fate }) => !NOT_ENDED.includes(fate));
+  return { ...still, focus: ended, isFilmed: true, upcoming: isFast ? [] : undefined };
+}
+
+function drawTimeline(run: Simulation, shot: Shot, size: Size, { isEven, shows }: FigureOptions): Drawing {
   const { at, towards, hidesNotes, hidesFuture } = shot;
   const restsAt = towards?.at ?? at;
-  const atRest = slideInput(run, restsAt, viewAt(run, restsAt), size);
+  const atRest = slideInput(run, restsAt, viewAt(run, restsAt, isEven, shows), size);
   const spotlight = towards === undefined ? atRest.spotlight : undefined;
   const input = {
     ...atRest,
     at,
-    window: windowWith(at, atRest),
+    window: towards || hidesFuture ? windowWith(at, atRest) : atRest.window,
     until: hidesFuture && at < run.reached ? at : undefined,
     spotlight: spotlight && hidesNotes ? withoutNotes(spotlight) : spotlight,
-    colours: colorsOf(theme),
   };
-  return { width: size.width, height: frameOf(input).height, svg: atOnce(timelineSvg(input)) };
+  return atOnce(timelineDrawing(input));
 }
 
 /** On the way to a moment's view, even spacing scrolls towards it and true time zooms in on it. */
-function windowWith(at: TrueTime, { spacing, window, scenario }: TimelineSvgInput): TimeSpan {
+function windowWith(at: TrueTime, { spacing, window, scenario }: TimelineInput): TimeSpan {
   if (spacing !== undefined) return revealing(spacing, window, scenario.duration, { from: at, to: at });
   return { ...window, from: Math.max(0, Math.min(window.from, at - (window.to - at) / 3)) };
 }

@@ -6,7 +6,7 @@ import type { Box } from '../base/geometry.ts';
 import { withXmlCharacters } from '../base/xml.ts';
 import type { Color } from '../scene/colors.ts';
 import type { Shade } from '../scene/palette.ts';
-import { fileTheme } from '../scene/svg.ts';
+import { fileTheme } from '../scene/palette.ts';
 import { FONTS, fitted } from '../scene/text.ts';
 import type { Illustration } from './illustrator.ts';
 import { FONT_SIZES, FOOTER, LAYOUTS, LINK, layOutSlide, PARAGRAPH_GAP } from './slide-layout.ts';

@@ -1,5 +1,6 @@
 /** Where the parts of a slide go, in the file and in its preview. Lengths are px, at 96 to the inch. */
 import type { Box } from '../base/geometry.ts';
+import { contained } from '../scene/drawing.ts';
 import { plainText } from '../scene/sentence.ts';
 import { FONTS, wrapped } from '../scene/text.ts';
 import type { Format, Slide } from './slides.ts';
@@ -64,11 +65,4 @@ export function fittingSize(paragraphs: readonly string[], box: Box, largest: nu
     if (lines.length * size * LINE_HEIGHT + (paragraphs.length - 1) * PARAGRAPH_GAP <= box.height) return size;
   }
   return FONT_SIZES.least;
-}
-
-/** The largest box of this aspect ratio in the middle of `area`. */
-export function contained(aspect: number, area: Box): Box {
-  const width = Math.min(area.width, area.height * aspect);
-  const height = width / aspect;
-  return { x: area.x + (area.width - width) / 2, y: area.y + (area.height - height) / 2, width, height };
 }

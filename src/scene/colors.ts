@@ -10,7 +10,17 @@ export type Hue =
   | 'fault'
   | 'red';
 
-export type Color = Hue | `${Hue}-soft` | 'surface' | 'ink' | 'muted' | 'changed' | 'line' | 'sunken';
+export type Color =
+  | Hue
+  | `${Hue}-soft`
+  | 'surface'
+  | 'ink'
+  | 'muted'
+  | 'changed'
+  | 'line'
+  | 'sunken'
+  | `cone-${'past' | 'future'}`
+  | `run-${'old' | 'new'}`;
 
 export const TONE_HUES: Readonly<Record<SceneTone, Hue>> = {
   following: 'role-following',

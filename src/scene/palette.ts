@@ -1,17 +1,18 @@
 /** The values of the page's colour variables, for exported pictures. A test compares them with `app/tokens.css`. */
+
 import type { Color } from './colors.ts';
+import type { Theme } from './shapes.ts';
 
 export type Shade = 'light' | 'dark';
 
-/** The scene colours, plus those that only the timeline uses. */
-type Token = Color | 'lost' | 'cone-future';
-
-export const PALETTE: Readonly<Record<Token, readonly [light: string, dark: string]>> = {
+export const PALETTE: Readonly<Record<Color, readonly [light: string, dark: string]>> = {
   line: ['#e4e1da', '#272e38'],
   sunken: ['#f3f1ec', '#11151b'],
   accent: ['#2b59d9', '#7ea2ff'],
   'accent-soft': ['#e6ecfc', '#1d2840'],
-  lost: ['#b54708', '#ff8a4c'],
+  'run-old': ['#4a545f', '#b9c2ce'],
+  'run-new': ['#6b4fd8', '#b4a2ff'],
+  'cone-past': ['#0072b2', '#5ab4ee'],
   'cone-future': ['#a8487f', '#e08dbd'],
   surface: ['#ffffff', '#161a21'],
   ink: ['#1c2127', '#e9ecf1'],
@@ -50,4 +51,14 @@ export function colorsOf(shade: Shade): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(PALETTE).map(([name, [light, dark]]) => [name, shade === 'light' ? light : dark]),
   );
+}
+
+export const FAMILIES = {
+  words: "'Inter Variable', Inter, Helvetica, Arial, sans-serif",
+  values: "'JetBrains Mono Variable', 'JetBrains Mono', Menlo, Consolas, monospace",
+};
+
+/** Colours and fonts as values. */
+export function fileTheme(shade: Shade): Theme {
+  return { color: (name) => PALETTE[name][shade === 'light' ? 0 : 1], family: (name) => FAMILIES[name] };
 }

@@ -6,9 +6,9 @@ import type { TrueTime } from '../sim/scenario.ts';
 import type { Content } from './content.ts';
 import type { CardMark } from './draw/card.ts';
 import type { FocusMark } from './draw/focus.ts';
-import type { Key } from './draw/key.ts';
 import type { LinkMark } from './draw/links.ts';
 import type { FlightMark } from './draw/travelling.ts';
+import type { Layer } from './drawing.ts';
 import type { Room } from './room.ts';
 import type { Shape } from './shapes.ts';
 import type { Still } from './still.ts';
@@ -48,7 +48,8 @@ export interface Picture {
   /** Areas in which a press moves the playhead, with the times at their left and right edges. */
   readonly timeAxes?: readonly { readonly box: Box; readonly from: number; readonly to: number }[];
   readonly handles?: readonly FaultHandle[];
-  readonly key?: Key | undefined;
+  /** The legend, placed in the figure's pixels. */
+  readonly key?: Layer | undefined;
 }
 
 /** A fault's mark, which can be dragged sideways to another time. */

@@ -1,5 +1,5 @@
-/** The drawing primitives of scenes and their SVG elements, shared by the page and the SVG export. */
-import type { Box, Point } from '../base/geometry.ts';
+/** The shapes of which every figure is made, and their SVG elements, which the page and files share. */
+import { type Box, type Point, padded } from '../base/geometry.ts';
 import type { Color } from './colors.ts';
 import { type Font, textWidth } from './text.ts';
 
@@ -57,6 +57,11 @@ export function text(words: string, { x, y }: Point, font: Font, fill: Color, an
   return { kind: 'text', text: words, font, fill, box, anchor };
 }
 
+/** Keeps lines from running through the text. */
+export function withBackground(shape: TextShape): readonly Shape[] {
+  return [rect(padded(shape.box, 1), 3, { fill: 'surface' }), shape];
+}
+
 export interface Element {
   readonly tag: 'rect' | 'path' | 'text';
   /** Attribute names are in React's camel case. */
@@ -72,13 +77,18 @@ export interface Theme {
 
 /** The distance from a line's top to its baseline, in ems. It centres capitals and digits vertically. */
 const BASELINE = 0.86;
+export const STROKE_WIDTH = 1.5;
+
+export function baselineOf({ box, font }: TextShape): number {
+  return box.y + BASELINE * font.size;
+}
 
 export function elementOf(shape: Shape, theme: Theme): Element {
   if (shape.kind === 'text') {
     const { box, font, anchor } = shape;
     const attributes = {
       x: rounded(box.x + box.width * BEFORE_ANCHOR[anchor]),
-      y: rounded(box.y + BASELINE * font.size),
+      y: rounded(baselineOf(shape)),
       textAnchor: anchor === 'start' ? undefined : anchor,
       fontFamily: theme.family(font.family),
       fontSize: font.size,
@@ -90,9 +100,9 @@ export function elementOf(shape: Shape, theme: Theme): Element {
   const paint = {
     fill: shape.fill === undefined ? 'none' : theme.color(shape.fill),
     stroke: shape.stroke && theme.color(shape.stroke),
-    strokeWidth: shape.stroke && (shape.strokeWidth ?? 1.5),
+    strokeWidth: shape.stroke && (shape.strokeWidth ?? STROKE_WIDTH),
     strokeDasharray: shape.dash,
-    opacity: shape.opacity,
+    opacity: shape.opacity && Math.round(shape.opacity * 100) / 100,
   };
   if (shape.kind === 'path') return { tag: 'path', attributes: { d: shape.path, ...paint } };
   const { x, y, width, height } = shape.box;

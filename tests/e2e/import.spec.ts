@@ -43,7 +43,7 @@ test('a pasted log shows its lanes, light cones and comparisons, and the run in 
   const ring = await page.locator('svg circle').last().boundingBox();
   expect(ring).not.toBeNull();
   await page.mouse.move((ring?.x ?? 0) + (ring?.width ?? 0) / 2, (ring?.y ?? 0) + (ring?.height ?? 0) / 2);
-  await expect(plot.locator('polygon')).toHaveCount(2);
+  await expect(plot.locator('path[fill*="cone-"][opacity]')).toHaveCount(2);
   await expect(page.getByText('greets a customer')).toHaveCount(3);
 
   await page.getByRole('button', { name: 'Back to the workbench' }).click();

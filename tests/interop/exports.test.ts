@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/base/at-once.ts';
 import { MOST_MESSAGES, toMermaid } from '../../src/interop/to-mermaid.ts';
 import { toPerfetto } from '../../src/interop/to-perfetto.ts';
-import { timelineSvg } from '../../src/views/timeline/timeline-svg.ts';
+import { fileOf, svgOf } from '../../src/media/picture-file.ts';
+import { timelineDrawing } from '../../src/views/timeline/timeline-drawing.ts';
 import { scenarioOf, whole } from '../laws/run.ts';
 import { slicesOf } from '../support/crossing-slices.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
@@ -94,26 +95,13 @@ describe('Perfetto', () => {
 
 describe('the timeline as SVG', () => {
   const svg = (transparent: boolean, of = run(), window = { from: 1_900_000, to: 2_400_000 }) => {
-    const { trace, protocol, scenario, reached } = of;
-    const colours = { surface: '#fff', ink: '#111' };
-    return atOnce(
-      timelineSvg({
-        trace,
-        firstRoles: [],
-        protocol,
-        scenario,
-        reached,
-        window,
-        width: 900,
-        colours,
-        transparent,
-      }),
-    );
+    const drawing = atOnce(timelineDrawing({ ...of, firstRoles: [], window, width: 900, isTransparent: transparent }));
+    return svgOf(fileOf(drawing, of.scenario.title, { isTransparent: transparent }));
   };
 
   it('needs nothing from outside and holds words as words', () => {
     const picture = svg(false);
-    expect(picture).not.toMatch(/class=|style=|url\((?!#)|href=|<script/);
+    expect(picture).not.toMatch(/class=|var\(|<style|url\((?!#)|href=|<script/);
     expect(picture).toContain('<title>Cut &lt;off&gt; &amp; back</title>');
     for (const lane of run().trace.lanes) expect(picture).toContain(`>${lane}</text>`);
     expect(picture).toContain('Partition: S4, S5 | S1, S2, S3');
@@ -127,8 +115,7 @@ describe('the timeline as SVG', () => {
   });
 
   it('has a cross for each loss in view', () => {
-    const losses =
-      /<path d="([^"]+)" fill="none" stroke="currentColor" stroke-width="2" stroke-linecap="round"\/>/.exec(svg(false));
+    const losses = /<path d="([^"]+)" fill="none" stroke="#b54708" stroke-width="2"\/>/.exec(svg(false));
     const strokes = (losses?.[1] ?? '').split('M').length - 1;
     // The picture is a little wider than the window: two strokes each, at least those inside.
     expect(strokes / 2).toBeGreaterThanOrEqual(kindsIn(1_900_000, 2_400_000)('lost'));
@@ -143,7 +130,7 @@ describe('the timeline as SVG', () => {
   });
 
   it('leaves out its ground where it is to be transparent', () => {
-    expect(svg(true)).not.toContain('fill="#fff"');
-    expect(svg(false)).toContain('fill="#fff"');
+    expect(svg(true)).not.toContain('fill="#ffffff"');
+    expect(svg(false)).toContain('fill="#ffffff"');
   });
 });

@@ -2,11 +2,11 @@
 
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
+import { figureSvg } from '../../src/media/picture-file.ts';
 import { catalog, protocols } from '../../src/protocols/catalog.ts';
 import { loadFigure } from '../../src/protocols/figures.ts';
 import { parseJson } from '../../src/scenario/from-json.ts';
 import { printText } from '../../src/scenario/print.ts';
-import { sceneSvg } from '../../src/scene/svg.ts';
 import { type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
 import { INHERITED } from '../support/mutate.ts';
@@ -65,11 +65,11 @@ async function drawFigures(simulation: Simulation): Promise<void> {
     onSeek: () => {},
   };
   if (protocol.scene !== undefined)
-    expect(sceneSvg(simulation, simulation.reached)).not.toMatch(/NaN|undefined|native code/);
+    expect(figureSvg(simulation, simulation.reached)).not.toMatch(/NaN|undefined|native code/);
   for (const figure of protocol.figures ?? []) {
     if (figure === 'scene' || (typeof figure !== 'string' && figure.below === 'scene')) continue; // no drawing of a protocol
     if (typeof figure !== 'string' && figure.scene !== undefined) {
-      expect(sceneSvg(simulation, simulation.reached, { figure: figure.id })).not.toMatch(/NaN|undefined|native code/);
+      expect(figureSvg(simulation, simulation.reached, { figure: figure.id })).not.toMatch(/NaN|undefined|native code/);
       continue;
     }
     const Figure = await loadFigure(protocol.id, typeof figure === 'string' ? figure : (figure.below ?? figure.id));

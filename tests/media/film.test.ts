@@ -3,6 +3,7 @@ import { atOnce } from '../../src/base/at-once.ts';
 import { planFilm } from '../../src/media/film.ts';
 import { moments } from '../../src/model/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
+import { printed } from '../support/svg.ts';
 
 const run = galleryRun('consensus/two-proposers');
 const film = atOnce(planFilm(run, { figure: 'scene', theme: 'light' }));
@@ -22,5 +23,5 @@ it.each([
   const { frames, draw } = atOnce(planFilm(galleryRun(name), { figure, theme: 'light' }));
   const slow = frames.filter(({ isFast }) => isFast === false).slice(20, 30);
   // Without texts: the clock in the footer changes in any case.
-  expect(new Set(slow.map((frame) => draw(frame).svg.replace(/<text.*?<\/text>/g, ''))).size).toBe(10);
+  expect(new Set(slow.map((frame) => printed(draw(frame)).replace(/<text.*?<\/text>/g, ''))).size).toBe(10);
 });

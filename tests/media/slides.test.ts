@@ -14,6 +14,7 @@ import { loadFor } from '../../src/protocols/loading.ts';
 import { plainText } from '../../src/scene/sentence.ts';
 import type { Simulation } from '../../src/sim/engine/simulation.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
+import { printed } from '../support/svg.ts';
 
 function slidesOf(run: Simulation): readonly Slide[] {
   return atOnce(runSlides(run, { figure: 'scene', theme: 'light' }, DECK, ({ at }) => `https://lab.example/#a&t=${at}`))
@@ -108,7 +109,7 @@ reason: The first to time out wins.
     const slides = deck.ok ? deck.value.slides : [];
     expect(slides[0]).toMatchObject({ body: ['Five servers wait.'], choices: ['A. No', 'B. Yes'] });
     // Term 1 begins after the question.
-    expect(slides.map(({ picture }) => picture?.svg.includes('>t1<'))).toEqual([false, true]);
+    expect(slides.map(({ picture }) => printed(picture).includes('>t1<'))).toEqual([false, true]);
     const parts = await partsOf(slides);
     expect(parts['ppt/notesSlides/notesSlide1.xml']).toMatch(/Answer: B\. Yes.*out wins.*Why not A: Timeouts/s);
     expect(parts['ppt/slides/slide1.xml']).not.toMatch(/Answer|wins|differ/);
@@ -117,7 +118,7 @@ reason: The first to time out wins.
   it('hides the result of an operation that is still open at the question', () => {
     const run = runText('quorum clients=1 duration=1s\n@500ms C1 write x=77\n@700ms C1 read x');
     const draw = atOnce(illustrator(run, { figure: 'timeline', theme: 'light' }, DECK.picture));
-    const tellsResult = (hidesFuture: boolean) => />read[^<]*77/.test(draw({ at: 701_000, hidesFuture }).svg);
+    const tellsResult = (hidesFuture: boolean) => />read[^<]*77/.test(printed(draw({ at: 701_000, hidesFuture })));
     expect([tellsResult(false), tellsResult(true)]).toEqual([true, false]);
   });
 });

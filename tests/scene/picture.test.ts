@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/base/at-once.ts';
+import { figureSvg } from '../../src/media/picture-file.ts';
 import { hueOf } from '../../src/scene/colors.ts';
 import { drawScene } from '../../src/scene/draw/cards.ts';
 import { arrowAt, positionOf } from '../../src/scene/draw/travelling.ts';
@@ -10,7 +11,6 @@ import { arrange } from '../../src/scene/layout/arrange.ts';
 import { PALETTE } from '../../src/scene/palette.ts';
 import type { Shape } from '../../src/scene/shapes.ts';
 import { stillOf } from '../../src/scene/still.ts';
-import { sceneSvg } from '../../src/scene/svg.ts';
 import { FONTS, wrapped } from '../../src/scene/text.ts';
 import { advance, begin, passingWorld, runToEnd, type Simulation } from '../../src/sim/engine/simulation.ts';
 import { galleryRun, mended, runText } from '../support/gallery-run.ts';
@@ -187,7 +187,7 @@ describe('colours', () => {
 
 describe('a scene as a file', () => {
   it('has its caption with names, and needs nothing of the page', () => {
-    const svg = sceneSvg(galleryRun('consensus/two-proposers'), 262_000, { theme: 'dark' });
+    const svg = figureSvg(galleryRun('consensus/two-proposers'), 262_000, { theme: 'dark' });
     expect(svg).toContain('<title>Acceptor 1 promises ballot 1.P2 and reports that it has accepted red.</title>');
     expect(svg).toContain(`fill="${PALETTE.red[1]}"`);
     expect(svg).not.toMatch(/var\(|class=|NaN|undefined/);
@@ -196,12 +196,12 @@ describe('a scene as a file', () => {
   it('lets no caption of a scene hide the outcome', () => {
     const run = galleryRun('dns/walk');
     const captioned = runToEnd({ ...run.scenario }, { ...run.protocol, scene: () => ({ caption: 'Mine.' }) });
-    expect(sceneSvg(captioned, 300_000)).toContain('<title>Mine.');
-    expect(sceneSvg(captioned, run.reached)).toContain('<title>Every answer was up to date');
+    expect(figureSvg(captioned, 300_000)).toContain('<title>Mine.');
+    expect(figureSvg(captioned, run.reached)).toContain('<title>Every answer was up to date');
   });
 
   it('keeps what users wrote as text', () => {
-    const svg = sceneSvg(runText('consensus clients=1 duration=1s\n@1ms C1 write x="<b>&"'), 500_000);
+    const svg = figureSvg(runText('consensus clients=1 duration=1s\n@1ms C1 write x="<b>&"'), 500_000);
     expect(svg).toContain('&lt;b&gt;&amp;');
     expect(svg).not.toContain('<b>');
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/base/at-once.ts';
 import { centreOf } from '../../src/base/geometry.ts';
+import { figureSvg } from '../../src/media/picture-file.ts';
 import { keyMoment } from '../../src/model/moments.ts';
 import { outcomeOf } from '../../src/model/outcome.ts';
 import { checkScene } from '../../src/scene/check-scene.ts';
@@ -10,7 +11,6 @@ import { between, heightAt } from '../../src/scene/plot/curves.ts';
 import { extentsOf, linear, rangeOf, ticksOf } from '../../src/scene/plot/scale.ts';
 import { largestIn } from '../../src/scene/room.ts';
 import { stillOf } from '../../src/scene/still.ts';
-import { sceneSvg } from '../../src/scene/svg.ts';
 import { passingWorld } from '../../src/sim/engine/simulation.ts';
 import { surfaceOf } from '../../src/views/scene/surface.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
@@ -87,7 +87,7 @@ it.each([
   const room = atOnce(survey(run, figure));
   expect(outcomeOf(run).result).toBe(result);
   for (const size of Object.values(SIZES)) {
-    const svg = sceneSvg(run, atOnce(keyMoment(run)).at, { figure, size, room, hasCaption: false });
+    const svg = figureSvg(run, atOnce(keyMoment(run)).at, { figure, size, room, hasCaption: false });
     expect(svg.split('</title>')[1]).toContain(label);
   }
 });

@@ -15,7 +15,7 @@ import { English } from '../../views/ui/english-only.tsx';
 import menu from '../controls/menu.module.css';
 import { Menu } from '../controls/menu.tsx';
 import { MenuButton, type MenuProps } from '../controls/menu-button.tsx';
-import { save } from '../dialogs/svg-images.ts';
+import { save } from '../dialogs/download.ts';
 import { EXERCISES, hasTitle, nextOnLadder } from '../exercises/exercises.ts';
 import { PuzzleTask } from '../puzzles/puzzle-task.tsx';
 import { copyText } from '../shell/clipboard.ts';

@@ -1,7 +1,7 @@
 /** Downloads the current scenario as a file. */
 import { printText } from '../../scenario/print.ts';
 import { session } from '../shell/session.ts';
-import { save } from './svg-images.ts';
+import { save } from './download.ts';
 
 export function saveScenario(): void {
   const { scenario, protocol } = session.getState().simulation;

@@ -3,7 +3,7 @@ import * as strings from '#strings/export.ts';
 import { toShiviz } from '../../interop/to-shiviz.ts';
 import { wholeSentence } from '../../views/inspector/event-sentence.ts';
 import { session } from '../shell/session.ts';
-import { save } from './svg-images.ts';
+import { save } from './download.ts';
 import { Cancelled, fileOfRun, isWriting, nameOfRun } from './whole-run.tsx';
 
 export async function saveShivizLog(): Promise<void> {

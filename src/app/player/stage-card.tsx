@@ -19,7 +19,6 @@ export function StatechartCard() {
   return (
     <StatechartFigure
       {...{ world, selection, trace, protocol, scenario, statechartOf }}
-      isMain
       onPickChart={(process) => useUi.setState({ statechartOf: process })}
     />
   );

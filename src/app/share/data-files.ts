@@ -6,7 +6,7 @@ import { printText } from '../../scenario/print.ts';
 import { toJson } from '../../scenario/to-json.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { traceParts } from '../../sim/trace/trace-json.ts';
-import { save } from '../dialogs/svg-images.ts';
+import { save } from '../dialogs/download.ts';
 import { copyLater, fileOfRun, isWriting, nameOfRun, type Write } from '../dialogs/whole-run.tsx';
 import { copyText } from '../shell/clipboard.ts';
 import { session } from '../shell/session.ts';

@@ -69,7 +69,7 @@ function FilmPreview({ film, children }: { readonly film: Film | undefined; read
   return (
     <>
       <div className={styles.screen}>
-        {frame && picture ? <Painted {...picture} alt={plainText(frame.sentence)} /> : strings.drawing}
+        {frame && picture ? <Painted picture={picture} alt={plainText(frame.sentence)} /> : strings.drawing}
       </div>
       <div className={styles.fields}>
         <div className={styles.pager}>

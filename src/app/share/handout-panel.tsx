@@ -96,7 +96,7 @@ function Handout({ title, deck, link, density }: HandoutProps) {
             <div className={styles.choices}>
               <Paragraphs texts={slide.choices} />
             </div>
-            {slide.picture && <Painted {...slide.picture} density={density} />}
+            {slide.picture && <Painted picture={slide.picture} alt={slide.picture.alt} density={density} />}
           </li>
         ))}
       </ol>

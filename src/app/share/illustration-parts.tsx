@@ -1,29 +1,29 @@
 /** A picture and its sentence on the page, for previews and for print. */
 import { useEffect, useRef } from 'react';
+import type { Illustration } from '../../media/illustrator.ts';
 import { rasterize } from '../../media/paint.ts';
-import type { Shade } from '../../scene/palette.ts';
+import { fileTheme, type Shade } from '../../scene/palette.ts';
 import type { SentencePart } from '../../scene/sentence.ts';
-import { fileTheme } from '../../scene/svg.ts';
 import styles from './media.module.css';
 
 interface PaintedProps {
-  readonly svg: string;
-  readonly width: number;
+  readonly picture: Illustration;
   readonly alt: string;
   /** Pixels for each pixel of the picture. Left out: as many as the screen shows. */
   readonly density?: number | undefined;
 }
 
-export function Painted({ svg, width, alt, density }: PaintedProps) {
+export function Painted({ picture, alt, density }: PaintedProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     let isCurrent = true;
+    const { width } = picture;
     const onScreen = ((box.current?.clientWidth || width) * Math.max(devicePixelRatio, 2)) / width;
-    void rasterize(svg, density ?? onScreen).then((canvas) => isCurrent && box.current?.replaceChildren(canvas));
+    void rasterize(picture, density ?? onScreen).then((canvas) => isCurrent && box.current?.replaceChildren(canvas));
     return () => {
       isCurrent = false;
     };
-  }, [svg, width, density]);
+  }, [picture, density]);
   return <div ref={box} className={styles.painted} role="img" aria-label={alt} />;
 }
 

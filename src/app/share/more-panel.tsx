@@ -1,16 +1,18 @@
 /** Single pictures, the run as data for other tools, and the hash of its trace. */
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/export.ts';
+import { pngOf } from '../../media/paint.ts';
+import { type PictureFile, svgOf } from '../../media/picture-file.ts';
 import controls from '../../views/ui/controls.module.css';
+import { save } from '../dialogs/download.ts';
 import { saveShivizLog } from '../dialogs/shiviz-export.ts';
-import { pngOf, save } from '../dialogs/svg-images.ts';
 import { Cancelled, nameOfRun, WritingProgress } from '../dialogs/whole-run.tsx';
 import { type ShownTheme, shownTheme } from '../shell/theme.ts';
 import { useUi } from '../shell/ui.ts';
 import { copyFile, DATA_FILES, saveFile } from './data-files.ts';
 import { Checkbox, Select } from './fields.tsx';
 import { type PictureKind, pictureAtPlayhead } from './picture-at-playhead.ts';
-import { SvgPreview } from './previews.tsx';
+import { PicturePreview } from './previews.tsx';
 import styles from './share.module.css';
 import { TraceDigest } from './trace-digest.tsx';
 
@@ -66,7 +68,7 @@ interface PictureProps {
 }
 
 function Picture({ kind, title, theme, isTransparent }: PictureProps) {
-  const [preview, setPreview] = useState<string>();
+  const [preview, setPreview] = useState<PictureFile>();
   useEffect(() => {
     const drawing = new AbortController();
     // Saving reports why a picture cannot be drawn.
@@ -74,12 +76,12 @@ function Picture({ kind, title, theme, isTransparent }: PictureProps) {
     return () => drawing.abort();
   }, [kind, theme, isTransparent]);
   const draw = () => pictureAtPlayhead(kind, theme, isTransparent);
-  const saveSvg = async () => save(`${nameOfRun()}-${kind}.svg`, await draw(), 'image/svg+xml');
+  const saveSvg = async () => save(`${nameOfRun()}-${kind}.svg`, svgOf(await draw()), 'image/svg+xml');
   const savePng = async () => save(`${nameOfRun()}-${kind}.png`, await pngOf(await draw()), 'image/png');
   return (
     <div className={styles.panel}>
       <div className={styles.preview}>
-        <SvgPreview svg={preview} name={title} />
+        <PicturePreview picture={preview} name={title} />
       </div>
       <Line
         title={title}

@@ -1,17 +1,15 @@
-/** The player's figure or timeline at the playhead, as SVG. */
+/** The player's figure or timeline at the playhead. */
 import type { Pieces } from '../../base/pieces.ts';
+import { fileOf, type PictureFile, pictureAt } from '../../media/picture-file.ts';
 import { shownMoment } from '../../model/moments.ts';
-import { drawingIdOf, figureNamed, figureTitles, isScene } from '../../protocols/figure-titles.ts';
+import { runTitle } from '../../model/title.ts';
+import { drawingIdOf, figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
 import { schedule } from '../../runtime/scheduler.ts';
-import { survey } from '../../scene/forms.ts';
-import { colorsOf } from '../../scene/palette.ts';
-import { sceneSvg } from '../../scene/svg.ts';
 import { isCatchingUp } from '../../store/session.ts';
 import { spacingIn } from '../../store/view.ts';
 import { firstRolesOf } from '../../views/timeline/first-roles.ts';
 import { spotlightOf } from '../../views/timeline/spotlight.ts';
-import { timelineSvg } from '../../views/timeline/timeline-svg.ts';
-import { stageSvg } from '../dialogs/svg-images.ts';
+import { timelineDrawing } from '../../views/timeline/timeline-drawing.ts';
 import { session } from '../shell/session.ts';
 import type { ShownTheme } from '../shell/theme.ts';
 import { useUi } from '../shell/ui.ts';
@@ -26,41 +24,40 @@ export async function pictureAtPlayhead(
   theme: ShownTheme,
   isTransparent: boolean,
   signal?: AbortSignal,
-): Promise<string> {
+): Promise<PictureFile> {
   await playheadReached();
   const draw = kind === 'stage' ? drawFigure : drawTimeline;
   return schedule(draw(theme, isTransparent), signal && { signal });
 }
 
-/** A scene is drawn anew, with its caption and in the size of a slide. It also stands in for a figure that is not SVG. */
-function* drawFigure(theme: ShownTheme, isTransparent: boolean): Pieces<string> {
-  const { simulation, cursor } = session.getState();
+/** With its sentence, and in the size of a slide. */
+function drawFigure(theme: ShownTheme, isTransparent: boolean): Pieces<PictureFile> {
+  const { simulation, cursor, selection } = session.getState();
   const titles = figureTitles(simulation.protocol);
   const shown = figureNamed(titles, useUi.getState().figure) ?? titles[0];
-  const figure = shown && drawingIdOf(shown);
-  const copy = isScene(simulation.protocol, figure) ? undefined : stageSvg(theme, isTransparent);
-  if (copy !== undefined) return copy;
-  const room = yield* survey(simulation, figure);
-  return sceneSvg(simulation, Math.min(cursor, simulation.reached), { figure, theme, isTransparent, room });
+  const process = useUi.getState().statechartOf ?? (selection?.kind === 'process' ? selection.process : undefined);
+  const options = { figure: shown && drawingIdOf(shown), process, theme, isTransparent };
+  return pictureAt(simulation, Math.min(cursor, simulation.reached), options);
 }
 
-function* drawTimeline(theme: ShownTheme, transparent: boolean): Pieces<string> {
+/** The part that the user has in view. */
+function* drawTimeline(theme: ShownTheme, isTransparent: boolean): Pieces<PictureFile> {
   const { simulation, window, cursor: at } = session.getState();
-  const { trace, protocol, scenario, reached } = simulation;
-  const run = { trace, protocol, scenario, reached, firstRoles: firstRolesOf(simulation) };
-  const spacing = spacingIn(session.getState());
   const moment = yield* shownMoment(simulation, at);
-  const spotlight = moment && spotlightOf(simulation, moment);
-  return yield* timelineSvg({
-    ...run,
+  const view = {
     at,
-    spotlight,
     window,
-    spacing,
+    spacing: spacingIn(session.getState()),
+    spotlight: moment && spotlightOf(simulation, moment),
+  };
+  const drawing = yield* timelineDrawing({
+    ...simulation,
+    ...view,
+    firstRoles: firstRolesOf(simulation),
     width: WIDTH,
-    colours: colorsOf(theme),
-    transparent,
+    isTransparent,
   });
+  return fileOf(drawing, runTitle(simulation.scenario, simulation.protocol), { theme, isTransparent });
 }
 
 /** Waits until the run is computed up to the playhead. A picture made before that would show an earlier time. */

@@ -5,15 +5,13 @@ import * as exportStrings from '#strings/export.ts';
 import * as strings from '#strings/share.ts';
 import type { Pieces } from '../../base/pieces.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
+import { pngOf } from '../../media/paint.ts';
+import { type PictureFile, type PictureOptions, pictureAt, svgOf } from '../../media/picture-file.ts';
 import { keyMoment } from '../../model/moments.ts';
-import { drawingIdOf } from '../../protocols/figure-titles.ts';
 import { useTask } from '../../runtime/use-task.ts';
-import { survey } from '../../scene/forms.ts';
-import { type SvgOptions, sceneSvg } from '../../scene/svg.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { isStopped } from '../../store/session.ts';
 import controls from '../../views/ui/controls.module.css';
-import { pngOf } from '../dialogs/svg-images.ts';
 import { RichText } from '../lessons/rich-text.tsx';
 import { useView } from '../player/use-view.ts';
 import { useSession } from '../shell/session.ts';
@@ -25,7 +23,7 @@ import { useHidesFuture } from './use-start.ts';
 /** Smaller than a slide, so that its labels can be read in the dialog. px. */
 const SIZE = { width: 720, height: 360 } as const;
 
-interface Still extends SvgOptions {
+interface Still extends PictureOptions {
   /** undefined: it is still being computed. */
   readonly run: Simulation | undefined;
   readonly at: number | undefined;
@@ -36,35 +34,39 @@ export function RunPreview({ at: wanted }: { readonly at: number | undefined }) 
   const run = useSession((state) =>
     state.simulation.status !== 'running' || isStopped(state) ? state.simulation : undefined,
   );
-  const shown = useView(undefined, false).figure;
-  const figure = shown && drawingIdOf(shown);
+  const figure = useView(undefined, false).figure?.id;
   const theme = useUi((state) => shownTheme(state.theme));
   const at = useHidesFuture() ? (wanted ?? 0) : wanted;
   const still = useMemo(() => ({ run, at, figure, theme, size: SIZE }), [run, at, figure, theme]);
-  return <SvgPreview svg={useTask(still, draw, { priority: 'low' })?.value} name={strings.preview} />;
+  return <PicturePreview picture={useTask(still, draw, { priority: 'low' })?.value} name={strings.preview} />;
 }
 
-function* draw({ run, at, ...options }: Still): Pieces<string | undefined> {
+function* draw({ run, at, ...options }: Still): Pieces<PictureFile | undefined> {
   if (run === undefined) return undefined;
   const time = at ?? (yield* keyMoment(run))?.at ?? 0;
-  const room = yield* survey(run, options.figure);
-  return sceneSvg(run, Math.min(time, run.reached), { ...options, room });
+  return yield* pictureAt(run, Math.min(time, run.reached), options);
 }
 
 /** Shown as a PNG, because an SVG image cannot use the page's fonts. */
-export function SvgPreview({ svg, name }: { readonly svg: string | undefined; readonly name: string }) {
+export function PicturePreview({
+  picture,
+  name,
+}: {
+  readonly picture: PictureFile | undefined;
+  readonly name: string;
+}) {
   const [url, setUrl] = useState('');
   useEffect(() => {
-    if (svg === undefined) return;
+    if (picture === undefined) return;
     let isCurrent = true;
-    pngOf(svg).then(
+    pngOf(picture).then(
       (png) => isCurrent && setUrl(URL.createObjectURL(png)),
-      () => isCurrent && setUrl(`data:image/svg+xml,${encodeURIComponent(svg)}`),
+      () => isCurrent && setUrl(`data:image/svg+xml,${encodeURIComponent(svgOf(picture))}`),
     );
     return () => {
       isCurrent = false;
     };
-  }, [svg]);
+  }, [picture]);
   useEffect(() => () => URL.revokeObjectURL(url), [url]);
   return url === '' ? <p className={controls.nothing}>{exportStrings.computing}</p> : <img src={url} alt={name} />;
 }

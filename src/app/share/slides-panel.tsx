@@ -39,9 +39,9 @@ export function SlidesPanel(props: PanelProps) {
   const turn = (by: number) => slide && setPlace((place + by + slides.length) % slides.length);
   const make = async (report: ReportProgress) => {
     const { writePptx } = await import('../../media/pptx.ts');
-    const file = await writePptx(slides, title, style.theme, async ({ svg, height }, index) => {
+    const file = await writePptx(slides, title, style.theme, async (picture, index) => {
       await report(index / slides.length);
-      return (await rasterize(svg, (DENSITY * DECK.picture.height) / height)).toDataURL();
+      return (await rasterize(picture, (DENSITY * DECK.picture.height) / picture.height)).toDataURL();
     });
     return [file, 'pptx'] as const;
   };
@@ -89,7 +89,7 @@ function SlidePreview({ slide, theme }: { readonly slide: Slide; readonly theme:
       )}
       {picture && slide.picture && (
         <div style={placed(picture)}>
-          <Painted {...slide.picture} />
+          <Painted picture={slide.picture} alt={slide.picture.alt} />
         </div>
       )}
     </div>

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import * as strings from '#strings/media.ts';
 import type { Style } from '../../media/illustrator.ts';
-import { figureNamed, figureTitles, isScene } from '../../protocols/figure-titles.ts';
+import { figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import { useUi } from '../shell/ui.ts';
 import { Checkbox, Select } from './fields.tsx';
@@ -13,20 +13,17 @@ interface FieldProps {
   readonly onChange: (style: Style) => void;
 }
 
-/** Starts with the player's figure, if that can be drawn into a file. */
+/** Starts with the player's figure. */
 export function useStyle({ run: { protocol }, figure }: PanelProps): readonly [Style, (style: Style) => void] {
   const titles = figureTitles(protocol);
   const pane = useUi((state) => state.pane);
   const shown = pane === 'timeline' ? pane : (figureNamed(titles, figure) ?? titles[0])?.id;
-  return useState<Style>({
-    figure: shown === 'timeline' || isScene(protocol, shown) ? shown : 'scene',
-    theme: 'light',
-  });
+  return useState<Style>({ figure: shown, theme: 'light' });
 }
 
 export function FigureField({ protocol, style, onChange }: FieldProps & { readonly protocol: ProtocolDefinition }) {
-  const scenes = figureTitles(protocol).filter(({ id }) => isScene(protocol, id));
-  const choices = [...scenes, { id: 'timeline', title: strings.timeline }];
+  const figures = figureTitles(protocol).filter(({ id }) => id !== 'timeline');
+  const choices = [...figures, { id: 'timeline', title: strings.timeline }];
   return (
     <Select
       name={strings.picture}

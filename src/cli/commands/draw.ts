@@ -3,15 +3,13 @@ import type { Opened } from '../../api/open-scenario.ts';
 import { readChoice, readNumber } from '../../api/options.ts';
 import { runScenario } from '../../api/simulate.ts';
 import { atOnce } from '../../base/at-once.ts';
+import { figureSvg } from '../../media/picture-file.ts';
 import { allMoments, keyMoment } from '../../model/moments.ts';
-import { figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
+import { figureNamed, figureTitles, isScene } from '../../protocols/figure-titles.ts';
 import { limitMet } from '../../scenario/limit-met.ts';
-import { sceneSvg } from '../../scene/svg.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import { endOf } from '../../store/first-view.ts';
-import { viewAt } from '../../store/view.ts';
-import { timelineSlide } from '../../views/timeline/timeline-slide.ts';
 import { type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
 import { printError } from '../stderr.ts';
@@ -22,7 +20,7 @@ const SIZE = { width: 1280, height: 640 };
 
 export const command: Command = {
   usage: [
-    'SCENARIO [--at MS] [--view scene|timeline] [--spacing even|true] [--theme light|dark] [--out FILE]',
+    'SCENARIO [--at MS] [--view FIGURE] [--spacing even|true] [--theme light|dark] [--out FILE]',
     'SCENARIO --moment N [--out FILE]',
     'SCENARIO --moment all --out FOLDER',
   ],
@@ -30,7 +28,10 @@ export const command: Command = {
   options: {
     at: { value: 'MS', help: 'the time to draw (default: the time in the link, or the key moment)' },
     moment: { value: 'N', help: 'a moment by its number, from 1; all writes 1.svg, 2.svg, … into a folder' },
-    view: { value: 'VIEW', help: 'scene or timeline (default: scene, unless the timeline is the figure)' },
+    view: {
+      value: 'FIGURE',
+      help: 'scene, timeline, or another figure such as statechart (default: as the page opens it)',
+    },
     spacing: { value: 'SPACING', help: 'of the timeline: even, or true time (default: as the page opens it)' },
     theme: { value: 'THEME', help: 'light (default) or dark' },
     out: { value: 'FILE', help: 'write the SVG to a file, whole or not at all' },
@@ -40,24 +41,18 @@ export const command: Command = {
       throw new OptionError('moment', 'moment and --at both say what to draw: leave one out');
     if (values.moment === 'all' && !isOutputFile(values.out))
       throw new OptionError('moment', 'moment all writes several files: name their folder with --out');
-    const chosen = values.view === undefined ? undefined : readChoice(values.view, 'view', ['scene', 'timeline']);
     const theme = readChoice(values.theme ?? 'light', 'theme', ['light', 'dark']);
     const opened = await loadScenario(positionals);
     const { view: opening, shows } = galleryRunOf(opened) ?? {};
-    const titles = figureTitles(opened.protocol);
-    const named = opened.view?.view ?? opening;
-    const figure = named === 'timeline' ? named : (figureNamed(titles, named) ?? titles[0])?.id;
-    const view = chosen ?? (figure === 'timeline' ? 'timeline' : 'scene');
+    const figure = chosenFigure(opened.protocol, values.view, opened.view?.view ?? opening);
     const usual = opened.protocol.trueTime === true ? 'true' : 'even';
     const isEven = readChoice(values.spacing ?? usual, 'spacing', ['even', 'true']) === 'even';
     const ms = readNumber(values.at, 'at', 0, opened.scenario.duration / 1000);
     const asked = ms === undefined ? opened.view?.at : Math.round(ms * 1000);
     const simulation = runScenario(opened, undefined);
     const end = endOf(simulation);
-    const draw = (at: TrueTime) =>
-      view === 'scene'
-        ? sceneSvg(simulation, at, { theme, figure })
-        : timelineSlide(simulation, at, viewAt(simulation, at, isEven, shows), { theme, size: SIZE });
+    const size = figure === 'timeline' ? SIZE : undefined;
+    const draw = (at: TrueTime) => figureSvg(simulation, at, { figure, theme, size, isEven, shows });
     if (values.moment === 'all') {
       const files = atOnce(allMoments(simulation)).map(({ at }, index) => [`${index + 1}.svg`, draw(at)] as const);
       writeFolder(files, values.out, 'out');
@@ -71,6 +66,14 @@ export const command: Command = {
     return EXIT.ok;
   },
 };
+
+/** `opening` is the figure that the link or the gallery names. `--view scene` keeps it if it is a scene. */
+function chosenFigure(protocol: Opened['protocol'], view: unknown, opening: string | undefined): string | undefined {
+  const titles = figureTitles(protocol);
+  const usual = opening === 'timeline' ? opening : (figureNamed(titles, opening) ?? titles[0])?.id;
+  if (view === undefined || (view === 'scene' && isScene(protocol, usual))) return usual;
+  return readChoice(view, 'view', [...new Set(['scene', 'timeline', ...titles.map(({ id }) => id)])]);
+}
 
 function timeOfMoment(simulation: Simulation, number: unknown): TrueTime | undefined {
   if (number === undefined) return undefined;

@@ -1,18 +1,13 @@
 /** The legend below a scene, which explains the visible icons. */
 import * as strings from '#strings/scene.ts';
 import type { Point } from '../../base/geometry.ts';
+import type { Layer } from '../drawing.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
 import { KEY_MARKS, type KeyMark } from '../room.ts';
 import { path, type Shape, text } from '../shapes.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { type CardMark, drawStopwatch, timerPath } from './card.ts';
 import { drawDisk } from './rows.ts';
-
-export interface Key {
-  /** Maps the legend's coordinates to the figure's pixels. */
-  readonly transform: string;
-  readonly shapes: readonly Shape[];
-}
 
 interface Entry {
   readonly words: string;
@@ -43,7 +38,7 @@ const ENTRIES: Readonly<Record<KeyMark, Entry>> = {
 };
 
 /** Centres the legend in its strip, and drops trailing entries that do not fit. */
-export function drawKey({ key, frame, scale }: Arrangement, cards: readonly CardMark[]): Key | undefined {
+export function drawKey({ key, frame, scale }: Arrangement, cards: readonly CardMark[]): Layer | undefined {
   if (key === undefined) return undefined;
   const available = (frame.width * scale) / key.scale;
   const shapes: Shape[] = [];
@@ -60,5 +55,5 @@ export function drawKey({ key, frame, scale }: Arrangement, cards: readonly Card
   }
   const left = ((available - x + GAP.entries / 2) / 2) * key.scale;
   const middle = frame.height * scale + key.height / 2;
-  return { transform: `translate(${Math.round(left)} ${Math.round(middle)}) scale(${key.scale})`, shapes };
+  return { x: Math.round(left), y: Math.round(middle), scale: key.scale, shapes };
 }

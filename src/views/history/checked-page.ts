@@ -1,4 +1,6 @@
 /** A long history is checked whole, and drawn a page at a time. */
+import type { Pieces } from '../../base/pieces.ts';
+import { beginCheck, outOfBudget } from '../../check/check-history.ts';
 import type { HistoryVerdict } from '../../check/verdict.ts';
 import type { Operation } from '../../sim/trace/trace-event.ts';
 import { type Excerpt, type PartVerdict, partOf } from './history-part.ts';
@@ -34,4 +36,19 @@ export function pageAround(operation: number, count: number): number {
 export function checkedPage(verdict: HistoryVerdict, first: number): CheckedPage {
   const indices = Array.from({ length: PAGE }, (_, offset) => first + offset);
   return { first, ...partOf(verdict, indices) };
+}
+
+/** The limit of the search on the main thread, which is repeated after every change of the run. */
+const STEPS = 60_000;
+/** With long values a step takes a fifth of a millisecond. */
+const STEPS_PER_YIELD = 20;
+
+export function* quickCheck(operations: readonly Operation[]): Pieces<HistoryVerdict> {
+  const check = beginCheck(operations, 'linearizable');
+  while (check.steps < STEPS) {
+    yield;
+    const verdict = check.advance(STEPS_PER_YIELD);
+    if (verdict !== undefined) return verdict;
+  }
+  return outOfBudget(check);
 }

@@ -83,3 +83,8 @@ function resultText(result: HistoryOperation['result']): string {
       : result;
   return `{${abridged(shown.join(','))}}`;
 }
+
+/** A time of a run, given in µs. */
+export function seconds(at: number): string {
+  return `${Number((at / 1_000_000).toFixed(3))} s`;
+}

@@ -11,6 +11,7 @@ import controls from '../ui/controls.module.css';
 import { LONG, PAGE } from './checked-page.ts';
 import { HistoryPicture } from './history-picture.tsx';
 import { OperationTable } from './operation-table.tsx';
+import { seconds } from './operation-words.ts';
 import styles from './run-history.module.css';
 import { useCheckedPage } from './use-checked-page.ts';
 
@@ -58,8 +59,4 @@ function History({
       <OperationTable places={places} operations={operations} verdict={verdict} chosen={undefined} timeText={seconds} />
     </div>
   );
-}
-
-function seconds(at: TrueTime): string {
-  return `${Number((at / 1_000_000).toFixed(3))} s`;
 }

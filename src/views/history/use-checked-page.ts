@@ -3,19 +3,14 @@
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/history.ts';
 import type { Pieces } from '../../base/pieces.ts';
-import { beginCheck, outOfBudget } from '../../check/check-history.ts';
 import type { HistoryVerdict } from '../../check/verdict.ts';
 import { useTask } from '../../runtime/use-task.ts';
 import { connectWorker } from '../../runtime/worker.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import type { Operation } from '../../sim/trace/trace-event.ts';
 import type { CheckApi } from './check-worker.ts';
-import { type CheckedPage, isHeavy, pageAround } from './checked-page.ts';
+import { type CheckedPage, isHeavy, pageAround, quickCheck } from './checked-page.ts';
 
-/** The limit of the search on the main thread, which is repeated after every change of the run. */
-const STEPS = 60_000;
-/** With long values a step takes a fifth of a millisecond. */
-const STEPS_PER_YIELD = 20;
 /** The debounce delay for a history that is still growing or being edited, in real ms. */
 const SETTLED_MS = 300;
 
@@ -48,14 +43,7 @@ export function useCheckedPage(
 }
 
 function* checking(operations: readonly Operation[]): Pieces<HistoryVerdict | undefined> {
-  if (isHeavy(operations)) return undefined;
-  const check = beginCheck(operations, 'linearizable');
-  while (check.steps < STEPS) {
-    yield;
-    const verdict = check.advance(STEPS_PER_YIELD);
-    if (verdict !== undefined) return verdict;
-  }
-  return outOfBudget(check);
+  return isHeavy(operations) ? undefined : yield* quickCheck(operations);
 }
 
 interface Checker {

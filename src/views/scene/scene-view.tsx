@@ -145,7 +145,11 @@ function Drawing(props: DrawingProps) {
     >
       <Marks picture={picture} layer={layer} crossed={cut?.groups.length ? cut.crossed : undefined} />
       {picture.key && (
-        <g transform={picture.key.transform} strokeLinecap="round" strokeLinejoin="round">
+        <g
+          transform={`translate(${picture.key.x} ${picture.key.y}) scale(${picture.key.scale})`}
+          strokeLinecap="round"
+          strokeLinejoin="round"
+        >
           {drawn(picture.key.shapes)}
         </g>
       )}

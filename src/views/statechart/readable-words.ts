@@ -35,8 +35,7 @@ export function nameWithin(name: string, width: number): string {
   return shorter.find((text) => textWidth(text, NAME_FONT) <= width - 10) ?? parts.at(-1) ?? name;
 }
 
-/** As in the style sheet. */
-const NAME_FONT = { ...FONTS.strong, size: 13 };
+export const NAME_FONT = { ...FONTS.strong, size: 13 };
 
 function boxOf({ lines, label }: PlacedArrow): Box {
   const width = Math.max(0, ...lines.map((line) => line.length)) * CHARACTER;

@@ -12,17 +12,15 @@ const StatechartView = lazy(async () => (await import('./statechart-view.tsx')).
 interface StatechartFigureProps extends Pick<FigureProps, 'world' | 'protocol' | 'scenario' | 'trace' | 'selection'> {
   /** Defaults to the selected process, or the first. */
   readonly statechartOf?: ProcessId | undefined;
-  /** The page's main figure, which Export takes its picture of. */
-  readonly isMain?: true;
   readonly onPickChart?: (process: ProcessId) => void;
 }
 
-export function StatechartFigure({ selection, statechartOf, isMain, onPickChart, ...run }: StatechartFigureProps) {
+export function StatechartFigure({ selection, statechartOf, onPickChart, ...run }: StatechartFigureProps) {
   const box = useRef<HTMLElement>(null);
   const size = useSize(box);
   const process = statechartOf ?? (selection?.kind === 'process' ? selection.process : run.scenario.processes[0]);
   return (
-    <section ref={box} className={styles.stage} aria-label={strings.statechart} data-main-stage={isMain}>
+    <section ref={box} className={styles.stage} aria-label={strings.statechart}>
       {size !== undefined && process !== undefined && (
         <StatechartView {...run} process={process} size={size} onPick={(id) => onPickChart?.(id)} />
       )}

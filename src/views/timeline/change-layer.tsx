@@ -5,13 +5,16 @@
 
 import { memo, useMemo } from 'react';
 import { timeText } from '../../base/words.ts';
-import { crossPath, headPath, linePath } from '../../marks/arrow.ts';
+import { crossPath, stampPath } from '../../marks/arrow.ts';
 import { useTask } from '../../runtime/use-task.ts';
+import { path } from '../../scene/shapes.ts';
+import { drawn } from '../scene/shapes.tsx';
 import { classes } from '../ui/classes.ts';
 import { type TimeScale, xOf } from '../ui/scale.ts';
 import styles from './change.module.css';
 import { type Change, type ChangeMarks, changeMarks, conePolygon, type Plane } from './change.ts';
-import marks from './overlay.module.css';
+import { drawArrows, drawRegion } from './draw-overlay.ts';
+import { ShapeLayer } from './shape-layer.tsx';
 import frame from './timeline.module.css';
 
 interface ChangeLayerProps extends Plane {
@@ -26,33 +29,24 @@ export const ChangeLayer = memo(function ChangeLayer({ trace, rows, scale, reach
   // While new marks are computed, show the previous ones translated, unless the zoom or the rows changed.
   const fits = computed?.input.scale.rate === scale.rate && computed.input.rows === rows;
   const [shape, shift] = fits ? [computed.value, scale.origin - computed.input.scale.origin] : [NO_MARKS, 0];
-  const region = conePolygon(wanted, change);
+  const color = `run-${change.side}` as const;
+  const isOld = change.side === 'old';
+  const marks = [
+    ...drawArrows(shape, color, { strokeWidth: 1.7, dash: isOld ? '2.5 4.5' : undefined }),
+    // Round caps make dots of lines without length, which is much faster than circles.
+    path(stampPath(shape.dots, 'h0'), { stroke: color, strokeWidth: isOld ? 5 : 6 }),
+    path(crossPath(shape.losses, 4), { stroke: 'fault', strokeWidth: 2 }),
+  ];
   return (
-    <svg
-      className={classes(frame.overlay, styles[change.side])}
-      width={scale.width}
-      height={rows.height}
-      aria-hidden="true"
+    <ShapeLayer
+      shapes={drawRegion(conePolygon(wanted, change), color)}
       data-change={change.side}
       data-differing={shape.dots.length / 2}
     >
-      {region !== '' && <polygon className={marks.region} points={region} />}
-      <g transform={`translate(${shift})`}>
-        <path className={marks.line} d={linePath(shape.lines)} />
-        <path className={marks.head} d={headPath(shape.heads, true)} />
-        <path className={styles.dots} d={pointPath(shape.dots)} />
-        <path className={styles.cross} d={crossPath(shape.losses, 4)} />
-      </g>
-    </svg>
+      <g transform={`translate(${shift})`}>{drawn(marks)}</g>
+    </ShapeLayer>
   );
 });
-
-/** Zero-length lines, which round line caps render as dots much faster than circles. */
-function pointPath(points: readonly number[]): string {
-  let path = '';
-  for (let at = 0; at < points.length; at += 2) path += `M${(points[at] ?? 0).toFixed(1)},${points[at + 1] ?? 0}h0`;
-  return path;
-}
 
 interface DivergenceMarkerProps {
   readonly change: Change;
@@ -67,7 +61,7 @@ export function DivergenceMarker({ change, scale }: DivergenceMarkerProps) {
   const room = after ? scale.width - x : x;
   return (
     <div
-      className={classes(frame.moment, styles[change.side])}
+      className={frame.moment}
       style={{ transform: `translateX(${x.toFixed(2)}px)` }}
       data-parting={change.at}
       aria-hidden="true"

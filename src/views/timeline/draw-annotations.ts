@@ -4,7 +4,7 @@ import { type Color, type Hue, hueOf, soft, TONE_HUES } from '../../scene/colors
 import { drawArrow } from '../../scene/draw/arrow.ts';
 import { isClear } from '../../scene/draw/labels.ts';
 import { passesThrough } from '../../scene/layout/track.ts';
-import { circle, type Paint, rect, type Shape, type TextShape, text } from '../../scene/shapes.ts';
+import { circle, type Paint, rect, type Shape, text, withBackground } from '../../scene/shapes.ts';
 import { FONTS } from '../../scene/text.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import { xOf } from '../ui/scale.ts';
@@ -59,10 +59,6 @@ export function drawAnnotations(
     stamps: drawStamps(layout, lit, now),
     focus: [...lit.arrows.flatMap(({ shapes }) => shapes), ...lit.notes],
   };
-}
-
-function withBackground(shape: TextShape): readonly Shape[] {
-  return [rect(padded(shape.box, 1), 3, { fill: 'surface' }), shape];
 }
 
 function drawRole(label: BandLabel): readonly Shape[] {

@@ -8,18 +8,14 @@ import type { Trace } from '../../sim/trace/trace.ts';
 import { classes } from '../ui/classes.ts';
 import { type TimeScale, timeAt, xOf } from '../ui/scale.ts';
 import type { Tones } from '../ui/tones.ts';
+import { drawLanes } from './draw-lanes.ts';
 import { isDense } from './flights.ts';
 import type { LaneSpans } from './lane-spans.ts';
 import styles from './picture.module.css';
-import { drawPicture, type Picture, type PictureInput } from './picture.ts';
+import type { PictureInput } from './picture.ts';
 import { PictureCanvas } from './picture-canvas.tsx';
-import { PictureSvg } from './picture-svg.tsx';
 import type { Rows } from './rows.ts';
-
-/** Too much for SVG, in which each band is an element and each outage several. */
-function needsCanvas({ arrows, bands, outages }: Picture): boolean {
-  return arrows + 3 * bands.length + 15 * outages.length > 1000;
-}
+import { ShapeLayer } from './shape-layer.tsx';
 
 /** How much wider than the view a picture is on each side. */
 const MARGIN = 0.5;
@@ -40,37 +36,41 @@ interface PictureLayerProps {
   readonly scale: TimeScale;
   readonly duration: Micros;
   readonly theme: string;
+  readonly isTold: boolean;
   readonly segments: boolean;
   /** The picture is dimmed, because a light cone is shown over it. */
   readonly faded: boolean;
 }
 
 export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps) {
-  const { trace, tones, spans, reached: known, rows, scale, duration, theme, faded, segments } = props;
+  const { trace, tones, spans, reached: known, rows, scale, duration, theme, faded, segments, isTold } = props;
   const dense = useMemo(() => isDense(trace, scale.window), [trace, scale.window]);
   const frame = useFrame(scale, duration, dense);
   const reached = known > frame.window.to + trace.longestFlight ? Infinity : known;
   const run = useDrawn({ trace, spans, reached, longest: trace.longestFlight }, frame.window);
   const wanted = useMemo(
-    () => ({ ...run, rows, tones, ...frame, dense, segments }),
-    [run, rows, tones, frame, dense, segments],
+    () => ({ ...run, rows, tones, ...frame, dense, segments, isTold }),
+    [run, rows, tones, frame, dense, segments, isTold],
   );
-  const computed = useTask(wanted, drawPicture, { finishFirst: hasOnlyGrown });
+  const computed = useTask(wanted, drawLanes, { finishFirst: hasOnlyGrown });
   if (computed === undefined) return null;
   const { value: picture, input } = computed;
-  const isPainted = input.dense || needsCanvas(picture);
   const stretch = isSameRate(input, scale) ? 1 : scale.rate / input.rate;
   const transform = `translateX(${xOf(scale, input.window.from)}px)${stretch === 1 ? '' : ` scaleX(${stretch})`}`;
   return (
     <div
       className={classes(styles.pictureLayer, faded && styles.faded)}
       style={{ transform, width: picture.width, height: rows.height }}
-      data-picture={isPainted ? 'canvas' : 'svg'}
-      data-even={input.spacing !== undefined || undefined}
+      data-picture={picture.isCrowded ? 'canvas' : 'svg'}
+      data-losses={picture.losses}
       data-arrows={picture.arrows}
       aria-hidden="true"
     >
-      {isPainted ? <PictureCanvas picture={picture} theme={theme} /> : <PictureSvg picture={picture} />}
+      {picture.isCrowded ? (
+        <PictureCanvas picture={picture} theme={theme} />
+      ) : (
+        <ShapeLayer shapes={picture.shapes} className={styles.picture} />
+      )}
     </div>
   );
 });

@@ -1,6 +1,6 @@
 /**
  * The heavy part of the diagram as plain numbers: bands, outages, arrows, losses, small marks.
- * SVG and canvas draw the same picture. It is wider than the view, so that panning only moves it.
+ * On the page it is wider than the view, so that panning only moves it.
  */
 
 import { type Pieces, walk } from '../../base/pieces.ts';

@@ -39,6 +39,7 @@ interface PlotProps {
   readonly hover: EventId | undefined;
   readonly theme: string;
   readonly drawn: DrawnMessage | undefined;
+  readonly isTold: boolean;
   readonly segments: boolean;
   readonly change: Change | undefined;
 }
@@ -77,8 +78,9 @@ export const Plot = memo(function Plot(props: PlotProps) {
         theme={props.theme}
         segments={props.segments}
         faded={faded}
+        isTold={props.isTold}
       />
-      <OperationLayer trace={trace} rows={rows} tones={tones} scale={scale} reached={reached} />
+      <OperationLayer trace={trace} rows={rows} tones={tones} scale={scale} reached={reached} until={Infinity} />
       {props.change !== undefined && (
         <ChangeLayer trace={trace} rows={rows} scale={scale} reached={reached} change={props.change} />
       )}
@@ -96,7 +98,7 @@ export const Plot = memo(function Plot(props: PlotProps) {
           verdicts={props.verdicts}
         />
       )}
-      {props.drawn !== undefined && <DrawnLine drawn={props.drawn} width={scale.width} height={rows.height} />}
+      {props.drawn !== undefined && <DrawnLine {...props.drawn} />}
     </div>
   );
 });

@@ -150,7 +150,6 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
       )}
       style={{ fontSize: rows.wordSize }}
       data-tall={rows.isTall || undefined}
-      data-told={props.say !== undefined || undefined}
     >
       <div className={styles.labels} style={{ width: labels, height: rows.height }}>
         <LaneLabels
@@ -184,6 +183,7 @@ function Lanes({ diagram, trace, scenario, cursor, selection, hover, change, ...
         selection={selection}
         hover={hover}
         theme={props.theme}
+        isTold={props.say !== undefined}
         drawn={diagram.drawn}
         segments={props.segments ?? false}
         change={change}

@@ -4,9 +4,10 @@ import { spacingOf } from '../../../src/model/spacing.ts';
 import { cutStrokes } from '../../../src/views/timeline/cuts.ts';
 import { firstRolesOf } from '../../../src/views/timeline/first-roles.ts';
 import { layoutRows } from '../../../src/views/timeline/rows.ts';
-import { timelineSvg } from '../../../src/views/timeline/timeline-svg.ts';
+import { timelineDrawing } from '../../../src/views/timeline/timeline-drawing.ts';
 import { timeScale, xOf } from '../../../src/views/ui/scale.ts';
 import { edited, galleryRun } from '../../support/gallery-run.ts';
+import { printed } from '../../support/svg.ts';
 
 function drawn({ trace, protocol, reached }, until = Infinity) {
   const scale = timeScale({ from: 0, to: reached }, 800);
@@ -16,8 +17,8 @@ function drawn({ trace, protocol, reached }, until = Infinity) {
 }
 
 function svgOf(run) {
-  const view = { window: { from: 0, to: run.reached }, spacing: spacingOf(run), width: 1000, colours: {} };
-  return atOnce(timelineSvg({ ...run, ...view, firstRoles: firstRolesOf(run), transparent: true }));
+  const view = { window: { from: 0, to: run.reached }, spacing: spacingOf(run), width: 1000 };
+  return printed(atOnce(timelineDrawing({ ...run, ...view, firstRoles: firstRolesOf(run) })));
 }
 
 it('a cut crosses each lane at its step, and only what has happened is drawn', () => {
@@ -41,11 +42,11 @@ it('each snapshot has a cut of its own', () => {
 
 it('an exported timeline has the cut and the marks', () => {
   expect(svgOf(galleryRun('snapshot/money-in-transit'))).toMatch(
-    /stroke-dasharray="7 5".*>records \$80<.*>\$20 in transit</,
+    /stroke-dasharray="7 5".*>records \$80<.*>\$20 in transit</s,
   );
 });
 
 it('marks of one moment are joined, and the transport’s steps of the same name have none', () => {
-  expect(svgOf(galleryRun('broadcast/causal'))).toMatch(/>holds Yes!<.*>delivers Lunch\? · Yes!</);
+  expect(svgOf(galleryRun('broadcast/causal'))).toMatch(/>holds Yes!<.*>delivers Lunch\? · Yes!</s);
   expect(svgOf(edited('broadcast/causal', ['delay=30ms', 'delay=30ms transport=reliable']))).not.toContain('undefined');
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { consensus } from '../../../src/protocols/consensus/index.ts';
-import { joined } from '../../../src/views/timeline/operation-bars.tsx';
+import { joined } from '../../../src/views/timeline/draw-operations.ts';
 import { callsOf, intervalsIn, outcomeText } from '../../../src/views/timeline/operations.ts';
 import { HandTrace } from '../../support/hand-trace.ts';
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/base/at-once.ts';
 import { contains, overlaps, padded } from '../../../src/base/geometry.ts';
+import { figureSvg } from '../../../src/media/picture-file.ts';
 import { keyMoment, moments } from '../../../src/model/moments.ts';
 import { outcomeOf } from '../../../src/model/outcome.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
@@ -11,8 +12,8 @@ import { viewAt } from '../../../src/store/view.ts';
 import { layOutAnnotations } from '../../../src/views/timeline/annotations.ts';
 import { drawAnnotations } from '../../../src/views/timeline/draw-annotations.ts';
 import { drawSpotlight } from '../../../src/views/timeline/draw-spotlight.ts';
-import { slideInput, timelineSlide } from '../../../src/views/timeline/timeline-slide.ts';
-import { annotationsOf, frameOf } from '../../../src/views/timeline/timeline-svg.ts';
+import { annotationsOf, frameOf } from '../../../src/views/timeline/timeline-drawing.ts';
+import { slideInput } from '../../../src/views/timeline/timeline-slide.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { SIZES } from '../../support/scenes.ts';
 
@@ -88,7 +89,7 @@ describe('the timeline as a slide', () => {
   ])('of %s says “%s”', (name, words) => {
     const run = galleryRun(name);
     const { at } = atOnce(keyMoment(run));
-    expect(timelineSlide(run, at, viewAt(run, at))).toContain(`>${words}<`);
+    expect(figureSvg(run, at, { figure: 'timeline' })).toContain(`>${words}<`);
   });
 });
 

@@ -10,11 +10,12 @@ import { isAction, promptTitles } from '../../../src/views/timeline/fault-label.
 import { firstRolesOf } from '../../../src/views/timeline/first-roles.ts';
 import { laneSpansOf } from '../../../src/views/timeline/lane-spans.ts';
 import { layoutRows } from '../../../src/views/timeline/rows.ts';
-import { timelineSvg } from '../../../src/views/timeline/timeline-svg.ts';
+import { timelineDrawing } from '../../../src/views/timeline/timeline-drawing.ts';
 import { wordsOf } from '../../../src/views/timeline/words.ts';
 import { ticksOf, timeScale } from '../../../src/views/ui/scale.ts';
 import { tonesOf } from '../../../src/views/ui/tones.ts';
 import { galleryRun, runText } from '../../support/gallery-run.ts';
+import { printed } from '../../support/svg.ts';
 
 function drawn(simulation, { width = 1200, height = 260, room = 30 } = {}) {
   const { trace, protocol, reached } = simulation;
@@ -76,9 +77,7 @@ describe('the words of the timeline', () => {
       const simulation = galleryRun(name);
       const view = { simulation, isEven: true, room: 30 };
       const part = { window: fittedView(view, 0).window, spacing: spacingIn(view) };
-      return atOnce(
-        timelineSvg({ ...simulation, ...part, firstRoles: [], width: 1280, colours: {}, transparent: false }),
-      );
+      return printed(atOnce(timelineDrawing({ ...simulation, ...part, firstRoles: [], width: 1280 })));
     };
     expect(svgOf('two-phase-commit/all-vote-yes')).toMatch(/>decides commit<.*>prepare x=1</s);
     expect(svgOf('vector/by-hand')).toContain('>[2 2 2]<');

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import * as strings from '#strings/lessons.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { save } from '../../dialogs/svg-images.ts';
+import { save } from '../../dialogs/download.ts';
 import { copyText } from '../../shell/clipboard.ts';
 import { pageAddress } from '../../shell/page-address.ts';
 import type { OpenLesson } from '../open-lesson.ts';

@@ -8,7 +8,7 @@ import { schedule } from '../../../runtime/scheduler.ts';
 import { MAX_CODE_BYTES } from '../../../scenario/limits.ts';
 import { isLongerThan } from '../../../scenario/utf8.ts';
 import { Fnv64 } from '../../../sim/trace/fnv.ts';
-import { save } from '../../dialogs/svg-images.ts';
+import { save } from '../../dialogs/download.ts';
 import { packedName } from '../find-lesson.ts';
 import { addressOf } from '../lessons.ts';
 import { textOf } from './draft.ts';

@@ -5,7 +5,7 @@ import { packCourse } from '../../../course/course-link.ts';
 import { parseCourse } from '../../../course/parse-course.ts';
 import { formatProblem } from '../../../scenario/problems.ts';
 import { readFile } from '../../../store/read-file.ts';
-import { save } from '../../dialogs/svg-images.ts';
+import { save } from '../../dialogs/download.ts';
 import { session } from '../../shell/session.ts';
 
 /** Opens the map by encoding it in the address. */

@@ -5,7 +5,7 @@ import { BYTE_ORDER_MARK } from '../../../base/csv.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
 import { FilePicker } from '../../controls/file-picker.tsx';
-import { save } from '../../dialogs/svg-images.ts';
+import { save } from '../../dialogs/download.ts';
 import { type ClassTable, cellText, classTables, tablesToCsv } from '../../lessons/answers/answer-sheet.ts';
 import { collect, collectFiles, useCollected } from '../../lessons/answers/collected.ts';
 import sheet from '../history/history-page.module.css';

@@ -10,7 +10,7 @@ import { isSolved, reasonOf, toCsv } from '../../../grade/grade-table.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { Table } from '../../../views/ui/table.tsx';
 import { FilePicker } from '../../controls/file-picker.tsx';
-import { save } from '../../dialogs/svg-images.ts';
+import { save } from '../../dialogs/download.ts';
 import { EXERCISES } from '../../exercises/exercises.ts';
 import { PUZZLES } from '../../puzzles/our-puzzles.ts';
 import { addressOpened } from '../../shell/address.ts';

@@ -9,7 +9,7 @@ import { type ToldTape, tellTape } from '../../../programs/story/tell-tape.ts';
 import type { Tape } from '../../../programs/tape.ts';
 import { schedule } from '../../../runtime/scheduler.ts';
 import { type CallWorker, connectWorker } from '../../../runtime/worker.ts';
-import { save } from '../../dialogs/svg-images.ts';
+import { save } from '../../dialogs/download.ts';
 import { openDialog } from '../../shell/ui.ts';
 import { programFileKind } from './program-file-kind.ts';
 import type { Recorded, TapeApi } from './tape-worker.ts';

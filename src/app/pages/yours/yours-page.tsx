@@ -5,7 +5,7 @@ import type { Result } from '../../../base/result.ts';
 import { isLesson } from '../../../lesson/is-lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { FilePicker } from '../../controls/file-picker.tsx';
-import { save } from '../../dialogs/svg-images.ts';
+import { save } from '../../dialogs/download.ts';
 import { keepRuns } from '../../runs/keep-runs.ts';
 import { askToPersist } from '../../runs/persist.ts';
 import { renameRun } from '../../runs/rename-run.ts';

@@ -1,0 +1,56 @@
+/** One picture of a run under its sentence, as Share and `lightcone draw` save it. */
+import { atOnce } from '../base/at-once.ts';
+import type { Size } from '../base/geometry.ts';
+import type { Pieces } from '../base/pieces.ts';
+import { shownMoment } from '../model/moments.ts';
+import { type Drawing, layer, placedIn } from '../scene/drawing.ts';
+import { fileTheme } from '../scene/palette.ts';
+import { drawSentence, plainText, sentenceParts } from '../scene/sentence.ts';
+import { printSvg } from '../scene/svg.ts';
+import { FONTS, textFloor } from '../scene/text.ts';
+import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
+import type { TrueTime } from '../sim/scenario.ts';
+import { type FigureOptions, figureDrawer, type Illustration, onSurface, type Style } from './illustrator.ts';
+
+export interface PictureOptions extends Partial<Style>, FigureOptions {
+  /** Without the sentence. */
+  readonly size?: Size | undefined;
+  readonly isTransparent?: boolean;
+  readonly hasCaption?: boolean;
+}
+
+export interface PictureFile extends Illustration {
+  readonly title: string;
+}
+
+/** With its sentence it fits a 16:9 slide. */
+const SLIDE = { width: 1120, height: 560 };
+const CAPTION = { x: 16, y: 12 };
+
+export function* pictureAt(run: Simulation, at: TrueTime, options: PictureOptions): Pieces<PictureFile> {
+  const { figure, size = SLIDE, hasCaption = true } = options;
+  const drawing = (yield* figureDrawer(run, figure, size, options))({ at });
+  const parts = sentenceParts(run, passingWorld(run, at), yield* shownMoment(run, at), figure);
+  const font = { ...FONTS.caption, size: textFloor(size) > 11 ? FONTS.caption.size : 16 };
+  const sentence = hasCaption ? drawSentence(parts, CAPTION, size.width - 2 * CAPTION.x, font) : [];
+  const top = Math.max(0, ...sentence.map(({ box }) => Math.round(box.y + box.height + 7)));
+  const { width, height } = drawing;
+  const layers = [layer(sentence), ...placedIn({ x: 0, y: top, width, height }, drawing)];
+  return fileOf({ width, height: top + height, layers }, plainText(parts), options);
+}
+
+export function fileOf(
+  drawing: Drawing,
+  title: string,
+  { theme = 'light', isTransparent }: PictureOptions,
+): PictureFile {
+  return { ...(isTransparent ? { ...drawing, theme } : onSurface(drawing, theme)), title };
+}
+
+export function svgOf(picture: PictureFile): string {
+  return printSvg(picture, fileTheme(picture.theme), picture.title);
+}
+
+export function figureSvg(run: Simulation, at: TrueTime, options: PictureOptions = {}): string {
+  return svgOf(atOnce(pictureAt(run, at, options)));
+}
