@@ -5,6 +5,7 @@ import { atOnce } from '../base/at-once.ts';
 import type { Size } from '../base/geometry.ts';
 import type { Pieces } from '../base/pieces.ts';
 import type { Moment } from '../model/moment.ts';
+import { shownMoment } from '../model/moments.ts';
 import { nameOf } from '../model/names.ts';
 import { revealing } from '../model/spacing.ts';
 import type { TimeSpan } from '../model/time-span.ts';
@@ -50,7 +51,7 @@ export interface FigureOptions {
   readonly hasKey?: boolean;
   /** A scene's survey, if the caller has it. */
   readonly room?: Room;
-  /** Whose statechart it is. Defaults to the first process. */
+  /** Whose statechart it is. Defaults to the server that the moment is about. */
   readonly process?: ProcessId | undefined;
   /** The timeline's spacing, and its span in true time. They default to what the page opens with. */
   readonly isEven?: boolean;
@@ -103,12 +104,16 @@ export function* figureDrawer(
       atOnce(historyDrawer({ ...run, trace: run.trace.prefix(run.trace.countAt(at)) }, small.width));
     return ({ at, hidesFuture }) => enlarged((hidesFuture ? upTo(at) : whole)(at));
   }
-  if (figure !== 'statechart') return yield* sceneDrawer(run, figure, size, options);
-  const lane = Math.max(run.trace.lanes.indexOf(options.process ?? ''), 0);
-  const process = present(run.trace.lanes[lane], 'a process');
-  const draw = arrangeChart(run, process, small);
-  return ({ at }) =>
-    enlarged(chartDrawing(draw(present(passingWorld(run, at).processes[lane], process), at), nameOf(run, process)));
+  if (figure === 'statechart') return ({ at }) => enlarged(drawStatechart(run, at, small, options.process));
+  return yield* sceneDrawer(run, figure, size, options);
+}
+
+function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: ProcessId | undefined): Drawing {
+  const { processes } = passingWorld(run, at);
+  const told = atOnce(shownMoment(run, at))?.process;
+  const wanted = processes.find(({ id, client }) => (chosen === undefined ? id === told && !client : id === chosen));
+  const state = present(wanted ?? processes[0], 'a process');
+  return chartDrawing(arrangeChart(run, state.id, size)(state, at), nameOf(run, state.id));
 }
 
 /** As in the player, the layout changes only when a still needs more room. */

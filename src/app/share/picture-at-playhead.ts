@@ -35,7 +35,9 @@ function drawFigure(theme: ShownTheme, isTransparent: boolean): Pieces<PictureFi
   const { simulation, cursor, selection } = session.getState();
   const titles = figureTitles(simulation.protocol);
   const shown = figureNamed(titles, useUi.getState().figure) ?? titles[0];
-  const process = useUi.getState().statechartOf ?? (selection?.kind === 'process' ? selection.process : undefined);
+  const process =
+    useUi.getState().statechartOf ??
+    (selection?.kind === 'process' ? selection.process : simulation.scenario.processes[0]);
   const options = { figure: shown && drawingIdOf(shown), process, theme, isTransparent };
   return pictureAt(simulation, Math.min(cursor, simulation.reached), options);
 }

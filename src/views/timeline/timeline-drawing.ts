@@ -7,7 +7,7 @@ import type { Spacing } from '../../model/spacing.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import { type Drawing, layer } from '../../scene/drawing.ts';
 import { path, rect, rounded, type Shape, text } from '../../scene/shapes.ts';
-import { FONTS, textWidth } from '../../scene/text.ts';
+import { FONTS, fitted, textWidth } from '../../scene/text.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
 import { scanned } from '../../sim/trace/scan.ts';
@@ -168,13 +168,15 @@ function drawClips(clips: readonly Clip[], { protocol, scenario }: TimelineInput
       const x = Math.max(xOf(scale, from), 0);
       const width = instant ? 6 : Math.max(Math.min(xOf(scale, to), scale.width) - x, 3);
       const box = { x, y: AXIS + 2 + row * TRACK_ROW, width, height: TRACK_ROW - 4 };
+      const words = faultLabels(protocol, scenario)(fault);
+      const room = Math.max((rooms.get(index) ?? 0) + Math.min(xOf(scale, from), 0), width - 10);
       const label = text(
-        faultLabels(protocol, scenario)(fault),
+        fitted(words, FONT, room),
         { x: x + (instant ? 10 : 5), y: box.y + box.height / 2 },
         FONT,
         fill,
       );
-      const isCrowded = isPrompt && label.box.width > (rooms.get(index) ?? 0);
+      const isCrowded = label.text !== words && (isPrompt || label.text === '…');
       return [rect(box, 3, { fill, opacity: 0.28 }), ...(isCrowded ? [] : [label])];
     });
 }
