@@ -12,12 +12,14 @@ export interface Span {
 
 interface Step extends Span {
   readonly kind: Kind;
-  /** Its shape is not drawn: a partition makes two halves, and a kill takes every node. */
-  readonly isWorst?: boolean;
+  /** Left out: it is drawn. */
+  readonly shape?: 'halves' | 'ring' | 'all' | undefined;
 }
 
 /** So short that hardly a request is lost. A lost one would keep its client waiting for 5 s. */
 const QUICK_RESTART: Micros = 1000;
+/** The last comes first. A ring of three cuts links one way, so that a request arrives and its answer is lost. */
+const LAST_SHAPES = ['halves', 'ring'] as const;
 
 export function randomSteps(settings: TestSettings, load: Span): readonly Step[] {
   const partitions = settings.nemesis.includes('partition') ? alternating(['partition'], settings, load) : [];
@@ -57,9 +59,8 @@ function partitionsToTheEnd({ seed, nemesisInterval }: TestSettings, load: Span)
   const drawLength = (): Micros => wholeMs((1 + random() / 2) * intervalUpTo(1 / 4));
   const steps: Step[] = [];
   for (let until = load.until; until > load.at; ) {
-    const isWorst = until === load.until;
-    const at = Math.max(until - (isWorst ? wholeMs(intervalUpTo(3 / 4)) : drawLength()), load.at);
-    steps.push({ kind: 'partition', at, until, isWorst });
+    const at = Math.max(until - (until === load.until ? wholeMs(intervalUpTo(3 / 4)) : drawLength()), load.at);
+    steps.push({ kind: 'partition', at, until, shape: LAST_SHAPES[steps.length] });
     until = at - drawLength();
   }
   return steps;
@@ -72,11 +73,11 @@ function stopsAmidWork(settings: TestSettings, load: Span): readonly Step[] {
   const fifth = (load.until - load.at) / 5;
   const slots = Math.max(kinds.length + 1, Math.floor((3 * fifth) / (2_000_000 * settings.nemesisInterval)));
   const slot = (3 * fifth) / slots;
-  return Array.from({ length: slots }).flatMap((_, index) => {
+  return Array.from({ length: slots }).flatMap((_, index): Step | [] => {
     const kind = kinds[index % kinds.length];
     const at = load.at + wholeMs(fifth + (index + random() / 4) * slot);
-    const isWorst = index === 0 && kind === 'kill';
-    return kind === undefined ? [] : { kind, at, until: at + (isWorst ? QUICK_RESTART : wholeMs(slot / 2)), isWorst };
+    if (index === 0 && kind === 'kill') return { kind, at, until: at + QUICK_RESTART, shape: 'all' };
+    return kind === undefined ? [] : { kind, at, until: at + wholeMs(slot / 2) };
   });
 }
 

@@ -8,17 +8,18 @@ import type { Random } from './workloads/workload.ts';
 /** All faults end with the load, or before. */
 export function nemesisFaults(settings: TestSettings, load: Span): readonly Fault[] {
   return (settings.hard ? hardSteps : randomSteps)(settings, load)
-    .flatMap(({ kind, isWorst, ...span }) => {
+    .flatMap(({ kind, shape, ...span }) => {
       const random = randomSequence(settings.seed, `${kind}/${span.at - load.at}`);
       const nodes = shuffled(nodesOf(settings), random);
       // As in Jepsen, a size can be 0: less than a third of three nodes is none. A hard run then takes one.
       const least = settings.hard ? 1 : 0;
       if (kind === 'partition') {
-        const size = isWorst ? half(nodes) : pick([1, minorityThird(nodes), half(nodes), 'ring'], random);
-        if (typeof size !== 'number') return ring(nodes, span);
-        return split(nodes.slice(0, size || least), nodes.slice(size || least), span);
+        const drawn = shape ?? pick([1, minorityThird(nodes), 'halves', 'ring'], random);
+        if (drawn === 'ring' && (nodes.length > 2 || !settings.hard)) return ring(nodes, span);
+        const size = typeof drawn === 'number' ? drawn || least : half(nodes);
+        return split(nodes.slice(0, size), nodes.slice(size), span);
       }
-      const victims = isWorst ? nodes : nodes.slice(0, victimCount(nodes, random) || least);
+      const victims = shape === 'all' ? nodes : nodes.slice(0, victimCount(nodes, random) || least);
       return inOrder(victims).map((process): Fault => ({ kind: kind === 'kill' ? 'crash' : kind, process, ...span }));
     })
     .sort((a, b) => a.at - b.at);

@@ -189,3 +189,12 @@ describe('a node that does next to nothing', () => {
       ).toBe('holds');
   });
 });
+
+it('waits for a final poll that takes more than 5 s', async () => {
+  const program = await inProcess('variants', 'slowLog');
+  const { judgement, history } = runFlags(program, '-w kafka --node-count 1 --time-limit 60 --rate 50');
+  expect(history.filter(({ final, invokeAt, returnAt }) => final && returnAt - invokeAt > 5e6).length).toBeGreaterThan(
+    2,
+  );
+  expect(judgement.verdict).toBe('holds');
+});

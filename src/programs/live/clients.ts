@@ -130,18 +130,22 @@ export class Clients {
   private continueFinal(client: Client, previous: Completion | undefined, deadline: TrueTime): void {
     const { recorder } = this;
     const next = this.workload.finalTask?.(previous, this.tasks);
-    if (next !== undefined && recorder.now + next.delay < deadline)
-      return recorder.setTimer(client.id, recorder.now + next.delay, () =>
-        this.perform(client, next.task, (completion) => this.continueFinal(client, completion, deadline)),
-      );
+    const at = recorder.now + (next?.delay ?? 0);
+    const timeout = this.settings.hard ? this.workload.finalTimeout : undefined;
+    const onEnd = (completion: Completion): void => {
+      const waited = timeout !== undefined && completion.status === 'ok' ? recorder.now - at : 0;
+      this.continueFinal(client, completion, deadline + waited);
+    };
+    if (next !== undefined && at < deadline)
+      return recorder.setTimer(client.id, at, () => this.perform(client, next.task, onEnd, timeout));
     client.isBusy = false;
     if (!this.clients.some(({ isBusy }) => isBusy)) recorder.setTimer('load', recorder.now, () => recorder.finish());
   }
 
-  private perform(client: Client, task: Task, onEnd: (completion: Completion) => void): void {
+  private perform(client: Client, task: Task, onEnd: (completion: Completion) => void, patience?: Micros): void {
     const { recorder } = this;
     const { id, node } = client;
-    const timeout = this.workload.timeout?.(this.settings.latency * 1000) ?? REQUEST_TIMEOUT;
+    const timeout = patience ?? this.workload.timeout?.(this.settings.latency * 1000) ?? REQUEST_TIMEOUT;
     const proceed = (answers: readonly Body[], request: Body, last: Answer | undefined): void => {
       const move = this.workload.move(task, answers, client.memory);
       if (move.kind === 'request') {

@@ -35,7 +35,7 @@ export function logClues(run: Evidence, log: string): readonly Clue[] {
     sends.map((send) => ignoredRefusal(during(send), send)).find(Boolean) ??
     staleAnswer(during(rejected)) ??
     isolation(run) ??
-    (rejected.f === 'poll' && missed
+    (missed && missed !== rejected
       ? (notStored(during(rejected), missed, log) ?? notArrived(run, missed, log))
       : undefined);
   return clue === undefined ? [] : [clue];
@@ -51,7 +51,7 @@ function notStored(calls: readonly StoreCall[], { result }: TestOperation, log: 
   );
 }
 
-/** The message had not reached the polled node when that answered. */
+/** The message had not reached the node of the rejected operation when that answered. */
 function notArrived(
   { trace, flights, rejected, answerOf }: Evidence,
   send: TestOperation,

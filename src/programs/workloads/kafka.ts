@@ -39,6 +39,8 @@ const FINAL_POLL_DELAY = { afterMessages: 100_000, afterNone: 1_000_000 };
 
 export const kafka: Workload = {
   load,
+  // A final poll can take a round trip to lin-kv for each of 10,000 messages.
+  finalTimeout: 30_000_000,
   move({ f, value }, answers, memory) {
     if (f === 'crash') return succeeded(null, {});
     if (f === 'rewind') return succeeded(null, Object.fromEntries(itemsOf(value).map((key) => [key, 0])));

@@ -37,7 +37,7 @@ export function checkSuccesses(history: History, test: Test): Finding {
     inGroups(history, 'f', (some) => tooFew(some, isServed)) ??
     inGroups(load.filter(isRequest), 'node', (some) => silent(restAfter(some, (one) => !hasTimedOut(one)))) ??
     inGroups(load, 'f', (some) => givenUp(restAfter(some, isServed))) ??
-    inGroups(history.filter(isRequest), 'node', noFinalRead) ??
+    inGroups(history, 'node', noFinalRead) ??
     missingEcho(history, test);
   if (lack === undefined)
     return { verdict: 'holds', message: 'Each kind of operation succeeded often enough.', operations: [] };
@@ -73,10 +73,10 @@ function givenUp(rest: History): Lack {
 }
 
 function noFinalRead(some: History): Lack {
-  const reads = some.filter(({ final }) => final);
+  const reads = some.filter(({ final, f }) => final && f === 'read');
   const [first] = reads;
   if (first === undefined || reads.some(({ status }) => status === 'ok')) return undefined;
-  return { why: `what ${first.node} holds is unknown, because none of its final ${first.f}s succeeded`, first };
+  return { why: `what ${first.node} holds is unknown, because none of its final reads succeeded`, first };
 }
 
 function missingEcho(history: History, test: Test): Lack {
@@ -96,9 +96,9 @@ function hasTimedOut({ error = '' }: TestOperation): boolean {
   return error.startsWith('timeout');
 }
 
-/** A client of a log does two things without asking a node. */
+/** The crash of a log's client asks no node. */
 function isRequest({ f }: TestOperation): boolean {
-  return f !== 'crash' && f !== 'rewind';
+  return f !== 'crash';
 }
 
 function nameOf({ f }: TestOperation): string {

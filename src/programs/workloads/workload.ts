@@ -109,6 +109,8 @@ export type WorkloadFinding = Finding & Partial<Pick<Judgement, 'stableLatencies
 export interface Workload {
   /** How long a client waits for an answer, given the mean latency, both in µs. Default: 5 s. */
   timeout?(latency: number): number;
+  /** The same for final tasks that ask for much. It applies in a hard run, and their 10 s stand still meanwhile. */
+  readonly finalTimeout?: number;
   /** A request that each node gets once, after `init` and before the load. It is not an operation. */
   setup?(settings: WorkloadSettings): Body;
   /**

@@ -114,3 +114,18 @@ export const logWithHoles = variant((node) => {
   node.on('commit_offsets', (_, reply) => reply());
   node.on('list_committed_offsets', (_, reply) => reply({ offsets: {} }));
 });
+
+/** Right for one node, but a poll of many logs takes long, and gets only four messages of each. */
+export const slowLog = variant((node) => {
+  const logs = {};
+  node.on('send', ({ key, msg }, reply) => {
+    logs[key] ??= [];
+    reply({ offset: logs[key].push([logs[key].length, msg]) - 1 });
+  });
+  node.on('poll', ({ offsets }, reply) => {
+    const found = Object.entries(offsets).map(([key, from]) => [key, logs[key]?.slice(from, from + 4) ?? []]);
+    node.after(found.length > 20 ? 6000 : 0, () => reply({ msgs: Object.fromEntries(found) }));
+  });
+  node.on('commit_offsets', (_, reply) => reply());
+  node.on('list_committed_offsets', (_, reply) => reply({ offsets: {} }));
+});

@@ -28,6 +28,14 @@ type Message struct {
 		Messages  []int
 		Delta     int
 		Value     int
+		Key       string
+		Keys      []string
+		Msg       int
+		Msgs      map[string][][2]int
+		Offset    int
+		Offsets   map[string]int
+		Counts    map[string]int
+		Txn       [][3]any
 	}
 }
 
