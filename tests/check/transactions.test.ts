@@ -3,6 +3,7 @@ import { transactionHistory } from '../../scripts/bench/transaction-history.ts';
 import { checkTransactions } from '../../src/check/transactions/check-transactions.ts';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../../src/check/transactions/levels.ts';
 import type { Access, Transaction } from '../../src/check/transactions/transaction.ts';
+import { runCount } from '../support/run-count.ts';
 import { blindWrites, keeps, randomHistory } from './transactions-by-definition.ts';
 
 /** `wx1 rx1 rx- ax1 lx12`: write, read, read of nothing, append, read of a list. `!` aborted, `?` unknown. */
@@ -107,7 +108,7 @@ describe('the checker of transactions', () => {
   ])('agrees on %s with trying every execution', (_, isList) => {
     const levels = ISOLATION_LEVELS.filter((level) => level !== 'read-uncommitted');
     const seen = new Set<string>();
-    for (let seed = 1; seed <= Number(process.env.LIGHTCONE_RUNS ?? 300); seed += 1) {
+    for (let seed = 1; seed <= runCount(300); seed += 1) {
       const transactions = randomHistory(seed, isList);
       const kept = levels.filter((level) => keeps(transactions, level));
       seen.add(kept.join());
@@ -132,7 +133,7 @@ describe('the checker of transactions', () => {
       if (code.startsWith('G-')) return 'snapshot-isolation';
       return isSkew ? 'serializable' : code === 'G0' ? 'read-uncommitted' : 'read-committed';
     };
-    for (let seed = 1; seed <= Number(process.env.LIGHTCONE_RUNS ?? 150); seed += 1) {
+    for (let seed = 1; seed <= runCount(150); seed += 1) {
       const timed = blindWrites(seed).map((one, at) => ({ ...one, client: `C${at % 3}`, begin: at, end: at + 2 }));
       for (const transactions of [timed, randomHistory(seed, false), randomHistory(seed, true)]) {
         const codes = new Map(ISOLATION_LEVELS.map((level) => [level, anomalyOf(transactions, level)?.code]));
@@ -159,7 +160,7 @@ describe('the checker of transactions', () => {
 
   it('searches the orders of blind writes as trying every execution does', () => {
     const found = new Set<string>();
-    for (let seed = 1; seed <= Number(process.env.LIGHTCONE_RUNS ?? 150); seed += 1)
+    for (let seed = 1; seed <= runCount(150); seed += 1)
       for (const level of ['serializable', 'snapshot-isolation'] as const) {
         const transactions = blindWrites(seed);
         const { verdict, message } = checkTransactions(transactions, level);

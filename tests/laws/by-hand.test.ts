@@ -1,4 +1,5 @@
 /** What is played by hand is a scenario that replays the same moves. `LIGHTCONE_RUNS=30` tries more. */
+
 import { expect, it } from 'vitest';
 import { type Move, offersIn } from '../../src/hand/offers.ts';
 import { catalog, protocols } from '../../src/protocols/catalog.ts';
@@ -8,9 +9,10 @@ import { normalScenario } from '../../src/scenario/normal.ts';
 import { advance, begin, type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
 import { drawWithin } from '../../src/sim/randomness.ts';
 import { Player } from '../support/by-hand.ts';
+import { runCount } from '../support/run-count.ts';
 import { scenarioOf } from './run.ts';
 
-const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 2);
+const RUNS = runCount(2);
 const MOVES = 20;
 
 function eventsBetween({ trace }: Simulation, after: number, until: number) {

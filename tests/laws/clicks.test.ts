@@ -1,4 +1,5 @@
 /** Every click on a gallery run is answered, and the answer agrees with the trace. */
+
 import { describe, expect, it } from 'vitest';
 import { explainRun } from '../../src/api/explain.ts';
 import { atOnce } from '../../src/base/at-once.ts';
@@ -11,9 +12,10 @@ import { printText } from '../../src/scenario/print.ts';
 import { passingWorld, runToEnd } from '../../src/sim/engine/simulation.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
+import { runCount } from '../support/run-count.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
-const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 8);
+const RUNS = runCount(8);
 const GARBLED = /undefined|NaN|Infinity|\[object| {2}|^ |^\.(?!com)|^$/;
 
 const brokenClaims = ({ verdicts }) => verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);

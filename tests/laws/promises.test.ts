@@ -2,14 +2,16 @@
  * No claim calls a right algorithm wrong. A few runs here; to hunt:
  * `LIGHTCONE_RUNS=100 LIGHTCONE_SEED=$RANDOM npx vitest run tests/laws/promises.test.ts`.
  */
+
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/catalog.ts';
 import { normalScenario } from '../../src/scenario/normal.ts';
 import { advance, begin, runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
 import { brokenPromises, extremeScenarios, neighboursOf } from '../support/broken-promises.ts';
+import { IS_LONG, runCount } from '../support/run-count.ts';
 import { scenarioOf } from './run.ts';
 
-const COUNT = Number(process.env.LIGHTCONE_RUNS ?? 5);
+const COUNT = runCount(5);
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 42);
 
 const soundRunsOf = (protocol) =>
@@ -27,7 +29,7 @@ it.each(protocols)(
 );
 
 /** A trigger at a random moment seldom meets a timer that runs: here each one does. For hunts only. */
-it.runIf(process.env.LIGHTCONE_RUNS).each(protocols)(
+it.runIf(IS_LONG).each(protocols)(
   '$id keeps its promises where a timer is made to run out early',
   { timeout: 0 },
   (protocol) => {
@@ -46,7 +48,7 @@ it.runIf(process.env.LIGHTCONE_RUNS).each(protocols)(
   },
 );
 
-it.runIf(process.env.LIGHTCONE_RUNS).each(protocols)(
+it.runIf(IS_LONG).each(protocols)(
   '$id keeps its promises where timers or messages wait',
   { timeout: 0 },
   (protocol) => {
@@ -64,7 +66,7 @@ it.runIf(process.env.LIGHTCONE_RUNS).each(protocols)(
 );
 
 /** At the extremes most claims are undecided, and a wrong one hides there. For hunts only. */
-it.runIf(process.env.LIGHTCONE_RUNS).each(protocols)(
+it.runIf(IS_LONG).each(protocols)(
   '$id keeps its promises one option away from the gallery',
   { timeout: 0 },
   (protocol) => {

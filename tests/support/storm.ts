@@ -1,9 +1,11 @@
 /** Chance for storms. `LIGHTCONE_RUNS=3000 LIGHTCONE_SEED=$RANDOM` makes a long hunt of a test that uses `seeds`. */
+
 import { drawWithin } from '../../src/sim/randomness.ts';
+import { runCount } from './run-count.ts';
 
 export function seeds(usual: number): number[] {
   const first = Number(process.env.LIGHTCONE_SEED ?? 1);
-  return Array.from({ length: Number(process.env.LIGHTCONE_RUNS ?? usual) }, (_, index) => first + index);
+  return Array.from({ length: runCount(usual) }, (_, index) => first + index);
 }
 
 /** Draws for one scenario with `least` to `most` processes, whose faults begin in the first 300 ms. */

@@ -2,6 +2,7 @@
  * The law of `verify`, for the lab's protocols: every simulated run is a way through the states of the search, with the
  * same messages, and a claim breaks on that way where it breaks in the run. `LIGHTCONE_THOROUGH=1` tries many more.
  */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/catalog.ts';
@@ -13,9 +14,10 @@ import type { Action } from '../../src/verify/actions.ts';
 import { checkVerifiable } from '../../src/verify/needs-time.ts';
 import { type Step, System } from '../../src/verify/system.ts';
 import { scenarioOf } from '../laws/run.ts';
+import { IS_LONG } from '../support/run-count.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 
-const RUNS = process.env.LIGHTCONE_THOROUGH === undefined ? 12 : 1_000;
+const RUNS = IS_LONG ? 1_000 : 12;
 const MOST_EVENTS = 1_500;
 const ANY = { timeouts: 1e9, crashes: 1e9, duplicates: 1e9, losses: 1e9 };
 

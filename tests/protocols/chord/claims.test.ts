@@ -1,4 +1,5 @@
 /** The claims in random storms, and the numbers of the paper. To hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { describe, expect, it } from 'vitest';
 import { ownerOf } from '../../../src/protocols/chord/identifiers.ts';
 import { node } from '../../../src/protocols/chord/node.ts';
@@ -7,9 +8,10 @@ import { stateIn } from '../../../src/sim/define.ts';
 import { worldAt } from '../../../src/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/sim/randomness.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, stepsBy } from '../../support/run-queries.ts';
 
-const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 12);
+const RUNS = runCount(12);
 const { run, edited } = galleryOf('chord');
 const verdictsOf = ({ verdicts }) => Object.fromEntries(verdicts.map(({ claim, holds }) => [claim, holds]));
 const membersAtEnd = (simulation) => membersAmong(worldAt(simulation, simulation.reached).processes);

@@ -1,4 +1,5 @@
 /** The claims in random storms, and the published numbers. To hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { describe, expect, it } from 'vitest';
 import { HASHES, movesOf, ownerAmong, SIZE } from '../../../src/protocols/consistent-hashing/placement.ts';
 import { server } from '../../../src/protocols/consistent-hashing/server.ts';
@@ -6,9 +7,10 @@ import { statesIn } from '../../../src/sim/define.ts';
 import { worldAt } from '../../../src/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/sim/randomness.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, events, stepsBy } from '../../support/run-queries.ts';
 
-const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 15);
+const RUNS = runCount(15);
 const { run, edited } = galleryOf('consistent-hashing');
 const serversUpTo = (length: number) => Array.from({ length }, (_, index) => `S${index + 1}`);
 

@@ -1,4 +1,5 @@
 /** The laws of merge, on states that replicas can reach, and each type against its definition in the papers. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { apply, emptyData, markSeen, merge, prepare } from '../../../src/protocols/crdt/data.ts';
@@ -6,9 +7,10 @@ import { counterValue } from '../../../src/protocols/crdt/types/counter.ts';
 import { compareStamps, covers } from '../../../src/protocols/crdt/types/ids.ts';
 import { elementsOf } from '../../../src/protocols/crdt/types/or-set.ts';
 import { textValue } from '../../../src/protocols/crdt/types/text.ts';
+import { runCount } from '../../support/run-count.ts';
 
 const LETTERS = ['a', 'b', 'c'];
-const SAMPLE = { seed: 1, numRuns: Number(process.env.LIGHTCONE_RUNS ?? 100) };
+const SAMPLE = { seed: 1, numRuns: runCount(100) };
 const { constantFrom, nat, oneof, record } = fc;
 const word = constantFrom('x', 'y', 'zw');
 

@@ -1,4 +1,5 @@
 /** The claims in random storms, and what the gallery's runs say. To hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { expect, it } from 'vitest';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { replica } from '../../../src/protocols/crdt/replica.ts';
@@ -8,9 +9,10 @@ import { statesIn } from '../../../src/sim/define.ts';
 import { worldAt } from '../../../src/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/sim/randomness.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 
-const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 12);
+const RUNS = runCount(12);
 
 /** Busy clients on a bad network until 1 s, then calm. */
 function storm(seed: number) {

@@ -6,6 +6,7 @@ import { statesIn } from '../../../src/sim/define.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../src/sim/engine/simulation.ts';
 import { draw } from '../../../src/sim/randomness.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, events, matches } from '../../support/run-queries.ts';
 
 const { run } = galleryOf('election');
@@ -92,7 +93,7 @@ describe.each(['bully', 'ring'])('%s', (algorithm) => {
 
   /** A few runs here; to hunt: `LIGHTCONE_RUNS=1000`. */
   it('ends storms of crashes with the highest living process as the leader', { timeout: 0 }, () => {
-    for (let seed = 1; seed <= Number(process.env.LIGHTCONE_RUNS ?? 12); seed += 1) {
+    for (let seed = 1; seed <= runCount(12); seed += 1) {
       let draws = 0;
       const below = (bound: number) => Math.floor(draw(seed, `storm/${draws++}`) * bound);
       const [n, restarts] = [2 + below(5), below(2) === 0];

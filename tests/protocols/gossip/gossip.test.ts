@@ -1,4 +1,5 @@
 /** Gossip against its Markov chain, in storms, and in the gallery. To hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { describe, expect, it } from 'vitest';
 import { spreadByMode } from '../../../src/protocols/gossip/modes.ts';
 import { contentOf } from '../../../src/scene/content.ts';
@@ -6,9 +7,10 @@ import { advance, begin, passingWorld } from '../../../src/sim/engine/simulation
 import { drawWithin } from '../../../src/sim/randomness.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { events, sends, steps } from '../../support/run-queries.ts';
 
-const HUNT = Number(process.env.LIGHTCONE_RUNS ?? 0);
+const HUNT = runCount(0);
 const { run, edited } = galleryOf('gossip');
 const seeds = (count) => Array.from({ length: count }, (_, index) => index + 1);
 const verdict = (simulation) => simulation.verdicts[0];

@@ -3,6 +3,7 @@ import { catalog } from '../../../src/protocols/catalog.ts';
 import { LEVELS } from '../../../src/protocols/isolation/options.ts';
 import { parseText } from '../../../src/scenario/text.ts';
 import { draw } from '../../../src/sim/define.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';
 import { anomalyIn, runScript, transcriptOf } from './script.ts';
 
@@ -71,7 +72,7 @@ function randomStatement(below: (bound: number) => number): Statement {
 
 it.each(LEVELS)('random queries under %s have a serial order, or a cycle is reported', { timeout: 0 }, (level) => {
   let cycles = 0;
-  for (let seed = 1; seed <= Number(process.env.LIGHTCONE_RUNS ?? 40); seed += 1) {
+  for (let seed = 1; seed <= runCount(40); seed += 1) {
     let draws = 0;
     const below = (bound: number) => Math.floor(draw(seed, `queries/${draws++}`) * bound);
     const programs = [1, 2, 3].map((client) => ({

@@ -1,4 +1,5 @@
 /** Random transactions under random faults. To hunt: `LIGHTCONE_RUNS=1000 npx vitest run tests/protocols/isolation/storms`. */
+
 import { describe, expect, it } from 'vitest';
 import { anomalyAmong } from '../../../src/protocols/isolation/anomalies.ts';
 import { LEVELS } from '../../../src/protocols/isolation/options.ts';
@@ -7,9 +8,10 @@ import { database } from '../../../src/protocols/isolation/store.ts';
 import { draw, statesIn } from '../../../src/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/sim/engine/simulation.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, steps } from '../../support/run-queries.ts';
 
-const SEEDS = Array.from({ length: Number(process.env.LIGHTCONE_RUNS ?? 12) }, (_, seed) => seed + 1);
+const SEEDS = Array.from({ length: runCount(12) }, (_, seed) => seed + 1);
 
 function storm(seed: number, level: string, ...more: string[]): Simulation {
   let draws = 0;

@@ -1,11 +1,13 @@
 /** Random faults with every setting. To hunt: `LIGHTCONE_RUNS=3000 npx vitest run tests/protocols/kafka/storms`. */
+
 import { expect, it } from 'vitest';
 import { draw } from '../../../src/sim/define.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';
 import { logsOf, replicasOf } from './logs.ts';
 
-const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 45);
+const RUNS = runCount(45);
 
 /** Faults end by 3.5 s. The rest of the run is calm. */
 function storm(seed: number) {

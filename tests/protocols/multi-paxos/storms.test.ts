@@ -1,12 +1,14 @@
 /** Random faults, then a calm end. A few runs here; to hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { expect, it } from 'vitest';
 import { draw } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { IS_LONG, runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';
 import { SEARCH_SEEDS } from '../../support/storm.ts';
 import { logsOf, serversAtEnd } from './read-run.ts';
 
-const SEEDS = Array.from({ length: Number(process.env.LIGHTCONE_RUNS ?? 20) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: runCount(20) }, (_, index) => index + 1);
 /** Holes are rare: these storms have one. */
 const WITH_HOLES = [101, 140, 157];
 /** Faults end by then, ms. */
@@ -60,7 +62,7 @@ it('keeps its claims, and ends with all servers having applied the same log', { 
   expect([...reached].sort()).toEqual(situations);
 });
 
-it.runIf(process.env.LIGHTCONE_RUNS).each(['first-value', 'leave-holes', 'no-sessions'])(
+it.runIf(IS_LONG).each(['first-value', 'leave-holes', 'no-sessions'])(
   'the same storms break a claim with %s',
   { timeout: 0 },
   (flaw) => {

@@ -6,6 +6,7 @@ import { draw } from '../../../src/sim/randomness.ts';
 import { Search } from '../../../src/verify/search.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, events, steps } from '../../support/run-queries.ts';
 
 const ALGORITHMS = ['central', 'token-ring', 'lamport', 'ricart-agrawala'];
@@ -100,7 +101,7 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
 
   /** A few runs here; to hunt: `LIGHTCONE_RUNS=1000`. */
   it('keeps its claims in storms, and serves all where messages are only late', { timeout: 0 }, () => {
-    for (let seed = 1; seed <= Number(process.env.LIGHTCONE_RUNS ?? 6); seed += 1) {
+    for (let seed = 1; seed <= runCount(6); seed += 1) {
       let draws = 0;
       const below = (bound: number) => Math.floor(draw(seed, `storm/${draws++}`) * bound);
       const n = 2 + below(4);

@@ -1,12 +1,14 @@
 /** Random faults and up to f liars, then a calm network. A few runs here; to hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { expect, it } from 'vitest';
 import { behaviours } from '../../../src/protocols/pbft/lies.ts';
 import { draw } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { IS_LONG, runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';
 import { SEARCH_SEEDS } from '../../support/storm.ts';
 
-const SEEDS = Array.from({ length: Number(process.env.LIGHTCONE_RUNS ?? 12) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: runCount(12) }, (_, index) => index + 1);
 /** These end only because the primary has a timer too. */
 const ONCE_STUCK = [260, 276];
 /** Faults of the network end by then, ms. Liars go on. */
@@ -64,7 +66,7 @@ it('keeps its claims, and answers again when the network is calm', { timeout: 0 
   expect([...reached].sort()).toEqual(situations);
 });
 
-it.runIf(process.env.LIGHTCONE_RUNS).each(['no-commit-phase', 'small-quorums', 'first-reply'])(
+it.runIf(IS_LONG).each(['no-commit-phase', 'small-quorums', 'first-reply'])(
   'the same storms break a claim with %s',
   { timeout: 0 },
   (flaw) => {

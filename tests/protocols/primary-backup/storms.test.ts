@@ -1,12 +1,14 @@
 /** Random faults, then a calm end. A few runs here; to hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { expect, it } from 'vitest';
 import { draw } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { IS_LONG, runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';
 import { SEARCH_SEEDS } from '../../support/storm.ts';
 import { logsOf, lostWrites } from './read-run.ts';
 
-const COUNT = Number(process.env.LIGHTCONE_RUNS ?? 40);
+const COUNT = runCount(40);
 /** Faults end by then, ms. */
 const STORM = 2000;
 
@@ -58,7 +60,7 @@ it.each([false, true])(TITLE, { timeout: 0 }, (dropDead) => {
   expect(losses).toBeGreaterThan(0);
 });
 
-it.runIf(process.env.LIGHTCONE_RUNS).each(['no-fencing', 'promote-behind', 'forget-epoch', 'read-without-waiting'])(
+it.runIf(IS_LONG).each(['no-fencing', 'promote-behind', 'forget-epoch', 'read-without-waiting'])(
   'the same storms break a claim with %s',
   { timeout: 0 },
   (flaw) => {

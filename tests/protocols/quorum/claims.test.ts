@@ -1,10 +1,12 @@
 /** The claims in random storms, and the published numbers. To hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { expect, it } from 'vitest';
 import { drawWithin } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 
-const RUNS = Number(process.env.LIGHTCONE_RUNS ?? 15);
+const RUNS = runCount(15);
 
 /** Busy clients on a bad network until 1 s, then calm. The quorums overlap; all else is drawn. */
 function storm(seed: number) {

@@ -2,13 +2,15 @@
  * Random faults against all extensions at once. A few runs here; to hunt:
  * `LIGHTCONE_RUNS=3000 LIGHTCONE_SEED=$RANDOM npx vitest run tests/protocols/raft/storms.test.ts`.
  */
+
 import { expect, it } from 'vitest';
 import { drawWithin } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { s } from '../../support/run-queries.ts';
 import { stateAt } from './raft-run.ts';
 
-const COUNT = Number(process.env.LIGHTCONE_RUNS ?? 40);
+const COUNT = runCount(40);
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 
 /** Three seconds of faults and changes, then calm. */

@@ -1,12 +1,14 @@
 /** Random faults, then a calm end. A few runs here; to hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { expect, it } from 'vitest';
 import { PRICE, SERVICES } from '../../../src/protocols/saga/options.ts';
 import { worldAt } from '../../../src/sim/engine/simulation.ts';
 import { draw } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, steps } from '../../support/run-queries.ts';
 
-const SEEDS = Array.from({ length: Number(process.env.LIGHTCONE_RUNS ?? 30) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: runCount(30) }, (_, index) => index + 1);
 
 function storm(seed: number): string {
   let draws = 0;

@@ -1,13 +1,15 @@
 /** SWIM against the paper's numbers and bounds, in storms, and in the gallery. To hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { describe, expect, it } from 'vitest';
 import { contentOf } from '../../../src/scene/content.ts';
 import { advance, begin, passingWorld } from '../../../src/sim/engine/simulation.ts';
 import { drawWithin } from '../../../src/sim/randomness.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, events, matches, steps, stepsBy } from '../../support/run-queries.ts';
 
-const HUNT = Number(process.env.LIGHTCONE_RUNS ?? 0);
+const HUNT = runCount(0);
 const PERIOD = 400_000;
 const { run, edited } = galleryOf('swim');
 const seeds = (count) => Array.from({ length: count }, (_, index) => index + 1);

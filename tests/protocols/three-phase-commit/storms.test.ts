@@ -1,10 +1,12 @@
 /** Random faults, then a calm end. A few runs here; to hunt: `LIGHTCONE_RUNS=3000`. */
+
 import { expect, it } from 'vitest';
 import { draw } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
+import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, steps } from '../../support/run-queries.ts';
 
-const SEEDS = Array.from({ length: Number(process.env.LIGHTCONE_RUNS ?? 40) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: runCount(40) }, (_, index) => index + 1);
 
 /** With `crashesOnly`, delays stay within the timeouts, and only a crash loses messages. */
 function storm(seed: number, crashesOnly: boolean): string {
