@@ -10,7 +10,6 @@ import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { events, sends, steps } from '../../support/run-queries.ts';
 
-const HUNT = runCount(0);
 const { run, edited } = galleryOf('gossip');
 const seeds = (count) => Array.from({ length: count }, (_, index) => index + 1);
 const verdict = (simulation) => simulation.verdicts[0];
@@ -46,14 +45,14 @@ it.each([
   [16, 7.41],
 ])('push reaches %d nodes in %d rounds on average', { timeout: 0 }, (n, mean) => {
   expect(expectedRounds(n)).toBeCloseTo(mean, 2);
-  const runs = seeds(HUNT || 60).map((seed) => untilAllKnow(`gossip processes=${n} seed=${seed}`));
+  const runs = seeds(runCount(60)).map((seed) => untilAllKnow(`gossip processes=${n} seed=${seed}`));
   const measured = runs.reduce((sum, one) => sum + lastRound(one), 0) / runs.length;
   // Three standard errors: the standard deviation is below 1.4 rounds.
   expect(Math.abs(measured - mean)).toBeLessThan((3 * 1.4) / Math.sqrt(runs.length));
 });
 
 it('reaches all after a storm, each node once, and only through a node that knew', { timeout: 0 }, () => {
-  for (const seed of seeds(HUNT || 12)) {
+  for (const seed of seeds(runCount(12))) {
     const pick = (name, low, high) => drawWithin(seed, name, [low, high]);
     const n = pick('n', 2, 9);
     const faults = seeds(4).map((index) => {

@@ -9,7 +9,6 @@ import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, events, matches, steps, stepsBy } from '../../support/run-queries.ts';
 
-const HUNT = runCount(0);
 const PERIOD = 400_000;
 const { run, edited } = galleryOf('swim');
 const seeds = (count) => Array.from({ length: count }, (_, index) => index + 1);
@@ -31,7 +30,7 @@ it.each([
 ])('with random targets, one of %d nodes is first probed after %d periods on average', { timeout: 0 }, (n, mean) => {
   // §3.1: in each period, each of the n − 1 others picks it with a chance of 1 / (n − 1).
   expect(1 / (1 - (1 - 1 / (n - 1)) ** (n - 1))).toBeCloseTo(mean, 3);
-  const periods = seeds(HUNT || 80).map((seed) => periodOfFirstProbe(n, seed));
+  const periods = seeds(runCount(80)).map((seed) => periodOfFirstProbe(n, seed));
   const measured = periods.reduce((sum, one) => sum + one) / periods.length;
   // Three standard errors of a geometric distribution.
   expect(Math.abs(measured - mean)).toBeLessThan(3 * Math.sqrt((mean * (mean - 1)) / periods.length));
@@ -43,7 +42,7 @@ it.each([4, 16])('costs each of %d nodes two messages in a period', (n) => {
 });
 
 it('suspects nobody because of one cut link', { timeout: 0 }, () => {
-  for (const seed of seeds(HUNT / 10 || 6)) {
+  for (const seed of seeds(runCount(60) / 10)) {
     const simulation = runText(`swim processes=${3 + (seed % 4)} seed=${seed} duration=4s\n@0s cut S1-S2`);
     expect(steps(simulation, 'indirect-ack')).not.toEqual([]);
     expect(steps(simulation, 'suspect')).toEqual([]);
@@ -71,7 +70,7 @@ function storm(seed) {
 }
 
 it('is safe in storms, and with round-robin removes the crashed node in time', { timeout: 0 }, () => {
-  for (const { text, isBounded } of seeds(HUNT || 12).map(storm)) {
+  for (const { text, isBounded } of seeds(runCount(12)).map(storm)) {
     const simulation = runText(text);
     expect(brokenClaims(simulation), text).toEqual([]);
     if (isBounded) expect(holds(simulation, 'crashed-removed'), text).toBe(true);
