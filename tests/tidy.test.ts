@@ -82,7 +82,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   media: {
     rooms: ['base', 'sim', 'model', 'scene', 'views', 'store'],
-    packages: ['gifenc', 'mediabunny', 'pptxgenjs', '#strings', '#language'],
+    packages: ['fflate', 'gifenc', 'mediabunny', 'pptxgenjs', '#strings', '#language'],
   },
   app: {
     rooms: [

@@ -5,10 +5,10 @@ import * as strings from '#strings/media.ts';
 import type { Box } from '../base/geometry.ts';
 import { withXmlCharacters } from '../base/xml.ts';
 import type { Color } from '../scene/colors.ts';
-import type { Shade } from '../scene/palette.ts';
-import { fileTheme } from '../scene/palette.ts';
+import { fileTheme, type Shade } from '../scene/palette.ts';
 import { FONTS, fitted } from '../scene/text.ts';
 import type { Illustration } from './illustrator.ts';
+import { repairPptx } from './repair-pptx.ts';
 import { FONT_SIZES, FOOTER, LAYOUTS, LINK, layOutSlide, PARAGRAPH_GAP } from './slide-layout.ts';
 import type { Slide } from './slides.ts';
 
@@ -31,7 +31,7 @@ export async function writePptx(
   for (const [index, slide] of slides.entries())
     addSlide(file, slide, slide.picture && (await toPng(slide.picture, index)), theme);
   // The library's return type does not follow `outputType`.
-  return new Blob([(await file.write({ outputType: 'arraybuffer' })) as ArrayBuffer], { type: PPTX_TYPE });
+  return new Blob([repairPptx((await file.write({ outputType: 'uint8array' })) as Uint8Array)], { type: PPTX_TYPE });
 }
 
 function master(

@@ -14,6 +14,7 @@ import { loadFor } from '../../src/protocols/loading.ts';
 import { plainText } from '../../src/scene/sentence.ts';
 import type { Simulation } from '../../src/sim/engine/simulation.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
+import { brokenRules } from '../support/pptx-rules.ts';
 import { printed } from '../support/svg.ts';
 
 function slidesOf(run: Simulation): readonly Slide[] {
@@ -21,10 +22,13 @@ function slidesOf(run: Simulation): readonly Slide[] {
     .slides;
 }
 
+/** Every file that a test writes must keep the format's rules. */
 async function partsOf(slides: readonly Slide[], title = 'Deck'): Promise<Record<string, string>> {
   const file = await writePptx(slides, title, 'light', async () => 'data:image/png;base64,QUJD');
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()));
-  return Object.fromEntries(Object.entries(parts).map(([name, bytes]) => [name, strFromU8(bytes)]));
+  const texts = Object.fromEntries(Object.entries(parts).map(([name, bytes]) => [name, strFromU8(bytes)]));
+  expect(brokenRules(texts)).toEqual([]);
+  return texts;
 }
 
 describe("a run's deck", () => {
@@ -55,7 +59,7 @@ describe("a run's deck", () => {
 
   it('keeps markup and Chinese as text, and replaces control characters', async () => {
     const text = '<u>&银行\u0007';
-    const picture = { svg: '', width: 2, height: 1, alt: text };
+    const picture = { width: 2, height: 1, alt: text };
     const slide = {
       title: [{ text, color: undefined }],
       body: [text],
