@@ -6,7 +6,7 @@ import { decodeLink, isLink, kindOfLink, remarksOn } from '../scenario/link.ts';
 import { type LinkView, splitView } from '../scenario/link-view.ts';
 import { repairPath } from '../scenario/repair-link.ts';
 import type { Warn } from '../scenario/text.ts';
-import { parseNewScenario } from '../scenario/text-or-json.ts';
+import { parseScenario } from '../scenario/text-or-json.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { InputError, orThrow } from './input-error.ts';
@@ -62,7 +62,7 @@ async function galleryText(path: string): Promise<string | undefined> {
 
 async function parse(text: string, warn: Warn | undefined): Promise<Result<Scenario>> {
   await loadFor(text);
-  return parseNewScenario(text, loaded, warn);
+  return parseScenario(text, loaded, warn);
 }
 
 function withProtocol(scenario: Scenario): Opened {

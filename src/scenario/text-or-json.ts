@@ -24,7 +24,7 @@ export function parseScenario(input: string, catalog: Catalog, warn?: Warn): Res
   return json.ok ? parseJson(json.value, catalog, UPGRADES, warn) : fail([json.error]);
 }
 
-/** For input that its writer can correct, unlike a link or a stored run: also refuses values that do not fit the run. */
+/** For the page's editors: also refuses values that do not fit the run. */
 export function parseNewScenario(input: string, catalog: Catalog, warn?: Warn): Result<Scenario> {
   const warnings: Warning[] = [];
   const parsed = parseScenario(input, catalog, (warning) => warnings.push(warning));
