@@ -45,18 +45,16 @@ const RULES: Readonly<Record<string, Rule>> = {
     rooms: ['base', 'sim', 'scenario', 'check', 'scene'],
     packages: ['acorn', 'quickjs-emscripten-core', '@jitl', 'virtual:guest-source'],
   },
-  protocols: { rooms: ['base', 'sim', 'scenario', 'check', 'scene'], packages: ['xstate', '#strings', '#language'] },
+  protocols: {
+    rooms: ['base', 'sim', 'scenario', 'check', 'model', 'scene'],
+    packages: ['d3', 'xstate', '#strings', '#language'],
+  },
   lesson: { rooms: ['base', 'sim', 'scenario'], packages: [] },
   'protocols/failures.ts': { rooms: ['base', 'lesson'], packages: [] },
   course: { rooms: ['base', 'scenario'], packages: [] },
   'protocols/lessons.ts': { rooms: ['base', 'lesson'], packages: [] },
   'protocols/contents.ts': { rooms: ['sim', 'scenario', 'model', 'lesson'], packages: ['#language'] },
   'protocols/loading.ts': { rooms: ['base', 'sim', 'scenario', 'check', 'sandbox'], packages: [] },
-  'protocols/figures.ts': { rooms: ['sim', 'views'], packages: [], types: ['react'] },
-  'protocols drawn': {
-    rooms: ['base', 'sim', 'check', 'model', 'marks', 'views', 'runtime'],
-    packages: ['react', 'd3', '#strings'],
-  },
   check: { rooms: ['base', 'sim', 'scenario'], packages: [] },
   interop: { rooms: ['base', 'sim', 'scenario', 'lesson', 'course', 'check'], packages: [] },
   explore: { rooms: ['base', 'sim', 'scenario'], packages: [] },
@@ -68,7 +66,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   verify: { rooms: ['base', 'sim', 'scenario', 'hand'], packages: [] },
   puzzle: { rooms: ['base', 'sim', 'scenario', 'hand', 'verify'], packages: [] },
   model: { rooms: ['base', 'sim', 'scenario', 'hand'], packages: ['#strings'] },
-  scene: { rooms: ['base', 'sim', 'model'], packages: ['#strings'] },
+  scene: { rooms: ['base', 'sim', 'check', 'model'], packages: ['d3', '#strings'] },
   marks: { rooms: ['base'], packages: ['react', 'd3'] },
   runtime: { rooms: [], packages: ['react', 'comlink'] },
   views: {
@@ -81,7 +79,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     packages: ['zustand', 'xstate'],
   },
   media: {
-    rooms: ['base', 'sim', 'model', 'scene', 'views', 'store'],
+    rooms: ['base', 'sim', 'model', 'scene', 'protocols', 'views', 'store'],
     packages: ['fflate', 'gifenc', 'mediabunny', 'pptxgenjs', '#strings', '#language'],
   },
   app: {
@@ -125,7 +123,6 @@ const BUILT_ON: Readonly<Record<string, readonly string[]>> = {
 };
 const ENTRY_POINTS: readonly (string | undefined)[] = [
   'index.ts',
-  'figures.tsx',
   'embedded.ts',
   'ballot.ts',
   'state-machine.ts',

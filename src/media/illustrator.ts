@@ -7,8 +7,11 @@ import type { Pieces } from '../base/pieces.ts';
 import type { Moment } from '../model/moment.ts';
 import { shownMoment } from '../model/moments.ts';
 import { nameOf } from '../model/names.ts';
+import type { Selection } from '../model/selection.ts';
 import { revealing } from '../model/spacing.ts';
 import type { TimeSpan } from '../model/time-span.ts';
+import { diagramOf } from '../protocols/diagrams.ts';
+import { diagramDrawer } from '../scene/diagram/diagram.ts';
 import { type Drawing, layer, placedIn } from '../scene/drawing.ts';
 import { type FocusArrow, focusArrows } from '../scene/focus-arrows.ts';
 import { arrangeScene, survey, withRoomFor } from '../scene/forms.ts';
@@ -51,6 +54,7 @@ export interface FigureOptions {
   readonly hasKey?: boolean;
   /** A scene's survey, if the caller has it. */
   readonly room?: Room;
+  readonly selection?: Selection;
   /** Whose statechart it is. Defaults to the server that the moment is about. */
   readonly process?: ProcessId | undefined;
   /** The timeline's spacing, and its span in true time. They default to what the page opens with. */
@@ -67,7 +71,7 @@ export type Illustrator = (shot: Shot) => Illustration;
 type Drawer = (shot: Shot) => Drawing;
 
 const NOT_ENDED: readonly FocusArrow['fate'][] = ['under way', 'missing', 'silent'];
-/** Histories and statecharts have small words, so they are laid out for less room and then enlarged. */
+/** Diagrams, histories and statecharts have small words, so they are laid out for less room and then enlarged. */
 const ENLARGEMENT = 1.4;
 
 export function* illustrator(
@@ -80,10 +84,10 @@ export function* illustrator(
   return (shot) => onSurface(draw(shot), theme);
 }
 
-export function onSurface({ width, height, layers }: Drawing, theme: Shade): Illustration {
+export function onSurface(drawing: Drawing, theme: Shade): Illustration {
+  const { width, height, layers } = drawing;
   return {
-    width,
-    height,
+    ...drawing,
     theme,
     layers: [layer([rect({ x: 0, y: 0, width, height }, 0, { fill: 'surface' })]), ...layers],
   };
@@ -97,7 +101,11 @@ export function* figureDrawer(
 ): Pieces<Drawer> {
   if (figure === 'timeline') return (shot) => drawTimeline(run, shot, size, options);
   const small = { width: size.width / ENLARGEMENT, height: size.height / ENLARGEMENT };
-  const enlarged = (drawing: Drawing) => ({ ...size, layers: placedIn({ x: 0, y: 0, ...size }, drawing) });
+  const enlarged = (drawing: Drawing): Drawing => ({
+    ...drawing,
+    ...size,
+    layers: placedIn({ x: 0, y: 0, ...size }, drawing),
+  });
   if (figure === 'history') {
     const whole = yield* historyDrawer(run, small.width);
     const upTo = (at: TrueTime) =>
@@ -105,7 +113,11 @@ export function* figureDrawer(
     return ({ at, hidesFuture }) => enlarged((hidesFuture ? upTo(at) : whole)(at));
   }
   if (figure === 'statechart') return ({ at }) => enlarged(drawStatechart(run, at, small, options.process));
-  return yield* sceneDrawer(run, figure, size, options);
+  const diagram = diagramOf(run.protocol.id, figure);
+  if (diagram === undefined) return yield* sceneDrawer(run, figure, size, options);
+  const draw = yield* diagramDrawer(diagram, run);
+  return ({ at }) =>
+    enlarged(draw({ ...run, ...small, world: passingWorld(run, at), selection: options.selection, isLive: false }));
 }
 
 function drawStatechart(run: Simulation, at: TrueTime, size: Size, chosen: ProcessId | undefined): Drawing {

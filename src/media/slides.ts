@@ -9,7 +9,7 @@ import type { SentencePart } from '../scene/sentence.ts';
 import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
 import type { TrueTime } from '../sim/scenario.ts';
 import { cardName } from '../views/scene/spoken.ts';
-import { type Illustration, illustrator, type Shot, type Style } from './illustrator.ts';
+import { type Illustration, type Illustrator, illustrator, type Shot, type Style } from './illustrator.ts';
 import { storyboard } from './storyboard.ts';
 
 export interface Slide {
@@ -52,20 +52,30 @@ export function* runSlides(
   const draw = yield* illustrator(run, style, format.picture);
   const slides: Slide[] = [];
   for (const { at, sentence } of moments) {
-    const picture = { ...draw({ at }), alt: altText(run, style.figure, { at }) };
+    const picture = slidePicture(run, style.figure, draw, { at });
     slides.push({ title: sentence, body: [], choices: [], picture, notes: [], link: linkTo({ at }) });
     yield;
   }
   return { slides, omitted };
 }
 
+export function slidePicture(
+  run: Simulation,
+  figure: string | undefined,
+  draw: Illustrator,
+  shot: Shot,
+): Slide['picture'] {
+  const picture = draw(shot);
+  return { ...picture, alt: abridged(picture.words ?? altText(run, figure, shot), MAX_ALT_LENGTH) };
+}
+
 /** Describes the cards as the player does for screen readers. At a question it only names them. */
-export function altText(run: Simulation, figure: string | undefined, { at, only, hidesNotes }: Shot): string {
+function altText(run: Simulation, figure: string | undefined, { at, only, hidesNotes }: Shot): string {
   if (figure === 'timeline')
     return strings.timelineAt(timeText(at), run.trace.lanes.map((id) => nameOf(run, id)).join(', '));
   const content = contentOf(run, passingWorld(run, at), figure);
   const cards = content.cards
     .filter(({ id }) => only?.includes(id) ?? true)
     .map((card) => (hidesNotes ? card.name : cardName({ content: card, timer: undefined }, content)));
-  return abridged(strings.figureAt(timeText(at), cards.join('; ')), MAX_ALT_LENGTH);
+  return strings.figureAt(timeText(at), cards.join('; '));
 }

@@ -41,3 +41,8 @@ export function drawingIdOf({ id, below }: FigureTitle): string {
 export function isScene({ figures = [] }: WithFigures, id: string | undefined): boolean {
   return id === 'scene' || figures.some((one) => typeof one !== 'string' && one.id === id && one.scene !== undefined);
 }
+
+/** Every picture that a file can have: the figures, the drawings that are shown with a timeline, and the timeline. */
+export function pictureIds(protocol: WithFigures): readonly string[] {
+  return [...new Set([...figureTitles(protocol).map(drawingIdOf), 'timeline'])];
+}

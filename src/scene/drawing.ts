@@ -5,6 +5,8 @@ import type { Shape } from './shapes.ts';
 export interface Drawing extends Size {
   /** From back to front. */
   readonly layers: readonly Layer[];
+  /** What it shows, for a screen reader. */
+  readonly words?: string;
 }
 
 /** Shapes with coordinates of their own. `x` and `y` say where their origin is in the drawing. */

@@ -40,7 +40,7 @@ test('a pasted log shows its lanes, light cones and comparisons, and the run in 
 
   // A hand over an event in the diagram: its light cone and its words.
   const plot = page.getByRole('application', { name: /Space-time diagram/ });
-  const ring = await page.locator('svg circle').last().boundingBox();
+  const ring = await plot.locator('rect[rx="8.5"]').last().boundingBox();
   expect(ring).not.toBeNull();
   await page.mouse.move((ring?.x ?? 0) + (ring?.width ?? 0) / 2, (ring?.y ?? 0) + (ring?.height ?? 0) / 2);
   await expect(plot.locator('path[fill*="cone-"][opacity]')).toHaveCount(2);

@@ -269,15 +269,10 @@ test('a page that may keep nothing and copy nothing works all the same', async (
 
 test('the logs of 16 processes can all be reached, and stay at their end while they grow', async ({ page }) => {
   await openAndPlay(page, ['raft processes=16 duration=20s', '@500ms..20s every=20ms C1 write x'], 1500);
-  await showFigure(page, 'All entries');
-  const grid = page.getByRole('grid', { name: 'Logs' });
-  await grid.getByRole('rowheader').first().hover();
-  await page.mouse.wheel(0, 1000);
-  await expect(grid.getByRole('row').last()).toBeInViewport();
-  await expect(grid.getByRole('columnheader').first()).toBeInViewport();
-  const newest = grid.getByRole('row').last().getByRole('gridcell').last();
-  const index = async () => Number(await newest.getAttribute('aria-colindex'));
-  const first = await index();
-  await expect.poll(index, { timeout: 20_000 }).toBeGreaterThan(first + 3);
-  await expect(newest).toBeInViewport();
+  await showFigure(page, 'Logs');
+  const last = page.locator('[data-main-stage] [data-process="S16"]');
+  await expect(last).toBeInViewport();
+  const newest = async () => Number((await last.getAttribute('aria-label')).match(/(?<=x=)\d+/g)?.at(-1) ?? 0);
+  const first = await newest();
+  await expect.poll(newest, { timeout: 20_000 }).toBeGreaterThan(first + 3);
 });

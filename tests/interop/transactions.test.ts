@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../src/api/index.ts';
 import { contains, overlaps } from '../../src/base/geometry.ts';
 import { kindOf } from '../../src/interop/file-kind.ts';
-import { drawAnomaly } from '../../src/views/transactions/draw-anomaly.ts';
+import { drawAnomaly } from '../../src/scene/draw/anomaly.ts';
 import { asEdn, historyTxt } from '../support/jepsen.ts';
 
 const SKEW = historyTxt('0 txn [[:append 1 7] [:append 2 8]]; 1 txn [[:r 1 nil] [:r 2 nil]] > [[:r 1 nil] [:r 2 [8]]]');

@@ -1,11 +1,11 @@
 /** Every figure shows who takes part, and lets them be pressed. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { loadFigure } from '../../src/app/player/load-figure.tsx';
 import { StillTimeline } from '../../src/app/workbench/still-timeline.tsx';
 import { nameOf } from '../../src/model/names.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
 import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
-import { loadFigure } from '../../src/protocols/figures.ts';
 import { type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
 import { AnySceneView } from '../../src/views/scene/any-scene-view.tsx';
 import { AssumedSize } from '../../src/views/ui/use-size.ts';

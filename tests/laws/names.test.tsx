@@ -2,9 +2,9 @@
 
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
+import { loadFigure } from '../../src/app/player/load-figure.tsx';
 import { figureSvg } from '../../src/media/picture-file.ts';
 import { catalog, protocols } from '../../src/protocols/catalog.ts';
-import { loadFigure } from '../../src/protocols/figures.ts';
 import { parseJson } from '../../src/scenario/from-json.ts';
 import { printText } from '../../src/scenario/print.ts';
 import { type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';

@@ -7,9 +7,9 @@ import { latestAnomaly } from '../../src/protocols/isolation/anomalies.ts';
 import { database } from '../../src/protocols/isolation/store.ts';
 import { parseText } from '../../src/scenario/text.ts';
 import { contentOf } from '../../src/scene/content.ts';
+import { drawAnomaly } from '../../src/scene/draw/anomaly.ts';
 import { statesIn } from '../../src/sim/define.ts';
 import { worldAt } from '../../src/sim/engine/simulation.ts';
-import { drawAnomaly } from '../../src/views/transactions/draw-anomaly.ts';
 import { galleryRun, runText, textOf } from '../support/gallery-run.ts';
 
 it.each([

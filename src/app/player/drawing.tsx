@@ -32,7 +32,7 @@ function componentOf(protocol: string, id: string): ComponentType<FigureProps> {
   const key = `${protocol}/${id}`;
   const known =
     components.get(key) ??
-    lazy(() => import('../../protocols/figures.ts').then(({ loadFigure }) => loadFigure(protocol, id)), Waiting);
+    lazy(() => import('./load-figure.tsx').then(({ loadFigure }) => loadFigure(protocol, id)), Waiting);
   components.set(key, known);
   return known;
 }
@@ -41,8 +41,6 @@ function OwnFigure({ protocol, id }: { readonly protocol: string; readonly id: s
   const simulation = useSimulation();
   const selection = useSession((state) => state.selection);
   const cursor = useCursor();
-  const pointedTo = useUi((state) => state.pointedTo);
-  const only = useUi((state) => state.shownOnly);
   const Figure = componentOf(protocol, id);
   const world = worldAt(simulation, cursor);
   // While a question is open, hide future events from the figure.
@@ -58,8 +56,6 @@ function OwnFigure({ protocol, id }: { readonly protocol: string; readonly id: s
         protocol={simulation.protocol}
         scenario={scenario}
         selection={selection}
-        pointedTo={pointedTo}
-        only={only}
         onSelect={session.select}
         onOpen={openPopover}
         onSeek={session.seek}

@@ -10,8 +10,9 @@ import { runTextAt } from '../../lesson/step-run.ts';
 import { questionTimeOf } from '../../lesson/step-times.ts';
 import { truthOf } from '../../lesson/truth.ts';
 import { type Illustrator, illustrator, type Shot } from '../../media/illustrator.ts';
-import { altText, type Deck, type Format, type Slide } from '../../media/slides.ts';
+import { type Deck, type Format, type Slide, slidePicture } from '../../media/slides.ts';
 import { withNames } from '../../model/names.ts';
+import { drawingIdOf, figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { formatProblem } from '../../scenario/problems.ts';
 import { parseText } from '../../scenario/text.ts';
@@ -48,13 +49,14 @@ export function* lessonSlides(
       illustrators.clear();
     }
     const views = viewsOfStep(lesson, index, run, true);
-    const figure = views.pane === 'timeline' ? 'timeline' : views.figure === 'timeline' ? 'scene' : views.figure;
+    const title = figureNamed(figureTitles(run.protocol), views.figure);
+    const figure = views.pane === 'timeline' ? 'timeline' : title && drawingIdOf(title);
     for (const [texts, shot] of slidesOfStep(lesson, step, run).slice(0, format.showsAnswers ? 2 : 1)) {
       const size = texts.body?.length || texts.choices?.length ? format.pictureBesideText : format.picture;
       const key = `${figure} ${size.width}`;
       const draw: Illustrator = illustrators.get(key) ?? (yield* illustrator(run, { figure, theme }, size, false));
       illustrators.set(key, draw);
-      const picture = { ...draw(shot), alt: altText(run, figure, shot) };
+      const picture = slidePicture(run, figure, draw, shot);
       slides.push({ ...named(texts, run), picture, link: linkToStep(index) });
       yield;
     }

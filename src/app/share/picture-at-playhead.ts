@@ -38,7 +38,7 @@ function drawFigure(theme: ShownTheme, isTransparent: boolean): Pieces<PictureFi
   const process =
     useUi.getState().statechartOf ??
     (selection?.kind === 'process' ? selection.process : simulation.scenario.processes[0]);
-  const options = { figure: shown && drawingIdOf(shown), process, theme, isTransparent };
+  const options = { figure: shown && drawingIdOf(shown), process, selection, theme, isTransparent };
   return pictureAt(simulation, Math.min(cursor, simulation.reached), options);
 }
 

@@ -1,8 +1,9 @@
 /** The choice of picture and theme for slides, a handout or a film. */
 import { useState } from 'react';
 import * as strings from '#strings/media.ts';
+import { figure as figureTitle } from '#strings/workbench.ts';
 import type { Style } from '../../media/illustrator.ts';
-import { figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
+import { figureNamed, figureTitles, pictureIds } from '../../protocols/figure-titles.ts';
 import type { ProtocolDefinition } from '../../sim/protocol.ts';
 import { useUi } from '../shell/ui.ts';
 import { Checkbox, Select } from './fields.tsx';
@@ -22,8 +23,8 @@ export function useStyle({ run: { protocol }, figure }: PanelProps): readonly [S
 }
 
 export function FigureField({ protocol, style, onChange }: FieldProps & { readonly protocol: ProtocolDefinition }) {
-  const figures = figureTitles(protocol).filter(({ id }) => id !== 'timeline');
-  const choices = [...figures, { id: 'timeline', title: strings.timeline }];
+  const titles = [{ id: 'timeline', title: strings.timeline }, ...figureTitles(protocol)];
+  const choices = pictureIds(protocol).map((id) => titles.find((one) => one.id === id) ?? { id, title: figureTitle });
   return (
     <Select
       name={strings.picture}

@@ -5,7 +5,7 @@ import { runScenario } from '../../api/simulate.ts';
 import { atOnce } from '../../base/at-once.ts';
 import { figureSvg } from '../../media/picture-file.ts';
 import { allMoments, keyMoment } from '../../model/moments.ts';
-import { figureNamed, figureTitles, isScene } from '../../protocols/figure-titles.ts';
+import { figureNamed, figureTitles, isScene, pictureIds } from '../../protocols/figure-titles.ts';
 import { limitMet } from '../../scenario/limit-met.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { TrueTime } from '../../sim/scenario.ts';
@@ -72,7 +72,7 @@ function chosenFigure(protocol: Opened['protocol'], view: unknown, opening: stri
   const titles = figureTitles(protocol);
   const usual = opening === 'timeline' ? opening : (figureNamed(titles, opening) ?? titles[0])?.id;
   if (view === undefined || (view === 'scene' && isScene(protocol, usual))) return usual;
-  return readChoice(view, 'view', [...new Set(['scene', 'timeline', ...titles.map(({ id }) => id)])]);
+  return readChoice(view, 'view', pictureIds(protocol));
 }
 
 function timeOfMoment(simulation: Simulation, number: unknown): TrueTime | undefined {

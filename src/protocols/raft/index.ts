@@ -31,8 +31,7 @@ export const raft = defineProtocol({
   summary: 'Leader election and a replicated log: servers agree on one order of commands, even if a minority crashes.',
   figures: [
     'scene',
-    { id: 'logs', title: 'Logs', scene: logsScene },
-    { id: 'entries', title: 'All entries' },
+    { id: 'logs', title: 'Logs', scene: logsScene, formerly: ['entries'] },
     { id: 'reads', title: 'Reads' },
     'history',
   ],

@@ -1,10 +1,10 @@
 /** The ends of Raft's logs under one ruler, with what the leader believes about each follower. */
-import * as strings from '#strings/log-grid.ts';
+import * as strings from '#strings/raft-logs.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../scene/parts.ts';
 import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
 import { compactedIndex, entryAt, hasEntry, lastIndex } from './log.ts';
 import { raftProcess } from './machine.ts';
-import { type Configuration, describeCommand, describeEntry, type Entry } from './messages.ts';
+import { type Configuration, describeCommand, type Entry } from './messages.ts';
 import { configurationAt, configurationOf, followersOf } from './quorum.ts';
 import type { RaftContext } from './state.ts';
 
@@ -50,7 +50,7 @@ function cellOf(state: RaftContext, index: number, leader: RaftContext | undefin
   const entry = index > compactedIndex(state.log) ? entryAt(state.log, index) : undefined;
   if (entry === undefined) return { text: strings.firstIsCompacted, style: 'solid' };
   const words = {
-    text: wordsOf(entry, configurationAt(state, index - 1)).label,
+    text: labelOf(entry, configurationAt(state, index - 1)),
     subscript: entry.term,
     color: entry.term,
   };
@@ -72,7 +72,7 @@ function votersText(state: RaftContext): string {
 }
 
 /** Two can lead at once in different terms: the older one can commit nothing any more. */
-export function leaderOf(servers: readonly ProcessState[]): RaftContext | undefined {
+function leaderOf(servers: readonly ProcessState[]): RaftContext | undefined {
   return servers
     .filter(({ status, snapshot }) => status !== 'crashed' && snapshot.value === 'leader')
     .flatMap(({ snapshot }) => stateOf(raftProcess, snapshot) ?? [])
@@ -80,15 +80,13 @@ export function leaderOf(servers: readonly ProcessState[]): RaftContext | undefi
 }
 
 /** A configuration entry is labelled with what it changes. */
-export function wordsOf(entry: Entry, before: Configuration): { readonly label: string; readonly meaning?: string } {
+function labelOf(entry: Entry, before: Configuration): string {
   const { command, configuration } = entry;
-  if (configuration === undefined && command?.servers === undefined)
-    return { label: describeCommand(command) ?? strings.noOp };
-  const meaning = describeEntry(entry) ?? '';
-  if (configuration === undefined) return { label: strings.refused, meaning };
-  if (configuration.old !== undefined) return { label: strings.jointConfiguration, meaning };
-  if (before.old !== undefined) return { label: strings.newConfiguration, meaning };
+  if (configuration === undefined && command?.servers === undefined) return describeCommand(command) ?? strings.noOp;
+  if (configuration === undefined) return strings.refused;
+  if (configuration.old !== undefined) return strings.jointConfiguration;
+  if (before.old !== undefined) return strings.newConfiguration;
   const added = configuration.voters.filter((one) => !before.voters.includes(one)).map((one) => `+${one}`);
   const removed = before.voters.filter((one) => !configuration.voters.includes(one)).map((one) => `−${one}`);
-  return { label: [...added, ...removed].join('') || strings.sameConfiguration, meaning };
+  return [...added, ...removed].join('') || strings.sameConfiguration;
 }

@@ -19,7 +19,6 @@ export const save = 'Save';
 export const copyingNotAllowed = 'This browser does not allow copying. Save the file instead.';
 export const copy = 'Copy';
 export const thereIsNoEvent = 'There is no event to export yet';
-export const thisBrowserDrawsNoPictures = 'this browser cannot draw pictures';
 export const writingTheFile = (megabytes: number) => `Writing the file: ${megabytes} MB so far`;
 export const saved = (title: string) => `${title}: saved`;
 export const computing = 'Computing…';

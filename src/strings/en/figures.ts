@@ -6,6 +6,3 @@ export const clockError = 'How far each clock is ahead of true time';
 export const allowsFor = (error: string) => `allows for ±${error}`;
 export const band = (process: string, error: string) => `${process} assumes its error is at most ±${error}`;
 export const apart = (difference: string) => `${difference} apart`;
-export const theNewest = ', the newest';
-export const happenedBefore = ', happened before';
-export const legend = 'Legend';

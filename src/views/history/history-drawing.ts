@@ -38,6 +38,6 @@ export function* historyDrawer(run: Run, width: number): Pieces<(at: TrueTime) =
     const shapes = [...drawn.ground, ...drawn.operations.flatMap((one) => one.shapes), ...drawn.pointers];
     const clip = { x: left, y: 0, width: visible, height: history.height };
     const lanes = layer(operations.length === 0 ? [] : shapes, { x: start - left, y: top, clip });
-    return { width, height: top + history.height, layers: [layer([...sentence, ...names]), lanes] };
+    return { words: says, width, height: top + history.height, layers: [layer([...sentence, ...names]), lanes] };
   };
 }

@@ -18,7 +18,7 @@ import { CardButtons, type Controls, withControls } from './card-buttons.tsx';
 import { cutAcross } from './cut-across.ts';
 import { Card, Flight, FlightArrow, FocusLabel, FocusProgress, type Layer, Link } from './marks.tsx';
 import styles from './scene.module.css';
-import { drawn } from './shapes.tsx';
+import { drawn, drawnLayer } from './shapes.tsx';
 import { linkTarget, messageTarget, surfaceOf } from './surface.ts';
 import { useRoom } from './use-room.ts';
 import { useRoving } from './use-roving.ts';
@@ -144,15 +144,7 @@ function Drawing(props: DrawingProps) {
       {...handlers}
     >
       <Marks picture={picture} layer={layer} crossed={cut?.groups.length ? cut.crossed : undefined} />
-      {picture.key && (
-        <g
-          transform={`translate(${picture.key.x} ${picture.key.y}) scale(${picture.key.scale})`}
-          strokeLinecap="round"
-          strokeLinejoin="round"
-        >
-          {drawn(picture.key.shapes)}
-        </g>
-      )}
+      {picture.key && drawnLayer(picture.key)}
       {stroke && cut && <StrokeLayer stroke={stroke} groups={cut.groups} size={size} />}
       {moved && <FaultDragLayer {...moved} size={size} />}
     </svg>

@@ -69,12 +69,12 @@ export function arrangeChart(
 }
 
 /** A file has no buttons that tell whose chart it is, so it gets a heading. */
-export function chartDrawing({ width, height, shapes, note }: DrawnChart, name: string): Drawing {
+export function chartDrawing({ width, height, shapes, note, summary }: DrawnChart, name: string): Drawing {
   const heading = [
     text(strings.statechartOf(name), { x: 12, y: HEADING / 2 }, NAME_FONT, 'muted'),
     text(note, { x: width - 12, y: HEADING / 2 }, NAME_FONT, 'fault', 'end'),
   ];
-  return { width, height: height + HEADING, layers: [layer(heading), layer(shapes, { y: HEADING })] };
+  return { words: summary, width, height: height + HEADING, layers: [layer(heading), layer(shapes, { y: HEADING })] };
 }
 
 function drawTransitions(

@@ -1,7 +1,6 @@
 /** A read-only figure of a run, for use outside the workbench. */
 import type { ComponentProps, ComponentType } from 'react';
 import { figureNamed, figureTitles, isScene } from '../../../protocols/figure-titles.ts';
-import { loadFigure } from '../../../protocols/figures.ts';
 import { type Simulation, worldAt } from '../../../sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../../sim/protocol.ts';
 import type { TrueTime } from '../../../sim/scenario.ts';
@@ -10,6 +9,7 @@ import type { FigureProps } from '../../../views/figure.ts';
 import { AnySceneView } from '../../../views/scene/any-scene-view.tsx';
 import { StatechartFigure } from '../../../views/statechart/statechart-figure.tsx';
 import { captionerOf } from '../../../views/timeline/captions.ts';
+import { loadFigure } from '../../player/load-figure.tsx';
 import { usePageTheme } from '../../shell/ui.ts';
 import { StillTimeline } from '../../workbench/still-timeline.tsx';
 

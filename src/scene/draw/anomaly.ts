@@ -3,13 +3,20 @@ import * as strings from '#strings/transactions.ts';
 import type { Box, Point, Size } from '../../base/geometry.ts';
 import { abridged } from '../../base/words.ts';
 import { keyText, valueText } from '../../check/transactions/anomaly.ts';
-import type { Access, Anomaly, Dependency, DependencyKind, Transaction } from '../../check/transactions/transaction.ts';
-import type { Hue } from '../../scene/colors.ts';
-import { drawArrow, drawPill, pillSize } from '../../scene/draw/arrow.ts';
-import { rect, type Shape, text } from '../../scene/shapes.ts';
-import { balanced, FONTS, fitted, textWidth } from '../../scene/text.ts';
+import type {
+  Access,
+  Anomaly,
+  AnomalyName,
+  Dependency,
+  DependencyKind,
+  Transaction,
+} from '../../check/transactions/transaction.ts';
+import type { Hue } from '../colors.ts';
+import { rect, type Shape, text } from '../shapes.ts';
+import { balanced, FONTS, fitted, textWidth } from '../text.ts';
+import { drawArrow, drawPill, pillSize } from './arrow.ts';
 
-export interface Drawing extends Size {
+interface DrawnAnomaly extends Size {
   readonly shapes: readonly Shape[];
 }
 
@@ -41,6 +48,27 @@ const STROKE = { strokeWidth: 2 };
 const WORDS = 130;
 const LOOP = 30;
 
+export const ANOMALY_TITLES: Readonly<Record<AnomalyName, string>> = {
+  'dirty write': strings.dirtyWrite,
+  'aborted read': strings.abortedRead,
+  'intermediate read': strings.intermediateRead,
+  'circular information flow': strings.circularFlow,
+  'lost update': strings.lostUpdate,
+  'non-repeatable read': strings.nonRepeatableRead,
+  'read skew': strings.readSkew,
+  'stale read': strings.staleRead,
+  'long fork': strings.longFork,
+  'write skew': strings.writeSkew,
+  phantom: strings.phantom,
+  'dependency cycle': strings.dependencyCycle,
+  'missed own write': strings.missedOwnWrite,
+  'future read': strings.futureRead,
+  'garbage read': strings.garbageRead,
+  'duplicate append': strings.duplicateAppend,
+  'torn appends': strings.tornAppends,
+  'incompatible order': strings.incompatibleOrder,
+};
+
 const KINDS: Readonly<Record<DependencyKind, readonly [string, Hue]>> = {
   'write-write': [strings.writeWrite, 'epoch-7'],
   'write-read': [strings.writeRead, 'epoch-4'],
@@ -49,7 +77,7 @@ const KINDS: Readonly<Record<DependencyKind, readonly [string, Hue]>> = {
   'real-time': [strings.realTime, 'epoch-0'],
 };
 
-export function drawAnomaly(anomaly: Anomaly, width: number): Drawing {
+export function drawAnomaly(anomaly: Anomaly, width: number): DrawnAnomaly {
   const chain = chainOf(anomaly);
   const row = inRow(chain);
   return row.width <= width ? row : inColumn(chain, Math.min(width, 420));
@@ -147,7 +175,7 @@ function bottomOf(shapes: readonly Shape[]): number {
   return Math.max(...shapes.map((shape) => (shape.kind === 'path' ? 0 : shape.box.y + shape.box.height)));
 }
 
-function inRow({ cards, between, back }: Chain): Drawing {
+function inRow({ cards, between, back }: Chain): DrawnAnomaly {
   const height = Math.max(...cards.map((card) => sizeOf(card).height));
   const shapes: Shape[] = [];
   const middles: number[] = [];
@@ -193,7 +221,7 @@ function inRow({ cards, between, back }: Chain): Drawing {
   return { shapes, width: x + MARGIN, height: bottomOf(shapes) + 2 * MARGIN };
 }
 
-function inColumn({ cards, between, back }: Chain, width: number): Drawing {
+function inColumn({ cards, between, back }: Chain, width: number): DrawnAnomaly {
   const left = back === undefined ? MARGIN : LOOP;
   const room = width - left - MARGIN;
   const x = left + 24;

@@ -1,6 +1,6 @@
 /** Finds the events in a trace that processes stamped with their own logical clocks. */
 
-import type { Selection } from '../../model/selection.ts';
+import type { Selection, Target } from '../../model/selection.ts';
 import { type ClockValue, isStamp, type StampDetail, stampOf } from '../../sim/trace/logical-clock.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { EventId } from '../../sim/trace/trace-event.ts';
@@ -45,7 +45,7 @@ export function chosenStamps(trace: Trace, selection: Selection): readonly Event
 }
 
 /** The selection after a click on `event`. Clicks alternate between a first event and a second to compare it with. */
-export function afterPress(selection: Selection, event: EventId): Selection {
+export function afterPress(selection: Selection, event: EventId): Target {
   const first = selection?.kind === 'event' && selection.other === undefined ? selection.event : undefined;
   return first === undefined || first === event
     ? { kind: 'event', event }

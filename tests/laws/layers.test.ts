@@ -1,11 +1,11 @@
-/** A reliable transport has steps and a timer of its own. A protocol above it may use the same names. */
-import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../src/base/at-once.ts';
+import { figureDrawer } from '../../src/media/illustrator.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
-import { loadFigure } from '../../src/protocols/figures.ts';
 import { runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/sim/network/transport/steps.ts';
 import { broken, runModule } from '../sandbox/run-code.ts';
+import { printed } from '../support/svg.ts';
 import { scenarioOf } from './run.ts';
 
 const MOMENTS = 6;
@@ -23,26 +23,15 @@ it.each(protocols)('$id takes no step of the transport for its own', async (prot
     (id) => protocol.tell?.(trace.event(id), () => worldAt(run, trace.at(id)), scenario, trace.prefix(id + 1)) ?? [],
   );
   expect(told).toEqual([]);
-  const props = {
-    trace,
-    scenario,
-    protocol,
-    selection: undefined,
-    onSelect: () => {},
-    onOpen: () => {},
-    onSeek: () => {},
-  };
   for (const figure of protocol.figures ?? []) {
     if (typeof figure === 'string' || figure.below === 'scene') continue;
     if (figure.scene !== undefined) {
       expect(() => figure.scene(worldAt(run, run.reached), { scenario, trace })).not.toThrow();
       continue;
     }
-    const Figure = await loadFigure(protocol.id, figure.below ?? figure.id);
-    for (let moment = 1; moment <= MOMENTS; moment += 1) {
-      const world = worldAt(run, Math.floor((scenario.duration * moment) / MOMENTS));
-      expect(renderToStaticMarkup(<Figure {...props} world={world} />)).not.toMatch(/NaN|undefined/);
-    }
+    const draw = atOnce(figureDrawer(run, figure.below ?? figure.id, { width: 1120, height: 560 }, {}));
+    for (let moment = 1; moment <= MOMENTS; moment += 1)
+      expect(printed(draw({ at: Math.floor((scenario.duration * moment) / MOMENTS) }))).not.toMatch(/NaN|undefined/);
   }
 });
 
