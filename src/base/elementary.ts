@@ -53,10 +53,6 @@ export function ln1p(x: number): number {
   return 2 * ratio * sum;
 }
 
-export function log10(x: number): number {
-  return ln(x) / Math.LN10;
-}
-
 /**
  * ln P(Z > z) for the standard normal distribution, for any `z` and without underflow. Near 0 it uses a series
  * (Abramowitz & Stegun 1964, 26.2.11), and further out a continued fraction (26.2.14).

@@ -2,7 +2,7 @@
 export type Pieces<Value = void> = Generator<undefined, Value>;
 
 /** Iterations between two yields. */
-export const PIECE = 512;
+const PIECE = 512;
 
 /** Calls `visit` for each index in [first, end), yielding between batches. */
 export function* walk(first: number, end: number, visit: (index: number) => void): Pieces {

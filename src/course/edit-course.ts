@@ -29,7 +29,7 @@ export function changeChapter(course: Course, at: number, change: Partial<Chapte
   return { ...course, chapters: course.chapters.map((one, index) => (index === at ? { ...one, ...change } : one)) };
 }
 
-export function insertItems(course: Course, { chapter, item }: ItemPosition, added: readonly Item[]): Course {
+function insertItems(course: Course, { chapter, item }: ItemPosition, added: readonly Item[]): Course {
   return changeChapter(course, chapter, { items: itemsOf(course, chapter).toSpliced(item, 0, ...added) });
 }
 

@@ -64,7 +64,7 @@ export function aimedSpace(scenario: Scenario, protocol: ProtocolDefinition): Sp
   return { kinds, faults: MAX_ADDED_FAULTS, delays: false };
 }
 
-export const MAX_ADDED_FAULTS = 60;
+const MAX_ADDED_FAULTS = 60;
 
 const MS = 1_000;
 /** Fault times are multiples of 10 ms, to keep the results readable. */

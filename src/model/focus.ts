@@ -34,7 +34,7 @@ export interface Silence {
   readonly words: string | undefined;
 }
 
-export const NO_FOCUS: Focus = { messages: [], silences: [] };
+const NO_FOCUS: Focus = { messages: [], silences: [] };
 
 /** A reader follows no more numbered steps than these. The oldest of a longer chain are left out. */
 const MOST_STEPS = 5;

@@ -27,29 +27,18 @@ const cache = new WeakMap<Scenario, Map<EventId, Moment | undefined>>();
 
 /** The last instant up to `at` that has a sentence; undefined: none so far. */
 export function momentAt(simulation: Simulation, at: TrueTime): Moment | undefined {
-  return atOnce(momentFrom(simulation, at, -1));
+  return atOnce(latestMoment(simulation, at));
 }
 
-/** The first instant with a sentence after `at`, or the last one up to it. In pieces, since each may need a replay. */
-export function* momentFrom(simulation: Simulation, at: TrueTime, direction: 1 | -1): Pieces<Moment | undefined> {
+/** The last instant up to `at` that has a sentence. In pieces, since each may need a replay. */
+export function* latestMoment(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
   const { trace } = simulation;
-  const first = trace.countAt(at) + Math.min(direction, 0);
-  let event = first;
-  while (event >= 0 && event < trace.length && Math.abs(event - first) < MOST_LOOKED_AT) {
-    const instant = trace.at(event);
-    const moment = yield* momentOfInstant(simulation, instant);
+  const last = trace.countAt(at) - 1;
+  for (let event = last; event >= 0 && last - event < MOST_LOOKED_AT; event = trace.countAt(trace.at(event) - 1) - 1) {
+    const moment = yield* momentOfInstant(simulation, trace.at(event));
     if (moment !== undefined) return moment;
-    event = direction > 0 ? trace.countAt(instant) : trace.countAt(instant - 1) - 1;
   }
   return undefined;
-}
-
-/** The last moment up to the playhead, in pieces. */
-export function latestMoment(shown: {
-  readonly simulation: Simulation;
-  readonly cursor: TrueTime;
-}): Pieces<Moment | undefined> {
-  return momentFrom(shown.simulation, shown.cursor, -1);
 }
 
 /** Tells the faults at exactly this time, and of the other events the last one with the greatest weight. */

@@ -6,7 +6,7 @@ import type { TrueTime } from '../sim/scenario.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
 import { extraRun, withoutFaults } from './extra-run.ts';
 import { marksAt } from './fault-marks.ts';
-import { type Moment, momentFrom, momentOfInstant } from './moment.ts';
+import { latestMoment, type Moment, momentOfInstant } from './moment.ts';
 import { isAction, originOf } from './origin.ts';
 import { findOutcome } from './outcome.ts';
 import type { TimeSpan } from './time-span.ts';
@@ -49,7 +49,7 @@ export function* keyMoment(simulation: Simulation): Pieces<Moment | undefined> {
 /** What the player says with the playhead at `at`: the outcome at the end, and else the latest sentence. */
 export function* shownMoment(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
   return (
-    (at >= simulation.reached ? yield* findOutcome(simulation) : undefined) ?? (yield* momentFrom(simulation, at, -1))
+    (at >= simulation.reached ? yield* findOutcome(simulation) : undefined) ?? (yield* latestMoment(simulation, at))
   );
 }
 

@@ -7,13 +7,12 @@ import { localized } from '#language';
 import { askedKeys } from '../lesson/ids.ts';
 import type { Level } from '../lesson/lesson.ts';
 import { stepIds } from '../lesson/step-ids.ts';
-import { originOf, runTextAt } from '../lesson/step-run.ts';
+import { runTextAt } from '../lesson/step-run.ts';
 import { type NamedRun, nameOf, withNames } from '../model/names.ts';
 import { formatProblem } from '../scenario/problems.ts';
 import { parseText } from '../scenario/text.ts';
 import type { GalleryRun } from '../sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { TrueTime } from '../sim/scenario.ts';
 import { type OurFailure, ourFailures } from './failures.ts';
 import { ourLessons } from './lessons.ts';
 import { loadAll, loaded } from './loading.ts';
@@ -49,8 +48,6 @@ export interface LessonContents {
   readonly stepIds?: readonly number[];
   /** For each step: the names of the processes that its text mentions, by id. */
   readonly names: readonly Readonly<Record<string, string>>[];
-  /** Its first run, and where the steps that speak of it end. */
-  readonly picture: { readonly text: string; readonly at: TrueTime };
 }
 
 export type FailureContents = Pick<OurFailure, 'id' | 'title' | 'kind' | 'after' | 'summary' | 'topic'>;
@@ -116,15 +113,11 @@ function lessonContents({ name, protocol, lesson }: (typeof ourLessons)[number])
     if (!text.ok) throw new Error(`${name}: ${text.error}`);
     return text.value;
   };
-  const ends = steps.flatMap(({ look }, step) =>
-    originOf(lesson, step) === originOf(lesson, 0) ? (look.until ?? look.at ?? []) : [],
-  );
   return {
     ...{ name, protocol, title, source, level },
     asks: askedKeys(lesson),
     stepIds: stepIds(lesson),
     names: steps.map((step, place) => namesIn(step.text, readRun(textAt(place)))),
-    picture: { text: textAt(0), at: Math.max(0, ...ends) },
   };
 }
 

@@ -1,10 +1,7 @@
 /** Short labels for faults. */
 import { unreachable } from '../base/assert.ts';
 import type { Fault, Range, TrueTime } from '../sim/scenario.ts';
-import { FAULT_SHAPES } from './shapes.ts';
 import { formatMicros, printProbability } from './units.ts';
-
-export { formatMicros } from './units.ts';
 
 /** The fault's kind and target, without its times: `skew S2 +180 ms`, `partition S1 S2 / S3 S4 S5`. */
 export function describeFault(fault: Fault): string {
@@ -42,12 +39,6 @@ export function describeFault(fault: Fault): string {
     default:
       return unreachable(fault);
   }
-}
-
-/** The fault's times: `at 4 s`, `3 s to 5.5 s`, `from 3 s on`. */
-export function describeTimes(fault: Fault): string {
-  if ('until' in fault && fault.until !== undefined) return `${formatMicros(fault.at)} to ${formatMicros(fault.until)}`;
-  return FAULT_SHAPES[fault.kind].lasting ? `from ${formatMicros(fault.at)} on` : `at ${formatMicros(fault.at)}`;
 }
 
 function signed(micros: TrueTime): string {

@@ -42,10 +42,6 @@ export function progressAt({ waitsAt, sentAt, arrivesAt }: Way, at: TrueTime): n
 
 type Way = Pick<Flight, 'sentAt' | 'arrivesAt'> & { readonly waitsAt?: Flight['waitsAt'] };
 
-export function isUnderWay({ waitsAt, sentAt, arrivesAt }: Way, at: TrueTime): boolean {
-  return waitsAt !== undefined || (at >= sentAt && at <= arrivesAt);
-}
-
 /** With reduced motion, a message moves in this many discrete steps. */
 const STEPS = 4;
 

@@ -32,7 +32,7 @@ import {
 /** Clocks always read zero. */
 const READING = { wall: 0, monotonic: 0 };
 /** Maximum workload operations in a search. A repeating workload entry can have very many. */
-export const MAX_OPERATIONS = 1_000;
+const MAX_OPERATIONS = 1_000;
 /** Maximum alternatives of one handler that calls `pick`. */
 const MAX_ALTERNATIVES = 1_000;
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { exp, ln, ln1p, lnNormalTail, log10, softplus } from '../../src/base/elementary.ts';
+import { exp, ln, ln1p, lnNormalTail, softplus } from '../../src/base/elementary.ts';
 
 /** Against Node's own functions, relative to the size of the result. */
 function off(found: number, wanted: number): number {
@@ -31,7 +31,6 @@ describe('logarithms', () => {
     fc.assert(
       fc.property(fc.double({ min: 5e-324, max: 1.7e308, noNaN: true }), (x) => {
         expect(Math.abs(ln(x) - Math.log(x))).toBeLessThan(1e-13 * Math.max(1, Math.abs(Math.log(x))));
-        expect(Math.abs(log10(x) - Math.log10(x))).toBeLessThan(1e-13 * Math.max(1, Math.abs(Math.log10(x))));
       }),
       { numRuns: 3000 },
     );
@@ -56,7 +55,6 @@ describe('logarithms', () => {
       Number.POSITIVE_INFINITY,
     ]);
     expect(ln(-1)).toBeNaN();
-    expect(log10(1000)).toBeCloseTo(3, 14);
   });
 });
 

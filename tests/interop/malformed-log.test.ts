@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { generateLog } from '../../src/interop/generate-log.ts';
 import { GOVECTOR_EXPRESSION, SHIVIZ_EXPRESSION } from '../../src/interop/log-format.ts';
 import { parseLog } from '../../src/interop/shiviz-log.ts';
 import { formatProblem } from '../../src/scenario/problems.ts';
+import { generateLog } from '../support/generate-log.ts';
 
 /** What the reader says of a log that it refuses. */
 function said(text: string, expression?: string, delimiter = ''): string {

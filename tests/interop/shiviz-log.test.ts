@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.ts';
-import { generateLog } from '../../src/interop/generate-log.ts';
 import type { ImportedExecution, ImportedLog, LogFormat } from '../../src/interop/imported-log.ts';
 import { eventWords } from '../../src/interop/imported-log.ts';
 import {
@@ -15,6 +14,7 @@ import { parseLog, readLog } from '../../src/interop/shiviz-log.ts';
 import { compare, lightCone } from '../../src/sim/trace/causality.ts';
 import { CAUSAL_STEP } from '../../src/sim/trace/trace.ts';
 import { expectSame } from '../support/expect-same.ts';
+import { generateLog } from '../support/generate-log.ts';
 import { readAsShiviz } from '../support/shiviz-reader.ts';
 
 const lines = (...all: readonly string[]): string => all.join('\n');

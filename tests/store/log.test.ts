@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../src/base/assert.ts';
-import { generateLog } from '../../src/interop/generate-log.ts';
 import { parseLog } from '../../src/interop/shiviz-log.ts';
 import { CAUSAL_STEP } from '../../src/sim/trace/trace.ts';
 import { createLogStore, type LogStore, type LogView } from '../../src/store/log.ts';
+import { generateLog } from '../support/generate-log.ts';
 
 function opened(text: string): LogStore {
   const store = createLogStore();

@@ -5,7 +5,6 @@ import type { Problem } from '../../src/base/result.ts';
 import { HISTORY_MODELS } from '../../src/check/check-history.ts';
 import { beginRecordedCheck } from '../../src/check/check-recorded.ts';
 import { checkTransactions } from '../../src/check/transactions/check-transactions.ts';
-import { generateLog } from '../../src/interop/generate-log.ts';
 import { traceOf } from '../../src/interop/log-trace.ts';
 import { readHistory } from '../../src/interop/read-history.ts';
 import { parseLog } from '../../src/interop/shiviz-log.ts';
@@ -18,6 +17,7 @@ import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import { toJson } from '../../src/scenario/to-json.ts';
 import { advance, begin, worldAt } from '../../src/sim/engine/simulation.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
+import { generateLog } from './generate-log.ts';
 
 // Mutations bring code too.
 await loadFor('raft\n---\n');

@@ -191,7 +191,7 @@ function openCompare(): void {
 }
 
 /** Starts a what-if: edits change a new run, and the current one stays visible beside it. */
-export function whatIf(): void {
+function whatIf(): void {
   session.play(false);
   session.fork();
   showView('timeline');

@@ -15,7 +15,7 @@ export interface Objects {
   readonly sessions: PersistentMap<Update>;
 }
 
-export const NO_OBJECTS: Objects = { versions: PersistentMap.empty(), sessions: PersistentMap.empty() };
+const NO_OBJECTS: Objects = { versions: PersistentMap.empty(), sessions: PersistentMap.empty() };
 
 export function withUpdate({ versions, sessions }: Objects, update: Update): Objects {
   const own = versions.get(update.key) ?? PersistentVector.empty<Update>();

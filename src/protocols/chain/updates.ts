@@ -41,7 +41,7 @@ export function redirect({ configuration }: ServerState, { from, payload }: Of<'
 }
 
 /** An update joins the history and goes on at once: the next one need not wait for its acknowledgement. */
-export function take(state: ServerState, update: Update, now: number): Outcome {
+function take(state: ServerState, update: Update, now: number): Outcome {
   const taken = copyOf(state);
   taken.history = state.history.push(update);
   taken.objects = withUpdate(state.objects, update);
@@ -99,7 +99,7 @@ function withAhead(state: ServerState, ahead: readonly Update[]): ServerState {
 }
 
 /** Whatever of the updates that came early has its turn now. */
-export function applyInOrder(state: ServerState, now: number): Outcome {
+function applyInOrder(state: ServerState, now: number): Outcome {
   let current = state;
   let effects: readonly Effect[] = [];
   while (isSynced(current)) {
@@ -122,7 +122,7 @@ export function handleAck(state: ServerState, { from, payload, reading }: Of<'Ac
   return markClean(moved, payload.seq);
 }
 
-export function markClean(state: ServerState, upTo: number): Outcome {
+function markClean(state: ServerState, upTo: number): Outcome {
   const acked = Math.min(upTo, lastSeq(state));
   if (acked <= state.acked) return [state, []];
   const fresh = inProcess(state).filter(({ seq }) => seq <= acked);
@@ -154,7 +154,7 @@ export function handleAttach(state: ServerState, { from, payload, reading }: Of<
 }
 
 /** The flaw `no-resend` believes that whatever was sent has arrived. */
-export function attach(state: ServerState, successor: string, last: number): Outcome {
+function attach(state: ServerState, successor: string, last: number): Outcome {
   const { history, configuration, self } = state;
   const skips = self.flaws.includes('no-resend');
   const after = skips ? lastSeq(state) : last;

@@ -28,7 +28,7 @@ export const nothing: KeyState = { versions: [], vector: {} };
  * apart (Preguiça et al. 2010; Almeida et al. 2014). So a write that did not know of another one of the same replica
  * does not cover it.
  */
-export const dotted: Scheme = {
+const dotted: Scheme = {
   id: 'dotted',
   put({ versions, vector }, { id, value, context, replica }) {
     const fresh: Version = { id, value, dot: { at: replica, count: next(versions, context, replica) }, knows: context };
@@ -40,7 +40,7 @@ export const dotted: Scheme = {
 };
 
 /** The flaw: the dot goes into the vector, which then claims all earlier writes of the replica as well. */
-export const undotted: Scheme = {
+const undotted: Scheme = {
   id: 'dotted',
   put({ versions, vector }, { id, value, context, replica }) {
     const knows = withEntry(context, replica, next(versions, context, replica));
@@ -58,7 +58,7 @@ export const undotted: Scheme = {
  * One version vector a key with an entry for each replica, as Riak had before dots: a write whose context lags behind
  * it joins the siblings, and nobody can tell which of them it had read.
  */
-export const server: Scheme = {
+const server: Scheme = {
   id: 'server',
   put({ versions, vector }, { id, value, context, replica }) {
     const fresh: Version = { id, value, dot: null, knows: {} };
@@ -81,7 +81,7 @@ export const server: Scheme = {
 };
 
 /** A version vector a version with an entry for each client, which counts its own writes: exact, and as long as there are clients. */
-export const client: Scheme = {
+const client: Scheme = {
   id: 'client',
   put({ versions, vector }, { id, value, count, context, client: writer }) {
     const knows = withEntry(context, writer, count);

@@ -58,7 +58,7 @@ export function short(text: string): string {
   return abridged(text, 16);
 }
 
-export function rowsText(rows: readonly Item[]): string {
+function rowsText(rows: readonly Item[]): string {
   return rows.length > 3 ? `${rows.length} rows` : rows.map(itemText).join(', ') || 'no rows';
 }
 

@@ -29,7 +29,7 @@ function age(context: ResourceContext, shown: { readonly token: number; readonly
 }
 
 /** A read counts too: from now on nothing older than it may write, or its writer would overwrite what it has not seen. */
-export function serveFetch(context: ResourceContext, { from, payload }: Of<'Fetch'>): Outcome {
+function serveFetch(context: ResourceContext, { from, payload }: Of<'Fetch'>): Outcome {
   const { token, number } = payload;
   const older = age(context, payload) < 0;
   const accepted = context.takesAll || context.check === 'version' || !older;
@@ -39,7 +39,7 @@ export function serveFetch(context: ResourceContext, { from, payload }: Of<'Fetc
   return [next, [step('read', { client: from, token, version, accepted }), answered]];
 }
 
-export function serveWrite(context: ResourceContext, { from, payload }: Of<'Write'>): Outcome {
+function serveWrite(context: ResourceContext, { from, payload }: Of<'Write'>): Outcome {
   const { token, number, seen, value } = payload;
   // The same write once more, doubled by the network: it has been done.
   if (age(context, payload) === 0 && context.wrote)

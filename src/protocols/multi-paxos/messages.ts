@@ -78,7 +78,7 @@ export function commandText(command: Command | null): string {
 }
 
 /** `3:x=1` */
-export function entryText({ slot, command }: Entry): string {
+function entryText({ slot, command }: Entry): string {
   return `${slot}:${commandText(command)}`;
 }
 

@@ -6,7 +6,7 @@ import type { Configuration } from './messages.ts';
 import type { RaftContext } from './state.ts';
 
 /** How many make a majority of `count` processes. */
-export function majorityOf(count: number): number {
+function majorityOf(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 

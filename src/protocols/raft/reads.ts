@@ -25,7 +25,7 @@ export interface Told {
 const ROUNDS_KEPT = 64;
 
 /** Whether the leader asks a majority, at each read or from time to time. */
-export function confirms({ self }: RaftContext): boolean {
+function confirms({ self }: RaftContext): boolean {
   return self.options.reads === 'read-index' || self.options.reads === 'lease';
 }
 

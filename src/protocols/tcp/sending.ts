@@ -19,7 +19,7 @@ interface Draft {
 }
 
 /** Whether anything of the stream, SYN and FIN included, is neither sent nor acknowledged. */
-export function hasUnsent({ send, total }: TcpContext): boolean {
+function hasUnsent({ send, total }: TcpContext): boolean {
   return send.next <= total || (send.finished && send.next === total + 1);
 }
 

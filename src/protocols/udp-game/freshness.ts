@@ -73,6 +73,6 @@ export function ageLine(
 }
 
 /** The highest point of that line. */
-export function oldestAge({ shown, oldest }: Pick<Screen, 'shown' | 'oldest'>, until: TrueTime): number {
+function oldestAge({ shown, oldest }: Pick<Screen, 'shown' | 'oldest'>, until: TrueTime): number {
   return Math.max(oldest, until - (shown.at(-1)?.taken ?? until));
 }

@@ -16,10 +16,6 @@ export function wholeNumber(min = 0, max = DEFAULT_MAX): FieldReader {
       : fail(`must be a whole number from ${min} to ${max}`);
 }
 
-export function oneOf(...choices: readonly Json[]): FieldReader {
-  return (value) => (choices.includes(value) ? ok(value) : fail(`must be one of ${choices.join(', ')}`));
-}
-
 /** Converts the values to stable storage. Omitted fields keep the process's defaults. */
 export function readFields(fields: InitialFields, values: Readonly<Record<string, Json>>): Result<unknown, string> {
   const stored = new Map<string, unknown>();

@@ -30,7 +30,7 @@ const rules = {
   },
 };
 
-export const processLifecycle: Machine = faultChart({
+const processLifecycle: Machine = faultChart({
   id: 'process',
   ...rules,
   initial: 'up',
@@ -56,7 +56,7 @@ export const processLifecycle: Machine = faultChart({
   },
 });
 
-export const linkLifecycle: Machine = faultChart({
+const linkLifecycle: Machine = faultChart({
   id: 'link',
   ...rules,
   initial: 'open',

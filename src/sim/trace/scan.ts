@@ -15,15 +15,6 @@ export function scanned<Result>(scan: Scan<Result>, trace: Trace, events = trace
   return scan.result(trace);
 }
 
-export function scanEach<Result>(scans: readonly Scan<Result>[]): Scan<readonly Result[]> {
-  return {
-    read: (trace, id) => {
-      for (const scan of scans) scan.read(trace, id);
-    },
-    result: (trace) => scans.map((scan) => scan.result(trace)),
-  };
-}
-
 /** Events read between two calls of `hasTime`. */
 const BATCH = 32;
 

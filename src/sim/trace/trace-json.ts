@@ -59,7 +59,7 @@ export function* hashSteps(trace: Trace): Generator<undefined, string> {
 }
 
 /** JSON with sorted keys, in ASCII. */
-export function canonical(value: unknown): string {
+function canonical(value: unknown): string {
   return sorted(value).replace(
     /[\u007f-\uffff]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

@@ -22,7 +22,6 @@ export const completedOperationsPerSecond = 'Completed operations per second, in
 export const operationsPerSecond = 'operations per second';
 export const compareTwoRuns = 'Compare two runs';
 export const compare = 'Compare';
-export const backToTheWorkbench = 'Back to the workbench';
 export const speed = 'Speed';
 export const firstDifference = 'First difference';
 export const computingBothRuns = 'Computing both runs…';

@@ -1,7 +1,6 @@
 /** Faults on the stage and in the timeline. */
 
 export const drawOn = 'draw on between the processes';
-export const isolated = (process: string) => `isolated ${process}`;
 export const lies = (process: string, behaviour: string) => `${process} lies: ${behaviour}`;
 export const timerExpires = (timer: string, process: string) => `${timer} of ${process} runs out`;
 export const byHand = 'by hand';

@@ -6,7 +6,6 @@ export const events = 'events';
 export const noLogIsOpenLogs = 'No log is open. Logs are not saved: import the log again after a reload.';
 export const log = 'Log';
 export const importALog = 'Import a log';
-export const backToTheWorkbench = 'Back to the workbench';
 export const execution = 'Execution';
 export const event = 'event';
 export const zoomOut = 'Zoom out';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { measure } from '../../../src/check/detection/measures.ts';
+import { measure } from '../../support/detector-measures.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 describe('the measures of a detector', () => {

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { measure } from '../../../src/check/detection/measures.ts';
 import { phiAccrual } from '../../../src/protocols/phi-accrual/index.ts';
 import { runToEnd, type Simulation } from '../../../src/sim/engine/simulation.ts';
 import { whole } from '../../laws/run.ts';
+import { measure } from '../../support/detector-measures.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';

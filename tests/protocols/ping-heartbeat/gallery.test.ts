@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { measure } from '../../../src/check/detection/measures.ts';
 import { pingHeartbeat } from '../../../src/protocols/ping-heartbeat/index.ts';
 import { runToEnd } from '../../../src/sim/engine/simulation.ts';
+import { measure } from '../../support/detector-measures.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 import { opinions } from './detector-run.ts';

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
 import { atOnce } from '../../../src/base/at-once.ts';
-import { generateLog } from '../../../src/interop/generate-log.ts';
 import { durationOf, traceOf } from '../../../src/interop/log-trace.ts';
 import { parseLog } from '../../../src/interop/shiviz-log.ts';
 import { causalPath } from '../../../src/sim/trace/causal-path.ts';
@@ -14,6 +13,7 @@ import { drawPicture } from '../../../src/views/timeline/picture.ts';
 import { layoutRows } from '../../../src/views/timeline/rows.ts';
 import { timeScale, xOf } from '../../../src/views/ui/scale.ts';
 import { tonesOf } from '../../../src/views/ui/tones.ts';
+import { generateLog } from '../../support/generate-log.ts';
 
 const TO_ALL = ['to all', 'A {"A":1}', 'x', 'B {"A":1,"B":1}', 'y', 'C {"A":1,"B":1,"C":1}', 'z', 'D {"A":1,"D":1}'];
 
