@@ -2,17 +2,17 @@
 import { count } from '../base/words.ts';
 import { type HistoryVerdict, violatedBy } from './verdict.ts';
 
-type Outcome = { readonly status: string };
+type WithStatus = { readonly status: string };
 
 /** Unsuccessful operations that a violation names. */
 const MAX_NAMED = 3;
 
-export function availabilityOf(operations: readonly Outcome[]): number {
+export function availabilityOf(operations: readonly WithStatus[]): number {
   return operations.length === 0 ? 1 : operations.filter(hasSucceeded).length / operations.length;
 }
 
 /** `required` is a share from 0 to 1. */
-export function checkAvailability(operations: readonly Outcome[], required: number): HistoryVerdict {
+export function checkAvailability(operations: readonly WithStatus[], required: number): HistoryVerdict {
   const others = operations.flatMap((operation, index) => (hasSucceeded(operation) ? [] : [index]));
   const share = availabilityOf(operations);
   const found = `${operations.length - others.length} of ${count(operations.length, 'operation')} succeeded (${percentText(share)})`;
@@ -26,6 +26,6 @@ function percentText(share: number): string {
   return `${Number((share * 100).toFixed(share > 0.99 ? 3 : 1))} %`;
 }
 
-function hasSucceeded({ status }: Outcome): boolean {
+function hasSucceeded({ status }: WithStatus): boolean {
   return status === 'ok' || status === 'committed';
 }

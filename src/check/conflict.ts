@@ -3,7 +3,7 @@ import { present } from '../base/assert.ts';
 import type { Pieces } from '../base/pieces.ts';
 import { type CheckedOperation, isKnown, precedes } from './history.ts';
 import { KeyCheck } from './key-check.ts';
-import type { Outcome } from './linearize.ts';
+import type { Linearizability } from './linearize.ts';
 import { apartFrom, hadSaid, keyText, says, valueText } from './operation-clauses.ts';
 import { Origins } from './origins.ts';
 import { effectOn, explains, onlyObserves } from './register.ts';
@@ -138,6 +138,6 @@ function heldText(operation: CheckedOperation): string {
     : '';
 }
 
-function outcomeOf(operations: readonly CheckedOperation[]): Pieces<Outcome | undefined> {
+function outcomeOf(operations: readonly CheckedOperation[]): Pieces<Linearizability | undefined> {
   return new KeyCheck(operations).advancing(STEPS);
 }

@@ -4,7 +4,7 @@ import { atOnce } from '../base/at-once.ts';
 import type { Pieces } from '../base/pieces.ts';
 import { extendOrder, firstRefuted, type Refuted } from './first-refuted.ts';
 import type { CheckedOperation } from './history.ts';
-import { Linearization, type Outcome } from './linearize.ts';
+import { type Linearizability, Linearization } from './linearize.ts';
 import { valuesSeen } from './sights.ts';
 import { orderingByZones } from './zones.ts';
 
@@ -13,7 +13,7 @@ const [FEW_OPERATIONS, WITNESS_STEPS] = [100, 5_000];
 
 export class KeyCheck {
   readonly operations: readonly CheckedOperation[];
-  outcome: Outcome | undefined;
+  outcome: Linearizability | undefined;
   /** An order that explains every response, if the outcome is `holds`. */
   order: readonly CheckedOperation[] = [];
   /** The zone test is charged one step per operation. It runs once these are paid. */
@@ -37,7 +37,7 @@ export class KeyCheck {
   }
 
   /** Runs up to `steps` more steps; undefined if there is no outcome yet. */
-  advance(steps: number): Outcome | undefined {
+  advance(steps: number): Linearizability | undefined {
     if (this.outcome !== undefined) return this.outcome;
     const first = Math.min(steps, this.stepsBeforeZones);
     this.stepsBeforeZones -= first;
@@ -48,7 +48,7 @@ export class KeyCheck {
   }
 
   /** Generator form of `advance`, for a check that has not started. */
-  *advancing(steps: number): Pieces<Outcome | undefined> {
+  *advancing(steps: number): Pieces<Linearizability | undefined> {
     if (steps < this.stepsBeforeZones) return undefined;
     let left = steps - this.stepsBeforeZones;
     this.stepsBeforeZones = 0;

@@ -20,7 +20,7 @@ interface Placed {
   readonly earlier: Placed | undefined;
 }
 
-export type Outcome = 'holds' | 'violated';
+export type Linearizability = 'holds' | 'violated';
 
 interface Settings {
   /** Prune branches that the next response refutes. `longest` may then omit other operations besides `stuck`. */
@@ -31,7 +31,7 @@ interface Settings {
 
 export class Linearization {
   readonly operations: readonly CheckedOperation[];
-  outcome: Outcome | undefined;
+  outcome: Linearizability | undefined;
   /** Search steps so far. */
   steps = 0;
   /** The furthest response that no order has got past, as an index into `operations`; −1 if none yet. */
@@ -77,7 +77,7 @@ export class Linearization {
   }
 
   /** Runs up to `steps` more steps; undefined if there is no outcome yet. */
-  advance(steps: number): Outcome | undefined {
+  advance(steps: number): Linearizability | undefined {
     const limit = this.steps + steps;
     while (this.outcome === undefined && this.steps < limit) this.move();
     return this.outcome;

@@ -4,7 +4,7 @@ import type { Finding, LiveWorld, Monitor } from '../sim/protocol/claims.ts';
 import type { MessageKind } from '../sim/protocol/presentation.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Scenario, TrueTime } from '../sim/scenario.ts';
-import type { Effect, Outcome, ProcessInput, Reducer, WithReading } from '../sim/statechart/machine.ts';
+import type { Effect, ProcessInput, Reaction, Reducer, WithReading } from '../sim/statechart/machine.ts';
 import type { EventId } from '../sim/trace/trace-event.ts';
 import { resultOf, type TestResult } from './result.ts';
 import { effectOf, PROGRAM_PROTOCOL, runtimeOf, scenarioOf, typeOf } from './runtime.ts';
@@ -80,7 +80,7 @@ function playerOf(turns: TurnsByProcess): Reducer<Position, { type: string; from
     const turn = turns.get(id)?.[taken];
     return turn?.[2] === received && turn[3] === trigger ? { at: turn[0], actions: turn[4] } : undefined;
   };
-  const wait = (position: Position, now: TrueTime, effects: readonly Effect[]): Outcome<Position> => {
+  const wait = (position: Position, now: TrueTime, effects: readonly Effect[]): Reaction<Position> => {
     const at = nextTurn(position, 'wake')?.at ?? now;
     return [position, at > now ? [...effects, startTimer('wake', at - now)] : effects];
   };

@@ -30,7 +30,7 @@ export type { ProtocolDefinition } from './protocol.ts';
 export { draw, drawWithin, hash } from './randomness.ts';
 export type { Address, Fault, Json, Micros, OperationKind, ProcessId, Range, Scenario, TrueTime } from './scenario.ts';
 export { type Action, action } from './statechart/actor.ts';
-export type { ClockReading, Effect, Outcome, ProcessInput, Snapshot, WithReading } from './statechart/machine.ts';
+export type { ClockReading, Effect, ProcessInput, Reaction, Snapshot, WithReading } from './statechart/machine.ts';
 export { operationText } from './trace/operation-text.ts';
 export type { Scan } from './trace/scan.ts';
 export type { Trace } from './trace/trace.ts';

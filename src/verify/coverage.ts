@@ -3,7 +3,7 @@ import type { Monitor } from '../sim/protocol/claims.ts';
 import type { Search } from './search.ts';
 import { isOpening, type System } from './system.ts';
 import type { ReadyTask } from './task.ts';
-import type { Outcome } from './together.ts';
+import type { SearchOutcome } from './together.ts';
 
 export interface Coverage {
   /** Every state within the budget was visited, and every checked claim holds. */
@@ -17,7 +17,7 @@ export interface Coverage {
   readonly warnings: readonly string[];
 }
 
-export function coverageOf({ task, withoutTime }: ReadyTask, { search, found, unplaced }: Outcome): Coverage {
+export function coverageOf({ task, withoutTime }: ReadyTask, { search, found, unplaced }: SearchOutcome): Coverage {
   const { system, remarks } = search;
   const { status, depth } = search.progress;
   const { monitors, checksAtEnd } = system.claims;

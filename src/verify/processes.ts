@@ -21,11 +21,11 @@ import {
   keyOf,
   type Local,
   type LocalEvent,
+  type LocalReaction,
   type Message,
   type Observation,
   type ObservationBody,
   PROMPT,
-  type Reaction,
   type Timer,
 } from './tables.ts';
 
@@ -53,7 +53,7 @@ export class Processes {
   readonly warnings = new Set<string>();
   private readonly values = new Interner();
   private readonly ids = new Map<string, number>();
-  private readonly reactions: Map<number, Reaction>[] = [];
+  private readonly reactions: Map<number, LocalReaction>[] = [];
   private readonly isWatched: (kind: string, step?: string) => boolean;
   private readonly tagged = { copy: [] as number[], orphan: [] as number[] };
   private readonly laneOf: ReadonlyMap<ProcessId, number>;
@@ -89,7 +89,7 @@ export class Processes {
     return this.localId({ lane, up: true, snapshot, ...none, triggers: this.triggersOf(id), operations });
   }
 
-  react(local: number, event: LocalEvent): Reaction {
+  react(local: number, event: LocalEvent): LocalReaction {
     const table = present(this.reactions[local], 'process state');
     const key = keyOf(event);
     const cached = table.get(key);
@@ -122,10 +122,10 @@ export class Processes {
     return this.internMessage({ from: lanes[from] ?? from, to: lanes[to] ?? to, event: renaming.of(event) });
   }
 
-  private computeAlternatives(local: Local, event: LocalEvent): Reaction {
+  private computeAlternatives(local: Local, event: LocalEvent): LocalReaction {
     const code = this.protocol.anyOrder;
     if (code === undefined) return this.compute(local, event);
-    const alternatives: Reaction[] = [];
+    const alternatives: LocalReaction[] = [];
     for (let choices: readonly number[] | undefined = []; choices !== undefined; ) {
       const [alternative, counts] = code.picking(choices, () => this.compute(local, event));
       const taken: readonly number[] = choices;
@@ -139,7 +139,7 @@ export class Processes {
     return alternatives.length === 1 ? present(first, 'way') : { ...present(first, 'way'), alternatives };
   }
 
-  private compute(local: Local, event: LocalEvent): Reaction {
+  private compute(local: Local, event: LocalEvent): LocalReaction {
     switch (event.kind) {
       case 'rest':
         return this.reaction(
@@ -183,7 +183,7 @@ export class Processes {
     }
   }
 
-  private fire(local: Local, timer: Timer): Reaction {
+  private fire(local: Local, timer: Timer): LocalReaction {
     const timers = local.timers.filter((other) => other !== timer || other.id === PROMPT);
     return this.dispatch(
       { ...local, timers },
@@ -193,7 +193,7 @@ export class Processes {
   }
 
   /** Starts from the scenario's `initial` values the first time, and from stable storage after a crash. */
-  private restart(local: Local): Reaction {
+  private restart(local: Local): LocalReaction {
     const { lane, starts: incarnation } = local;
     const stable = incarnation === 0 ? this.initialOf(this.idOf(lane)) : this.protocol.stable(local.snapshot);
     const [snapshot, effects] = start(this.machineOf(lane), this.inputOf(lane, stable, incarnation));
@@ -204,14 +204,14 @@ export class Processes {
     return this.applyEffects(started, effects, local.up ? [] : this.observationsOf(local, { kind: 'restart' }));
   }
 
-  private dispatch(local: Local, event: ProcessEvent, before: readonly number[]): Reaction {
+  private dispatch(local: Local, event: ProcessEvent, before: readonly number[]): LocalReaction {
     const input = this.protocol.readsClock === true ? { ...event, reading: READING } : event;
     const [snapshot, effects] = transition(this.machineOf(local.lane), local.snapshot, input);
     return this.applyEffects(snapshot === local.snapshot ? local : { ...local, snapshot }, effects, before);
   }
 
   /** Applies effects in the kernel's order: a role change comes before the effects of the same event. */
-  private applyEffects(local: Local, effects: readonly Effect[], before: readonly number[]): Reaction {
+  private applyEffects(local: Local, effects: readonly Effect[], before: readonly number[]): LocalReaction {
     const observations = [...before];
     const sent: number[] = [];
     const role = this.protocol.roleOf?.(local.snapshot, local.role);
@@ -260,7 +260,7 @@ export class Processes {
     return this.reaction(next, sent, observations);
   }
 
-  private reaction(next: Local, sent: readonly number[], observations: readonly number[]): Reaction {
+  private reaction(next: Local, sent: readonly number[], observations: readonly number[]): LocalReaction {
     return { next: this.localId(next), sent, observations };
   }
 

@@ -8,7 +8,7 @@ import { Flights } from './flights.ts';
 import { mixHigh, mixLow } from './hash.ts';
 import { Processes } from './processes.ts';
 import { EVERYTHING, footprintOf } from './sleep.ts';
-import type { Local, LocalEvent, Message, Reaction } from './tables.ts';
+import type { Local, LocalEvent, LocalReaction, Message } from './tables.ts';
 
 export interface Step {
   /** False if the action had no effect. */
@@ -277,7 +277,7 @@ export class System implements State {
     else if (this.seesMessages) flights.tag(flights.indexOf(message, earlier), 'copy');
   }
 
-  private crash(lane: number): Reaction {
+  private crash(lane: number): LocalReaction {
     const { flights } = this;
     this.spend('crashes');
     for (let index = flights.begin; this.isReliable && index < flights.end; index += 1) {
@@ -296,7 +296,7 @@ export class System implements State {
     return this.checkClaims(this.locals[lane] as number, this.apply(lane, event));
   }
 
-  private apply(lane: number, event: LocalEvent): Reaction {
+  private apply(lane: number, event: LocalEvent): LocalReaction {
     const { processes, locals } = this;
     const before = locals[lane] as number;
     let reaction = processes.react(before, event);
@@ -317,7 +317,7 @@ export class System implements State {
   }
 
   /** Selects the alternative of a nondeterministic reaction that matches `choices`. */
-  private chooseAlternative(reaction: Reaction, lane: number, incarnation: number): Reaction {
+  private chooseAlternative(reaction: LocalReaction, lane: number, incarnation: number): LocalReaction {
     const { choices, picked } = this;
     const isWanted = ({ place }: Pick, index: number) => place === (choices[picked.length + index] ?? 0);
     const taken = reaction.alternatives?.find(({ picks }) => picks?.every(isWanted)) ?? reaction;
@@ -325,7 +325,7 @@ export class System implements State {
     return taken;
   }
 
-  private checkClaims(before: number, { next, observations }: Reaction): Violation | undefined {
+  private checkClaims(before: number, { next, observations }: LocalReaction): Violation | undefined {
     const violation = this.observe(observations);
     if (violation !== undefined || !this.claims.hasCodeClaims) return violation;
     const isSame = before === next && observations.length === 0 && !this.seesMessages;

@@ -60,14 +60,14 @@ type Answer = { readonly [Key in 'result' | 'status']: Operation[Key] };
 export type Observation = ObservationBody & { readonly process: ProcessId };
 
 /** The result of a local event: ids of the next state, of the messages sent (in order) and of the observations. */
-export interface Reaction {
+export interface LocalReaction {
   readonly next: number;
   readonly sent: readonly number[];
   readonly observations: readonly number[];
   /** The `pick` results that lead to this reaction, in order. */
   readonly picks?: readonly Pick[];
   /** All alternatives, if the handler calls `pick`. The first one is this reaction. */
-  readonly alternatives?: readonly Reaction[];
+  readonly alternatives?: readonly LocalReaction[];
 }
 
 /** `skip`: a crashed client misses an operation. `rest`: all of the process's messages to itself are delivered. */

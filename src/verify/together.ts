@@ -18,7 +18,7 @@ export interface Host {
   onProgress(search: Search): void;
 }
 
-export interface Outcome {
+export interface SearchOutcome {
   readonly search: Search;
   /** A shortest violation, with a scenario that reproduces it. */
   readonly found: (Counterexample & { readonly shown: Scenario }) | undefined;
@@ -34,7 +34,7 @@ const SLICE = 500;
  */
 const MAX_STATES_ALONE = 1_000_000;
 
-export async function searchAll(task: Task, others: readonly Helper[], host: Host): Promise<Outcome> {
+export async function searchAll(task: Task, others: readonly Helper[], host: Host): Promise<SearchOutcome> {
   const { scenario, protocol, claim, limits } = task;
   const helpers = limits.states > MAX_STATES_ALONE ? others : [];
   const search = new Search(scenario, protocol, claim, limits, { workers: helpers.length + 1 });

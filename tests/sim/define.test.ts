@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { optionDefinitions } from '../../src/sim/define/options.ts';
-import { chart, type Outcome, reducer, step } from '../../src/sim/define.ts';
+import { chart, type Reaction, reducer, step } from '../../src/sim/define.ts';
 import { start, transition } from '../../src/sim/statechart/actor.ts';
 
 type Counter = { readonly count: number; readonly limit: number };
@@ -8,8 +8,8 @@ type Add = { readonly type: 'Add'; readonly by: number };
 type Event = Add | { readonly type: 'Read' };
 
 const create = (): Counter => ({ count: 0, limit: 9 });
-const load = (state: Counter): Outcome<Counter> => [state, [step('load', state)]];
-const add = (state: Counter, { by }: Add): Outcome<Counter> => [{ ...state, count: state.count + by }, []];
+const load = (state: Counter): Reaction<Counter> => [state, [step('load', state)]];
+const add = (state: Counter, { by }: Add): Reaction<Counter> => [{ ...state, count: state.count + by }, []];
 const fits = ({ count, limit }: Counter, { by }: Add) => count + by <= limit;
 const rules = { id: 'counter', delays: { rest: () => 1 }, guards: { fits }, actions: { load, add } };
 const counter = chart<Counter, Event>(create);

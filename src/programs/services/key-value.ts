@@ -3,7 +3,7 @@ import type { Json } from '../../sim/scenario.ts';
 import { canonicalText } from '../exact-json.ts';
 import type { Body } from '../workloads/workload.ts';
 
-export interface Outcome {
+export interface Execution {
   readonly answer: Body;
   /** The key's new value; undefined if nothing is written. */
   readonly written?: Json;
@@ -15,7 +15,7 @@ export function keyOf({ key = null }: Body): string {
 }
 
 /** `current` is the value of the request's key; undefined if the key does not exist. */
-export function execute(request: Body, current: Json | undefined): Outcome {
+export function execute(request: Body, current: Json | undefined): Execution {
   const { type, value = null, from = null, to = null, create_if_not_exists: creates = null } = request;
   if (type === 'write') return { answer: { type: 'write_ok' }, written: value };
   if (type !== 'read' && type !== 'cas') return { answer: notSupported('read, write and cas') };

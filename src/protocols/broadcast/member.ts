@@ -4,7 +4,7 @@
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import { drawWithin, type Effect, MS, type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { drawWithin, type Effect, MS, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import { lineFor, type Wish } from './chat.ts';
 import { idOf, type Line, type Named, type Post, type Received, send, step } from './messages.ts';
 import type { BroadcastInput } from './options.ts';
@@ -28,7 +28,7 @@ export interface Member {
   readonly drafts: readonly Line[];
 }
 
-type Next = Outcome<Member>;
+type Next = Reaction<Member>;
 type MemberEvent =
   | Received
   | { readonly type: Wish | 'reply' | 'chatter' }

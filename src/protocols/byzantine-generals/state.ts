@@ -1,6 +1,6 @@
 /** What one general knows, and the rules of OM(m) and SM(m) as plain functions. Lamport, Shostak, Pease 1982. */
 import { own } from '../../base/own.ts';
-import type { Effect, Outcome as Next } from '../../sim/define.ts';
+import type { Effect, Reaction } from '../../sim/define.ts';
 import { DEFAULT_VALUE, type GeneralEvent, keyOf, type Report, send, step, type Value } from './messages.ts';
 import type { GeneralInput } from './options.ts';
 import { sign, verifies } from './signatures.ts';
@@ -28,7 +28,7 @@ export interface General extends Pick<GeneralInput, 'id' | 'processes' | 'seed'>
   readonly hasCrashed: boolean;
 }
 
-type Outcome = Next<General>;
+type Next = Reaction<General>;
 
 export function createState({ id, processes, seed, options, flaws, incarnation }: GeneralInput): General {
   const { traitors, signed, order, round } = options;
@@ -57,14 +57,14 @@ export function commands({ id, processes }: Pick<General, 'id' | 'processes'>): 
 }
 
 /** Step 1: the commander sends its value to every lieutenant. */
-export function order(state: General): Outcome {
+export function order(state: General): Next {
   const { id, order: value, signed, seed } = state;
   const signatures = signed ? [sign(seed, id, value, [])] : [];
   return [state, sendToOthers(state, { path: [id], value, signatures })];
 }
 
 /** What arrives after its round counts as not sent (A3: the absence of a message can be detected). */
-export function receive(state: General, event: GeneralEvent): Outcome {
+export function receive(state: General, event: GeneralEvent): Next {
   const { path, value } = event.payload;
   if (path.length < state.round + 1) return [state, [step('late', { path, from: event.from, value })]];
   // Who speaks is who the network says it is (A2), so a path ends with its sender.
@@ -79,7 +79,7 @@ function receiveOral(state: General, { path, value }: Report): General {
 }
 
 /** SM(m), step 2: an order is taken if its signatures are right and it is not known yet. */
-function receiveSigned(state: General, { payload, from }: GeneralEvent): Outcome {
+function receiveSigned(state: General, { payload, from }: GeneralEvent): Next {
   const { path, value } = payload;
   if (state.checksSignatures && !verifies(state.seed, payload)) return [state, [step('refuse', { path, from, value })]];
   const known = state.orders.some((one) => one.value === value);
@@ -87,7 +87,7 @@ function receiveSigned(state: General, { payload, from }: GeneralEvent): Outcome
 }
 
 /** Step 2: at the end of a round each lieutenant acts as commander for what it has heard in it. */
-export function relay(state: General): Outcome {
+export function relay(state: General): Next {
   const next = { ...state, round: state.round + 1 };
   if (commands(state)) return [next, []];
   const reports = state.signed ? signedReports(state) : oralReports(state);
@@ -120,7 +120,7 @@ function sendToOthers({ processes }: General, report: Report): readonly Effect[]
 }
 
 /** Step 3: the majority, or of signed orders the one there is. */
-export function decide(state: General): Outcome {
+export function decide(state: General): Next {
   const decision = decisionOf(state);
   return [{ ...state, round: state.round + 1, decision }, [step('decide', { value: decision })]];
 }

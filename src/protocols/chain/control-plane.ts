@@ -4,7 +4,7 @@
  * (`raft/embedded.ts`): the leader proposes them, and nobody acts on one before it is applied.
  */
 import type { Writable } from '../../base/writable.ts';
-import type { Effect, Outcome, ProcessId, ProcessInput, WithReading } from '../../sim/define.ts';
+import type { Effect, ProcessId, ProcessInput, Reaction, WithReading } from '../../sim/define.ts';
 import { cancelTimer, reducer, startTimer } from '../../sim/define.ts';
 import {
   decidedValue,
@@ -66,7 +66,7 @@ export interface ControlState {
   readonly proposed: string;
 }
 
-type Next = Outcome<ControlState>;
+type Next = Reaction<ControlState>;
 type ControlStorage = Partial<MemberStorage & { readonly configuration: Configuration }>;
 type ControlInput = ProcessInput<ChainOptions, ControlStorage>;
 type ControlEvent =
@@ -258,7 +258,7 @@ function passToRaft(state: ControlState, event: RaftMessage | RaftTimer): Next {
 }
 
 /** What a reaction of Raft's means for the chain: an election won or lost, a configuration applied, leases that are sure now. */
-function follow(before: ControlState, [member, sent]: Outcome<Member>, event: WithReading): Next {
+function follow(before: ControlState, [member, sent]: Reaction<Member>, event: WithReading): Next {
   const now = event.reading.monotonic;
   const [elected, timer] = noteElection(before, { ...before, member }, now);
   const [applied, announced] = adoptDecided(elected, member, now);

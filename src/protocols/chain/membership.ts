@@ -3,11 +3,11 @@ import { andThen, type Effect, type WithReading } from '../../sim/define.ts';
 import { chainOf, predecessorOf, tailOf } from './configuration.ts';
 import { type Of, send, step, type Update } from './messages.ts';
 import { type History, NO_HISTORY, objectsOf } from './objects.ts';
-import { copyOf, isSynced, lastSeq, leaseOf, type Outcome, placeOf, type ServerState } from './state.ts';
+import { copyOf, isSynced, lastSeq, leaseOf, type Next, placeOf, type ServerState } from './state.ts';
 import { resend, sync } from './updates.ts';
 
 /** At its start: a sign of life. */
-export function announce(state: ServerState): Outcome {
+export function announce(state: ServerState): Next {
   return [state, heartbeats(state, state.movedAt)];
 }
 
@@ -17,12 +17,12 @@ function heartbeats({ self, configuration, synced, ready }: ServerState, now: nu
 }
 
 /** A sign of life, and again whatever was asked or sent and may have been lost. */
-export function sendHeartbeat(state: ServerState, { reading }: WithReading): Outcome {
+export function sendHeartbeat(state: ServerState, { reading }: WithReading): Next {
   const now = reading.monotonic;
   return andThen([state, heartbeats(state, now)], [(one) => resend(one, now), askAgain]);
 }
 
-function askAgain(state: ServerState): Outcome {
+function askAgain(state: ServerState): Next {
   const { configuration, self, ready } = state;
   const { epoch } = configuration;
   if (epoch === 0 || isSynced(state)) return [state, []];
@@ -42,7 +42,7 @@ export function isNewer({ configuration }: ServerState, { payload }: Of<'Configu
  * A new epoch: nothing of an older one is taken from now on. The head has by definition all there is; everybody else
  * asks its predecessor; who is left out has to copy everything, for it may hold what nobody else has.
  */
-export function adopt(state: ServerState, { payload, reading }: Of<'Configure' | 'Refused'>): Outcome {
+export function adopt(state: ServerState, { payload, reading }: Of<'Configure' | 'Refused'>): Next {
   const outside = placeOf({ ...state, configuration: payload }) === 'outside';
   const adopted: ServerState = {
     ...state,
@@ -59,7 +59,7 @@ export function adopt(state: ServerState, { payload, reading }: Of<'Configure' |
 }
 
 /** The lease runs from the moment at which the heartbeat that is answered was sent. */
-export function handleAlive(state: ServerState, { payload }: Of<'Alive'>): Outcome {
+export function handleAlive(state: ServerState, { payload }: Of<'Alive'>): Next {
   const leaseUntil = Math.max(state.leaseUntil, payload.sentAt + leaseOf(state.self.options));
   if (leaseUntil === state.leaseUntil) return [state, []];
   const next = copyOf(state);
@@ -68,7 +68,7 @@ export function handleAlive(state: ServerState, { payload }: Of<'Alive'>): Outco
 }
 
 /** As tail: whoever wants to join gets all that is here, which is all that is committed. */
-export function handleFetch(state: ServerState, { from, payload }: Of<'Fetch'>): Outcome {
+export function handleFetch(state: ServerState, { from, payload }: Of<'Fetch'>): Next {
   const { configuration, history } = state;
   if (payload.epoch < configuration.epoch) return [state, [send(from, 'Refused', configuration)]];
   const place = placeOf(state);
@@ -77,7 +77,7 @@ export function handleFetch(state: ServerState, { from, payload }: Of<'Fetch'>):
 }
 
 /** Outside: the tail's history replaces this server's own. The control plane hears of it with the next heartbeat. */
-export function handleState(state: ServerState, { payload, reading }: Of<'State'>): Outcome {
+export function handleState(state: ServerState, { payload, reading }: Of<'State'>): Next {
   const { epoch } = state.configuration;
   if (payload.epoch !== epoch || placeOf(state) !== 'outside' || state.ready === epoch) return [state, []];
   const history = historyOf(payload.updates);

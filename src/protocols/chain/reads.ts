@@ -3,7 +3,7 @@ import type { Effect } from '../../sim/define.ts';
 import { tailOf } from './configuration.ts';
 import { type Command, type Of, send, step } from './messages.ts';
 import { newestOf } from './objects.ts';
-import { isSynced, type Outcome, placeOf, type ServerState } from './state.ts';
+import { isSynced, type Next, placeOf, type ServerState } from './state.ts';
 import { answer, committedValue, redirect } from './updates.ts';
 
 /** A server that may have been taken out of the chain without knowing must not answer: the lease says that it was not. */
@@ -11,7 +11,7 @@ function mayAnswer(state: ServerState, now: number): boolean {
   return isSynced(state) && (now < state.leaseUntil || state.self.flaws.includes('no-lease'));
 }
 
-export function serveRead(state: ServerState, event: Of<'Request'>): Outcome {
+export function serveRead(state: ServerState, event: Of<'Request'>): Next {
   const { payload, reading } = event;
   const place = placeOf(state);
   const isTail = place === 'tail' || place === 'alone';
@@ -26,7 +26,7 @@ export function serveRead(state: ServerState, event: Of<'Request'>): Outcome {
 }
 
 /** CRAQ: an update of this object is on its way; only the tail knows whether it has arrived. */
-function askTail(state: ServerState, { key, client, request }: Command): Outcome {
+function askTail(state: ServerState, { key, client, request }: Command): Next {
   const { configuration, asking } = state;
   const tail = tailOf(configuration);
   const query = { epoch: configuration.epoch, key, client, request };
@@ -36,7 +36,7 @@ function askTail(state: ServerState, { key, client, request }: Command): Outcome
 }
 
 /** As tail: the newest version here is committed. */
-export function handleQuery(state: ServerState, { from, payload, reading }: Of<'Query'>): Outcome {
+export function handleQuery(state: ServerState, { from, payload, reading }: Of<'Query'>): Next {
   const { configuration } = state;
   if (payload.epoch < configuration.epoch) return [state, [send(from, 'Refused', configuration)]];
   const place = placeOf(state);
@@ -47,7 +47,7 @@ export function handleQuery(state: ServerState, { from, payload, reading }: Of<'
 }
 
 /** The tail has that version, so this server, which is before it, has it too. */
-export function handleVersion(state: ServerState, { payload, reading }: Of<'Version'>): Outcome {
+export function handleVersion(state: ServerState, { payload, reading }: Of<'Version'>): Next {
   const { client, request, key, version, epoch } = payload;
   const waits = state.asking.some((one) => one.client === client && one.request === request);
   if (!waits || epoch !== state.configuration.epoch || !mayAnswer(state, reading.monotonic)) return [state, []];

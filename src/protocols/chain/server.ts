@@ -4,7 +4,7 @@ import { chart, type ProcessId, type Snapshot, stateOf, type World } from '../..
 import { adopt, announce, handleAlive, handleFetch, handleState, isNewer, sendHeartbeat } from './membership.ts';
 import type { ChainEvent, Of } from './messages.ts';
 import { handleQuery, handleVersion, serveRead } from './reads.ts';
-import { createServer, type Outcome, placeOf, type ServerState } from './state.ts';
+import { createServer, type Next, placeOf, type ServerState } from './state.ts';
 import { handleAck, handleAttach, handleAttached, handleUpdate, orderWrite, redirect } from './updates.ts';
 
 const GUARDS = {
@@ -22,7 +22,7 @@ const ACTIONS = {
   adopt,
   handleAlive,
   orderWrite,
-  redirect: (state: ServerState, event: Of<'Request'>): Outcome => [state, redirect(state, event)],
+  redirect: (state: ServerState, event: Of<'Request'>): Next => [state, redirect(state, event)],
   serveRead,
   handleUpdate,
   handleAck,

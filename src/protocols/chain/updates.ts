@@ -8,7 +8,7 @@ import {
   inProcess,
   isSynced,
   lastSeq,
-  type Outcome,
+  type Next,
   type ServerState,
   successorIn,
   updatesAfter,
@@ -20,7 +20,7 @@ function reached(state: ServerState): number {
 }
 
 /** As head: a write gets its place in the order. One that has it already is not ordered twice, however often it is asked for. */
-export function orderWrite(state: ServerState, { payload, reading }: Of<'Request'>): Outcome {
+export function orderWrite(state: ServerState, { payload, reading }: Of<'Request'>): Next {
   const known = state.objects.sessions.get(payload.client);
   if (known !== undefined && known.request >= payload.request) {
     return [state, known.request === payload.request && known.seq <= state.acked ? [answer(known)] : []];
@@ -41,7 +41,7 @@ export function redirect({ configuration }: ServerState, { from, payload }: Of<'
 }
 
 /** An update joins the history and goes on at once: the next one need not wait for its acknowledgement. */
-function take(state: ServerState, update: Update, now: number): Outcome {
+function take(state: ServerState, update: Update, now: number): Next {
   const taken = copyOf(state);
   taken.history = state.history.push(update);
   taken.objects = withUpdate(state.objects, update);
@@ -64,7 +64,7 @@ function passDown(state: ServerState, updates: readonly Update[]): readonly Effe
 }
 
 /** The word goes up the chain. Clients hear what is new to `acked` from the head, or from the tail as in the paper (§3.1). */
-function acknowledge(state: ServerState, updates: readonly Update[]): Outcome {
+function acknowledge(state: ServerState, updates: readonly Update[]): Next {
   const { configuration, self, acked } = state;
   const predecessor = predecessorOf(configuration, self.id);
   const passed =
@@ -75,7 +75,7 @@ function acknowledge(state: ServerState, updates: readonly Update[]): Outcome {
 }
 
 /** From the predecessor, in any order and any number of copies; the history takes them in order and once. */
-export function handleUpdate(state: ServerState, { from, payload, reading }: Of<'Update'>): Outcome {
+export function handleUpdate(state: ServerState, { from, payload, reading }: Of<'Update'>): Next {
   const { configuration, self, acked, ahead } = state;
   const { update, epoch } = payload;
   if (epoch > configuration.epoch) return [state, []]; // It will come again, when this server knows the epoch.
@@ -99,7 +99,7 @@ function withAhead(state: ServerState, ahead: readonly Update[]): ServerState {
 }
 
 /** Whatever of the updates that came early has its turn now. */
-function applyInOrder(state: ServerState, now: number): Outcome {
+function applyInOrder(state: ServerState, now: number): Next {
   let current = state;
   let effects: readonly Effect[] = [];
   while (isSynced(current)) {
@@ -114,7 +114,7 @@ function applyInOrder(state: ServerState, now: number): Outcome {
 }
 
 /** From the successor: so much has reached the tail. Acknowledgements count up, so that a lost one does not matter. */
-export function handleAck(state: ServerState, { from, payload, reading }: Of<'Ack'>): Outcome {
+export function handleAck(state: ServerState, { from, payload, reading }: Of<'Ack'>): Next {
   const ofNow = payload.epoch === state.configuration.epoch;
   if (!ofNow || from !== successorIn(state) || !isSynced(state)) return [state, []];
   const moved = copyOf(state);
@@ -122,7 +122,7 @@ export function handleAck(state: ServerState, { from, payload, reading }: Of<'Ac
   return markClean(moved, payload.seq);
 }
 
-function markClean(state: ServerState, upTo: number): Outcome {
+function markClean(state: ServerState, upTo: number): Next {
   const acked = Math.min(upTo, lastSeq(state));
   if (acked <= state.acked) return [state, []];
   const fresh = inProcess(state).filter(({ seq }) => seq <= acked);
@@ -134,7 +134,7 @@ function markClean(state: ServerState, upTo: number): Outcome {
 }
 
 /** No word for too long: everything in process is sent once more. */
-export function resend(state: ServerState, now: number): Outcome {
+export function resend(state: ServerState, now: number): Next {
   const due = now - state.movedAt >= state.self.options.resend;
   if (!due || !isSynced(state) || successorIn(state) === undefined) return [state, []];
   const waiting = inProcess(state);
@@ -142,7 +142,7 @@ export function resend(state: ServerState, now: number): Outcome {
 }
 
 /** A new successor, or an old one in a new epoch, says what it has: it is sent what it lacks (§3.3, failure of a middle server). */
-export function handleAttach(state: ServerState, { from, payload, reading }: Of<'Attach'>): Outcome {
+export function handleAttach(state: ServerState, { from, payload, reading }: Of<'Attach'>): Next {
   const { configuration } = state;
   if (payload.epoch < configuration.epoch) return [state, [send(from, 'Refused', configuration)]];
   // Whoever knows a later epoch first is answered when this server knows it too.
@@ -154,7 +154,7 @@ export function handleAttach(state: ServerState, { from, payload, reading }: Of<
 }
 
 /** The flaw `no-resend` believes that whatever was sent has arrived. */
-function attach(state: ServerState, successor: string, last: number): Outcome {
+function attach(state: ServerState, successor: string, last: number): Next {
   const { history, configuration, self } = state;
   const skips = self.flaws.includes('no-resend');
   const after = skips ? lastSeq(state) : last;
@@ -163,7 +163,7 @@ function attach(state: ServerState, successor: string, last: number): Outcome {
 }
 
 /** The predecessor of this epoch has sent what was missing: from now on this server takes part. */
-export function handleAttached(state: ServerState, { from, payload, reading }: Of<'Attached'>): Outcome {
+export function handleAttached(state: ServerState, { from, payload, reading }: Of<'Attached'>): Next {
   const { configuration, self } = state;
   const expected = payload.epoch === configuration.epoch && from === predecessorOf(configuration, self.id);
   if (!expected || isSynced(state)) return [state, []];
@@ -178,7 +178,7 @@ export function handleAttached(state: ServerState, { from, payload, reading }: O
 }
 
 /** In this epoch the server has all that its predecessor had. A tail then holds nothing that is not committed. */
-export function sync(state: ServerState, now: number): Outcome {
+export function sync(state: ServerState, now: number): Next {
   const { configuration, attaching } = state;
   const synced: ServerState = { ...state, synced: configuration.epoch, movedAt: now };
   const successor = successorIn(synced);
@@ -193,7 +193,7 @@ export function sync(state: ServerState, now: number): Outcome {
 }
 
 /** An acknowledgement may have been lost with the epoch it was sent in. */
-function tellUp(state: ServerState): Outcome {
+function tellUp(state: ServerState): Next {
   const { configuration, self, acked } = state;
   const predecessor = predecessorOf(configuration, self.id);
   if (predecessor === undefined || acked === 0) return [state, []];

@@ -1,5 +1,5 @@
 /** What a node knows of the ring, and the two changes that lookups and stabilization share. */
-import type { Outcome, ProcessId } from '../../sim/define.ts';
+import type { ProcessId, Reaction } from '../../sim/define.ts';
 import { clockwiseFrom, fingerStart, ownerOf, placeOf } from './identifiers.ts';
 import { step } from './messages.ts';
 import { type ChordInput, firstMembers } from './options.ts';
@@ -21,7 +21,7 @@ export interface ChordNode extends Pick<ChordInput, 'id' | 'options' | 'flaws'> 
   readonly challenger: ProcessId | null;
 }
 
-export type Next = Outcome<ChordNode>;
+export type Next = Reaction<ChordNode>;
 
 /** All that survives a crash. */
 export type Stored = { readonly wasOutside: boolean };

@@ -12,13 +12,13 @@ import { senderOf } from '../../sim/define/messages.ts';
 import type {
   EventsOf,
   OptionsOf,
-  Outcome,
   ProcessId,
   ProcessInput,
   Prompt,
   ProtocolDefinition,
   ProtocolSpec,
   Range,
+  Reaction,
   Scenario,
   Telling,
   Trace,
@@ -188,7 +188,7 @@ function talker<Value extends ClockValue>(
   send: ReturnType<typeof senderOf<Messages<Value>>>,
 ) {
   type State = Talker<Value>;
-  type Next = Outcome<State>;
+  type Next = Reaction<State>;
 
   const stamp = (state: State, detail: StampDetail<Value>): Next => [
     { ...state, counter: detail.value },

@@ -1,5 +1,5 @@
 /** An acceptor promises, accepts and refuses. Both answers are on its disk before they leave (Paxos Made Simple, §2.5). */
-import { type Outcome, type ProcessId, reducer } from '../../sim/define.ts';
+import { type ProcessId, type Reaction, reducer } from '../../sim/define.ts';
 import { type Ballot, isBelow, isSame } from './ballot.ts';
 import { those } from './cast.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';
@@ -31,7 +31,7 @@ export function acceptorRole({ promised, accepted }: Stable): 'fresh' | 'promise
 }
 
 /** Phase 1b: a promise to accept nothing in lower ballots. The same ballot again: the promise may have been lost. */
-function handlePrepare(state: Acceptor, { from, payload: { ballot } }: Of<'Prepare'>): Outcome<Acceptor> {
+function handlePrepare(state: Acceptor, { from, payload: { ballot } }: Of<'Prepare'>): Reaction<Acceptor> {
   const { promised, accepted } = state;
   if (isBelow(ballot, promised)) return refuse(state, from, ballot);
   const promise = send(from, 'Promise', { ballot, accepted });
@@ -40,7 +40,7 @@ function handlePrepare(state: Acceptor, { from, payload: { ballot } }: Of<'Prepa
 }
 
 /** Phase 2b: accepted, unless a higher ballot has been promised. */
-function handleAccept(state: Acceptor, { from, payload }: Of<'Accept'>): Outcome<Acceptor> {
+function handleAccept(state: Acceptor, { from, payload }: Of<'Accept'>): Reaction<Acceptor> {
   const { ballot } = payload;
   if (isBelow(ballot, state.promised)) return refuse(state, from, ballot);
   const told = [from, ...state.learners].map((to) => send(to, 'Accepted', payload));
@@ -49,7 +49,7 @@ function handleAccept(state: Acceptor, { from, payload }: Of<'Accept'>): Outcome
   return [{ ...state, promised, accepted: payload }, [step('accept', payload), ...told]];
 }
 
-function refuse(state: Acceptor, to: ProcessId, ballot: Ballot): Outcome<Acceptor> {
+function refuse(state: Acceptor, to: ProcessId, ballot: Ballot): Reaction<Acceptor> {
   const refusal = { ballot, promised: state.promised ?? ballot };
   return [state, [step('refuse', refusal), send(to, 'Refuse', refusal)]];
 }

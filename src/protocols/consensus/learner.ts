@@ -1,5 +1,5 @@
 /** A learner counts what acceptors have accepted, and asks for it where messages were lost. */
-import { chart, type Outcome, type ProcessId } from '../../sim/define.ts';
+import { chart, type ProcessId, type Reaction } from '../../sim/define.ts';
 import { ballotText } from './ballot.ts';
 import { those } from './cast.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';
@@ -27,14 +27,14 @@ function create({ processes, options, flaws }: ConsensusInput): Learner {
 }
 
 /** A value is chosen when a majority has accepted it in one ballot. */
-function countAccepted(state: Learner, { from, payload }: Of<'Accepted'>): Outcome<Learner> {
+function countAccepted(state: Learner, { from, payload }: Of<'Accepted'>): Reaction<Learner> {
   const ballot = ballotText(payload.ballot);
   const by = [...new Set([...(state.acceptances[ballot] ?? []), from])].sort();
   const next = { ...state, acceptances: { ...state.acceptances, [ballot]: by } };
   return by.length < state.quorum ? [next, []] : decide(next, payload);
 }
 
-function decide(state: Learner, decided: Proposal): Outcome<Learner> {
+function decide(state: Learner, decided: Proposal): Reaction<Learner> {
   return state.decided === null ? [{ ...state, decided }, [step('decide', decided)]] : [state, []];
 }
 

@@ -1,5 +1,5 @@
 /** A proposer: it takes a client's value, asks for promises, and proposes the value that the promises leave it. */
-import { chart, drawWithin, type Outcome, type ProcessId } from '../../sim/define.ts';
+import { chart, drawWithin, type ProcessId, type Reaction } from '../../sim/define.ts';
 import { type Ballot, compareBallots, isSame } from './ballot.ts';
 import { those } from './cast.ts';
 import { type ConsensusEvent, type Of, type Proposal, send, step } from './messages.ts';
@@ -33,7 +33,7 @@ export interface Proposer extends Stable, Pick<ConsensusInput, 'id' | 'seed' | '
   readonly waiting: readonly { readonly client: ProcessId; readonly request: number }[];
 }
 
-type Next = Outcome<Proposer>;
+type Next = Reaction<Proposer>;
 
 function create({ id, processes, seed, options, flaws, delayBound }: ConsensusInput): Proposer {
   const acceptors = those('acceptor', processes);

@@ -1,6 +1,6 @@
 /** The controller keeps the list of members, and changes it by one server at a time. It never sees a key. */
 import { Queue } from '../../base/queue.ts';
-import type { Effect, Outcome, ProcessId, Prompt } from '../../sim/define.ts';
+import type { Effect, ProcessId, Prompt, Reaction } from '../../sim/define.ts';
 import { cancelTimer, reducer, startTimer } from '../../sim/define.ts';
 import { type HashingEvent, send, step } from './messages.ts';
 import { type HashingInput, isController, serversOf, setupOf } from './options.ts';
@@ -20,7 +20,7 @@ export interface Controller {
   readonly orders: Queue<Order>;
 }
 
-type Next = Outcome<Controller>;
+type Next = Reaction<Controller>;
 
 export const controller = reducer<Controller, HashingEvent | Order | { readonly type: 'resend' }>({
   id: 'controller',

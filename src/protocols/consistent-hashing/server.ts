@@ -3,7 +3,7 @@
  * the new owner has stored them. All its state is on disk.
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { type Effect, type Outcome, type ProcessId, reducer } from '../../sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, reducer } from '../../sim/define.ts';
 import { type Entry, type HashingEvent, type Of, send, step } from './messages.ts';
 import { type HashingInput, isController, setupOf } from './options.ts';
 import type { Change, Placement } from './placement.ts';
@@ -26,7 +26,7 @@ export interface Server {
   readonly tookIn: PersistentMap<number>;
 }
 
-type Next = Outcome<Server>;
+type Next = Reaction<Server>;
 
 export const server = reducer<Server, HashingEvent>({
   id: 'server',

@@ -1,6 +1,6 @@
 /** A replica answers its clients at once, and tells the others afterwards: by its whole state, or by the operation. */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { type Effect, type Outcome, type ProcessId, reducer, startTimer, weigh } from '../../sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, reducer, startTimer, weigh } from '../../sim/define.ts';
 import { apply, type Data, emptyData, isSameState, markSeen, merge, prepare, type Update } from './data.ts';
 import { type CrdtEvent, type Of, send, step } from './messages.ts';
 import type { CrdtInput } from './options.ts';
@@ -21,7 +21,7 @@ export interface Replica {
   readonly answered: PersistentMap<{ readonly request: number; readonly ok: boolean }>;
 }
 
-type Next = Outcome<Replica>;
+type Next = Reaction<Replica>;
 
 /** The most operations of one origin in an answer to `Sync`. The next answer brings more. */
 const MAX_BATCH = 64;

@@ -1,7 +1,7 @@
 /** A name server: the root and `com` refer to who knows more; the authority answers, and is where records change. */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { type Json, kind, type Outcome, reducer } from '../../sim/define.ts';
+import { type Json, kind, type Reaction, reducer } from '../../sim/define.ts';
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import { type Of, send, step } from './messages.ts';
 import type { DnsInput } from './options.ts';
@@ -24,7 +24,7 @@ interface NameServer extends ZoneFile, Pick<DnsInput, 'id' | 'options'> {}
 
 const EMPTY: ZoneFile = { records: PersistentMap.empty(), updates: PersistentMap.empty() };
 
-function reply(state: NameServer, { from, payload: { id, name } }: Of<'Query'>): Outcome<NameServer> {
+function reply(state: NameServer, { from, payload: { id, name } }: Of<'Query'>): Reaction<NameServer> {
   const { ttl, negativeTtl, referralTtl } = state.options;
   if (state.id !== AUTHORITY) {
     const next = state.id === ROOT ? TOP_LEVEL : AUTHORITY;
@@ -35,7 +35,7 @@ function reply(state: NameServer, { from, payload: { id, name } }: Of<'Query'>):
 }
 
 /** Nobody is told of a change: resolvers find out when their cache entries have expired. */
-function update(state: NameServer, { from, payload }: Of<'Update'>): Outcome<NameServer> {
+function update(state: NameServer, { from, payload }: Of<'Update'>): Reaction<NameServer> {
   const { request, name } = payload;
   const done = send(from, 'Updated', { request });
   if (state.id !== AUTHORITY || (state.updates.get(from) ?? 0) >= request) return [state, [done]];

@@ -4,7 +4,7 @@
  */
 import { own } from '../../base/own.ts';
 import { ok } from '../../base/result.ts';
-import { cancelTimer, kind, type Outcome as Next, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { cancelTimer, kind, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import type { Cache } from './cache.ts';
 import { cachedAnswer, EMPTY_CACHE, isKeptForEver, nearestServer, withAnswer, withReferral } from './cache.ts';
 import { type Answer, type Of, send, step } from './messages.ts';
@@ -30,7 +30,7 @@ interface Resolver extends Pick<DnsInput, 'options' | 'flaws'> {
   readonly queries: number;
 }
 
-type Outcome = Next<Resolver>;
+type Next = Reaction<Resolver>;
 
 /** Queries of one life at most. */
 const A_LIFE = 1_000_000;
@@ -39,7 +39,7 @@ function create({ options, flaws, incarnation }: DnsInput): Resolver {
   return { cache: EMPTY_CACHE, searches: {}, queries: incarnation * A_LIFE, options, flaws };
 }
 
-function handleLookup(state: Resolver, { from, payload, reading }: Of<'Lookup'>): Outcome {
+function handleLookup(state: Resolver, { from, payload, reading }: Of<'Lookup'>): Next {
   const { name, request } = payload;
   const known = cachedAnswer(state.cache, name, reading.monotonic);
   if (known !== undefined) {
@@ -53,7 +53,7 @@ function handleLookup(state: Resolver, { from, payload, reading }: Of<'Lookup'>)
   return [isRepeated ? state : withSearch(state, name, { ...search, waiting: [...search.waiting, asker] }), []];
 }
 
-function query(state: Resolver, name: string, server: ProcessId, tries: number, waiting: Search['waiting']): Outcome {
+function query(state: Resolver, name: string, server: ProcessId, tries: number, waiting: Search['waiting']): Next {
   const id = state.queries + 1;
   return [
     withSearch({ ...state, queries: id }, name, { server, id, tries, waiting }),
@@ -65,7 +65,7 @@ function query(state: Resolver, name: string, server: ProcessId, tries: number, 
 }
 
 /** One step down: the server of the next zone is asked, and cached. */
-function handleReferral(state: Resolver, { payload, reading }: Of<'Referral'>): Outcome {
+function handleReferral(state: Resolver, { payload, reading }: Of<'Referral'>): Next {
   const search = own(state.searches, payload.name);
   if (search === undefined || search.id !== payload.id) return [state, []];
   const cache = withReferral(state.cache, payload, reading.monotonic + payload.ttl);
@@ -73,7 +73,7 @@ function handleReferral(state: Resolver, { payload, reading }: Of<'Referral'>): 
 }
 
 /** The authority has answered: cached for its time to live, and sent to all who wait. */
-function handleAnswer(state: Resolver, { payload, reading }: Of<'Answer'>): Outcome {
+function handleAnswer(state: Resolver, { payload, reading }: Of<'Answer'>): Next {
   const { name, value, version, ttl } = payload;
   const search = own(state.searches, name);
   if (search === undefined || search.id !== payload.id) return [state, []];
@@ -92,7 +92,7 @@ function expiry({ flaws }: Resolver, { value, ttl }: Answer, now: number): numbe
   return isKeptForEver(value, flaws) ? Number.POSITIVE_INFINITY : now + ttl;
 }
 
-function retry(state: Resolver, { name }: { readonly name: string }): Outcome {
+function retry(state: Resolver, { name }: { readonly name: string }): Next {
   const search = own(state.searches, name);
   if (search === undefined) return [state, []];
   const { server, tries, waiting } = search;

@@ -1,5 +1,5 @@
 /** A process that reads its clock again and again, says between which two times it must be, and tells a neighbour. */
-import { type Outcome, type ProcessId, type ProcessInput, reducer, startTimer } from '../../sim/define.ts';
+import { type ProcessId, type ProcessInput, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import { type DriftEvent, type Reading, send, step } from './messages.ts';
 import type { DriftOptions } from './options.ts';
 
@@ -36,7 +36,7 @@ export const driftProcess = reducer<DriftState, DriftEvent>({
   on: { interval: readClock, Time: compare },
 });
 
-function readClock(state: DriftState, { reading }: DriftEvent): Outcome<DriftState> {
+function readClock(state: DriftState, { reading }: DriftEvent): Reaction<DriftState> {
   const { wall, monotonic } = reading;
   const half = uncertainty(state, monotonic);
   const last = { wall, earliest: wall - half, latest: wall + half };
@@ -47,7 +47,7 @@ function readClock(state: DriftState, { reading }: DriftEvent): Outcome<DriftSta
 }
 
 /** It can only subtract one clock from the other: the delay and the difference of the two come out as one number. */
-function compare(state: DriftState, event: Extract<DriftEvent, { type: 'Time' }>): Outcome<DriftState> {
+function compare(state: DriftState, event: Extract<DriftEvent, { type: 'Time' }>): Reaction<DriftState> {
   const { from, payload, reading } = event;
   const took = reading.wall - payload.wall;
   return [{ ...state, took }, [step('heard', { from, sent: payload.wall, took })]];

@@ -1,6 +1,6 @@
 /** A replica: answers reads, carries out writes, and gossips all it holds to one other replica at a time. */
 
-import type { Effect, OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
 import { defineOptions, drawWithin, MS, reducer, startTimer, weigh } from '../../sim/define.ts';
 import { type Each, type Get, type KeyState, type Of, type ReplicaEvent, type Seen, send, step } from './messages.ts';
 import { nothing, type Scheme, schemesFor } from './schemes.ts';
@@ -43,7 +43,7 @@ export interface Replica extends Pick<Input, 'id' | 'seed' | 'incarnation' | 'op
 /** What stays in memory of a sibling that a step and an answer list, and of a key that a message does. */
 const [SIBLING_BYTES, KEY_BYTES] = [32, 32];
 
-type Next = Outcome<Replica>;
+type Next = Reaction<Replica>;
 type Input = ProcessInput<OptionsOf<typeof options>>;
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({

@@ -1,5 +1,5 @@
 /** What a process knows. Its rank is the number in its name. */
-import { type Effect, type Micros, MS, type Outcome, type ProcessId } from '../../sim/define.ts';
+import { type Effect, type Micros, MS, type ProcessId, type Reaction } from '../../sim/define.ts';
 import { byRank } from '../common/rank.ts';
 import { step } from './messages.ts';
 import type { Input, Options } from './options.ts';
@@ -25,7 +25,7 @@ export interface Node {
   readonly sent: number;
 }
 
-export type Next = Outcome<Node>;
+export type Next = Reaction<Node>;
 
 export function create({ id, processes, options, flaws, incarnation, reading, delayBound }: Input): Node {
   // A round trip takes at most two delays.

@@ -4,7 +4,7 @@
  */
 import { present } from '../../base/assert.ts';
 import { Queue } from '../../base/queue.ts';
-import type { Effect, Outcome as Next, OperationInput, ProcessId } from '../../sim/define.ts';
+import type { Effect, OperationInput, ProcessId, Reaction } from '../../sim/define.ts';
 import { cancelTimer, chart, invoke, respond, startTimer } from '../../sim/define.ts';
 import { type Data, type Get, type HttpEvent, type Of, send, step, type Version } from './messages.ts';
 import type { HttpInput } from './options.ts';
@@ -55,7 +55,7 @@ function create({ id, processes, clients, options, flaws }: HttpInput): Browser 
   };
 }
 
-function begin(state: Browser): Next<Browser> {
+function begin(state: Browser): Reaction<Browser> {
   const operation = state.queue.first;
   if (operation === undefined) return [state, []];
   const load = state.load + 1;
@@ -64,7 +64,7 @@ function begin(state: Browser): Next<Browser> {
 }
 
 /** Asks for whatever may be asked for now. */
-function request(state: Browser): Next<Browser> {
+function request(state: Browser): Reaction<Browser> {
   const { version, waiting, load, connections, busy } = state;
   const [resource, ...others] = waiting;
   if (resource === undefined) return [state, []];
@@ -87,7 +87,7 @@ function transmitGet({ server, timeout }: Browser, get: Get): readonly Effect[] 
   return [send(server, 'Get', get), startTimer('requestTimeout', timeout, { get }, String(get.resources[0]))];
 }
 
-function handleGetAck(state: Browser, { payload }: Of<'GetAck'>): Next<Browser> {
+function handleGetAck(state: Browser, { payload }: Of<'GetAck'>): Reaction<Browser> {
   const { load, incarnation, resources } = payload;
   if (load !== state.load || !isOfPage(state, incarnation)) return [state, []];
   return [{ ...state, incarnation }, [cancelTimer('requestTimeout', String(resources[0]))]];
@@ -101,7 +101,7 @@ function ackOf({ from, payload: { load, incarnation, stream, seq } }: Of<'Data'>
   return send(from, 'Ack', { load, incarnation, stream, seq });
 }
 
-function handleData(state: Browser, event: Of<'Data'>): Next<Browser> {
+function handleData(state: Browser, event: Of<'Data'>): Reaction<Browser> {
   const { load, incarnation, stream, resource, index } = event.payload;
   if (load !== state.load) return [state, [ackOf(event)]];
   if (!isOfPage(state, incarnation)) return [state, []];
@@ -119,7 +119,7 @@ function handleData(state: Browser, event: Of<'Data'>): Next<Browser> {
   return [next, [ackOf(event), ...told, ...effects]];
 }
 
-function deliver(state: Browser, [data, ...others]: readonly Data[]): Next<Browser> {
+function deliver(state: Browser, [data, ...others]: readonly Data[]): Reaction<Browser> {
   if (data === undefined) return [state, []];
   const { load, resource, index, of } = data;
   const expected = state.pieces[resource] ?? 0;
@@ -132,7 +132,7 @@ function deliver(state: Browser, [data, ...others]: readonly Data[]): Next<Brows
 }
 
 /** The document names the others; any other resource frees its connection. */
-function complete(state: Browser, resource: number, of: number): Next<Browser> {
+function complete(state: Browser, resource: number, of: number): Reaction<Browser> {
   const { load } = state;
   const named = resource === 0 ? Array.from({ length: state.resources }, (_, index) => index + 1) : [];
   const found = named.length > 0 ? [step('discover', { load, resources: named })] : [];

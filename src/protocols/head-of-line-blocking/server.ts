@@ -3,7 +3,7 @@
  * that were sent after it on the same connection are acknowledged (RFC 5681 §3.2, RFC 9002 §6.1.1), or after a timeout.
  */
 import { own } from '../../base/own.ts';
-import { cancelTimer, chart, type Outcome as Next, type ProcessId, startTimer } from '../../sim/define.ts';
+import { cancelTimer, chart, type ProcessId, type Reaction, startTimer } from '../../sim/define.ts';
 import { type Data, type HttpEvent, type Of, send, step } from './messages.ts';
 import type { HttpInput } from './options.ts';
 
@@ -49,7 +49,7 @@ function create({ options, flaws, incarnation }: HttpInput): Server {
   return { incarnation, options, flaws, responses: [], pages: {}, nextSeq: {}, inFlight: [], transmissions: 0 };
 }
 
-function handleGet(state: Server, { from, payload }: Of<'Get'>): Next<Server> {
+function handleGet(state: Server, { from, payload }: Of<'Get'>): Reaction<Server> {
   const { load, version, connection, resources } = payload;
   const page = own(state.pages, from);
   if (page !== undefined && load < page.load) return [state, []];
@@ -67,7 +67,7 @@ function handleGet(state: Server, { from, payload }: Of<'Get'>): Next<Server> {
 }
 
 /** The browser is gone or loads another page: nobody needs these packets any more. */
-function dropClient(state: Server, client: ProcessId): Next<Server> {
+function dropClient(state: Server, client: ProcessId): Reaction<Server> {
   const others = <One extends { readonly client: ProcessId }>(all: readonly One[]) =>
     all.filter((one) => one.client !== client);
   const nextSeq = Object.entries(state.nextSeq).filter(([name]) => !name.startsWith(`${client}/`));
@@ -79,7 +79,7 @@ function dropClient(state: Server, client: ProcessId): Next<Server> {
 }
 
 /** One packet: what was lost goes first, then the responses in turn. */
-function transmit(state: Server): Next<Server> {
+function transmit(state: Server): Reaction<Server> {
   const again = state.inFlight.find(({ lost }) => lost);
   if (again !== undefined) return sendPacket(state, { ...again, tries: again.tries + 1 });
   const [response, ...others] = state.responses;
@@ -93,7 +93,7 @@ function transmit(state: Server): Next<Server> {
   return sendPacket(next, { client, connection, data, tries: 1 });
 }
 
-function sendPacket(state: Server, packet: Omit<Packet, 'order' | 'lost'>): Next<Server> {
+function sendPacket(state: Server, packet: Omit<Packet, 'order' | 'lost'>): Reaction<Server> {
   const { client, data, tries } = packet;
   if (tries > MOST_TRIES) {
     // The browser may still ask for more of this page: a number used twice would put one packet in the place of another.
@@ -110,7 +110,7 @@ function sendPacket(state: Server, packet: Omit<Packet, 'order' | 'lost'>): Next
 }
 
 /** An acknowledgement also tells of the packets before it that nobody has acknowledged. */
-function handleAck(state: Server, { from, payload }: Of<'Ack'>): Next<Server> {
+function handleAck(state: Server, { from, payload }: Of<'Ack'>): Reaction<Server> {
   const name = nameOf({ client: from, data: payload });
   const acked = state.inFlight.find((one) => nameOf(one) === name);
   if (acked?.data.load !== payload.load || payload.incarnation !== state.incarnation) return [state, []];
@@ -121,7 +121,7 @@ function handleAck(state: Server, { from, payload }: Of<'Ack'>): Next<Server> {
   return [next, [cancelTimer('retransmit', name), ...effects]];
 }
 
-function declareLost(state: Server, isLost: (packet: Packet) => boolean): Next<Server> {
+function declareLost(state: Server, isLost: (packet: Packet) => boolean): Reaction<Server> {
   const found = state.flaws.includes('no-retransmission')
     ? []
     : state.inFlight.filter((one) => !one.lost && isLost(one));

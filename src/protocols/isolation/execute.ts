@@ -1,5 +1,5 @@
 /** Runs one statement of an open transaction: it is answered, or it waits for a lock. */
-import { andThen, type Effect, type Outcome, type ProcessId } from '../../sim/define.ts';
+import { andThen, type Effect, type ProcessId, type Reaction } from '../../sim/define.ts';
 import { install, refusalOf } from './commit.ts';
 import { obstaclesOf } from './locks.ts';
 import { type Reason, type Reply, type Statement, send, step } from './messages.ts';
@@ -8,7 +8,7 @@ import { type Plan, planOf } from './plan.ts';
 import { matches } from './sql.ts';
 import { type Scan, type Store, sessionOf, type Transaction, versionAt, withSession } from './state.ts';
 
-export type Next = Outcome<Store>;
+export type Next = Reaction<Store>;
 
 /** `since` is the number of commits before the statement arrived. */
 export function execute(store: Store, txn: Transaction, statement: Statement, since: number): Next {

@@ -1,5 +1,5 @@
 /** A broker with one replica of the partition. It leads or follows as the controller says. */
-import { chart, type Outcome, startTimer } from '../../sim/define.ts';
+import { chart, type Reaction, startTimer } from '../../sim/define.ts';
 import { handleAnswer, isCurrentAnswer, sendFetch, startFollowing } from './follower.ts';
 import {
   advance,
@@ -15,12 +15,12 @@ import {
 import { type KafkaEvent, type Of, send } from './messages.ts';
 import { createReplica, NEW_EPOCH, type Replica } from './replica.ts';
 
-function scheduleHeartbeat(state: Replica): Outcome<Replica> {
+function scheduleHeartbeat(state: Replica): Reaction<Replica> {
   return [state, [startTimer('heartbeat', state.settings.options['broker.heartbeat.interval.ms'])]];
 }
 
 /** Resends the pending proposal with it. */
-function sendHeartbeat(state: Replica): Outcome<Replica> {
+function sendHeartbeat(state: Replica): Reaction<Replica> {
   const { controller, brokerEpoch, proposed, settings } = state;
   const { partitionEpoch } = state.partition;
   const isFlushed = settings.options['flush.messages'] === 1;
@@ -43,14 +43,14 @@ function changesLeader(state: Replica, event: Of<'LeaderAndIsr'>): boolean {
   return isNewer(state, event) && (leader !== state.partition.leader || leaderEpoch !== state.partition.leaderEpoch);
 }
 
-function redirect(state: Replica, { type, from, payload }: Of<'Produce' | 'ConsumerFetch'>): Outcome<Replica> {
+function redirect(state: Replica, { type, from, payload }: Of<'Produce' | 'ConsumerFetch'>): Reaction<Replica> {
   if (type === 'Produce' && state.settings.options.acks === '0') return [state, []];
   const { request } = payload;
   const { leader } = state.partition;
   return [state, [send(from, 'ErrorResponse', { request, error: 'NOT_LEADER_OR_FOLLOWER', leader })]];
 }
 
-function sendMetadata(state: Replica, { from }: Of<'Metadata'>): Outcome<Replica> {
+function sendMetadata(state: Replica, { from }: Of<'Metadata'>): Reaction<Replica> {
   const { leader, leaderEpoch } = state.partition;
   return [state, [send(from, 'MetadataResponse', { leader, leaderEpoch })]];
 }

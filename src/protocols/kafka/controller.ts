@@ -2,7 +2,7 @@
  * The controller: it alone decides who leads and who is in sync. It knows nothing of the logs.
  * In Kafka it is a Raft group; here it is one process with stable storage.
  */
-import { type Effect, type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import { type Election, type Of, type Partition, send, step } from './messages.ts';
 import { type KafkaInput, type Settings, settingsOf } from './options.ts';
 
@@ -64,7 +64,7 @@ function candidateOf({ partition, elr, lastLeader, brokers, options }: Controlle
   return unclean === undefined ? undefined : [unclean, 'unclean'];
 }
 
-function electIfNeeded(state: Controller): Outcome<Controller> {
+function electIfNeeded(state: Controller): Reaction<Controller> {
   const candidate = state.partition.leader === null ? candidateOf(state) : undefined;
   if (candidate === undefined) return [state, []];
   const [leader, from] = candidate;
@@ -78,7 +78,7 @@ function electIfNeeded(state: Controller): Outcome<Controller> {
 }
 
 /** Completes a change: it gets a leader if it can, a new partition epoch, and goes to all brokers. */
-function publish(before: Controller, after: Controller, first: readonly Effect[]): Outcome<Controller> {
+function publish(before: Controller, after: Controller, first: readonly Effect[]): Reaction<Controller> {
   const [elected, election] = electIfNeeded(after);
   const next = changed(elected, { partitionEpoch: before.partition.partitionEpoch + 1 });
   const { isr, fenced } = next.partition;
@@ -98,7 +98,7 @@ function sessionTimer({ options }: Controller, broker: ProcessId): Effect {
   return startTimer('session', options['broker.session.timeout.ms'], { broker }, broker);
 }
 
-function fence(state: Controller, { broker }: SessionTimeout): Outcome<Controller> {
+function fence(state: Controller, { broker }: SessionTimeout): Reaction<Controller> {
   const fenced = state.brokers.filter((one) => one === broker || state.partition.fenced.includes(one));
   return publish(state, changed(remove(state, broker), { fenced }), [step('fence', { broker })]);
 }
@@ -115,7 +115,7 @@ function register(state: Controller, { from, payload }: Of<'BrokerHeartbeat'>): 
   return { ...removed, elr: without(removed.elr, from) };
 }
 
-function handleHeartbeat(state: Controller, heartbeat: Of<'BrokerHeartbeat'>): Outcome<Controller> {
+function handleHeartbeat(state: Controller, heartbeat: Of<'BrokerHeartbeat'>): Reaction<Controller> {
   const { from, payload } = heartbeat;
   const { brokerEpochs, fenced, partitionEpoch } = state.partition;
   const known = brokerEpochs[from] ?? 0;
@@ -134,7 +134,7 @@ function handleHeartbeat(state: Controller, heartbeat: Of<'BrokerHeartbeat'>): O
  * Only a proposal that is based on the current metadata counts. That keeps out an old leader, and a follower that was
  * fenced or restarted since. The sender of a stale proposal catches up with its next heartbeat.
  */
-function alterPartition(state: Controller, { payload }: Of<'AlterPartition'>): Outcome<Controller> {
+function alterPartition(state: Controller, { payload }: Of<'AlterPartition'>): Reaction<Controller> {
   if (payload.partitionEpoch !== state.partition.partitionEpoch) return [state, []];
   return publish(state, withIsr(state, payload.isr), []);
 }

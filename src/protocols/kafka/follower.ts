@@ -1,11 +1,11 @@
 /** A follower: it removes what the leader does not have, then fetches the rest. */
 import { present } from '../../base/assert.ts';
-import type { Outcome } from '../../sim/define.ts';
+import type { Reaction } from '../../sim/define.ts';
 import { type EpochEnd, endOfEpoch, valuesOf } from './log.ts';
 import { type Of, send, step } from './messages.ts';
 import { appended, type Replica } from './replica.ts';
 
-function truncate(state: Replica, offset: number): Outcome<Replica> {
+function truncate(state: Replica, offset: number): Reaction<Replica> {
   const { log, flushed, highWatermark } = state;
   if (offset >= log.length) return [state, []];
   return [
@@ -20,12 +20,12 @@ function truncate(state: Replica, offset: number): Outcome<Replica> {
 }
 
 /** A new follower keeps its whole log until the leader has compared epochs. Before KIP-101 it did not. */
-export function startFollowing(state: Replica): Outcome<Replica> {
+export function startFollowing(state: Replica): Reaction<Replica> {
   return state.settings.flaws.includes('cut-at-high-watermark') ? truncate(state, state.highWatermark) : [state, []];
 }
 
 /** Asking for an offset also tells the leader that the follower has everything before it. */
-export function sendFetch(state: Replica): Outcome<Replica> {
+export function sendFetch(state: Replica): Reaction<Replica> {
   const { partition, brokerEpoch, log, isMatched, settings } = state;
   const omitsEpoch =
     settings.flaws.includes('cut-at-high-watermark') || (isMatched && settings.flaws.includes('one-round-of-epochs'));
@@ -48,14 +48,14 @@ export function isCurrentAnswer(state: Replica, { payload }: Of<'FetchResponse'>
 }
 
 /** The logs can agree only up to where the leader's epoch ends in both. The next fetch checks what is left. */
-function diverge(state: Replica, { epoch, endOffset }: EpochEnd): Outcome<Replica> {
+function diverge(state: Replica, { epoch, endOffset }: EpochEnd): Reaction<Replica> {
   if (!state.settings.flaws.includes('one-round-of-epochs'))
     return truncate(state, Math.min(endOffset, endOfEpoch(state.log, epoch).endOffset));
   const [next, effects] = truncate(state, endOffset);
   return [{ ...next, isMatched: true }, [...effects, step('match', { epoch: state.partition.leaderEpoch })]];
 }
 
-export function handleAnswer(state: Replica, { payload }: Of<'FetchResponse'>): Outcome<Replica> {
+export function handleAnswer(state: Replica, { payload }: Of<'FetchResponse'>): Reaction<Replica> {
   const { records, divergingEpoch, fetchOffset, leaderEpoch: epoch } = payload;
   if (divergingEpoch !== null) return diverge(state, divergingEpoch);
   const next = appended(state, records);

@@ -1,5 +1,5 @@
 /** The leader: it appends, answers fetches, moves the high watermark, and proposes who is in sync. */
-import { cancelTimer, type Effect, type Outcome, type ProcessId, startTimer } from '../../sim/define.ts';
+import { cancelTimer, type Effect, type ProcessId, type Reaction, startTimer } from '../../sim/define.ts';
 import { BATCH, type EpochEnd, endOfEpoch, latestOffsetOf, valuesOf } from './log.ts';
 import { type Fetch, type Of, send, step } from './messages.ts';
 import { appended, type PendingAck, type Progress, type Replica } from './replica.ts';
@@ -14,7 +14,7 @@ function withProgress(state: Replica, follower: ProcessId, progress: Progress): 
   return { ...state, followers: { ...state.followers, [follower]: progress } };
 }
 
-export function startLeading(state: Replica): Outcome<Replica> {
+export function startLeading(state: Replica): Reaction<Replica> {
   const { isr, leaderEpoch } = state.partition;
   const others = state.settings.brokers.filter((broker) => broker !== state.settings.id);
   const followers = Object.fromEntries(
@@ -62,7 +62,7 @@ function acknowledge({ log, partition }: Replica, { client, request, offset }: P
   ];
 }
 
-function commit(state: Replica): Outcome<Replica> {
+function commit(state: Replica): Reaction<Replica> {
   const highWatermark = committedEnd(state);
   if (highWatermark === state.highWatermark) return [state, []];
   const due = state.pending.filter(({ offset }) => offset < highWatermark);
@@ -90,7 +90,7 @@ function answer(state: Replica, follower: ProcessId, fetch: Fetch, divergingEpoc
 }
 
 /** A fetch waits at the leader until there is a new record or a new high watermark. */
-function answerFetches(state: Replica): Outcome<Replica> {
+function answerFetches(state: Replica): Reaction<Replica> {
   let next = state;
   const effects: Effect[] = [];
   for (const follower of state.settings.brokers) {
@@ -105,7 +105,7 @@ function answerFetches(state: Replica): Outcome<Replica> {
 }
 
 /** One proposal at a time. The old members count until the controller has agreed. */
-function propose(state: Replica, isr: readonly ProcessId[]): Outcome<Replica> {
+function propose(state: Replica, isr: readonly ProcessId[]): Reaction<Replica> {
   const { partitionEpoch } = state.partition;
   return [
     { ...state, proposed: isr },
@@ -114,7 +114,7 @@ function propose(state: Replica, isr: readonly ProcessId[]): Outcome<Replica> {
 }
 
 /** A late follower stays in sync as long as it lacks nothing. */
-function shrinkIsr(state: Replica): Outcome<Replica> {
+function shrinkIsr(state: Replica): Reaction<Replica> {
   const { followers, log, partition, proposed } = state;
   const isInSync = (broker: ProcessId) =>
     followers[broker]?.isLate !== true || followers[broker].fetch?.fetchOffset === log.length;
@@ -123,7 +123,7 @@ function shrinkIsr(state: Replica): Outcome<Replica> {
 }
 
 /** Does all that a change of the log, of a follower or of the in-sync replicas has made due. */
-export function advance(state: Replica, first: readonly Effect[] = []): Outcome<Replica> {
+export function advance(state: Replica, first: readonly Effect[] = []): Reaction<Replica> {
   const [committed, acks] = commit(state);
   const [answered, answers] = answerFetches(committed);
   const [next, proposal] = shrinkIsr(answered);
@@ -131,7 +131,7 @@ export function advance(state: Replica, first: readonly Effect[] = []): Outcome<
 }
 
 /** With idempotence, a record that comes again is only acknowledged again. Without it, every request is appended. */
-export function produce(state: Replica, { from: client, payload }: Of<'Produce'>): Outcome<Replica> {
+export function produce(state: Replica, { from: client, payload }: Of<'Produce'>): Reaction<Replica> {
   const { request, key, value } = payload;
   const { log, partition, settings } = state;
   const latest = settings.isIdempotent ? latestOffsetOf(log, client) : -1;
@@ -153,7 +153,7 @@ export function produce(state: Replica, { from: client, payload }: Of<'Produce'>
 }
 
 /** A consumer whose offset is past the log's end goes on at the high watermark, as with `auto.offset.reset=latest`. */
-export function serveConsumer(state: Replica, { from: client, payload }: Of<'ConsumerFetch'>): Outcome<Replica> {
+export function serveConsumer(state: Replica, { from: client, payload }: Of<'ConsumerFetch'>): Reaction<Replica> {
   const { log, highWatermark, partition, settings } = state;
   const offset = payload.fetchOffset > log.length ? highWatermark : payload.fetchOffset;
   const end = settings.flaws.includes('read-past-watermark') ? log.length : highWatermark;
@@ -182,7 +182,7 @@ export function isCurrentFetch({ partition, followers }: Replica, { from, payloa
     : payload.brokerEpoch > last.brokerEpoch;
 }
 
-export function handleFetch(state: Replica, { from, payload: fetch }: Of<'Fetch'>): Outcome<Replica> {
+export function handleFetch(state: Replica, { from, payload: fetch }: Of<'Fetch'>): Reaction<Replica> {
   const before = state.followers[from];
   if (before === undefined) return [state, []];
   const divergence = divergenceOf(state, fetch);
@@ -201,7 +201,7 @@ export function handleFetch(state: Replica, { from, payload: fetch }: Of<'Fetch'
   return advance(proposing, [...timers, ...proposal]);
 }
 
-export function markLate(state: Replica, { follower }: LagTimeout): Outcome<Replica> {
+export function markLate(state: Replica, { follower }: LagTimeout): Reaction<Replica> {
   const progress = state.followers[follower];
   return progress === undefined ? [state, []] : advance(withProgress(state, follower, { ...progress, isLate: true }));
 }

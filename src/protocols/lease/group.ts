@@ -2,7 +2,7 @@
  * The store as a Raft group (`raft/embedded.ts`). The lease is a value that the group agrees on, changed by compare-and-swap
  * through the log; only the leader answers, and only it counts the time to live.
  */
-import type { Effect, Outcome, ProcessId, WithReading } from '../../sim/define.ts';
+import type { Effect, ProcessId, Reaction, WithReading } from '../../sim/define.ts';
 import {
   decidedValue,
   isInCharge,
@@ -47,7 +47,7 @@ export interface GroupContext extends Pick<LeaseInput, 'id' | 'options'> {
   readonly neverExpires: boolean;
 }
 
-export type GroupOutcome = Outcome<GroupContext>;
+export type GroupOutcome = Reaction<GroupContext>;
 
 export function createGroup(input: LeaseInput<Partial<MemberStorage & { readonly token: number }>>): GroupContext {
   const { id, processes, options, flaws, stable, reading } = input;
@@ -88,7 +88,7 @@ export function heldIn({ member, firstToken }: GroupContext): Held {
 }
 
 /** A change of the lease that has been applied is told and answered by the leader; a new leader grants the time anew. */
-function follow(before: GroupContext, [member, effects]: Outcome<Member>, { reading }: WithReading): GroupOutcome {
+function follow(before: GroupContext, [member, effects]: Reaction<Member>, { reading }: WithReading): GroupOutcome {
   const { ttl } = before.options;
   const leads = isInCharge(member);
   const opened = leads && !isInCharge(before.member);

@@ -1,5 +1,5 @@
 /** The resource that the lease protects: one value, and the check that it makes itself, whatever a writer believes. */
-import { type Outcome as Next, reducer } from '../../sim/define.ts';
+import { type Reaction, reducer } from '../../sim/define.ts';
 import { type Of, type ResourceEvent, send, step } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 
@@ -19,7 +19,7 @@ export interface ResourceContext extends ResourceStable {
   readonly takesAll: boolean;
 }
 
-type Outcome = Next<ResourceContext>;
+type Next = Reaction<ResourceContext>;
 
 const EMPTY: ResourceStable = { version: 0, value: 0, token: 0, number: 0, wrote: false };
 
@@ -29,7 +29,7 @@ function age(context: ResourceContext, shown: { readonly token: number; readonly
 }
 
 /** A read counts too: from now on nothing older than it may write, or its writer would overwrite what it has not seen. */
-function serveFetch(context: ResourceContext, { from, payload }: Of<'Fetch'>): Outcome {
+function serveFetch(context: ResourceContext, { from, payload }: Of<'Fetch'>): Next {
   const { token, number } = payload;
   const older = age(context, payload) < 0;
   const accepted = context.takesAll || context.check === 'version' || !older;
@@ -39,7 +39,7 @@ function serveFetch(context: ResourceContext, { from, payload }: Of<'Fetch'>): O
   return [next, [step('read', { client: from, token, version, accepted }), answered]];
 }
 
-function serveWrite(context: ResourceContext, { from, payload }: Of<'Write'>): Outcome {
+function serveWrite(context: ResourceContext, { from, payload }: Of<'Write'>): Next {
   const { token, number, seen, value } = payload;
   // The same write once more, doubled by the network: it has been done.
   if (age(context, payload) === 0 && context.wrote)

@@ -1,6 +1,6 @@
 /** The store as a statechart: alone, where the lease is free or held and ends by itself, or as a member of a Raft group. */
 import { assert } from '../../base/assert.ts';
-import { chart, type Outcome, type WithReading } from '../../sim/define.ts';
+import { chart, type Reaction, type WithReading } from '../../sim/define.ts';
 import type { RaftMessage, RaftTimer } from '../raft/embedded.ts';
 import { storesOf } from './cast.ts';
 import { createGroup, type GroupContext, look, openGroup, passToRaft, serve } from './group.ts';
@@ -24,7 +24,7 @@ import {
 const LOOK = 25_000;
 
 type Context = StoreContext | GroupContext;
-type Rule<State, Event> = (context: State, event: Event) => Outcome<State>;
+type Rule<State, Event> = (context: State, event: Event) => Reaction<State>;
 
 /** In the states of a single store the context is that of one. */
 function alone(context: Context): StoreContext {

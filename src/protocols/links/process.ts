@@ -1,6 +1,6 @@
 /** A sender counts items to a receiver, which accepts whatever comes from the sender. Others send items nobody asked for. */
 
-import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
 import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../sim/define.ts';
 import { FORGED_FROM, type ItemEvent, send, step } from './messages.ts';
 import * as strings from './strings.ts';
@@ -34,7 +34,7 @@ function create({ id, processes, options: { interval } }: Input): LinkProcess {
   return { sender, receiver, receives: id === receiver, interval, sent: 0, last: 0, accepted: 0 };
 }
 
-function sendItem(process: LinkProcess): Outcome<LinkProcess> {
+function sendItem(process: LinkProcess): Reaction<LinkProcess> {
   const number = process.sent + 1;
   return [
     { ...process, sent: number },
@@ -43,7 +43,7 @@ function sendItem(process: LinkProcess): Outcome<LinkProcess> {
 }
 
 /** Only the sender's items count. Who sent one is what the link says. */
-function handleItem(process: LinkProcess, { from, payload: { number } }: ItemEvent): Outcome<LinkProcess> {
+function handleItem(process: LinkProcess, { from, payload: { number } }: ItemEvent): Reaction<LinkProcess> {
   if (!process.receives) return [process, []];
   if (from !== process.sender) return [process, [step('ignore', { number, from })]];
   return [

@@ -1,7 +1,7 @@
 /** One replica: it accepts writes, gives them timestamps, and keeps of every key the version with the latest one. */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { timeText } from '../../base/words.ts';
-import type { Effect, OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
 import { defineOptions, MS, reducer, startTimer, weigh } from '../../sim/define.ts';
 import { isLater, type Of, type ReplicaEvent, type Stamp, send, step, type Version } from './messages.ts';
 
@@ -44,7 +44,7 @@ export interface Replica extends Pick<Input, 'id' | 'options' | 'flaws'> {
 /** What a version takes in the list of a message. */
 const LISTED_BYTES = 8;
 
-type Next = Outcome<Replica>;
+type Next = Reaction<Replica>;
 type Input = ProcessInput<OptionsOf<typeof options>>;
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({

@@ -1,5 +1,5 @@
 /** A process that does job after job and measures each on both of its clocks, while its time of day is kept right. */
-import type { ClockReading, Outcome, ProcessId, ProcessInput, WithReading } from '../../sim/define.ts';
+import type { ClockReading, ProcessId, ProcessInput, Reaction, WithReading } from '../../sim/define.ts';
 import { reducer, startTimer, stepClock } from '../../sim/define.ts';
 import { type Measured, type MeasureEvent, type Of, send, step } from './messages.ts';
 import type { MeasureOptions } from './options.ts';
@@ -20,7 +20,7 @@ export interface MeasureState {
   readonly usesTimeOfDay: boolean;
 }
 
-type Next = Outcome<MeasureState>;
+type Next = Reaction<MeasureState>;
 
 export const measureProcess = reducer<MeasureState, MeasureEvent>({
   id: 'monotonic',

@@ -1,7 +1,7 @@
 /** What a server holds. Each server is acceptor and learner, and may become the leader (Paxos Made Simple, §3). */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Outcome, ProcessId } from '../../sim/define.ts';
+import type { ProcessId, Reaction } from '../../sim/define.ts';
 import type { Ballot } from '../consensus/ballot.ts';
 import { EMPTY, type State } from '../smr/state-machine.ts';
 import type { Entry, Proposal } from './messages.ts';
@@ -28,7 +28,7 @@ export interface Server {
   readonly waiting: PersistentMap<number>;
 }
 
-export type Next = Outcome<Server>;
+export type Next = Reaction<Server>;
 
 export const DURABLE = ['promised', 'accepted', 'chosen', 'applied', 'machine'] as const;
 

@@ -1,5 +1,5 @@
 /** What a process knows, and the rules that the algorithms share. */
-import type { Outcome, ProcessId } from '../../sim/define.ts';
+import type { ProcessId, Reaction } from '../../sim/define.ts';
 import { byRank } from '../common/rank.ts';
 import { type Message, type StampedMessage, step } from './messages.ts';
 import type { Input, Options } from './options.ts';
@@ -33,7 +33,7 @@ export interface Node {
   readonly early: readonly StampedMessage[];
 }
 
-export type Next = Outcome<Node>;
+export type Next = Reaction<Node>;
 
 /** What the algorithms differ in. `ask` and `release` get the process's own request. */
 export interface Algorithm {

@@ -1,6 +1,6 @@
 /** What one process knows: a server its requests, a client the replies and how it corrects its clock. */
 import { Queue } from '../../base/queue.ts';
-import type { Outcome as Next, ProcessId, ProcessInput, WithReading } from '../../sim/define.ts';
+import type { ProcessId, ProcessInput, Reaction, WithReading } from '../../sim/define.ts';
 import { cancelTimer, slewClock, startTimer, stepClock } from '../../sim/define.ts';
 import { type Agreement, agreementOf } from './agreement.ts';
 import { type Correction, delayOf, type Exchange, type Of, offsetOf, ROUNDS_A_LIFE, send, step } from './messages.ts';
@@ -20,7 +20,7 @@ export interface NtpState extends Pick<NtpInput, 'id' | 'options' | 'flaws'> {
 }
 
 export type NtpInput = ProcessInput<NtpOptions>;
-type Outcome = Next<NtpState>;
+type Next = Reaction<NtpState>;
 
 export function createState({ id, processes, options, flaws, incarnation }: NtpInput): NtpState {
   return {
@@ -42,12 +42,12 @@ export function isServer({ servers, id }: Pick<NtpState, 'servers' | 'id'>): boo
 }
 
 /** T2 is taken as the request arrives, before it waits for its turn. */
-export function enqueue(state: NtpState, { from, payload, reading }: Of<'Request'>): Outcome {
+export function enqueue(state: NtpState, { from, payload, reading }: Of<'Request'>): Next {
   return [{ ...state, queue: state.queue.push({ from, round: payload.round, t2: reading.wall }) }, []];
 }
 
 /** T3 is taken as the reply leaves. */
-export function reply(state: NtpState, { reading }: WithReading): Outcome {
+export function reply(state: NtpState, { reading }: WithReading): Next {
   const { first } = state.queue;
   if (first === undefined) return [state, []];
   const { from, round, t2 } = first;
@@ -55,7 +55,7 @@ export function reply(state: NtpState, { reading }: WithReading): Outcome {
 }
 
 /** A new round: every server is asked at once, T1 is the same for all. */
-export function poll(state: NtpState, { reading }: WithReading): Outcome {
+export function poll(state: NtpState, { reading }: WithReading): Next {
   const round = state.round + 1;
   const requests = state.servers.map((server) => send(server, 'Request', { round }));
   return [{ ...state, round, t1: reading.wall, exchanges: [] }, [step('poll', { round }), ...requests]];
@@ -70,7 +70,7 @@ export function isLast(state: NtpState, event: Of<'Reply'>): boolean {
   return isAwaited(state, event) && state.exchanges.length + 1 === state.servers.length;
 }
 
-export function handleReply(state: NtpState, { from, payload, reading }: Of<'Reply'>): Outcome {
+export function handleReply(state: NtpState, { from, payload, reading }: Of<'Reply'>): Next {
   const stamps = { t1: state.t1, t2: payload.t2, t3: payload.t3, t4: reading.wall };
   // The flaw takes it that requests need no time at all.
   const offset = state.flaws.includes('trust-one-way') ? stamps.t2 - stamps.t1 : offsetOf(stamps);
@@ -79,7 +79,7 @@ export function handleReply(state: NtpState, { from, payload, reading }: Of<'Rep
 }
 
 /** The round is over: the clock is corrected by what most servers agree on, or by nothing. */
-export function decide(state: NtpState): Outcome {
+export function decide(state: NtpState): Next {
   const { exchanges, servers, flaws } = state;
   const agreed = flaws.includes('trust-first-server') ? trustFirst(exchanges) : agreementOf(exchanges, servers.length);
   if (agreed !== undefined) return correct(state, agreed);
@@ -92,7 +92,7 @@ function trustFirst([first]: readonly Exchange[]): Agreement | undefined {
 }
 
 /** A small error is slewed, a large one stepped (ntpd: from 128 ms): slewing it would take hours at 500 ppm. */
-function correct(state: NtpState, { by, half, agreeing, left }: Agreement): Outcome {
+function correct(state: NtpState, { by, half, agreeing, left }: Agreement): Next {
   const { mode: preferred, threshold, slewRate } = state.options;
   const steps = preferred === 'step' || Math.abs(by) >= threshold || state.flaws.includes('step-always');
   const last: Correction = { by, mode: steps ? 'step' : 'slew', half, agreeing, left };

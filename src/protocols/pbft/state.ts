@@ -1,6 +1,6 @@
 /** What a replica holds. */
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Effect, Outcome, ProcessId } from '../../sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../sim/define.ts';
 import { type Command, EMPTY, type State } from '../smr/state-machine.ts';
 import type { Entry, Proposal, ViewChange } from './messages.ts';
 import type { Input } from './options.ts';
@@ -45,7 +45,7 @@ export interface Replica {
   readonly awaited: string | null;
 }
 
-export type Next = Outcome<Replica>;
+export type Next = Reaction<Replica>;
 
 const EMPTY_SLOT: Slot = { proposal: null, early: null, prepares: [], commits: [], prepared: null, committed: null };
 

@@ -3,7 +3,7 @@
  * between heartbeats, for each peer by itself (Hayashibara et al. 2004, §4).
  */
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import { drawWithin, type Micros, type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { drawWithin, type Micros, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import { type Distribution, distributionOf, firstGuess, phi } from './formula.ts';
 import { type AccrualEvent, type Heartbeat, isNewer, send, step } from './messages.ts';
 import type { AccrualInput } from './options.ts';
@@ -24,7 +24,7 @@ export interface Accrual extends Pick<AccrualInput, 'options' | 'flaws'> {
   readonly sent: number;
 }
 
-type Next = Outcome<Accrual>;
+type Next = Reaction<Accrual>;
 
 function create({ id, processes, options, flaws, incarnation, reading }: AccrualInput): Accrual {
   const intervals = PersistentVector.of(firstGuess(options.firstEstimate));

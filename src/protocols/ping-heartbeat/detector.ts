@@ -2,7 +2,7 @@
  * A failure detector: silence for one timeout is taken for a crash, and taken back when the silence ends
  * (Chandra & Toueg 1996, §1 and figure 10). Heartbeats are pushed, pings pull an answer.
  */
-import type { Effect, Micros, Outcome, ProcessId } from '../../sim/define.ts';
+import type { Effect, Micros, ProcessId, Reaction } from '../../sim/define.ts';
 import { cancelTimer, drawWithin, reducer, startTimer } from '../../sim/define.ts';
 import { type DetectorEvent, type Of, send, step } from './messages.ts';
 import type { DetectorInput } from './options.ts';
@@ -28,7 +28,7 @@ export interface Detector {
   readonly flaws: readonly string[];
 }
 
-type Next = Outcome<Detector>;
+type Next = Reaction<Detector>;
 
 /** Suspicions are memory: after a restart everybody is trusted until silence says otherwise. */
 function create({ id, processes, options, flaws, incarnation }: DetectorInput): Detector {

@@ -1,11 +1,11 @@
 /** A backup: it copies the primary's log, and gives up the entries that a new primary lacks. */
-import type { Effect, Outcome as Next } from '../../sim/define.ts';
+import type { Effect, Reaction } from '../../sim/define.ts';
 import { appended, entriesAfter, epochAt, lastPossibleMatch } from './log.ts';
 import { type Of, send, step } from './messages.ts';
 import { releaseReads } from './reads.ts';
 import type { Server } from './state.ts';
 
-export function copy(state: Server, event: Of<'Append'>): Next<Server> {
+export function copy(state: Server, event: Of<'Append'>): Reaction<Server> {
   const { log } = state;
   const { epoch, after, afterEpoch, entries } = event.payload;
   if (state.divergesAt > 0) return [state, []];
@@ -27,7 +27,7 @@ export function copy(state: Server, event: Of<'Append'>): Next<Server> {
 }
 
 /** The entries are on stable storage before the backup confirms them. */
-function extend(state: Server, { from, payload }: Of<'Append'>, before: readonly Effect[]): Next<Server> {
+function extend(state: Server, { from, payload }: Of<'Append'>, before: readonly Effect[]): Reaction<Server> {
   const { epoch, after, entries } = payload;
   const fresh = entries.slice(state.log.length - after);
   const log = fresh.reduce(appended, state.log);

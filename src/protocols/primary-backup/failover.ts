@@ -2,7 +2,7 @@
  * The monitor. When the primary is silent it fences the servers with a new epoch, and promotes the one with the newest
  * log. Logs are compared as in the view change of Viewstamped Replication (Liskov, Cowling 2012, §4.2).
  */
-import { chart, type Outcome as Next, type ProcessId } from '../../sim/define.ts';
+import { chart, type ProcessId, type Reaction } from '../../sim/define.ts';
 import { type Message, type Of, type Position, send, step } from './messages.ts';
 import { answersNeeded, type Input, type Settings, serversOf } from './options.ts';
 
@@ -29,7 +29,7 @@ export function monitorStorage({ epoch, primary, members, version, flaws }: Moni
   return flaws.includes('forget-epoch') ? { members } : { epoch, primary, members, version };
 }
 
-function suspect(state: Monitor): Next<Monitor> {
+function suspect(state: Monitor): Reaction<Monitor> {
   const epoch = state.epoch + 1;
   return [
     { ...state, epoch, version: 0, primary: null, answers: [] },
@@ -37,12 +37,12 @@ function suspect(state: Monitor): Next<Monitor> {
   ];
 }
 
-function fence(state: Monitor): Next<Monitor> {
+function fence(state: Monitor): Reaction<Monitor> {
   const silent = state.members.filter((id) => !state.answers.some(({ server }) => server === id));
   return [state, silent.map((to) => send(to, 'Fence', { epoch: state.epoch }))];
 }
 
-function noteAnswer(state: Monitor, { from, payload }: Of<'Position'>): Next<Monitor> {
+function noteAnswer(state: Monitor, { from, payload }: Of<'Position'>): Reaction<Monitor> {
   const all = [{ ...payload, server: from }, ...state.answers];
   return [{ ...state, answers: state.members.flatMap((id) => all.find(({ server }) => server === id) ?? []) }, []];
 }
@@ -61,7 +61,7 @@ function candidateOf({ answers, members, flaws }: Monitor): ProcessId | undefine
 }
 
 /** If the Promote is lost, no heartbeat comes, and the next failover begins. */
-function promote(state: Monitor): Next<Monitor> {
+function promote(state: Monitor): Reaction<Monitor> {
   const { epoch, members, options } = state;
   const primary = candidateOf(state);
   if (primary === undefined) return [state, []];
@@ -70,7 +70,7 @@ function promote(state: Monitor): Next<Monitor> {
 }
 
 /** Only the primary of the current epoch gets here, so a replaced primary can never go on alone. */
-function changeMembers(state: Monitor, { from, payload }: Of<'ProposeMembers'>): Next<Monitor> {
+function changeMembers(state: Monitor, { from, payload }: Of<'ProposeMembers'>): Reaction<Monitor> {
   const confirmation = send(from, 'Members', payload);
   if (payload.version <= state.version) return [state, [confirmation]];
   const members = state.servers.filter((server) => payload.members.includes(server));

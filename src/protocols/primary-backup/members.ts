@@ -2,7 +2,7 @@
  * Whose copies the primary counts. With `dropDead` it proposes the servers that answer it, and the monitor decides.
  * During a change a write needs its copies among both the old and the new members, as in Raft's joint consensus (§6).
  */
-import type { Outcome as Next, ProcessId } from '../../sim/define.ts';
+import type { ProcessId, Reaction } from '../../sim/define.ts';
 import { type Of, send } from './messages.ts';
 import { copiesNeeded } from './options.ts';
 import type { Server } from './state.ts';
@@ -33,12 +33,12 @@ function liveServers(state: Server): readonly ProcessId[] {
   return [state.id, ...state.peers.filter((peer) => isLive(state, peer))];
 }
 
-export function noteAlive(state: Server, { from }: Of<'Ack'>): Next<Server> {
+export function noteAlive(state: Server, { from }: Of<'Ack'>): Reaction<Server> {
   return [state.options.dropDead ? { ...state, unanswered: { ...state.unanswered, [from]: 0 } } : state, []];
 }
 
 /** Runs at each heartbeat. A proposal is resent until it is confirmed, because the monitor may have accepted it. */
-export function reviewMembers(state: Server): Next<Server> {
+export function reviewMembers(state: Server): Reaction<Server> {
   if (!state.options.dropDead) return [state, []];
   const { peers, monitor, epoch, version } = state;
   const unanswered = { ...state.unanswered };
@@ -58,6 +58,6 @@ function nextMembers(state: Server): readonly ProcessId[] | null {
   return !isSame && hasQuorum(state, live, Math.max(commit, inherited)) ? live : null;
 }
 
-export function adoptMembers(state: Server, { payload: { members, version } }: Of<'Members'>): Next<Server> {
+export function adoptMembers(state: Server, { payload: { members, version } }: Of<'Members'>): Reaction<Server> {
   return [version > state.version ? { ...state, members, version, proposed: null } : state, []];
 }

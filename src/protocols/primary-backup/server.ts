@@ -1,5 +1,5 @@
 /** A server is the primary, a backup, or fenced: it knows of a new epoch, but not yet of its primary. */
-import { chart, type Outcome as Next } from '../../sim/define.ts';
+import { chart, type Reaction } from '../../sim/define.ts';
 import { copy } from './backup.ts';
 import { adoptMembers, noteAlive, reviewMembers } from './members.ts';
 import { type Message, type Of, send } from './messages.ts';
@@ -10,12 +10,12 @@ import { createServer, inEpoch, type Server } from './state.ts';
 type WithEpoch = { readonly payload: { readonly epoch: number } };
 
 /** The epoch is on stable storage before this answer: from now on no older primary can add to the log. */
-function report(state: Server): Next<Server> {
+function report(state: Server): Reaction<Server> {
   const { monitor, epoch, logEpoch, log, options } = state;
   return [state, [send(monitor, 'Position', { epoch, logEpoch, length: log.length, promotable: options.promotable })]];
 }
 
-function redirect(state: Server, { from, payload: { request } }: Of<'Write' | 'Read'>): Next<Server> {
+function redirect(state: Server, { from, payload: { request } }: Of<'Write' | 'Read'>): Reaction<Server> {
   return [state, state.primary === null ? [] : [send(from, 'Redirect', { request, primary: state.primary })]];
 }
 

@@ -1,5 +1,5 @@
 /** A counter that one process keeps for another: what is acknowledged must be there after a crash. */
-import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
 import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../sim/define.ts';
 import { type CounterEvent, type Of, send, step } from './messages.ts';
 import * as strings from './strings.ts';
@@ -44,14 +44,14 @@ function create(input: ProcessInput<OptionsOf<typeof options>, Stable>): Counter
   return { serves, server, interval, repliesFirst, memory: disk, disk, asked: 1, told: 0 };
 }
 
-function start(counter: Counter): Outcome<Counter> {
+function start(counter: Counter): Reaction<Counter> {
   const { serves, interval, repliesFirst, disk } = counter;
   if (!serves) return [counter, [startTimer('interval', interval)]];
   return [counter, [step('load', disk), ...(repliesFirst ? [startTimer('flush', 5 * interval)] : [])]];
 }
 
 /** The addition is on disk before anybody hears that it is done. */
-function handleAdd(counter: Counter, { from, payload: { number } }: Of<'Add'>): Outcome<Counter> {
+function handleAdd(counter: Counter, { from, payload: { number } }: Of<'Add'>): Reaction<Counter> {
   const { memory, repliesFirst } = counter;
   if (number <= memory.done) return [counter, [send(from, 'Added', { number, count: memory.count })]];
   const next = { count: memory.count + 1, done: number };
@@ -62,19 +62,19 @@ function handleAdd(counter: Counter, { from, payload: { number } }: Of<'Add'>): 
   ];
 }
 
-function flush(counter: Counter): Outcome<Counter> {
+function flush(counter: Counter): Reaction<Counter> {
   const { memory, disk, interval } = counter;
   const written = disk === memory ? [] : [step('flush', { count: memory.count })];
   return [{ ...counter, disk: memory }, [...written, startTimer('flush', 5 * interval)]];
 }
 
 /** The next addition, or the same once more while nobody has acknowledged it. */
-function ask(counter: Counter): Outcome<Counter> {
+function ask(counter: Counter): Reaction<Counter> {
   const { server, asked, interval } = counter;
   return [counter, [send(server, 'Add', { number: asked }), startTimer('interval', interval)]];
 }
 
-function handleAdded(counter: Counter, { payload }: Of<'Added'>): Outcome<Counter> {
+function handleAdded(counter: Counter, { payload }: Of<'Added'>): Reaction<Counter> {
   const { asked, told } = counter;
   if (payload.number !== asked) return [counter, []];
   return [{ ...counter, asked: asked + 1, told: Math.max(told, payload.count) }, [step('acknowledged', payload)]];

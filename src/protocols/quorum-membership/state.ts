@@ -1,6 +1,6 @@
 /** What one process knows of the group, and the rules: heartbeat, acknowledge, vote, count, obey. */
 import { own } from '../../base/own.ts';
-import { type Effect, type Outcome, type ProcessId, startTimer, type WithReading } from '../../sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, startTimer, type WithReading } from '../../sim/define.ts';
 import { includes, type Member, type Of, send, step } from './messages.ts';
 import type { MemberInput } from './options.ts';
 
@@ -35,7 +35,7 @@ export interface MemberState extends Stable, Pick<MemberInput, 'id' | 'options'>
   readonly votesOf: Readonly<Record<ProcessId, readonly Member[]>>;
 }
 
-type Next = Outcome<MemberState>;
+type Next = Reaction<MemberState>;
 
 export function create({ id, processes, options, flaws, incarnation, reading }: MemberInput) {
   const peers = processes.filter((other) => other !== id);

@@ -5,7 +5,7 @@
 import { present } from '../../base/assert.ts';
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { Queue } from '../../base/queue.ts';
-import type { Effect, OperationInput, Outcome, ProcessId } from '../../sim/define.ts';
+import type { Effect, OperationInput, ProcessId, Reaction } from '../../sim/define.ts';
 import { step as anyStep, chart, invoke, respond } from '../../sim/define.ts';
 import { type Entry, isNewer, newestOf } from './entry.ts';
 import { type Answer, type Of, type QuorumEvent, type Request, send, step } from './messages.ts';
@@ -47,7 +47,7 @@ export interface Client {
 }
 
 type Ask = { readonly type: 'ask'; readonly operation: OperationInput };
-type Next = Outcome<Client>;
+type Next = Reaction<Client>;
 
 const retryOrGiveUp = (target: string) =>
   ({

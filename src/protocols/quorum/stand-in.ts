@@ -1,5 +1,5 @@
 /** A stand-in keeps writes for replicas that a client could not reach, and hands them over (DeCandia et al. 2007, §4.6). */
-import { cancelTimer, type Effect, type Outcome, reducer, startTimer } from '../../sim/define.ts';
+import { cancelTimer, type Effect, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import { isNewer, newestOf } from './entry.ts';
 import { type Hint, type Of, type QuorumEvent, send, step } from './messages.ts';
 import type { QuorumInput, Settings } from './options.ts';
@@ -31,7 +31,7 @@ function nextHandoff({ hints, options }: StandIn): readonly Effect[] {
   return hints.length === 0 ? [] : [startTimer('handoff', options.handoffEvery)];
 }
 
-function keep(state: StandIn, { from, payload: { request, hint, entry } }: Of<'Write'>): Outcome<StandIn> {
+function keep(state: StandIn, { from, payload: { request, hint, entry } }: Of<'Write'>): Reaction<StandIn> {
   if (hint === undefined) return [state, []];
   const ack = send(from, 'Ack', { request, hint });
   const held = state.hints.find((one) => one.hint === hint && one.entry.key === entry.key);
@@ -41,7 +41,7 @@ function keep(state: StandIn, { from, payload: { request, hint, entry } }: Of<'W
 }
 
 /** A newer write that came during the handoff stays. */
-function release(state: StandIn, { from, payload: { entry } }: Of<'HandoffAck'>): Outcome<StandIn> {
+function release(state: StandIn, { from, payload: { entry } }: Of<'HandoffAck'>): Reaction<StandIn> {
   const held = state.hints.find((one) => one.hint === from && one.entry.key === entry.key);
   if (held === undefined || isNewer(held.entry, entry)) return [state, []];
   const hints = state.hints.filter((one) => one !== held);

@@ -5,7 +5,7 @@ import { type Of, type RequestVote, send, step } from './messages.ts';
 import { configurationOf, isMajority, otherVoters } from './quorum.ts';
 import { forgetRounds, needsNoop, nowOf, type Told } from './reads.ts';
 import { appendOwn, broadcast } from './replication.ts';
-import { enterTerm, NEW_LEADERSHIP, type Outcome, type RaftContext } from './state.ts';
+import { enterTerm, NEW_LEADERSHIP, type Next, type RaftContext } from './state.ts';
 
 type VoteRequested = Of<'RequestVote'>;
 type VoteReceived = Of<'RequestVoteReply'>;
@@ -20,7 +20,7 @@ export function isFromLeader({ term }: RaftContext, { payload }: WithTerm): bool
   return payload.term >= term;
 }
 
-export function takeTerm(context: RaftContext, { payload }: WithTerm): Outcome {
+export function takeTerm(context: RaftContext, { payload }: WithTerm): Next {
   return [enterTerm(context, payload.term), []];
 }
 
@@ -36,11 +36,11 @@ export function electionTimeout({ self, term }: RaftContext): number {
 }
 
 /** A timeout without word from a leader: a new term, a vote for oneself, and a request to all others. */
-export function startElection(context: RaftContext): Outcome {
+export function startElection(context: RaftContext): Next {
   return standForElection(context, {});
 }
 
-export function standForElection(context: RaftContext, reason: Pick<RequestVote, 'transfer'>): Outcome {
+export function standForElection(context: RaftContext, reason: Pick<RequestVote, 'transfer'>): Next {
   const { self } = context;
   const term = context.term + 1;
   const request = { ...voteRequest(context, term), ...reason };
@@ -74,7 +74,7 @@ export function hearsLeader({ leader, heardAt, self }: RaftContext, told: Told):
   return leader === self.id || (leader !== null && nowOf(told) - heardAt < self.options.electionTimeout[0]);
 }
 
-export function handleRequestVote(context: RaftContext, event: VoteRequested): Outcome {
+export function handleRequestVote(context: RaftContext, event: VoteRequested): Next {
   const { from, payload } = event;
   const granted = grantsVote(context, event);
   const current = enterTerm(context, payload.term);
@@ -88,7 +88,7 @@ export function handleRequestVote(context: RaftContext, event: VoteRequested): O
   ];
 }
 
-export function countVote(context: RaftContext, { from, payload }: VoteReceived): Outcome {
+export function countVote(context: RaftContext, { from, payload }: VoteReceived): Next {
   if (!isVoteForNow(context, payload) || context.votes.includes(from)) return [context, []];
   return [{ ...context, votes: [...context.votes, from].sort() }, []];
 }
@@ -104,7 +104,7 @@ function isVoteForNow({ term }: RaftContext, vote: VoteReceived['payload']): boo
 }
 
 /** Elected: nothing is known of the followers' logs but that they may be as long as one's own (§5.3). */
-export function becomeLeader(context: RaftContext, event: VoteReceived): Outcome {
+export function becomeLeader(context: RaftContext, event: VoteReceived): Next {
   const { self } = context;
   const log = self.flaws.leaderDropsEntries ? truncate(context.log, context.commitIndex) : context.log;
   const elected: RaftContext = {
@@ -125,6 +125,6 @@ export function becomeLeader(context: RaftContext, event: VoteReceived): Outcome
 }
 
 /** A leader gives up by itself, and stays in its term. */
-export function stepDown(context: RaftContext, reason: 'no majority' | 'removed'): Outcome {
+export function stepDown(context: RaftContext, reason: 'no majority' | 'removed'): Next {
   return [{ ...context, leader: null, votes: [] }, [step('step-down', { reason })]];
 }

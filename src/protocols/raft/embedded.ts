@@ -6,7 +6,7 @@
  */
 
 import { defaultsOf } from '../../sim/define/options.ts';
-import type { EventsOf, Outcome, ProcessId, ProcessInput, Snapshot, WithReading } from '../../sim/define.ts';
+import type { EventsOf, ProcessId, ProcessInput, Reaction, Snapshot, WithReading } from '../../sim/define.ts';
 import { type Effect, type ProcessEvent, start, transition } from '../../sim/statechart/actor.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
 import { raftProcess } from './machine.ts';
@@ -27,7 +27,7 @@ export interface MemberStorage {
   readonly proposals: number;
 }
 
-type Next = Outcome<Member>;
+type Next = Reaction<Member>;
 
 /** What members say to each other and record, beside what the protocol around them does. */
 export const peerMessages = basicMessages;

@@ -14,7 +14,7 @@ import {
   step,
 } from './messages.ts';
 import { reachedByMajority } from './quorum.ts';
-import { copyOf, type Outcome, type PendingRead, type RaftContext } from './state.ts';
+import { copyOf, type Next, type PendingRead, type RaftContext } from './state.ts';
 
 type Requested = Of<'Request'>;
 export interface Told {
@@ -84,8 +84,8 @@ function leaseEnd(context: RaftContext): number {
 export function leadRead(
   context: RaftContext,
   { payload, from, reading }: Requested,
-  broadcast: (context: RaftContext, told: Told) => Outcome,
-): Outcome | undefined {
+  broadcast: (context: RaftContext, told: Told) => Next,
+): Next | undefined {
   const { options, flaws } = context.self;
   if (payload.op !== 'read') return undefined;
   if (flaws.leaderReadsLocally || options.reads === 'leader-local') return serve(context, payload, from);
@@ -99,7 +99,7 @@ export function leadRead(
 }
 
 /** Any server, from what it has applied; where the client has seen more than that, it waits until it has as much. */
-export function serveAnywhere(context: RaftContext, { payload, from }: Pick<Requested, 'payload' | 'from'>): Outcome {
+export function serveAnywhere(context: RaftContext, { payload, from }: Pick<Requested, 'payload' | 'from'>): Next {
   const after = payload.after ?? 0;
   if (context.lastApplied >= after) return serve(context, payload, from);
   const others = context.reads.filter((one) => one.command.client !== payload.client);
@@ -112,7 +112,7 @@ export function isServedAnywhere({ self }: RaftContext, { op }: Command): boolea
 }
 
 /** Answers whatever has waited for this: a majority's answers, or entries. */
-export function serveWhatWaited(context: RaftContext): Outcome {
+export function serveWhatWaited(context: RaftContext): Next {
   if (context.reads.length === 0) return [context, []];
   const leads = context.leader === context.self.id && knowsWhatIsCommitted(context);
   const confirmed = leads ? confirmedRound(context) : 0;
@@ -124,7 +124,7 @@ export function serveWhatWaited(context: RaftContext): Outcome {
   return [{ ...context, reads: context.reads.filter((one) => !ready(one)) }, effects];
 }
 
-function serve(context: RaftContext, command: Command, from: string): Outcome {
+function serve(context: RaftContext, command: Command, from: string): Next {
   const { lastApplied, state } = context;
   const reply: Reply = {
     request: command.request,

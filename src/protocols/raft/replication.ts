@@ -40,15 +40,15 @@ import {
   type Told,
 } from './reads.ts';
 import { sendSnapshot, takeSnapshot } from './snapshot.ts';
-import { copyOf, enterTerm, type Outcome, type RaftContext } from './state.ts';
+import { copyOf, enterTerm, type Next, type RaftContext } from './state.ts';
 
 type AppendEntriesReceived = Of<'AppendEntries'>;
 type AppendEntriesReplyReceived = Of<'AppendEntriesReply'>;
 type Requested = Of<'Request'>;
 
 /** As leader: heartbeats to all, with whatever each follower lacks. */
-export function broadcast(context: RaftContext, told?: Told): Outcome {
-  return followersOf(context).reduce<Outcome>(
+export function broadcast(context: RaftContext, told?: Told): Next {
+  return followersOf(context).reduce<Next>(
     ([now, effects], peer) => {
       const [next, sent] = sendTo(now, peer);
       return [next, [...effects, ...sent]];
@@ -57,7 +57,7 @@ export function broadcast(context: RaftContext, told?: Told): Outcome {
   );
 }
 
-function sendTo(context: RaftContext, peer: string): Outcome {
+function sendTo(context: RaftContext, peer: string): Next {
   const { self, log, term, commitIndex } = context;
   const position = self.processes.indexOf(peer);
   const next = context.nextIndex[position] ?? 1;
@@ -85,7 +85,7 @@ function noteSent(context: RaftContext, position: number, last: number): RaftCon
 }
 
 /** As leader: an entry of one's own at the end of the log. */
-export function appendOwn(context: RaftContext, entry: Entry): Outcome {
+export function appendOwn(context: RaftContext, entry: Entry): Next {
   const longer = copyOf(context);
   longer.log = append(context.log, entry);
   const index = lastIndex(longer.log);
@@ -97,7 +97,7 @@ export function appendOwn(context: RaftContext, entry: Entry): Outcome {
 }
 
 /** As leader: a client's request is appended and sent on; one that was answered before is answered again (§8). */
-export function serveRequest(context: RaftContext, event: Requested): Outcome {
+export function serveRequest(context: RaftContext, event: Requested): Next {
   const { from, payload } = event;
   const read = leadRead(context, event, broadcast);
   if (read !== undefined) return read;
@@ -125,13 +125,13 @@ export function isUnderWay({ log, lastApplied, term }: RaftContext, { client, re
   return false;
 }
 
-export function redirect(context: RaftContext, { from, payload }: Requested): Outcome {
+export function redirect(context: RaftContext, { from, payload }: Requested): Next {
   if (isServedAnywhere(context, payload)) return serveAnywhere(context, { from, payload });
   return [context, [send(from, 'Reply', { request: payload.request, done: false, leader: context.leader })]];
 }
 
 /** From the leader of this term or a later one; the caller has seen that it is not an older one. */
-export function appendEntries(before: RaftContext, event: AppendEntriesReceived): Outcome {
+export function appendEntries(before: RaftContext, event: AppendEntriesReceived): Next {
   const { from, payload } = event;
   const context = followLeader(before, event);
   const { log, self } = context;
@@ -180,7 +180,7 @@ function mergeSteps({ log, truncatedFrom, appendedFrom }: Merge, last: number): 
   return steps;
 }
 
-export function refuseEntries(context: RaftContext, { from, payload }: AppendEntriesReceived): Outcome {
+export function refuseEntries(context: RaftContext, { from, payload }: AppendEntriesReceived): Next {
   const refusal: AppendEntriesReply = {
     term: context.term,
     success: false,
@@ -191,13 +191,13 @@ export function refuseEntries(context: RaftContext, { from, payload }: AppendEnt
 }
 
 /** As leader: what a follower has is counted; what it lacks is looked for one step back, or at its end. */
-export function handleAppendEntriesReply(before: RaftContext, event: AppendEntriesReplyReceived): Outcome {
+export function handleAppendEntriesReply(before: RaftContext, event: AppendEntriesReplyReceived): Next {
   const [context, effects] = noteProgress(noteRound(before, event.from, event.payload), event);
   const [served, answers] = serveWhatWaited(context);
   return answers.length === 0 ? [context, effects] : [served, [...effects, ...answers]];
 }
 
-function noteProgress(context: RaftContext, { from, payload }: AppendEntriesReplyReceived): Outcome {
+function noteProgress(context: RaftContext, { from, payload }: AppendEntriesReplyReceived): Next {
   const position = context.self.processes.indexOf(from);
   const next = context.nextIndex[position] ?? 1;
   const known = context.matchIndex[position] ?? 0;
@@ -225,7 +225,7 @@ function progress(context: RaftContext, position: number, match: number): RaftCo
 }
 
 /** As leader: the highest index on a majority is committed, if its entry is of this term (§5.4.2, figure 8). */
-function commitWhatCounts(context: RaftContext): Outcome {
+function commitWhatCounts(context: RaftContext): Next {
   const { self, matchIndex, log, term } = context;
   const index = self.flaws.commitWithoutMajority
     ? Math.max(...matchIndex)
@@ -236,7 +236,7 @@ function commitWhatCounts(context: RaftContext): Outcome {
 }
 
 /** The commit index moves on, and every entry up to it is applied in order; a leader answers its clients. */
-export function commitTo(context: RaftContext, index: number): Outcome {
+export function commitTo(context: RaftContext, index: number): Next {
   if (index <= context.commitIndex) return [context, []];
   const effects: Effect[] = [step('commit', { index })];
   let { state } = context;

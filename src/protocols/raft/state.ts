@@ -1,6 +1,6 @@
 /** What one Raft process knows (Raft, figure 2), and how it says so to the world. */
 import type { Writable } from '../../base/writable.ts';
-import type { Micros, Outcome as Next, OptionsOf, ProcessId, ProcessInput } from '../../sim/define.ts';
+import type { Micros, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
 import type { KeyValue } from './key-value.ts';
 import { compactedIndex, EMPTY_LOG, type Log } from './log.ts';
 import type { Command, Configuration } from './messages.ts';
@@ -118,7 +118,7 @@ export interface RaftContext extends Persistent, ExtensionState {
 }
 
 /** State in, state and consequences out. */
-export type Outcome = Next<RaftContext>;
+export type Next = Reaction<RaftContext>;
 
 /** What the extensions take for "an election timeout". */
 export function longestTimeout({ self }: RaftContext): Micros {

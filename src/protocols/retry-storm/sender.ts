@@ -3,7 +3,7 @@
  * answered in time. Without back-off the retries come just when they do most harm; with it they make room.
  */
 
-import type { ClockReading, Effect, Micros, Outcome, ProcessId } from '../../sim/define.ts';
+import type { ClockReading, Effect, Micros, ProcessId, Reaction } from '../../sim/define.ts';
 import { cancelTimer, drawWithin, reducer, startTimer, statesIn, type World } from '../../sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import { isPort, type StormInput } from './options.ts';
@@ -31,7 +31,7 @@ export interface Sender extends Pick<StormInput, 'id' | 'seed' | 'options'> {
   readonly retries: number;
 }
 
-type Next = Outcome<Sender>;
+type Next = Reaction<Sender>;
 type Timeout = { readonly type: 'requestTimeout'; readonly request: number; readonly attempt: number };
 type BackOff = { readonly type: 'backOff'; readonly request: number };
 type Interval = { readonly type: 'interval'; readonly reading: ClockReading };

@@ -5,7 +5,7 @@
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Effect, Micros, Outcome, ProcessId } from '../../sim/define.ts';
+import type { Effect, Micros, ProcessId, Reaction } from '../../sim/define.ts';
 import { cancelTimer, reducer, startTimer } from '../../sim/define.ts';
 import { serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
@@ -31,7 +31,7 @@ export interface Broker extends Stable {
   readonly inMemory: boolean;
 }
 
-type Next = Outcome<Broker>;
+type Next = Reaction<Broker>;
 
 function create({ processes, options, flaws }: RpcInput): Broker {
   return {

@@ -4,7 +4,7 @@
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { Queue } from '../../base/queue.ts';
-import type { Effect, Micros, OperationInput, Outcome, ProcessId } from '../../sim/define.ts';
+import type { Effect, Micros, OperationInput, ProcessId, Reaction } from '../../sim/define.ts';
 import { cancelTimer, invoke, reducer, startTimer } from '../../sim/define.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
@@ -25,7 +25,7 @@ export interface Client extends Pick<RpcInput, 'id' | 'flaws'> {
   readonly answered: number;
 }
 
-type Next = Outcome<Client>;
+type Next = Reaction<Client>;
 type Ask = { readonly type: 'ask'; readonly operation: OperationInput };
 type Retry = { readonly type: 'retry'; readonly request: number };
 

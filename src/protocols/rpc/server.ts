@@ -1,7 +1,7 @@
 /** The server books payments. Entry and key are written in one go, so that a crash leaves both or neither. */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Effect, Outcome, ProcessId, Range } from '../../sim/define.ts';
+import type { Effect, ProcessId, Range, Reaction } from '../../sim/define.ts';
 import { drawWithin, reducer, startTimer } from '../../sim/define.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';
@@ -37,7 +37,7 @@ export interface Server extends Stable, Pick<RpcInput, 'seed' | 'flaws'> {
   readonly address: string;
 }
 
-type Next = Outcome<Server>;
+type Next = Reaction<Server>;
 type Work = { readonly type: 'work'; readonly job: number };
 
 function create({ id, seed, options, flaws, incarnation }: RpcInput): Server {

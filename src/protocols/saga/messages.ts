@@ -16,7 +16,7 @@ const OUTCOMES = {
   reserved: 'reserves the item of',
   refused: 'has no stock for',
 } as const;
-export type Outcome = keyof typeof OUTCOMES;
+export type OrderStatus = keyof typeof OUTCOMES;
 
 function event(words: string, tone: Tone) {
   return message<Order>({ tone, caption: ({ order }) => `#${order} ${words}` });
@@ -36,7 +36,7 @@ export const messages = {
   PlaceOrder: message<{ readonly request: number; readonly item: string }>({
     caption: ({ item }) => `order ${abridged(item, 10)}`,
   }),
-  OrderEnded: message<{ readonly request: number; readonly outcome: Outcome }>({
+  OrderEnded: message<{ readonly request: number; readonly outcome: OrderStatus }>({
     reply: true,
     caption: ({ outcome }) => outcome,
   }),
@@ -54,7 +54,7 @@ export const messages = {
 };
 
 export const steps = {
-  decide: (who: ProcessId, { order, outcome }: Order & { readonly outcome: Outcome }) =>
+  decide: (who: ProcessId, { order, outcome }: Order & { readonly outcome: OrderStatus }) =>
     `${who} ${OUTCOMES[outcome]} order ${order}`,
   ignore: (who: ProcessId, { order }: { readonly order: number }) =>
     `${who} ignores a repeated message about order ${order}`,

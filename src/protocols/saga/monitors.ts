@@ -2,20 +2,20 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import type { Claim, EventId, Situation, Step } from '../../sim/define.ts';
 import { broken, situationAt, stateOf, undecided, upheld } from '../../sim/define.ts';
-import { type Outcome, steps } from './messages.ts';
+import { type OrderStatus, steps } from './messages.ts';
 import { ORDERS, PATTERNS, SAGAS } from './options.ts';
 import { service } from './service.ts';
 
 type Commit = Step<typeof steps, 'decide'>;
 /** The local transactions of one order, with their events. */
-type Done = Readonly<Partial<Record<Outcome, EventId>>>;
+type Done = Readonly<Partial<Record<OrderStatus, EventId>>>;
 
 function record(orders: PersistentMap<Done>, { id, detail: { order, outcome } }: Commit): PersistentMap<Done> {
   return orders.set(String(order), { ...orders.get(String(order)), [outcome]: id });
 }
 
 function whatIsWrong(done: Done): string | undefined {
-  const has = (outcome: Outcome) => done[outcome] !== undefined;
+  const has = (outcome: OrderStatus) => done[outcome] !== undefined;
   const isPaid = has('charged') && !has('refunded');
   if (has('confirmed') && !(isPaid && has('reserved'))) return 'is confirmed, but is not both paid and reserved';
   if (has('cancelled') && isPaid) return 'is cancelled, but its charge is not refunded';

@@ -1,7 +1,7 @@
 /** An order goes down through the services, and its compensations come back up. Acks are left out. */
 import type { Badge, Phase, PhaseReader, Scene, Send } from '../../scene/parts.ts';
 import { type RunSoFar, stateIn, type TraceEvent, type World } from '../../sim/define.ts';
-import { type EventType, messageOf, type Outcome, stepOf } from './messages.ts';
+import { type EventType, messageOf, type OrderStatus, stepOf } from './messages.ts';
 import { ORDERS, PAYMENTS, PRICE, STOCK } from './options.ts';
 import { scene } from './scene.ts';
 import { service } from './service.ts';
@@ -18,7 +18,7 @@ const PHASES: Readonly<Record<EventType, Phase>> = {
   Refunded: { title: 'undo step 1', says: 'refunded', part: BACK, isBad: true },
 };
 
-const BADGES: Readonly<Record<Outcome, Badge>> = {
+const BADGES: Readonly<Record<OrderStatus, Badge>> = {
   created: { text: 'creates order', note: 'undo: cancel', tone: 'settled' },
   charged: { text: `charges ${PRICE}`, note: 'undo: refund', tone: 'settled' },
   reserved: { text: 'reserves item', tone: 'settled' },

@@ -10,7 +10,7 @@ import {
   type Scene,
 } from '../../scene/parts.ts';
 import { type ProcessState, type RunSoFar, stateIn, stateOf, statesIn, type World } from '../../sim/define.ts';
-import { messages, type Outcome, type steps, stepsIn } from './messages.ts';
+import { messages, type OrderStatus, type steps, stepsIn } from './messages.ts';
 import { ORDERS, PAYMENTS, PRICE, SERVICES } from './options.ts';
 import { service } from './service.ts';
 import { outcomeOf, type Service } from './transactions.ts';
@@ -19,8 +19,8 @@ type Commit = Parameters<typeof steps.decide>[1];
 
 /** A card shows the commits for its latest order. They are looked for among so many. */
 const RECENT = 8;
-const FAILURES: readonly Outcome[] = ['declined', 'refused'];
-const COMPENSATIONS: readonly Outcome[] = ['refunded', 'cancelled'];
+const FAILURES: readonly OrderStatus[] = ['declined', 'refused'];
+const COMPENSATIONS: readonly OrderStatus[] = ['refunded', 'cancelled'];
 
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   return {

@@ -1,7 +1,7 @@
 /** A service. An event starts a local transaction; the states are those of its relay, which empties the outbox. */
 import { PersistentMap } from '../../base/persistent-map.ts';
 import { Queue } from '../../base/queue.ts';
-import { chart, type Outcome as Next } from '../../sim/define.ts';
+import { chart, type Reaction } from '../../sim/define.ts';
 import { type EventType, type Of, type SagaEvent, send, step } from './messages.ts';
 import type { SagaInput } from './options.ts';
 import { charge, endOrder, outcomeOf, placeOrder, readBalance, refund, reserve, type Service } from './transactions.ts';
@@ -26,13 +26,13 @@ export function serviceStorage({ outcomes, outbox, requests, balance, books, lam
   return { outcomes, requests, balance, books, lamps, ...(flaws.includes('no-outbox') ? {} : { outbox }) };
 }
 
-function relay(state: Service): Next<Service> {
+function relay(state: Service): Reaction<Service> {
   const { first } = state.outbox;
   return [state, first === undefined ? [] : [send(first.to, first.type, { order: first.order, item: first.item })]];
 }
 
 /** The ack follows the commit. If it is lost, the event comes again. */
-function acknowledge(state: Service, { from, type, payload: { order } }: Of<EventType>): Next<Service> {
+function acknowledge(state: Service, { from, type, payload: { order } }: Of<EventType>): Reaction<Service> {
   return [state, [send(from, 'Ack', { order, type })]];
 }
 

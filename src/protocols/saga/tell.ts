@@ -19,7 +19,7 @@ import {
 } from '../../sim/define.ts';
 import { isCausedByTimer, wipedAt } from '../common/past-events.ts';
 import { tellRetry } from '../common/retries.ts';
-import { type Outcome, stepOf, type steps, stepsIn } from './messages.ts';
+import { type OrderStatus, stepOf, type steps, stepsIn } from './messages.ts';
 import { PAYMENTS, PRICE } from './options.ts';
 import { service } from './service.ts';
 
@@ -86,8 +86,8 @@ function ofResend(event: TraceEvent, world: () => World, past: Trace): Telling |
 }
 
 /** By order, what the services did to it. */
-export function historiesOf(trace: Trace): ReadonlyMap<number, readonly Outcome[]> {
-  const orders = new Map<number, readonly Outcome[]>();
+export function historiesOf(trace: Trace): ReadonlyMap<number, readonly OrderStatus[]> {
+  const orders = new Map<number, readonly OrderStatus[]>();
   for (const { detail } of stepsIn('decide', trace))
     orders.set(detail.order, [...(orders.get(detail.order) ?? []), detail.outcome]);
   return orders;
@@ -128,7 +128,7 @@ export function lostStep(run: RunSoFar) {
 }
 
 /** An order's charges less its refunds. */
-export function owed(history: readonly Outcome[]): number {
+export function owed(history: readonly OrderStatus[]): number {
   return history.filter((one) => one === 'charged').length - history.filter((one) => one === 'refunded').length;
 }
 

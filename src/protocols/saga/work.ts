@@ -16,7 +16,7 @@ import {
 import { isDownAtEnd, triggerOf, wipedAt } from '../common/past-events.ts';
 import { damageCount, diskMeasure, shareOf, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
 
-import { type Outcome, stepsIn } from './messages.ts';
+import { type OrderStatus, stepsIn } from './messages.ts';
 import { ORDERS, PAYMENTS } from './options.ts';
 import { service } from './service.ts';
 import { historiesOf, lostStep, owed } from './tell.ts';
@@ -57,7 +57,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 export function measures(world: World, run: RunSoFar): readonly Measure[] {
   const { trace } = run;
   const histories = [...historiesOf(trace).values()];
-  const having = (outcome: Outcome) => histories.filter((one) => one.includes(outcome));
+  const having = (outcome: OrderStatus) => histories.filter((one) => one.includes(outcome));
   const reads = trace.operations.filter(({ args, status }) => args?.item === undefined && status === 'ok');
   return [
     diskMeasure(lostStep(run) !== undefined),

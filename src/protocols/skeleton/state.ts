@@ -1,5 +1,5 @@
 /** What one process knows, and its rules as plain functions: state in, state and effects out. */
-import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
 import { defineOptions, MS } from '../../sim/define.ts';
 import { type PingEvent, send } from './messages.ts';
 
@@ -42,12 +42,12 @@ export function createState(input: PingInput): PingState {
 }
 
 /** A new round: it counts before anybody hears of it. */
-export function ping(state: PingState): Outcome<PingState> {
+export function ping(state: PingState): Reaction<PingState> {
   const round = state.round + 1;
   return [{ ...state, round }, [send(state.next, 'Ping', { round })]];
 }
 
-export function answer(state: PingState, { from, payload }: PingEvent): Outcome<PingState> {
+export function answer(state: PingState, { from, payload }: PingEvent): Reaction<PingState> {
   return [state, [send(from, 'Pong', payload)]];
 }
 
@@ -56,6 +56,6 @@ export function endsRound({ round, next }: PingState, { from, payload }: PingEve
   return from === next && payload.round === round;
 }
 
-export function rest(state: PingState): Outcome<PingState> {
+export function rest(state: PingState): Reaction<PingState> {
   return [{ ...state, answered: state.answered + 1 }, []];
 }

@@ -1,6 +1,6 @@
 /** An account that pays others, and follows the two marker rules of Chandy and Lamport (1985, §3.2). */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { drawWithin, type Effect, type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { drawWithin, type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import { type Of, type Received, send, step } from './messages.ts';
 import { type AccountInput, MARKER_LAG, PACE } from './options.ts';
 import { type Neighbours, neighboursOf } from './topology.ts';
@@ -29,7 +29,7 @@ export interface Account {
   readonly unsent: readonly number[];
 }
 
-type Next = Outcome<Account>;
+type Next = Reaction<Account>;
 type Prompted =
   | { readonly type: 'snapshot' }
   | { readonly type: 'pay'; readonly to: ProcessId; readonly amount?: number };

@@ -1,5 +1,5 @@
 /** A node's membership list: which update replaces which (§4.2), and how updates travel on the probes (§4.1). */
-import type { Effect, Outcome, ProcessId } from '../../sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../sim/define.ts';
 import { type Probe, type Status, type SwimEvent, send, step, type Update } from './messages.ts';
 import type { SwimInput } from './options.ts';
 
@@ -29,7 +29,7 @@ export interface Member extends Pick<SwimInput, 'id' | 'seed' | 'options' | 'fla
   readonly queue: readonly ProcessId[];
 }
 
-export type Next = Outcome<Member>;
+export type Next = Reaction<Member>;
 
 const STEPS = { alive: 'alive', suspect: 'suspect', dead: 'remove' } as const;
 

@@ -4,11 +4,11 @@ import { deflate, endRecovery, grow, inflate, startRecovery, THREE } from './con
 import { lengthOf, type Segment } from './segment.ts';
 import { sendAgain } from './sending.ts';
 import { toOffset } from './sequence.ts';
-import { inTurn, type Outcome, type TcpContext } from './state.ts';
+import { inTurn, type Next, type TcpContext } from './state.ts';
 import { measure } from './timing.ts';
 
 /** The acknowledgement is not beyond what was sent: its caller has looked, and will send what may go now. */
-export function acknowledgeData(context: TcpContext, segment: Segment, { monotonic }: ClockReading): Outcome {
+export function acknowledgeData(context: TcpContext, segment: Segment, { monotonic }: ClockReading): Next {
   const { send, space } = context;
   const ack = toOffset(segment.ack, send.iss, send.una, space);
   if (ack < send.una) return [context, []];
@@ -36,7 +36,7 @@ function moved(context: TcpContext, ack: number): TcpContext {
   return { ...context, send: { ...send, una: ack, next: Math.max(send.next, ack) } };
 }
 
-function progress(context: TcpContext, acknowledged: number, before: number): Outcome {
+function progress(context: TcpContext, acknowledged: number, before: number): Next {
   const { congestion, send } = context;
   // SYN and FIN are no data.
   if (before === 0 || before > context.total) return [context, []];
@@ -45,7 +45,7 @@ function progress(context: TcpContext, acknowledged: number, before: number): Ou
   return inTurn(unmeasured(context), (now) => deflate(now, acknowledged), sendAgain);
 }
 
-function duplicate(context: TcpContext): Outcome {
+function duplicate(context: TcpContext): Next {
   const { congestion, send } = context;
   if (congestion.recovering) return inflate(context);
   const duplicates = congestion.duplicates + 1;

@@ -1,7 +1,7 @@
 /** The congestion window: slow start, congestion avoidance, and what a loss does to it (RFC 5681, RFC 6582). */
 import { step, type WindowReason } from './messages.ts';
 import { inFlight } from './sending.ts';
-import { type Congestion, isSynAcknowledged, type Outcome, type TcpContext } from './state.ts';
+import { type Congestion, isSynAcknowledged, type Next, type TcpContext } from './state.ts';
 
 /** Duplicate acknowledgements that mean a loss and not just a segment that was overtaken. */
 export const THREE = 3;
@@ -11,7 +11,7 @@ function windowStep({ congestion }: TcpContext, reason: WindowReason): ReturnTyp
 }
 
 /** New data is acknowledged and no loss is being mended: a segment more a segment, or a segment more a round trip. */
-export function grow(context: TcpContext, acknowledged: number): Outcome {
+export function grow(context: TcpContext, acknowledged: number): Next {
   const { congestion, settings, send } = context;
   const calm: Congestion = { ...congestion, duplicates: 0 };
   if (congestion.cwnd < congestion.ssthresh) {
@@ -32,7 +32,7 @@ function halved(context: TcpContext): number {
 }
 
 /** The third duplicate: what follows arrives, so only one segment is missing. */
-export function startRecovery(context: TcpContext): Outcome {
+export function startRecovery(context: TcpContext): Next {
   const ssthresh = halved(context);
   const congestion: Congestion = {
     ...context.congestion,
@@ -47,21 +47,21 @@ export function startRecovery(context: TcpContext): Outcome {
 }
 
 /** Another duplicate while a loss is mended: one more segment has left the network. */
-export function inflate(context: TcpContext): Outcome {
+export function inflate(context: TcpContext): Next {
   const { congestion, settings } = context;
   const next = { ...context, congestion: { ...congestion, cwnd: congestion.cwnd + settings.mss } };
   return [next, [windowStep(next, 'recovery')]];
 }
 
 /** New data is acknowledged during recovery, but not all that was under way: there is another hole. */
-export function deflate(context: TcpContext, acknowledged: number): Outcome {
+export function deflate(context: TcpContext, acknowledged: number): Next {
   const { congestion, settings } = context;
   const cwnd = Math.max(settings.mss, congestion.cwnd - acknowledged) + settings.mss;
   const next = { ...context, congestion: { ...congestion, cwnd } };
   return [next, [windowStep(next, 'recovery')]];
 }
 
-export function endRecovery(context: TcpContext): Outcome {
+export function endRecovery(context: TcpContext): Next {
   const { congestion } = context;
   const next = {
     ...context,
@@ -74,7 +74,7 @@ export function endRecovery(context: TcpContext): Outcome {
  * Nothing came back at all: begin again with one segment. A second timeout in a row halves nothing further, and nor
  * does a lost SYN or SYN-ACK: no data was in flight, so it says nothing about the capacity of the path (RFC 5681 §3.1).
  */
-export function collapse(context: TcpContext): Outcome {
+export function collapse(context: TcpContext): Next {
   const { congestion, settings, send, timing } = context;
   const ssthresh = timing.tries === 0 && isSynAcknowledged(context) ? halved(context) : congestion.ssthresh;
   const next = {

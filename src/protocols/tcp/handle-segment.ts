@@ -14,7 +14,7 @@ import {
   isFinAcknowledged,
   isFinReceived,
   isSynAcknowledged,
-  type Outcome,
+  type Next,
   type TcpContext,
 } from './state.ts';
 
@@ -26,28 +26,28 @@ export function isDropped(context: TcpContext, { payload, reading }: SegmentEven
   );
 }
 
-export function drop(context: TcpContext, { payload, reading }: SegmentEvent): Outcome {
+export function drop(context: TcpContext, { payload, reading }: SegmentEvent): Next {
   const passed = passBottleneck(context, payload, reading.monotonic);
   return discard(passed ?? context, payload, passed === undefined ? 'queue full' : 'checksum');
 }
 
-function discard(context: TcpContext, { seq, data }: Segment, reason: string): Outcome {
+function discard(context: TcpContext, { seq, data }: Segment, reason: string): Next {
   return [context, [step('discard', { reason, seq, length: data.length })]];
 }
 
 /** It belongs to no connection of this end. */
-export function reject(context: TcpContext, { payload: segment }: SegmentEvent): Outcome {
+export function reject(context: TcpContext, { payload: segment }: SegmentEvent): Next {
   if (context.quiet) return discard(context, segment, 'quiet');
   return has(segment, 'RST') ? [context, []] : refuse(context, segment, lengthOf(segment));
 }
 
 /** Listening, it gets SYN. */
-export function acceptSyn(context: TcpContext, { payload: segment, reading }: SegmentEvent): Outcome {
+export function acceptSyn(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
   return inTurn(begin(context), announceConnection, meet(segment), (now) => transmit(now, reading));
 }
 
 /** The initial number of the other end is known now. */
-function meet({ seq }: Segment): (context: TcpContext) => Outcome {
+function meet({ seq }: Segment): (context: TcpContext) => Next {
   return (context) => [
     { ...context, receive: { ...context.receive, irs: seq, next: 1 } },
     [step('meet', { irs: seq })],
@@ -60,7 +60,7 @@ export function answersSyn({ send, space }: TcpContext, { payload: segment }: Se
 }
 
 /** SYN-ACK: the first data acknowledge the other SYN as well. */
-export function completeHandshake(context: TcpContext, { payload: segment, reading }: SegmentEvent): Outcome {
+export function completeHandshake(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
   const [open, effects] = inTurn(
     context,
     meet(segment),
@@ -72,7 +72,7 @@ export function completeHandshake(context: TcpContext, { payload: segment, readi
 }
 
 /** Both opened at once: SYN again, this time with an acknowledgement. */
-export function crossSyn(context: TcpContext, { payload: segment, reading }: SegmentEvent): Outcome {
+export function crossSyn(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
   const again = { ...context, send: { ...context.send, next: 0 } };
   return inTurn(again, meet(segment), (now) => transmit(now, reading));
 }
@@ -81,7 +81,7 @@ function sends(effects: readonly Effect[]): boolean {
   return effects.some(({ type }) => type === 'send');
 }
 
-function nothing(context: TcpContext): Outcome {
+function nothing(context: TcpContext): Next {
   return [context, []];
 }
 
@@ -91,7 +91,7 @@ export function resets(context: TcpContext, { payload: segment }: SegmentEvent):
 }
 
 /** A connection exists on both ends, or is about to. */
-export function handleSegment(context: TcpContext, { payload: segment, reading }: SegmentEvent): Outcome {
+export function handleSegment(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
   if (!isAcceptable(context, segment)) return handleUnacceptable(context, segment, reading);
   // Whoever sends a second SYN knows nothing of this connection, and our answer tells it so (RFC 5961).
   if (has(segment, 'RST') || has(segment, 'SYN')) return acknowledge(context);
@@ -107,11 +107,11 @@ function ackOffset({ send, space }: TcpContext, { ack }: Segment): number {
 }
 
 /** Old, or beyond the window: the answer says what is expected. Its acknowledgement may still be news. */
-function handleUnacceptable(context: TcpContext, segment: Segment, reading: SegmentEvent['reading']): Outcome {
+function handleUnacceptable(context: TcpContext, segment: Segment, reading: SegmentEvent['reading']): Next {
   if (has(segment, 'RST')) return [context, []];
   const offset = offsetOf(context, segment);
   const { next } = context.receive;
-  const discarded = (now: TcpContext): Outcome =>
+  const discarded = (now: TcpContext): Next =>
     segment.data === '' ? [now, []] : discard(now, segment, offset < next ? 'duplicate' : 'outside the window');
   const waits = !isSynAcknowledged(context) || (isFinReceived(context) && isFinAcknowledged(context));
   const isNews = has(segment, 'ACK') && !has(segment, 'SYN') && !waits && offset >= next;
@@ -127,11 +127,11 @@ function isOver(context: TcpContext): boolean {
   return context.send.closedLast && isFinAcknowledged(context);
 }
 
-function handleData(context: TcpContext, segment: Segment, reading: SegmentEvent['reading']): Outcome {
+function handleData(context: TcpContext, segment: Segment, reading: SegmentEvent['reading']): Next {
   const [known, effects] = acknowledgeData(context, segment, reading);
   if (isOver(known)) return [known, effects];
   const length = lengthOf(segment);
-  const take = (now: TcpContext): Outcome =>
+  const take = (now: TcpContext): Next =>
     length > 0 && !isFinReceived(now) ? inTurn(now, (one) => takeData(one, segment), takeFin, serveReader) : [now, []];
   const [sent, more] = inTurn(known, take, (now) => transmit(now, reading, now.send.una > context.send.una));
   // What is sent anyway acknowledges what came in order; a hole is told by an acknowledgement of its own.
@@ -140,7 +140,7 @@ function handleData(context: TcpContext, segment: Segment, reading: SegmentEvent
   return [last, [...effects, ...more, ...rest]];
 }
 
-function takeFin(context: TcpContext): Outcome {
+function takeFin(context: TcpContext): Next {
   if (!finIsDue(context)) return [context, []];
   const { receive } = context;
   const next = receive.next + 1;

@@ -5,11 +5,11 @@ import { collapse } from './congestion.ts';
 import { step } from './messages.ts';
 import { readRest } from './receiving.ts';
 import { transmit } from './sending.ts';
-import { begin, inTurn, isFinReceived, isSynAcknowledged, numberOf, type Outcome, type TcpContext } from './state.ts';
+import { begin, inTurn, isFinReceived, isSynAcknowledged, type Next, numberOf, type TcpContext } from './state.ts';
 import { backOff } from './timing.ts';
 
 /** A new connection: SYN goes out. */
-export function open(context: TcpContext, { reading }: { readonly reading: ClockReading }): Outcome {
+export function open(context: TcpContext, { reading }: { readonly reading: ClockReading }): Next {
   return inTurn(begin(context), announceConnection, (now) => transmit(now, reading));
 }
 
@@ -18,12 +18,12 @@ export function opensAgain({ opens, connection, settings }: TcpContext): boolean
   return opens && connection < settings.connections;
 }
 
-export function announceConnection(context: TcpContext): Outcome {
+export function announceConnection(context: TcpContext): Next {
   return [context, [step('open', { connection: numberOf(context), iss: context.send.iss })]];
 }
 
 /** Once all is sent, and read where the other end has closed, the application will close. */
-export function askToClose(context: TcpContext): Outcome {
+export function askToClose(context: TcpContext): Next {
   const { closes, closesFirst, send, total, receive, settings } = context;
   const may = isFinReceived(context) ? receive.unread === '' : closesFirst;
   if (closes || send.finished || !may || send.max <= total) return [context, []];
@@ -31,14 +31,14 @@ export function askToClose(context: TcpContext): Outcome {
 }
 
 /** The application closes: FIN goes out after the last byte. */
-export function close(context: TcpContext, { reading }: WithReading): Outcome {
+export function close(context: TcpContext, { reading }: WithReading): Next {
   const send = { ...context.send, finished: true, closedLast: isFinReceived(context) };
   return transmit({ ...context, send }, reading);
 }
 
 /** Nothing came back in time. */
-export function timeOut(context: TcpContext, { reading }: WithReading): Outcome {
-  const rewind = (now: TcpContext): Outcome => [
+export function timeOut(context: TcpContext, { reading }: WithReading): Next {
+  const rewind = (now: TcpContext): Next => [
     { ...now, timing: backOff(now), send: { ...now.send, next: now.send.una } },
     [],
   ];
@@ -55,7 +55,7 @@ export function isListener(context: TcpContext): boolean {
 }
 
 /** The connection ends before its time: segments in flight may arrive later, so a new connection has to wait. */
-export function abort(reason: 'no answer' | 'reset' | 'refused'): (context: TcpContext) => Outcome {
+export function abort(reason: 'no answer' | 'reset' | 'refused'): (context: TcpContext) => Next {
   return (context) => {
     const ended = { ...context, quiet: !isListener(context) };
     const told = step('abort', { reason, connection: numberOf(context) });
@@ -64,7 +64,7 @@ export function abort(reason: 'no answer' | 'reset' | 'refused'): (context: TcpC
 }
 
 /** The application reads what is left, and no timer runs any more. */
-export function finish(context: TcpContext): Outcome {
+export function finish(context: TcpContext): Next {
   const [ended, effects] = readRest({ ...context, reads: false, closes: false });
   return [ended, [...effects, ...['retransmit', 'persist', 'read', 'close'].map((timer) => cancelTimer(timer))]];
 }

@@ -25,13 +25,13 @@ import {
   isFinAcknowledged,
   isFinReceived,
   isSynAcknowledged,
-  type Outcome,
+  type Next,
   STATES,
   type StateName,
   type TcpContext,
 } from './state.ts';
 
-type Rule = (context: TcpContext, event: SegmentEvent) => Outcome;
+type Rule = (context: TcpContext, event: SegmentEvent) => Next;
 
 /** What a state does with a segment that has come through the narrowest link. */
 function onSegment(rule: Rule): Rule {
@@ -54,7 +54,7 @@ const GUARDS = {
 
 const ACTIONS = {
   open,
-  wake: (context: TcpContext): Outcome => [{ ...context, quiet: false }, []],
+  wake: (context: TcpContext): Next => [{ ...context, quiet: false }, []],
   drop,
   reject: onSegment(reject),
   acceptSyn: onSegment(acceptSyn),
@@ -63,7 +63,7 @@ const ACTIONS = {
   handleSegment: onSegment(handleSegment),
   timeOut,
   probe,
-  read: (context: TcpContext): Outcome => inTurn(context, read, askToClose),
+  read: (context: TcpContext): Next => inTurn(context, read, askToClose),
   close,
   finish,
   abortUnanswered: abort('no answer'),
@@ -97,7 +97,7 @@ function segments(others: Way, ways: Partial<Record<SegmentKind, readonly Way[]>
 
 /** The step `state`, by the name that RFC 9293 gives it. An end that has had no connection yet says nothing. */
 function tell(state: StateName): Action<TcpContext> {
-  return action((context: TcpContext): Outcome => {
+  return action((context: TcpContext): Next => {
     const isNew = state === 'closed' && context.connection === 0;
     return [context, isNew ? [] : [step('state', { state: STATES[state] })]];
   });

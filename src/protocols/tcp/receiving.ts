@@ -4,7 +4,7 @@ import { step } from './messages.ts';
 import { has, lengthOf, type Segment } from './segment.ts';
 import { acknowledge, promisedEdge } from './sending.ts';
 import { toOffset } from './sequence.ts';
-import { type Held, inTurn, isFinReceived, type Outcome, type Receiving, type TcpContext } from './state.ts';
+import { type Held, inTurn, isFinReceived, type Next, type Receiving, type TcpContext } from './state.ts';
 
 /** The segment's place in the other end's stream. */
 export function offsetOf({ receive, space }: TcpContext, { seq }: Segment): number {
@@ -22,7 +22,7 @@ export function isAcceptable(context: TcpContext, segment: Segment): boolean {
 }
 
 /** Takes the part of the segment's data that is new and inside the window. */
-export function takeData(context: TcpContext, segment: Segment): Outcome {
+export function takeData(context: TcpContext, segment: Segment): Next {
   const { receive } = context;
   const offset = offsetOf(context, segment);
   const from = Math.max(offset, receive.next);
@@ -65,7 +65,7 @@ export function finIsDue({ receive }: TcpContext): boolean {
 }
 
 /** The application reads at once, or when its timer says. */
-export function serveReader(context: TcpContext): Outcome {
+export function serveReader(context: TcpContext): Next {
   const { receive, settings, reads } = context;
   if (receive.unread === '' || reads) return [context, []];
   if (settings.readEvery === 0) return readUp(context, receive.unread.length);
@@ -73,9 +73,9 @@ export function serveReader(context: TcpContext): Outcome {
 }
 
 /** The reader's time has come: it takes its share, and the window may open. */
-export function read(context: TcpContext): Outcome {
+export function read(context: TcpContext): Next {
   const before = context.receive.edge - context.receive.next;
-  const opened = (now: TcpContext): Outcome => {
+  const opened = (now: TcpContext): Next => {
     const grows = promisedEdge(now) > now.receive.edge;
     return grows && before < now.settings.mss && !isFinReceived(now) ? acknowledge(now) : [now, []];
   };
@@ -83,11 +83,11 @@ export function read(context: TcpContext): Outcome {
 }
 
 /** At the end of a connection the application takes what is left. */
-export function readRest(context: TcpContext): Outcome {
+export function readRest(context: TcpContext): Next {
   return readUp(context, context.receive.unread.length);
 }
 
-function readUp(context: TcpContext, most: number): Outcome {
+function readUp(context: TcpContext, most: number): Next {
   const { receive } = context;
   const data = receive.unread.slice(0, most);
   if (data === '') return [context, []];

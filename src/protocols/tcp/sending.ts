@@ -4,7 +4,7 @@ import { send as sendSegment, step } from './messages.ts';
 import type { Settings } from './options.ts';
 import { checksumOf, kindOf, type Segment } from './segment.ts';
 import { toWire } from './sequence.ts';
-import { inTurn, numberOf, type Outcome, type TcpContext } from './state.ts';
+import { inTurn, type Next, numberOf, type TcpContext } from './state.ts';
 import { textOf } from './stream.ts';
 
 /** What a segment is made of: offsets are the sender's. */
@@ -29,13 +29,13 @@ export function inFlight({ send }: Pick<TcpContext, 'send'>): number {
 }
 
 /** Sends all that may go now. `restart`: something new was acknowledged, so that the timer begins again. */
-export function transmit(context: TcpContext, { monotonic }: ClockReading, restart = false): Outcome {
+export function transmit(context: TcpContext, { monotonic }: ClockReading, restart = false): Next {
   const running = inFlight(context) > 0 && !restart;
   const sent = (now: TcpContext) => fill(now, monotonic);
   return running ? sent(context) : inTurn(context, sent, restartTimers);
 }
 
-function fill(context: TcpContext, at: Micros): Outcome {
+function fill(context: TcpContext, at: Micros): Next {
   let now = context;
   const effects: Effect[] = [];
   for (let draft = nextDraft(now); draft !== undefined; draft = nextDraft(now)) {
@@ -78,7 +78,7 @@ function nextDraft(context: TcpContext): Draft | undefined {
 }
 
 /** The retransmission timer runs while something is under way, the persist timer while only a closed window holds us back. */
-function restartTimers(context: TcpContext): Outcome {
+function restartTimers(context: TcpContext): Next {
   const { send, timing, flaws } = context;
   if (send.next > send.una) {
     const retransmits = !flaws.includes('no-retransmission');
@@ -96,7 +96,7 @@ function probeDelay({ timing, settings }: TcpContext): Micros {
 }
 
 /** Asks whether the window is still closed with the one byte that follows, or with FIN. */
-export function probe(context: TcpContext): Outcome {
+export function probe(context: TcpContext): Next {
   const { send, total, timing } = context;
   if (!hasUnsent(context) || send.next > send.una) return [context, []];
   const draft: Draft =
@@ -112,7 +112,7 @@ export function probe(context: TcpContext): Outcome {
 }
 
 /** The oldest segment that is not acknowledged, once more; it may take more with it, but not more than there is room for. */
-export function sendAgain(context: TcpContext): Outcome {
+export function sendAgain(context: TcpContext): Next {
   const { send, total, settings } = context;
   const { una } = send;
   if (una === 0) return emit(context, { offset: 0, bytes: 0, syn: true });
@@ -122,15 +122,12 @@ export function sendAgain(context: TcpContext): Outcome {
 }
 
 /** An acknowledgement and nothing else. */
-export function acknowledge(context: TcpContext): Outcome {
+export function acknowledge(context: TcpContext): Next {
   return emit(context, { offset: context.send.max, bytes: 0 });
 }
 
 /** Puts one segment on the wire, with the acknowledgement and the window of this moment. */
-function emit(
-  context: TcpContext,
-  { offset, bytes, syn = false, fin = false, probe: isProbe = false }: Draft,
-): Outcome {
+function emit(context: TcpContext, { offset, bytes, syn = false, fin = false, probe: isProbe = false }: Draft): Next {
   const { id, peer, send, space, total } = context;
   if (peer === undefined) return [context, []];
   const receive = { ...context.receive, edge: promisedEdge(context) };
@@ -150,7 +147,7 @@ function emit(
 }
 
 /** Refuses a segment that belongs to no connection of this end. */
-export function refuse(context: TcpContext, segment: Pick<Segment, 'flags' | 'seq' | 'ack'>, length: number): Outcome {
+export function refuse(context: TcpContext, segment: Pick<Segment, 'flags' | 'seq' | 'ack'>, length: number): Next {
   const { peer, space } = context;
   if (peer === undefined) return [context, []];
   const known = segment.flags.includes('ACK');

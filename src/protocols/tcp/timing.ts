@@ -1,13 +1,13 @@
 /** The retransmission timeout: round trips measured, smoothed and doubled in whole microseconds (RFC 6298). */
 import type { Micros } from '../../sim/define.ts';
 import { step } from './messages.ts';
-import type { Outcome, TcpContext, Timing } from './state.ts';
+import type { Next, TcpContext, Timing } from './state.ts';
 
 /** A clock tick: timeouts are never so near the round trip that one of these would make them false. */
 const GRANULARITY = 1000;
 
 /** `una` has moved: a segment under measurement that it passed gives a round trip. */
-export function measure(context: TcpContext, now: Micros): Outcome {
+export function measure(context: TcpContext, now: Micros): Next {
   const { timing, send } = context;
   const { sample } = timing;
   const fresh: Timing = { ...timing, tries: 0, probes: 0 };

@@ -1,9 +1,9 @@
 /** The coordinator: it collects the votes, tells everybody that all were yes, and commits only after their acks. */
 
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { chart, type Outcome as Next, type ProcessId } from '../../sim/define.ts';
+import { chart, type ProcessId, type Reaction } from '../../sim/define.ts';
 import { NO_REQUESTS } from '../common/request-queue.ts';
-import type { Outcome } from '../two-phase-commit/shared.ts';
+import type { Resolution } from '../two-phase-commit/shared.ts';
 import { allYes, countVote, enqueue, isCounted, isNo, prepare, type Voting } from '../two-phase-commit/shared.ts';
 import { type CommitEvent, type Of, send, step } from './messages.ts';
 import type { CommitInput, Settings } from './options.ts';
@@ -13,7 +13,7 @@ export interface Coordinator extends Voting, Recovery, Pick<Settings, 'options'>
   /** The participants whose ack of the precommit is missing. */
   readonly awaited: readonly ProcessId[];
   /** Every outcome, on stable storage. It cannot presume abort, because the participants can commit without it. */
-  readonly decided: PersistentMap<Outcome>;
+  readonly decided: PersistentMap<Resolution>;
 }
 
 function create({ processes, id, options, flaws }: CommitInput): Coordinator {
@@ -31,7 +31,7 @@ function create({ processes, id, options, flaws }: CommitInput): Coordinator {
 }
 
 /** Phase 2: everybody learns that all have voted yes. */
-function precommit(state: Coordinator): Next<Coordinator> {
+function precommit(state: Coordinator): Reaction<Coordinator> {
   const { participants, txn } = state;
   return [
     { ...state, yes: participants, awaited: participants },
@@ -39,17 +39,17 @@ function precommit(state: Coordinator): Next<Coordinator> {
   ];
 }
 
-function countAck(state: Coordinator, { from }: Of<'Ack'>): Next<Coordinator> {
+function countAck(state: Coordinator, { from }: Of<'Ack'>): Reaction<Coordinator> {
   return [{ ...state, awaited: state.awaited.filter((id) => id !== from) }, []];
 }
 
 /** A silent participant is taken to have crashed. It has voted yes, so it can commit when it is back. */
-function suspectAwaited(state: Coordinator): Next<Coordinator> {
+function suspectAwaited(state: Coordinator): Reaction<Coordinator> {
   return [state, state.awaited.map((process) => step('suspect', { txn: state.txn, process }))];
 }
 
 /** Writes the outcome to stable storage, then tells these participants and the client. */
-function decide(state: Coordinator, outcome: Outcome, told: readonly ProcessId[]): Next<Coordinator> {
+function decide(state: Coordinator, outcome: Resolution, told: readonly ProcessId[]): Reaction<Coordinator> {
   if (state.current === null) return [state, []];
   const { txn, client, request } = state.current;
   const answer = { request, outcome };
@@ -64,7 +64,7 @@ function decide(state: Coordinator, outcome: Outcome, told: readonly ProcessId[]
   ];
 }
 
-function answerInquiry(state: Coordinator, { from, payload: { txn } }: Of<'AskOutcome'>): Next<Coordinator> {
+function answerInquiry(state: Coordinator, { from, payload: { txn } }: Of<'AskOutcome'>): Reaction<Coordinator> {
   const outcome = state.decided.get(String(txn));
   return [state, outcome === undefined ? [] : [send(from, 'Decision', { txn, outcome })]];
 }

@@ -1,6 +1,6 @@
 /** A participant: between its yes and the commit it precommits, so the others can finish without the coordinator. */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { chart, type Outcome as Next } from '../../sim/define.ts';
+import { chart, type Reaction } from '../../sim/define.ts';
 import {
   answerInquiry,
   canPrepare,
@@ -28,15 +28,15 @@ function create({ id, processes, options, flaws }: CommitInput): Participant {
   return { id, options, flaws, line, others, restarted: [], ...database, ...transaction };
 }
 
-function join(state: Participant, { from, payload: { txn } }: Of<'Prepare'>): Next<Participant> {
+function join(state: Participant, { from, payload: { txn } }: Of<'Prepare'>): Reaction<Participant> {
   return [{ ...state, txn, leader: from, progress: 'in doubt', awaited: [], reports: {} }, []];
 }
 
-function acknowledge(state: Participant, { from, payload }: Of<'PreCommit'>): Next<Participant> {
+function acknowledge(state: Participant, { from, payload }: Of<'PreCommit'>): Reaction<Participant> {
   return [state, [send(from, 'Ack', payload)]];
 }
 
-function handleDecision(state: Participant, { payload: { txn, outcome } }: Of<'Decision'>): Next<Participant> {
+function handleDecision(state: Participant, { payload: { txn, outcome } }: Of<'Decision'>): Reaction<Participant> {
   return state.prepared?.txn === txn || outcome === 'abort' ? end(state, txn, outcome) : [state, []];
 }
 

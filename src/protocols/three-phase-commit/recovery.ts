@@ -3,7 +3,7 @@
  * asks them for the outcome. If every process, the coordinator too, is in that state, nobody has committed or ever will,
  * so it aborts. That is why a precommit need not be on stable storage.
  */
-import type { Outcome as Next, ProcessId } from '../../sim/define.ts';
+import type { ProcessId, Reaction } from '../../sim/define.ts';
 import { type Of, send } from './messages.ts';
 
 export interface Recovery {
@@ -13,15 +13,15 @@ export interface Recovery {
   readonly restarted: readonly ProcessId[];
 }
 
-export function askAll<State extends Recovery>(state: State, txn: number): Next<State> {
+export function askAll<State extends Recovery>(state: State, txn: number): Reaction<State> {
   return [state, state.others.map((to) => send(to, 'AskOutcome', { txn }))];
 }
 
-export function sayRecovering<State>(state: State, { from, payload }: Of<'AskOutcome'>): Next<State> {
+export function sayRecovering<State>(state: State, { from, payload }: Of<'AskOutcome'>): Reaction<State> {
   return [state, [send(from, 'Recovering', payload)]];
 }
 
-export function noteRecovering<State extends Recovery>(state: State, { from }: Of<'Recovering'>): Next<State> {
+export function noteRecovering<State extends Recovery>(state: State, { from }: Of<'Recovering'>): Reaction<State> {
   return [{ ...state, restarted: state.others.filter((id) => id === from || state.restarted.includes(id)) }, []];
 }
 

@@ -1,7 +1,7 @@
 /** The coordinator above its databases: how far each has come, who leads now, and who has decided what. */
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../scene/parts.ts';
 import { type ProcessState, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
-import type { Outcome } from '../two-phase-commit/shared.ts';
+import type { Resolution } from '../two-phase-commit/shared.ts';
 import { isCoordinator, latestTransaction, outcomeCells, type Transaction } from '../two-phase-commit/shared.ts';
 import { type Coordinator, coordinator } from './coordinator.ts';
 import { type Participant, participant } from './participant.ts';
@@ -73,7 +73,7 @@ function waitingNote({ snapshot, status }: ProcessState, { leader, progress }: P
   return progress === 'precommitted' ? 'is told that all voted yes' : undefined;
 }
 
-function decidedLook(outcome: Outcome | undefined, { decisions }: Transaction): Card {
+function decidedLook(outcome: Resolution | undefined, { decisions }: Transaction): Card {
   const other = decisions.find(({ detail }) => outcome !== undefined && detail.outcome !== outcome);
   if (other === undefined) return { role: '', tone: 'following' };
   return { role: '', tone: 'fault', note: `but ${other.process} ${other.detail.outcome}s` };

@@ -2,8 +2,8 @@
  * The termination protocol (Bernstein, Hadzilacos, Goodman 1987, §7.5). All processes stand in one line, the coordinator
  * first. When a coordinator is silent, the next in line collects the states of those behind it and finishes for them.
  */
-import type { Outcome as Next, ProcessId } from '../../sim/define.ts';
-import type { Outcome } from '../two-phase-commit/shared.ts';
+import type { ProcessId, Reaction } from '../../sim/define.ts';
+import type { Resolution } from '../two-phase-commit/shared.ts';
 import { type Database, end } from '../two-phase-commit/shared.ts';
 import { type Of, type Progress, send, step } from './messages.ts';
 
@@ -32,20 +32,20 @@ export function isNextInLine(state: Termination): boolean {
   return behind(state, state.leader)[0] === state.id;
 }
 
-export function suspectLeader<State extends Termination>(state: State): Next<State> {
+export function suspectLeader<State extends Termination>(state: State): Reaction<State> {
   return [state, [step('suspect', { txn: state.txn, process: state.leader })]];
 }
 
-export function electNext<State extends Termination>(state: State): Next<State> {
+export function electNext<State extends Termination>(state: State): Reaction<State> {
   const [leader = state.id] = behind(state, state.leader);
   return [{ ...state, leader }, [send(leader, 'Elect', { txn: state.txn })]];
 }
 
-export function report<State extends Termination>(state: State, { from }: Of<'StateRequest'>): Next<State> {
+export function report<State extends Termination>(state: State, { from }: Of<'StateRequest'>): Reaction<State> {
   return [{ ...state, leader: from }, [send(from, 'State', { txn: state.txn, state: state.progress })]];
 }
 
-export function takeOver<State extends Termination>(state: State): Next<State> {
+export function takeOver<State extends Termination>(state: State): Reaction<State> {
   const { id, txn } = state;
   const awaited = behind(state, id);
   return [
@@ -54,16 +54,16 @@ export function takeOver<State extends Termination>(state: State): Next<State> {
   ];
 }
 
-export function countAnswer<State extends Termination>(state: State, { from }: Of<'State' | 'Ack'>): Next<State> {
+export function countAnswer<State extends Termination>(state: State, { from }: Of<'State' | 'Ack'>): Reaction<State> {
   return [{ ...state, awaited: state.awaited.filter((id) => id !== from) }, []];
 }
 
-export function noteState<State extends Termination>(state: State, { from, payload }: Of<'State'>): Next<State> {
+export function noteState<State extends Termination>(state: State, { from, payload }: Of<'State'>): Reaction<State> {
   return [{ ...state, reports: { ...state.reports, [from]: payload.state } }, []];
 }
 
 /** It goes on without those that are silent. */
-export function suspectAwaited<State extends Termination>(state: State): Next<State> {
+export function suspectAwaited<State extends Termination>(state: State): Reaction<State> {
   return [{ ...state, awaited: [] }, state.awaited.map((process) => step('suspect', { txn: state.txn, process }))];
 }
 
@@ -76,18 +76,18 @@ export function allInDoubt(state: Termination): boolean {
   return allAnswered(state) && ![state.progress, ...Object.values(state.reports)].includes('precommitted');
 }
 
-export function precommit<State extends Termination>(state: State): Next<State> {
+export function precommit<State extends Termination>(state: State): Reaction<State> {
   if (state.progress === 'precommitted') return [state, []];
   return [{ ...state, progress: 'precommitted' }, [step('precommit', { txn: state.txn })]];
 }
 
 /** It repeats phase 2, so that its own successor cannot find everybody in doubt after it has committed. */
-export function precommitOthers<State extends Termination>(state: State): Next<State> {
+export function precommitOthers<State extends Termination>(state: State): Reaction<State> {
   const awaited = state.line.filter((id) => Object.hasOwn(state.reports, id));
   return [{ ...state, awaited }, awaited.map((to) => send(to, 'PreCommit', { txn: state.txn }))];
 }
 
-export function announce<State extends Termination>(state: State, outcome: Outcome): Next<State> {
+export function announce<State extends Termination>(state: State, outcome: Resolution): Reaction<State> {
   const { id, txn } = state;
   const [next, effects] = end(state, txn, outcome);
   return [next, [...effects, ...behind(state, id).map((to) => send(to, 'Decision', { txn, outcome }))]];

@@ -4,7 +4,7 @@
  */
 import { present } from '../../base/assert.ts';
 import { Queue } from '../../base/queue.ts';
-import type { Micros, OperationInput, Outcome, ProcessId } from '../../sim/define.ts';
+import type { Micros, OperationInput, ProcessId, Reaction } from '../../sim/define.ts';
 import { cancelTimer, chart, invoke, respond, startTimer } from '../../sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
@@ -21,7 +21,7 @@ interface Client {
   readonly flaws: readonly string[];
 }
 
-type Next = Outcome<Client>;
+type Next = Reaction<Client>;
 
 function create({ processes, clients, id, options, flaws }: TimeoutInput): Client {
   return {

@@ -1,6 +1,6 @@
 /** The server: values by key on its disk, and a time that each request takes it. */
 import { Queue } from '../../base/queue.ts';
-import { chart, drawWithin, type Micros, type Outcome, type Range } from '../../sim/define.ts';
+import { chart, drawWithin, type Micros, type Range, type Reaction } from '../../sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
 
@@ -20,7 +20,7 @@ function create({ id, seed, options, incarnation }: TimeoutInput): Server {
 }
 
 /** The oldest request takes effect, and only then is answered: a crash between the two is what no client can see. */
-function serve(state: Server): Outcome<Server> {
+function serve(state: Server): Reaction<Server> {
   const { first } = state.queue;
   if (first === undefined) return [state, []];
   const { from: client, payload } = first;

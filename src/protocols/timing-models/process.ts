@@ -1,6 +1,6 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
 import { msText } from '../../base/words.ts';
-import type { OptionsOf, Outcome, ProcessId, ProcessInput } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
 import { chart, defineOptions, kind, MS } from '../../sim/define.ts';
 import { send, step, type TimingEvent } from './messages.ts';
 
@@ -52,23 +52,23 @@ function lengthened(micros: number): number {
   return micros + Math.ceil((micros * DRIFT_PPM) / MILLION) + 1;
 }
 
-function ask(exchange: Exchange): Outcome<Exchange> {
+function ask(exchange: Exchange): Reaction<Exchange> {
   const { answerer: process } = exchange;
   const request = exchange.request + 1;
   return [{ ...exchange, request }, [step('ask', { process, request }), send(process, 'Request', { request })]];
 }
 
-function answer(exchange: Exchange, { from, payload }: TimingEvent): Outcome<Exchange> {
+function answer(exchange: Exchange, { from, payload }: TimingEvent): Reaction<Exchange> {
   return [exchange, [send(from, 'Reply', payload)]];
 }
 
-function suspect(exchange: Exchange): Outcome<Exchange> {
+function suspect(exchange: Exchange): Reaction<Exchange> {
   const { answerer: process, request, timeout } = exchange;
   return [{ ...exchange, suspects: true }, [step('suspect', { process, request, timeout })]];
 }
 
 /** Any reply to the last request, however late, shows that the process is up. */
-function trust(exchange: Exchange, { payload }: TimingEvent): Outcome<Exchange> {
+function trust(exchange: Exchange, { payload }: TimingEvent): Reaction<Exchange> {
   if (!exchange.suspects || payload.request !== exchange.request) return [exchange, []];
   return [{ ...exchange, suspects: false }, [step('trust', { process: exchange.answerer, ...payload })]];
 }

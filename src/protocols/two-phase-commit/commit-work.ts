@@ -21,7 +21,7 @@ import { damageCount, tellAnswers, tellResent, typeHitBy, waitingClient } from '
 
 import type { NamedDatabase } from './database.ts';
 import { missingVotes, stepsOf } from './history.ts';
-import { type Outcome, stepsIn } from './messages.ts';
+import { type Resolution, stepsIn } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { databasesText } from './tell-shared.ts';
 import type { Voting } from './voting.ts';
@@ -119,7 +119,7 @@ function clientOf(decision: EventId, trace: Trace): ProcessId | undefined {
 
 function endings(trace: Trace) {
   const decisions = stepsIn('decide', trace);
-  const ended = (outcome: Outcome) =>
+  const ended = (outcome: Resolution) =>
     new Set(decisions.filter(({ detail }) => detail.outcome === outcome).map(({ detail }) => detail.txn));
   const commits = [...ended('commit')];
   const aborts = ended('abort');

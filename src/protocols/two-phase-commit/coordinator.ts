@@ -3,9 +3,9 @@
  * Only a commit is written to stable storage. What it knows nothing of was aborted: presumed abort.
  */
 
-import { cancelTimer, chart, type Outcome as Next, type ProcessId, startTimer } from '../../sim/define.ts';
+import { cancelTimer, chart, type ProcessId, type Reaction, startTimer } from '../../sim/define.ts';
 import { NO_REQUESTS } from '../common/request-queue.ts';
-import type { CommitEvent, Of, Outcome } from './messages.ts';
+import type { CommitEvent, Of, Resolution } from './messages.ts';
 import { send, step } from './messages.ts';
 import type { CommitInput, Settings } from './options.ts';
 import { allYes, countVote, enqueue, isCounted, isNo, prepare, type Voting } from './voting.ts';
@@ -36,7 +36,7 @@ export function coordinatorStorage({ txn, unconfirmed, answered, flaws }: Coordi
 }
 
 /** Phase 2: the decision is on stable storage before anybody hears of it. */
-function decide(state: Coordinator, outcome: Outcome): Next<Coordinator> {
+function decide(state: Coordinator, outcome: Resolution): Reaction<Coordinator> {
   const { current, participants } = state;
   if (current === null) return [state, []];
   const { txn, client, request } = current;
@@ -54,7 +54,7 @@ function decide(state: Coordinator, outcome: Outcome): Next<Coordinator> {
 }
 
 /** Who has not confirmed a commit is told again. */
-function repeat(state: Coordinator): Next<Coordinator> {
+function repeat(state: Coordinator): Reaction<Coordinator> {
   if (state.unconfirmed.length === 0) return [state, [cancelTimer('repeat')]];
   const again = state.unconfirmed.flatMap(({ txn, by }) =>
     by.map((to) => send(to, 'Decision', { txn, outcome: 'commit' })),
@@ -63,7 +63,7 @@ function repeat(state: Coordinator): Next<Coordinator> {
 }
 
 /** When all have confirmed, nobody will ask any more: the record can go. */
-function handleAck(state: Coordinator, { from, payload: { txn } }: Of<'Ack'>): Next<Coordinator> {
+function handleAck(state: Coordinator, { from, payload: { txn } }: Of<'Ack'>): Reaction<Coordinator> {
   const open = state.unconfirmed.map((one) =>
     one.txn === txn ? { ...one, by: one.by.filter((process) => process !== from) } : one,
   );
@@ -72,7 +72,7 @@ function handleAck(state: Coordinator, { from, payload: { txn } }: Of<'Ack'>): N
 }
 
 /** Presumed abort: of a transaction that it does not know, and does not decide on now, it says that it was aborted. */
-function answerInquiry(state: Coordinator, { from, payload: { txn } }: Of<'AskOutcome'>): Next<Coordinator> {
+function answerInquiry(state: Coordinator, { from, payload: { txn } }: Of<'AskOutcome'>): Reaction<Coordinator> {
   if (state.current?.txn === txn) return [state, []];
   const committed = state.unconfirmed.some((one) => one.txn === txn);
   return [state, [send(from, 'Decision', { txn, outcome: committed ? 'commit' : 'abort' })]];

@@ -1,13 +1,13 @@
 /** What a participant stores, and its rules for voting and ending. Three-phase commit shares them. */
 import type { PersistentMap } from '../../base/persistent-map.ts';
-import type { Outcome as Next, ProcessId } from '../../sim/define.ts';
-import { type Of, type Outcome, send, step, type Write } from './messages.ts';
+import type { ProcessId, Reaction } from '../../sim/define.ts';
+import { type Of, type Resolution, send, step, type Write } from './messages.ts';
 
 /** On stable storage, all three: its data, the transaction that it has voted yes on, and how others ended. */
 export interface Database {
   readonly values: Readonly<Record<string, string>>;
   readonly prepared: Write | null;
-  readonly decided: PersistentMap<Outcome>;
+  readonly decided: PersistentMap<Resolution>;
 }
 
 export interface NamedDatabase extends Database {
@@ -23,13 +23,16 @@ export function canPrepare(
 }
 
 /** The vote is on stable storage before it is sent: it is a promise to be able to commit. */
-export function voteYes<State extends Database>(state: State, { from, payload }: Of<'Prepare'>): Next<State> {
+export function voteYes<State extends Database>(state: State, { from, payload }: Of<'Prepare'>): Reaction<State> {
   const { txn } = payload;
   return [{ ...state, prepared: payload }, [step('vote', { txn, yes: true }), send(from, 'Vote', { txn, yes: true })]];
 }
 
 /** Who votes no may abort at once: nobody can commit without it. */
-export function voteNo<State extends Database>(state: State, { from, payload: { txn } }: Of<'Prepare'>): Next<State> {
+export function voteNo<State extends Database>(
+  state: State,
+  { from, payload: { txn } }: Of<'Prepare'>,
+): Reaction<State> {
   const vote = send(from, 'Vote', { txn, yes: false });
   const outcome = state.decided.get(String(txn));
   if (outcome !== undefined) return [state, outcome === 'abort' ? [vote] : []];
@@ -41,11 +44,11 @@ export function voteNo<State extends Database>(state: State, { from, payload: { 
 export function voteAgain<State extends Database>(
   state: State,
   { from, payload: { txn } }: Of<'Prepare'>,
-): Next<State> {
+): Reaction<State> {
   return [state, [send(from, 'Vote', { txn, yes: true })]];
 }
 
-export function end<State extends Database>(state: State, txn: number, outcome: Outcome): Next<State> {
+export function end<State extends Database>(state: State, txn: number, outcome: Resolution): Reaction<State> {
   if (state.decided.get(String(txn)) !== undefined) return [state, []];
   const { prepared, values } = state;
   const mine = prepared?.txn === txn;
@@ -60,7 +63,7 @@ export function end<State extends Database>(state: State, txn: number, outcome: 
 export function answerInquiry<State extends Database>(
   state: State,
   { from, payload: { txn } }: Omit<Of<'AskOutcome'>, 'type'>,
-): Next<State> {
+): Reaction<State> {
   if (state.prepared?.txn === txn) return [state, []];
   const [next, effects] = end(state, txn, 'abort');
   return [next, [...effects, send(from, 'Decision', { txn, outcome: next.decided.get(String(txn)) ?? 'abort' })]];

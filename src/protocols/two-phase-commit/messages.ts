@@ -1,14 +1,14 @@
 /** What coordinator and participants say to each other (Gray 1978, §5.8.3; presumed abort: Mohan, Lindsay, Obermarck 1986, §3). */
 import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
 
-export type Outcome = 'commit' | 'abort';
+export type Resolution = 'commit' | 'abort';
 /** `txn` counts the coordinator's transactions. */
 type Transaction = { readonly txn: number };
 export type Write = Transaction & { readonly key: string; readonly value: string };
 export type Request = { readonly request: number; readonly key: string; readonly value: string };
-export type Reply = { readonly request: number; readonly outcome: Outcome };
+export type Reply = { readonly request: number; readonly outcome: Resolution };
 type Vote = Transaction & { readonly yes: boolean };
-type Decision = Transaction & { readonly outcome: Outcome };
+type Decision = Transaction & { readonly outcome: Resolution };
 
 export const messages = {
   Request: message<Request>({ caption: ({ key, value }) => `write ${key}=${value}` }),

@@ -3,13 +3,13 @@
 import { PersistentMap } from '../../base/persistent-map.ts';
 import type { Claim, EventId, Situation, Step } from '../../sim/define.ts';
 import { allConnected, broken, stateOf, upheld } from '../../sim/define.ts';
-import type { Outcome, steps } from './messages.ts';
+import type { Resolution, steps } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';
 
 const SOURCE = 'Bernstein, Hadzilacos, Goodman 1987, §7.3';
 
-type Decision = { readonly process: string; readonly outcome: Outcome; readonly event: EventId };
+type Decision = { readonly process: string; readonly outcome: Resolution; readonly event: EventId };
 
 /** Memory: by transaction, its first decision. */
 export const atomicity: Claim<PersistentMap<Decision>, Step<typeof steps, 'decide'>> = {

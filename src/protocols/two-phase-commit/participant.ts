@@ -3,7 +3,7 @@
  * locked, until somebody who knows tells it how the transaction ended.
  */
 import { PersistentMap } from '../../base/persistent-map.ts';
-import { chart, type Outcome as Next, type ProcessId } from '../../sim/define.ts';
+import { chart, type ProcessId, type Reaction } from '../../sim/define.ts';
 import { answerInquiry, canPrepare, type Database, end, voteAgain, voteNo, voteYes } from './database.ts';
 import { type CommitEvent, type Of, send } from './messages.ts';
 import { type CommitInput, isCoordinator, type Settings } from './options.ts';
@@ -24,7 +24,10 @@ export function participantStorage({ values, prepared, decided, flaws }: Partici
   return { values, prepared: flaws.includes('forget-vote') ? null : prepared, decided };
 }
 
-function handleDecision(state: Participant, { from, payload: { txn, outcome } }: Of<'Decision'>): Next<Participant> {
+function handleDecision(
+  state: Participant,
+  { from, payload: { txn, outcome } }: Of<'Decision'>,
+): Reaction<Participant> {
   const [next, effects] = state.prepared?.txn === txn || outcome === 'abort' ? end(state, txn, outcome) : [state, []];
   // An abort needs no confirmation: whoever asks again is told the same.
   const confirms = outcome === 'commit' && from === state.coordinator;
@@ -32,14 +35,14 @@ function handleDecision(state: Participant, { from, payload: { txn, outcome } }:
 }
 
 /** The termination protocol: somebody may know, or may not have voted yet. */
-function inquire(state: Participant): Next<Participant> {
+function inquire(state: Participant): Reaction<Participant> {
   const { prepared, coordinator, others, options } = state;
   if (prepared === null) return [state, []];
   const asked = options.termination === 'cooperative' ? [coordinator, ...others] : [coordinator];
   return [state, asked.map((to) => send(to, 'AskOutcome', { txn: prepared.txn }))];
 }
 
-function guess(state: Participant): Next<Participant> {
+function guess(state: Participant): Reaction<Participant> {
   return state.prepared === null ? [state, []] : end(state, state.prepared.txn, 'abort');
 }
 

@@ -2,7 +2,7 @@
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../scene/parts.ts';
 import { type FoundStep, type ProcessState, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
 import { coordinator } from './coordinator.ts';
-import { type Outcome, stepsIn } from './messages.ts';
+import { type Resolution, stepsIn } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';
 
@@ -36,7 +36,7 @@ function isForgotten(step: FoundStep<unknown> | undefined, flaw: string, { scena
   return trace.landmarks(step.id).some((id) => trace.kind(id) === 'crash' && trace.lane(id) === trace.lane(step.id));
 }
 
-export function outcomeCells(outcome: Outcome | undefined, style: Cell['style'] = 'solid'): readonly Cell[] {
+export function outcomeCells(outcome: Resolution | undefined, style: Cell['style'] = 'solid'): readonly Cell[] {
   return outcome === undefined ? [] : [{ text: outcome, color: outcome === 'commit' ? 'green' : 'red', style }];
 }
 

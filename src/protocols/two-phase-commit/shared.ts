@@ -3,7 +3,7 @@ export { cast, client, names } from './cast.ts';
 export { measures, outcomeWith, waitForVotes, waitOfClient, whyHarmlessWith, workWith } from './commit-work.ts';
 export { answerInquiry, canPrepare, type Database, end, voteAgain, voteNo, voteYes } from './database.ts';
 export { stepsOf } from './history.ts';
-export { messages, type Outcome, steps } from './messages.ts';
+export { messages, type Resolution, steps } from './messages.ts';
 export { atomicity, commitNeedsAll } from './monitors.ts';
 export { isCoordinator, options } from './options.ts';
 export { commitBands } from './phases-scene.ts';

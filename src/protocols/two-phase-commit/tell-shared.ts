@@ -14,13 +14,13 @@ import { triggerOf } from '../common/past-events.ts';
 
 import type { Database } from './database.ts';
 import { databasesOf, missingVotes, stepsOf } from './history.ts';
-import type { Outcome, Write } from './messages.ts';
+import type { Resolution, Write } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import type { Voting } from './voting.ts';
 
 export interface Decision {
   readonly txn: number;
-  readonly outcome: Outcome;
+  readonly outcome: Resolution;
 }
 
 export function about(type: string, txn: number): MessageQuery {

@@ -1,6 +1,6 @@
 /** The coordinator's first phase: it takes requests in turn, and collects the votes. Three-phase commit shares it. */
 
-import type { Outcome as Next, ProcessId } from '../../sim/define.ts';
+import type { ProcessId, Reaction } from '../../sim/define.ts';
 import { type RequestQueue, withoutFirstRequest, withRequest } from '../common/request-queue.ts';
 import { type Of, type Reply, type Request, send, step, type Write } from './messages.ts';
 
@@ -18,14 +18,14 @@ export interface Voting extends RequestQueue<Requested> {
   readonly yes: readonly ProcessId[];
 }
 
-export function enqueue<State extends Voting>(state: State, { from, payload }: Of<'Request'>): Next<State> {
+export function enqueue<State extends Voting>(state: State, { from, payload }: Of<'Request'>): Reaction<State> {
   const before = state.answered[from];
   if (before?.request === payload.request) return [state, [send(from, 'Reply', before)]];
   return [withRequest(state, { ...payload, client: from }, state.current), []];
 }
 
 /** Phase 1: everybody is asked to prepare. */
-export function prepare<State extends Voting>(state: State): Next<State> {
+export function prepare<State extends Voting>(state: State): Reaction<State> {
   const { first } = state.queue;
   if (first === undefined) return [state, []];
   const write = { txn: state.txn + 1, key: first.key, value: first.value };
@@ -33,7 +33,7 @@ export function prepare<State extends Voting>(state: State): Next<State> {
   return [next, [step('begin', write), ...state.participants.map((to) => send(to, 'Prepare', write))]];
 }
 
-export function countVote<State extends Voting>(state: State, { from }: Of<'Vote'>): Next<State> {
+export function countVote<State extends Voting>(state: State, { from }: Of<'Vote'>): Reaction<State> {
   return state.yes.includes(from) ? [state, []] : [{ ...state, yes: [...state.yes, from].sort() }, []];
 }
 

@@ -1,7 +1,7 @@
 /** A player: it shows the newest snapshot it has, and tells the server where to go. A snapshot that comes late is of no use. */
 import { present } from '../../base/assert.ts';
 import { own } from '../../base/own.ts';
-import { draw, type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { draw, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import { type GameEvent, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
 import { LENGTH } from './server.ts';
@@ -45,7 +45,7 @@ export const player = reducer<Player, GameEvent>({
   on: { inputs: steer, Snapshot: show },
 });
 
-function steer(state: Player): Outcome<Player> {
+function steer(state: Player): Reaction<Player> {
   const { id, seed, incarnation, server, options } = state;
   const number = state.inputs + 1;
   const place = own(state.places, id) ?? LENGTH / 2;
@@ -58,7 +58,7 @@ function steer(state: Player): Outcome<Player> {
 }
 
 /** Only what is newer than the picture on the screen may replace it. */
-function show(before: Player, { payload: { number, places } }: Of<'Snapshot'>): Outcome<Player> {
+function show(before: Player, { payload: { number, places } }: Of<'Snapshot'>): Reaction<Player> {
   const { shown, flaws } = before;
   const state = { ...before, arrived: before.arrived + 1 };
   const isNews = flaws.includes('wait-for-each') && shown > 0 ? number === shown + 1 : number > shown;

@@ -1,6 +1,6 @@
 /** The server: it alone moves the game, tick by tick, and sends every player the whole of it each time. */
 import { own } from '../../base/own.ts';
-import { type Outcome, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
 import { type GameEvent, type Input, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
 
@@ -27,12 +27,12 @@ export const server = reducer<Server, GameEvent>({
 });
 
 /** An input that is older than the newest one says nothing any more. */
-function steer(state: Server, { from, payload }: Of<'Input'>): Outcome<Server> {
+function steer(state: Server, { from, payload }: Of<'Input'>): Reaction<Server> {
   const isNews = payload.number > (own(state.inputs, from)?.number ?? 0);
   return [isNews ? { ...state, inputs: { ...state.inputs, [from]: payload } } : state, []];
 }
 
-function move(state: Server): Outcome<Server> {
+function move(state: Server): Reaction<Server> {
   const stride = Math.max(1, Math.round((STRIDE * state.tick) / STRIDE_TIME));
   const places = Object.fromEntries(
     Object.entries(state.places).map(([player, place]) => {

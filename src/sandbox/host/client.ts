@@ -29,7 +29,7 @@ interface ClientContext {
   readonly tries: number;
   readonly redirects: number;
 }
-type Outcome = readonly [ClientContext, readonly Effect[]];
+type Next = readonly [ClientContext, readonly Effect[]];
 
 function createContext({ id, clients, options }: ProcessInput, processes: readonly ProcessId[]): ClientContext {
   return {
@@ -51,18 +51,18 @@ export function storedByClient(context: unknown): { readonly request: number } {
   return { request: (context as ClientContext).request };
 }
 
-function enqueue(context: ClientContext, { operation }: Extract<ClientEvent, { type: 'ask' }>): Outcome {
+function enqueue(context: ClientContext, { operation }: Extract<ClientEvent, { type: 'ask' }>): Next {
   return [{ ...context, queue: [...context.queue, operation] }, []];
 }
 
-function begin(context: ClientContext): Outcome {
+function begin(context: ClientContext): Next {
   const [current, ...queue] = context.queue;
   if (current === undefined) return [{ ...context, current: null }, []];
   const next = { ...context, queue, current, request: context.request + 1, tries: 1, redirects: 0 };
   return [next, [{ type: 'invoke', params: current }, ...sendRequest(next)]];
 }
 
-function retry(context: ClientContext): Outcome {
+function retry(context: ClientContext): Next {
   const { processes, server } = context;
   const next = processes[(processes.indexOf(server) + 1) % processes.length] ?? server;
   const again = { ...context, server: next, tries: context.tries + 1, redirects: 0 };
@@ -70,18 +70,18 @@ function retry(context: ClientContext): Outcome {
 }
 
 /** The outcome stays unknown: the operation may have taken effect, or may still do so. */
-function giveUp(context: ClientContext): Outcome {
+function giveUp(context: ClientContext): Next {
   const [next, effects] = begin(context);
   const step: Effect = { type: 'step', params: { name: 'give-up', detail: { request: requestId(context) } } };
   return [next, [step, ...effects]];
 }
 
-function follow(context: ClientContext, { payload }: Extract<ClientEvent, { type: 'Reply' }>): Outcome {
+function follow(context: ClientContext, { payload }: Extract<ClientEvent, { type: 'Reply' }>): Next {
   const next = { ...context, server: String(payload.redirect), redirects: context.redirects + 1 };
   return [next, sendRequest(next)];
 }
 
-function finish(context: ClientContext, { payload }: Extract<ClientEvent, { type: 'Reply' }>): Outcome {
+function finish(context: ClientContext, { payload }: Extract<ClientEvent, { type: 'Reply' }>): Next {
   const failed = payload.error !== undefined;
   const result = failed || context.current === null ? null : resultOf(context.current, payload);
   const [next, effects] = begin(context);

@@ -10,7 +10,7 @@ import type { ClockReading, Effect, ProcessInput, Reducer } from '../../sim/stat
 import type { Failure, NodeConfig } from '../shared/calls.ts';
 import type { Output } from './exchange.ts';
 import { kindsOf } from './kinds.ts';
-import type { Outcome, Sandbox } from './sandbox.ts';
+import type { HandlerOutcome, Sandbox } from './sandbox.ts';
 import type { CodeModule, Kind } from './validate-module.ts';
 import type { Version } from './version.ts';
 
@@ -163,7 +163,7 @@ function handle(context: ProcessContext, event: CodeEvent): Result {
   return [turn.next, turn.effects];
 }
 
-function applyOutcome(turn: Turn, outcome: Outcome): void {
+function applyOutcome(turn: Turn, outcome: HandlerOutcome): void {
   const { next } = turn;
   next.version = outcome.version;
   if ('failure' in outcome) return fail(turn, outcome.failure);

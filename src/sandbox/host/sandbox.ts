@@ -35,7 +35,7 @@ const MAX_CHECKPOINT_INTERVAL = 512;
 const ABORTED_EFFORT = 400;
 
 /** What a handler did, with the new version. After a failure, the version is the one from before. */
-export type Outcome =
+export type HandlerOutcome =
   | { readonly version: Version; readonly result: HandlerResult }
   | { readonly version: Version; readonly failure: Failure };
 
@@ -52,7 +52,7 @@ export class Sandbox {
   private readonly mentioned = new Map<string, boolean>();
   private liveSlots: Slots | undefined;
   /** The kernel starts each process twice, and again after each edit of the scenario. */
-  private readonly boots = new Map<string, Outcome>();
+  private readonly boots = new Map<string, HandlerOutcome>();
   private readonly kinds = new Map<ProcessId, Result<unknown, Failure>>();
   private revisions = 0;
   /** The steps that the guest already has. */
@@ -96,7 +96,7 @@ export class Sandbox {
   }
 
   /** Starts a process. `durable` is the encoded content of stable storage. Equal arguments give the same version. */
-  boot(config: string, durable: string | undefined, now: number): Outcome {
+  boot(config: string, durable: string | undefined, now: number): HandlerOutcome {
     if (this.choose !== undefined) return this.bootUncached(config, durable, now);
     const key = `${config} ${now} ${durable}`;
     const outcome = this.boots.get(key) ?? this.bootUncached(config, durable, now);
@@ -105,7 +105,7 @@ export class Sandbox {
     return outcome;
   }
 
-  private bootUncached(config: string, durable: string | undefined, now: number): Outcome {
+  private bootUncached(config: string, durable: string | undefined, now: number): HandlerOutcome {
     const origin = { kind: 'boot', durable, now, skipsStart: false } as const;
     // If `start` fails, the process keeps its initial values, and a rebuild must not run `start` again.
     const unstarted: Version = {
@@ -119,7 +119,7 @@ export class Sandbox {
     return this.outcomeOf(unstarted, origin, call);
   }
 
-  handle(before: Version, input: HandlerInput): Outcome {
+  handle(before: Version, input: HandlerInput): HandlerOutcome {
     const call = this.withRetry(() => {
       const { slots } = this;
       const slot = slots.slotOf(before);
@@ -128,7 +128,7 @@ export class Sandbox {
     return this.outcomeOf(before, { kind: 'handled', before, input }, call);
   }
 
-  private outcomeOf(before: Version, origin: Origin, call: HandlerCall | CallFailure): Outcome {
+  private outcomeOf(before: Version, origin: Origin, call: HandlerCall | CallFailure): HandlerOutcome {
     if ('message' in call) return this.failed(before, call);
     const { slots } = this;
     const { slot, raw } = call;
@@ -149,7 +149,7 @@ export class Sandbox {
   }
 
   /** The state in the slot may be half changed, so it is dropped. */
-  private failed(before: Version, failure: CallFailure, slot?: number): Outcome {
+  private failed(before: Version, failure: CallFailure, slot?: number): HandlerOutcome {
     if (slot !== undefined) this.slots.release(slot);
     this.effort += failure.effort;
     return { version: before, failure };

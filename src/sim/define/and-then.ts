@@ -1,9 +1,9 @@
-import type { Outcome } from '../statechart/machine.ts';
+import type { Reaction } from '../statechart/machine.ts';
 
-type Rule<State> = (state: State) => Outcome<State>;
+type Rule<State> = (state: State) => Reaction<State>;
 
 /** Applies a further rule to an outcome, or several in turn, and collects the effects in order. */
-export function andThen<State>(start: Outcome<State>, rules: Rule<State> | readonly Rule<State>[]): Outcome<State> {
+export function andThen<State>(start: Reaction<State>, rules: Rule<State> | readonly Rule<State>[]): Reaction<State> {
   let state = start[0];
   const effects = [...start[1]];
   for (const rule of typeof rules === 'function' ? [rules] : rules) {

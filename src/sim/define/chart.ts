@@ -5,7 +5,7 @@
 
 import type { Micros } from '../scenario.ts';
 import { type Action, action, createMachine, query } from '../statechart/actor.ts';
-import type { Chart, Outcome, WithReading } from '../statechart/machine.ts';
+import type { Chart, Reaction, WithReading } from '../statechart/machine.ts';
 import { type ChartExtension, extend } from './extend-chart.ts';
 import { type Create, restore } from './restore.ts';
 
@@ -64,7 +64,7 @@ interface ChartSpec<State, Event extends Typed, Delay extends string, Guards, Ac
  * inferred.
  */
 export function chart<State extends object, Event extends Typed>(create: Create<State>) {
-  return <Delay extends string, Guards extends Rules<State, boolean>, Actions extends Rules<State, Outcome<State>>>({
+  return <Delay extends string, Guards extends Rules<State, boolean>, Actions extends Rules<State, Reaction<State>>>({
     extensions = [],
     ...spec
   }: ChartSpec<State, Event, Delay, Guards, Actions>): ChartOf<State> => {
@@ -85,7 +85,7 @@ export function chart<State extends object, Event extends Typed>(create: Create<
  * before the chart's own and those of earlier extensions. Its guards say when it applies. It uses the chart's delays.
  */
 export function chartExtension<State extends object, Event extends Typed>(id: string) {
-  return <Guards extends Rules<State, boolean>, Actions extends Rules<State, Outcome<State>>>(spec: {
+  return <Guards extends Rules<State, boolean>, Actions extends Rules<State, Reaction<State>>>(spec: {
     readonly guards: Guards;
     readonly actions: Actions;
     readonly states: Readonly<

@@ -1,12 +1,12 @@
 /** Defines a process without phases: one handler per event type. */
-import type { Outcome, ProcessInput, Reducer } from '../statechart/machine.ts';
+import type { ProcessInput, Reaction, Reducer } from '../statechart/machine.ts';
 import { type Create, restore } from './restore.ts';
 
 interface ReducerSpec<State, Event extends { readonly type: string }>
   extends Omit<Reducer<State, Event>, 'start' | 'otherwise'> {
   readonly create: Create<State>;
   /** Runs at each start, after durable fields are restored. */
-  start?(state: State, input: ProcessInput): Outcome<State>;
+  start?(state: State, input: ProcessInput): Reaction<State>;
 }
 
 /** Call it as `reducer<State, Event>({ … })`. Each handler gets the event type of its key. */

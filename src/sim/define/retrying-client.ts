@@ -8,7 +8,7 @@ import { present } from '../../base/assert.ts';
 import { Queue } from '../../base/queue.ts';
 import type { Writable } from '../../base/writable.ts';
 import type { Json, OptionValue, ProcessId } from '../scenario.ts';
-import type { Effect, Outcome, ProcessInput } from '../statechart/machine.ts';
+import type { Effect, ProcessInput, Reaction } from '../statechart/machine.ts';
 import { operationText } from '../trace/operation-text.ts';
 import type { OperationInput } from '../trace/trace-event.ts';
 import { chart } from './chart.ts';
@@ -138,7 +138,7 @@ function startTry<Memory>(state: Writable<ClientState<Memory>>, tries: number): 
 /** The client's state transitions, as pure functions. */
 function rulesOf<Memory>(spec: RetryingClientSpec<Memory>) {
   type State = ClientState<Memory>;
-  type Next = Outcome<State>;
+  type Next = Reaction<State>;
   const beginOne = (state: State): Next => {
     const operation = state.queue.first;
     const queue = state.queue.rest();

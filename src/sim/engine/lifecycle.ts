@@ -2,7 +2,7 @@
 
 import { chart } from '../define/chart.ts';
 import { start, transition } from '../statechart/actor.ts';
-import type { Machine, Outcome, Snapshot } from '../statechart/machine.ts';
+import type { Machine, Reaction, Snapshot } from '../statechart/machine.ts';
 
 interface ActiveFaults {
   /** Indices of the active faults. If pauses, crashes or cuts overlap, the status lasts until the last one ends. */
@@ -15,7 +15,7 @@ interface FaultEvent {
 }
 
 const faultChart = chart<ActiveFaults, FaultEvent>(() => ({ holders: [] }));
-const heldBy = (holders: readonly number[]): Outcome<ActiveFaults> => [{ holders }, []];
+const heldBy = (holders: readonly number[]): Reaction<ActiveFaults> => [{ holders }, []];
 
 const rules = {
   actions: {

@@ -6,7 +6,7 @@
  */
 import { createActor } from 'xstate';
 import { type CompiledChart, compile, react } from './compiled-chart.ts';
-import type { Chart, Effect, Machine, Outcome, ProcessEvent, ProcessInput, Reducer, Snapshot } from './machine.ts';
+import type { Chart, Effect, Machine, ProcessEvent, ProcessInput, Reaction, Reducer, Snapshot } from './machine.ts';
 
 /** Re-exported for `define/chart.ts`. */
 export { createMachine } from 'xstate';
@@ -104,7 +104,7 @@ function reduce(machine: Reducer, snapshot: Snapshot, event: ProcessEvent): read
 /** Builds a minimal snapshot for a reducer, with only the fields that the kernel and views read. */
 function reducerSnapshot(
   machine: Reducer,
-  [context, effects]: Outcome<unknown>,
+  [context, effects]: Reaction<unknown>,
 ): readonly [Snapshot, readonly Effect[]] {
   return [{ status: 'active', value: machine.id, context, machine } as unknown as Snapshot, effects];
 }

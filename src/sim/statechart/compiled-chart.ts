@@ -4,7 +4,7 @@
  * (docs/adr/statecharts.md).
  */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import type { Chart, Effect, Outcome, ProcessEvent, Snapshot } from './machine.ts';
+import type { Chart, Effect, ProcessEvent, Reaction, Snapshot } from './machine.ts';
 
 /** Keyed by leaf state. */
 export type CompiledChart = ReadonlyMap<AnyStateNode, CompiledState>;
@@ -34,14 +34,14 @@ interface CompiledTransition {
 }
 
 type Action =
-  | { readonly kind: 'compute'; readonly compute: (context: unknown, event: ProcessEvent) => Outcome<unknown> }
+  | { readonly kind: 'compute'; readonly compute: (context: unknown, event: ProcessEvent) => Reaction<unknown> }
   | { readonly kind: 'startTimer'; readonly event: ProcessEvent; readonly id: string; readonly delay: Delay }
   | { readonly kind: 'effect'; readonly effect: Effect };
 type Delay = number | Query<number>;
 type Query<Answer> = (context: unknown, event: ProcessEvent) => Answer;
 
 /** Mutable working state while one event is processed. */
-interface Reaction {
+interface Macrostep {
   readonly chart: CompiledChart;
   readonly event: ProcessEvent;
   readonly effects: Effect[];
@@ -58,13 +58,13 @@ export function react(
 ): readonly [Snapshot, readonly Effect[]] | undefined {
   const state = chart.get(snapshot._nodes[snapshot._nodes.length - 1] as AnyStateNode);
   if (state === undefined) return undefined;
-  const reaction: Reaction = { chart, event, effects: [], state, context: snapshot.context, changed: false };
-  const transition = firstEnabled(state.on.get(event.type), reaction);
-  if (transition !== undefined) takeTransition(reaction, transition);
-  if (reaction.state.always.length > 0) takeEventless(reaction);
-  const { context, changed, effects } = reaction;
+  const macrostep: Macrostep = { chart, event, effects: [], state, context: snapshot.context, changed: false };
+  const transition = firstEnabled(state.on.get(event.type), macrostep);
+  if (transition !== undefined) takeTransition(macrostep, transition);
+  if (macrostep.state.always.length > 0) takeEventless(macrostep);
+  const { context, changed, effects } = macrostep;
   if (!changed) return [snapshot, effects];
-  return [snapshotAt(reaction.state === state ? snapshot : reaction.state, snapshot, context), effects];
+  return [snapshotAt(macrostep.state === state ? snapshot : macrostep.state, snapshot, context), effects];
 }
 
 /** Lists every field, because a spread copy is several times slower. */
@@ -78,19 +78,19 @@ function snapshotAt({ _nodes, value, tags }: ActiveStates, before: Snapshot, con
 }
 
 /** Takes eventless transitions until none is enabled or one changes nothing. */
-function takeEventless(reaction: Reaction): void {
-  const before = reaction.changed;
+function takeEventless(macrostep: Macrostep): void {
+  const before = macrostep.changed;
   let everChanged = before;
   for (
-    let transition = firstEnabled(reaction.state.always, reaction);
+    let transition = firstEnabled(macrostep.state.always, macrostep);
     transition !== undefined;
-    transition = reaction.changed ? firstEnabled(reaction.state.always, reaction) : undefined
+    transition = macrostep.changed ? firstEnabled(macrostep.state.always, macrostep) : undefined
   ) {
-    reaction.changed = false;
-    takeTransition(reaction, transition);
-    everChanged ||= reaction.changed;
+    macrostep.changed = false;
+    takeTransition(macrostep, transition);
+    everChanged ||= macrostep.changed;
   }
-  reaction.changed = everChanged;
+  macrostep.changed = everChanged;
 }
 
 function firstEnabled(
@@ -103,14 +103,14 @@ function firstEnabled(
   return undefined;
 }
 
-function takeTransition(reaction: Reaction, { actions, to }: CompiledTransition): void {
-  const { event, effects } = reaction;
+function takeTransition(macrostep: Macrostep, { actions, to }: CompiledTransition): void {
+  const { event, effects } = macrostep;
   for (const action of actions) {
     if (action.kind === 'compute') {
-      const [context, more] = action.compute(reaction.context, event);
-      if (context !== reaction.context) {
-        reaction.context = context;
-        reaction.changed = true;
+      const [context, more] = action.compute(macrostep.context, event);
+      if (context !== macrostep.context) {
+        macrostep.context = context;
+        macrostep.changed = true;
       }
       for (const effect of more) effects.push(effect);
     } else if (action.kind === 'effect') {
@@ -120,15 +120,15 @@ function takeTransition(reaction: Reaction, { actions, to }: CompiledTransition)
       const params = {
         event: action.event,
         id,
-        delay: typeof delay === 'number' ? delay : delay(reaction.context, event),
+        delay: typeof delay === 'number' ? delay : delay(macrostep.context, event),
       };
       effects.push({ type: 'xstate.raise', params });
     }
   }
   if (to === undefined) return;
-  const state = reaction.chart.get(to) as CompiledState; // every leaf is in the table
-  if (state !== reaction.state) reaction.changed = true;
-  reaction.state = state;
+  const state = macrostep.chart.get(to) as CompiledState; // every leaf is in the table
+  if (state !== macrostep.state) macrostep.changed = true;
+  macrostep.state = state;
 }
 
 /** undefined if the chart uses an unsupported feature. */

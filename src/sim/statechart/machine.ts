@@ -12,15 +12,15 @@ export type Machine = Chart | Reducer;
 export interface Reducer<State = any, Event extends { readonly type: string } = any> {
   readonly id: string;
   /** Called at each start and restart. Declared as a method, so that implementations can narrow the input type. */
-  start(input: ProcessInput): Outcome<State>;
+  start(input: ProcessInput): Reaction<State>;
   /** Handlers by event type. Other events go to `otherwise`, or are ignored. */
   readonly on: {
-    readonly [Type in Event['type']]?: (state: State, event: Extract<Event, { type: Type }>) => Outcome<State>;
+    readonly [Type in Event['type']]?: (state: State, event: Extract<Event, { type: Type }>) => Reaction<State>;
   };
-  otherwise?(state: State, event: Event): Outcome<State>;
+  otherwise?(state: State, event: Event): Reaction<State>;
 }
 
-export type Outcome<State> = readonly [state: State, effects: readonly Effect[]];
+export type Reaction<State> = readonly [state: State, effects: readonly Effect[]];
 
 /** An action that the machine returns for the kernel to execute. */
 export interface Effect {

@@ -6,7 +6,7 @@ import { parseCourse } from '../../../course/parse-course.ts';
 import { findCourse } from './find-course.ts';
 import { saveOwnMap, watchOwnMap } from './own-maps.ts';
 
-export interface Outcome {
+export interface Feedback {
   /** The status message. */
   readonly says?: string;
   /** The id of the element that gets the focus. */
@@ -15,9 +15,9 @@ export interface Outcome {
 }
 
 /** Returns why the change was refused, if it was. */
-export type Change = (next: Course, outcome?: Outcome) => string | undefined;
+export type Change = (next: Course, outcome?: Feedback) => string | undefined;
 
-interface EditorState extends Outcome {
+interface EditorState extends Feedback {
   readonly course: Course;
   /** The state that Undo restores. */
   readonly before?: Course;

@@ -7,10 +7,10 @@ import { startTimer } from '../../../sim/define/effects.ts';
 import { hearsLeader, stepDown } from '../election.ts';
 import type { Of, RaftEvent } from '../messages.ts';
 import { confirmedRound } from '../reads.ts';
-import { longestTimeout, type Outcome, type RaftContext } from '../state.ts';
+import { longestTimeout, type Next, type RaftContext } from '../state.ts';
 
 /** Within an election timeout a majority must answer a heartbeat that is sent from now on. */
-function startCheck(context: RaftContext): Outcome {
+function startCheck(context: RaftContext): Next {
   return [{ ...context, checkedRound: context.round }, [startTimer('checkQuorum', longestTimeout(context))]];
 }
 

@@ -10,16 +10,16 @@ import { type Of, type RaftEvent, type Snapshot, send, step } from '../messages.
 import { sameRound, serveWhatWaited } from '../reads.ts';
 import { commitTo, followLeader } from '../replication.ts';
 import { stateFrom } from '../snapshot.ts';
-import type { Outcome, RaftContext } from '../state.ts';
+import type { Next, RaftContext } from '../state.ts';
 
-function discardEntries(context: RaftContext, { snapshot }: Of<'snapshotWritten'>): Outcome {
+function discardEntries(context: RaftContext, { snapshot }: Of<'snapshotWritten'>): Next {
   const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
   // A later snapshot may have arrived from the leader meanwhile.
   if (index <= compactedIndex(context.log) || !hasEntry(context.log, index, term)) return [context, []];
   return [{ ...context, log: compact(context.log, snapshot) }, [step('compact', { index })]];
 }
 
-function installSnapshot(before: RaftContext, event: Of<'InstallSnapshot'>): Outcome {
+function installSnapshot(before: RaftContext, event: Of<'InstallSnapshot'>): Next {
   const context = followLeader(before, event);
   const { snapshot } = event.payload;
   const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
@@ -29,7 +29,7 @@ function installSnapshot(before: RaftContext, event: Of<'InstallSnapshot'>): Out
   return [served, [...effects, ...answers, answer(served, event, true)]];
 }
 
-function replaceLog(context: RaftContext, snapshot: Snapshot): Outcome {
+function replaceLog(context: RaftContext, snapshot: Snapshot): Next {
   const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
   return [
     { ...context, log: logOf(snapshot), state: stateFrom(snapshot), commitIndex: index, lastApplied: index },

@@ -12,7 +12,7 @@ import { type Command, type Configuration, type Entry, type Of, type RaftEvent, 
 import { configurationOf, isConfigurationCommitted, isVoter, mayStand } from '../quorum.ts';
 import { knowsWhatIsCommitted, type Told } from '../reads.ts';
 import { appendOwn, broadcast, isUnderWay } from '../replication.ts';
-import { type Change, FEWEST_VOTERS, longestTimeout, type Outcome, type RaftContext } from '../state.ts';
+import { type Change, FEWEST_VOTERS, longestTimeout, type Next, type RaftContext } from '../state.ts';
 
 /** Learners that are still behind after so many rounds will never catch up (§4.2.1). */
 const MAX_ROUNDS = 10;
@@ -24,7 +24,7 @@ function isNewChange(context: RaftContext, { payload }: Of<'Request'>): boolean 
 }
 
 /** One change at a time: the client of a second one asks again later. */
-function beginChange(context: RaftContext, event: Of<'Request'>): Outcome {
+function beginChange(context: RaftContext, event: Of<'Request'>): Next {
   if (context.change !== null) return [context, []];
   const command = event.payload;
   const target = targetOf(context, command);
@@ -58,14 +58,14 @@ function progressOf(context: RaftContext, change: Change): number {
 }
 
 /** A learner has caught up once it has all that the leader had less than an election timeout ago (§4.2.1). */
-function beginRound(context: RaftContext, before: Change): Outcome {
+function beginRound(context: RaftContext, before: Change): Next {
   // An empty log is about to get a no-op: a learner that never answers must not pass.
   const goal = Math.max(1, lastIndex(context.log));
   const change = { ...before, goal, round: before.round + 1, progress: progressOf(context, before) };
   return [{ ...context, change }, [startTimer('catchUp', longestTimeout(context))]];
 }
 
-function endRound(context: RaftContext, told: Told): Outcome {
+function endRound(context: RaftContext, told: Told): Next {
   const { change } = context;
   if (change === null || learnersOf(context, change).length === 0) return [context, []];
   const isStuck = !haveCaughtUp(context, change) && progressOf(context, change) === change.progress;
@@ -104,7 +104,7 @@ function mayReconfigure(context: RaftContext): boolean {
 }
 
 /** The entry that reaches the target carries the client's command: applying it answers the client. */
-function reconfigure(context: RaftContext, told: Told): Outcome {
+function reconfigure(context: RaftContext, told: Told): Next {
   const { change } = context;
   // An earlier leader had appended it already.
   if (change !== null && answered(context.state, change.command) !== undefined)
@@ -136,24 +136,19 @@ function differences(voters: readonly ProcessId[], target: readonly ProcessId[])
   return [...target.filter((one) => !voters.includes(one)), ...voters.filter((one) => !target.includes(one))];
 }
 
-function replicate(
-  context: RaftContext,
-  entry: Omit<Entry, 'term'>,
-  told: Told,
-  more: readonly Effect[] = [],
-): Outcome {
+function replicate(context: RaftContext, entry: Omit<Entry, 'term'>, told: Told, more: readonly Effect[] = []): Next {
   const [appended, effects] = appendOwn(context, { term: context.term, ...entry });
   const [next, sent] = broadcast(appended, told);
   return [next, [...more, ...effects, ...sent]];
 }
 
 /** One last heartbeat tells removed servers that their removal is committed. It may be lost. */
-function dismiss(context: RaftContext, told: Told): Outcome {
+function dismiss(context: RaftContext, told: Told): Next {
   const [next, sent] = broadcast(context, told);
   return [{ ...next, leaving: [] }, sent];
 }
 
-function retire(context: RaftContext, told: Told): Outcome {
+function retire(context: RaftContext, told: Told): Next {
   const [informed, sent] = broadcast(context, told);
   const [next, effects] = stepDown(informed, 'removed');
   return [next, [...effects, ...sent]];

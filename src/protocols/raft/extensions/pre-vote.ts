@@ -18,10 +18,10 @@ import { type Of, type RaftEvent, send } from '../messages.ts';
 import { configurationOf, isMajority, otherVoters } from '../quorum.ts';
 import { isPromised, type Told } from '../reads.ts';
 import { appendEntries, redirect, refuseEntries } from '../replication.ts';
-import type { Outcome, RaftContext } from '../state.ts';
+import type { Next, RaftContext } from '../state.ts';
 
 /** It asks about the next term, and stays in its own. */
-function askForPreVotes(context: RaftContext): Outcome {
+function askForPreVotes(context: RaftContext): Next {
   const request = voteRequest(context, context.term + 1);
   return [
     { ...context, votes: [context.self.id], leader: null },
@@ -30,7 +30,7 @@ function askForPreVotes(context: RaftContext): Outcome {
 }
 
 /** The answer binds nobody and changes nothing. As in etcd, a yes names the term that was asked about. */
-function answerPreVote(context: RaftContext, event: Of<'PreVote'>): Outcome {
+function answerPreVote(context: RaftContext, event: Of<'PreVote'>): Next {
   const { from, payload } = event;
   const granted = payload.term > context.term && isLogGoodEnough(context, payload) && !hearsLeader(context, event);
   return [context, [send(from, 'PreVoteReply', { term: granted ? payload.term : context.term, granted })]];

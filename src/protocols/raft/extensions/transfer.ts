@@ -9,9 +9,9 @@ import { handleRequestVote, standForElection } from '../election.ts';
 import { lastIndex, termAt } from '../log.ts';
 import { type Command, type Of, type RaftEvent, send, step } from '../messages.ts';
 import { configurationOf, isVoter, mayStand } from '../quorum.ts';
-import { longestTimeout, type Outcome, type RaftContext } from '../state.ts';
+import { longestTimeout, type Next, type RaftContext } from '../state.ts';
 
-function beginTransfer(context: RaftContext, { payload }: Of<'Request'>): Outcome {
+function beginTransfer(context: RaftContext, { payload }: Of<'Request'>): Next {
   const [to = ''] = payload.servers ?? [];
   const leads = to === context.self.id;
   if (leads || !isVoter(configurationOf(context), to)) return [context, [answer(payload, leads)]];
@@ -22,7 +22,7 @@ function beginTransfer(context: RaftContext, { payload }: Of<'Request'>): Outcom
 }
 
 /** Requests wait until it is known who leads: of each client the latest. */
-function holdRequest(context: RaftContext, { payload }: Of<'Request'>): Outcome {
+function holdRequest(context: RaftContext, { payload }: Of<'Request'>): Next {
   const { transfer } = context;
   if (transfer === null) return [context, []];
   const others = transfer.held.filter(({ client, request }) => client !== payload.client || request > payload.request);
@@ -37,7 +37,7 @@ function isSuccessorReady({ transfer, log, matchIndex, commitIndex, term, self }
 }
 
 /** The message may arrive at any later time, and voters then break their promise: this term has no lease any more. */
-function sendTimeoutNow(context: RaftContext): Outcome {
+function sendTimeoutNow(context: RaftContext): Next {
   const { transfer, term } = context;
   if (transfer === null) return [context, []];
   return [
@@ -47,12 +47,12 @@ function sendTimeoutNow(context: RaftContext): Outcome {
 }
 
 /** The client that asked for the transfer is sent on too: the new leader answers it. */
-function handOver(context: RaftContext): Outcome {
+function handOver(context: RaftContext): Next {
   const sent = (context.transfer?.held ?? []).map((command) => sendOn(command, context.leader));
   return [{ ...context, transfer: null }, [cancelTimer('transferTimeout'), ...sent]];
 }
 
-function abortTransfer(context: RaftContext): Outcome {
+function abortTransfer(context: RaftContext): Next {
   const { transfer, self } = context;
   if (transfer === null) return [context, []];
   const sent = transfer.held.map((command) =>
