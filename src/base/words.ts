@@ -76,3 +76,8 @@ export function signed(value: number): string {
   const digits = String(Math.abs(value)).replace(/\B(?=(\d{3})+$)/g, ' ');
   return `${value < 0 ? '−' : '+'}${digits}`;
 }
+
+/** Formats an integer as `2,000,000`, in every locale. */
+export function thousands(integer: number): string {
+  return String(integer).replace(/\B(?=(\d{3})+$)/g, ',');
+}

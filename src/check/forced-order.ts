@@ -4,8 +4,9 @@
  * its read (Gibbons and Korach 1997; Biswas and Enea 2019 call this saturation). A cycle proves a violation. Otherwise
  * the constraints prune the search.
  */
+
 import { present } from '../base/assert.ts';
-import { type CheckedOperation, isKnown } from './history.ts';
+import { type CheckedOperation, isKnown, mayWrite } from './history.ts';
 import { type Graph, newGraph } from './precedence-graph.ts';
 import { onlyObserves, type State } from './register.ts';
 
@@ -127,10 +128,6 @@ function versionSeen(operation: CheckedOperation): State | undefined {
   return operation.op === 'cas' && !onlyObserves(operation, operation.result)
     ? (operation.expected ?? null)
     : undefined;
-}
-
-function mayWrite(operation: CheckedOperation): boolean {
-  return operation.op === 'write' || (operation.op === 'cas' && !onlyObserves(operation, operation.result));
 }
 
 function versionKey(key: string, value: State): string {

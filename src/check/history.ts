@@ -35,9 +35,7 @@ export function precedes(a: CheckedOperation, b: CheckedOperation): boolean {
  */
 export function withoutUnobserved(operations: readonly CheckedOperation[]): readonly CheckedOperation[] {
   if (operations.every(isKnown)) return operations;
-  const observesAnyValue = (operation: CheckedOperation) =>
-    operation.op === 'append' ||
-    (operation.op === 'cas' && isKnown(operation) && onlyObserves(operation, operation.result));
+  const observesAnyValue = (operation: CheckedOperation) => operation.op === 'append' || isFailedCas(operation);
   if (operations.some(observesAnyValue)) return operations;
   const seen = new Set<Json>();
   for (const operation of operations) {
@@ -45,4 +43,12 @@ export function withoutUnobserved(operations: readonly CheckedOperation[]): read
     else if (operation.op === 'read') seen.add(operation.result);
   }
   return operations.filter((operation) => isKnown(operation) || seen.has(operation.value ?? ''));
+}
+
+export function isFailedCas(operation: CheckedOperation): boolean {
+  return operation.op === 'cas' && isKnown(operation) && onlyObserves(operation, operation.result);
+}
+
+export function mayWrite(operation: CheckedOperation): boolean {
+  return operation.op === 'write' || (operation.op === 'cas' && !onlyObserves(operation, operation.result));
 }

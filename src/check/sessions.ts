@@ -6,8 +6,9 @@
  * wrote b. The relation is transitive. A guarantee is violated only if a client reads a version that is certainly older
  * than one it has seen.
  */
+
 import type { Operation } from '../sim/trace/trace-event.ts';
-import { type CheckedOperation, isKnown } from './history.ts';
+import { type CheckedOperation, isKnown, mayWrite } from './history.ts';
 import { hadSaid, keyText, says } from './operation-clauses.ts';
 import { onlyObserves, type State } from './register.ts';
 import { operationsToCheck, partition } from './to-check.ts';
@@ -82,7 +83,7 @@ function withEmptyInitial(operation: CheckedOperation, initial: State): CheckedO
 
 function violationsOn(operations: readonly CheckedOperation[], budget: Ancestry['budget']): SessionVerdict[] {
   const writers = new Map(
-    operations.filter((operation) => writes(operation)).map((operation) => [operation.value ?? '', operation]),
+    operations.filter((operation) => mayWrite(operation)).map((operation) => [operation.value ?? '', operation]),
   );
   const sessions = sessionsOf(operations);
   const ancestry = { older: olderVersions(sessions), budget };
@@ -106,7 +107,7 @@ function violationsOn(operations: readonly CheckedOperation[], budget: Ancestry[
         budget.left -= operations.length;
       }
       if (version !== undefined) see({ operation, version, wrote: false });
-      if (writes(operation)) see({ operation, version: operation.value ?? '', wrote: true });
+      if (mayWrite(operation)) see({ operation, version: operation.value ?? '', wrote: true });
     }
   }
   return found;
@@ -164,7 +165,7 @@ function olderVersions(sessions: readonly (readonly CheckedOperation[])[]): Ance
     for (const operation of session) {
       const version = versionRead(operation);
       if (version !== undefined) latest.push(version);
-      if (!writes(operation)) continue;
+      if (!mayWrite(operation)) continue;
       older.set(operation.value ?? '', latest);
       latest = [operation.value ?? ''];
     }
@@ -198,8 +199,4 @@ function versionRead(operation: CheckedOperation): State | undefined {
   return operation.op === 'cas' && !onlyObserves(operation, operation.result)
     ? (operation.expected ?? null)
     : undefined;
-}
-
-function writes(operation: CheckedOperation): boolean {
-  return operation.op === 'write' || (operation.op === 'cas' && !onlyObserves(operation, operation.result));
 }

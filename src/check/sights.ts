@@ -8,8 +8,8 @@ import { atOnce } from '../base/at-once.ts';
 import { countWhile } from '../base/count-while.ts';
 import type { Pieces } from '../base/pieces.ts';
 import { alphabetical } from './alphabetical.ts';
-import { type CheckedOperation, isKnown } from './history.ts';
-import { onlyObserves, type State } from './register.ts';
+import { type CheckedOperation, isFailedCas } from './history.ts';
+import type { State } from './register.ts';
 
 type IndexRange = readonly [first: number, end: number];
 
@@ -105,8 +105,4 @@ export class ObservedStates {
     const observers = this.wanted[index];
     if (observers !== undefined) observers.waiting += by;
   }
-}
-
-function isFailedCas(operation: CheckedOperation): boolean {
-  return operation.op === 'cas' && isKnown(operation) && onlyObserves(operation, operation.result);
 }

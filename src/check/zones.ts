@@ -3,11 +3,12 @@
  * Sorting the clusters by zone gives the only candidate order (Gibbons and Korach 1997, “Testing shared memories”, §4).
  * If that order violates real time, every order does.
  */
+
 import { countWhile } from '../base/count-while.ts';
 import type { Pieces } from '../base/pieces.ts';
 import { type Clusters, clustersOf } from './clusters.ts';
-import { type CheckedOperation, isKnown, precedes } from './history.ts';
-import { effectOn, explains, onlyObserves, type State } from './register.ts';
+import { type CheckedOperation, isFailedCas, precedes } from './history.ts';
+import { effectOn, explains, type State } from './register.ts';
 
 type ZoneVerdict =
   | { readonly kind: 'holds'; readonly order: readonly CheckedOperation[] }
@@ -36,10 +37,6 @@ export function* orderingByZones(operations: readonly CheckedOperation[]): Piece
   const order = failedCas.length === 0 ? changes : withFailedCas(changes, failedCas);
   const isComplete = order.length === changes.length + failedCas.length && respectsProgramOrder(order);
   return { kind: isComplete ? 'holds' : 'unclear', order };
-}
-
-function isFailedCas(operation: CheckedOperation): boolean {
-  return operation.op === 'cas' && isKnown(operation) && onlyObserves(operation, operation.result);
 }
 
 /** The empty register's cluster comes first, and the others follow by the start of their zones. */

@@ -1,6 +1,7 @@
 /** First pass over a log: where its executions and events stand. No clock is looked at before the events are counted. */
 
 import { fail, ok, type Result } from '../base/result.ts';
+import { thousands } from '../base/words.ts';
 import { quote } from '../scenario/sentences.ts';
 import { type Irregular, MAX_LOG_EVENTS, MAX_LOG_EXECUTIONS, MAX_UNANCHORED_LINE } from './imported-log.ts';
 import type { CompiledFormat } from './log-format.ts';
@@ -198,9 +199,4 @@ class LineCounter {
     }
     return this.line;
   }
-}
-
-/** `200,000`. */
-export function thousands(number: number): string {
-  return String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -2,9 +2,10 @@
 
 import { countWhile } from '../base/count-while.ts';
 import { fail, ok, type Problem, type Result } from '../base/result.ts';
+import { thousands } from '../base/words.ts';
 import { quote } from '../scenario/sentences.ts';
 import { type Irregular, MAX_CLOCK_CELLS, MAX_LOG_HOSTS } from './imported-log.ts';
-import { type MatchedEvent, type MatchedExecution, thousands } from './match-events.ts';
+import type { MatchedEvent, MatchedExecution } from './match-events.ts';
 
 /**
  * The clocks of one execution: what each event says it knows of other hosts, as pairs in one long row. Counters count

@@ -1,8 +1,10 @@
 /** `trace_output.log` of DistributedClocks/tracing: a JSON record on each line. */
+
 import { fail, ok, type Result } from '../base/result.ts';
+import { thousands } from '../base/words.ts';
 import { type Edn, fieldOf, isList, isMap, nameOf, parseValues } from './edn.ts';
 import { MAX_LOG_EVENTS } from './imported-log.ts';
-import { type MatchedEvent, type MatchedLog, thousands } from './match-events.ts';
+import type { MatchedEvent, MatchedLog } from './match-events.ts';
 
 /** Records between two reports of progress. */
 const SLICE = 2_000;

@@ -1,4 +1,5 @@
 /** Explains why a run stopped early. */
+import { thousands } from '../base/words.ts';
 import { MAX_EVENTS, MAX_WAITING, MAX_WEIGHT } from '../sim/engine/limits.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import { formatMicros } from './units.ts';
@@ -7,14 +8,9 @@ import { formatMicros } from './units.ts';
 export function limitMet({ status, reached, limit = 'events' }: Simulation): string | undefined {
   if (status !== 'exhausted') return undefined;
   const reason = {
-    events: `it has ${grouped(MAX_EVENTS)} events`,
-    waiting: `more than ${grouped(MAX_WAITING)} messages wait to be delivered`,
+    events: `it has ${thousands(MAX_EVENTS)} events`,
+    waiting: `more than ${thousands(MAX_WAITING)} messages wait to be delivered`,
     weight: `all versions of its values reach ${MAX_WEIGHT / 1e6} MB`,
   }[limit];
   return `The run stops at ${formatMicros(Math.max(reached, 0))}: ${reason}, the limit for one run`;
-}
-
-/** Formats `2,000,000` regardless of locale. */
-function grouped(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -1,4 +1,5 @@
 /** Parses lines that start with a time: `@3s..5.5s partition S1,S2/S3`, `@1s..9s every=100ms C1 write x`. */
+import { own } from '../base/own.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { abridged } from '../base/words.ts';
 import type { FaultKind, Json } from '../sim/scenario.ts';
@@ -69,7 +70,7 @@ function readFault(kind: FaultKind, { at, until }: Times, words: readonly string
   const target = readTarget(targetText, shape.target);
   if (!target.ok) return target;
   const known = Object.keys(shape.fields);
-  const fields = readPairs(rest, (key) => ownField(shape.fields, key), known, `no setting of ${kind}`);
+  const fields = readPairs(rest, (key) => own(shape.fields, key), known, `no setting of ${kind}`);
   if (!fields.ok) return fields;
   return ok({ kind, at, ...end, ...target.value, ...Object.fromEntries(fields.value) });
 }
@@ -141,7 +142,7 @@ function readValues(op: string, operand: string, rest: readonly string[]): Resul
   const [stray] = rest;
   if (op !== 'cas' && stray !== undefined) return fail(strayWordMessage(op, rawKey, rawValue, stray));
   const fields = op === 'cas' && value === undefined ? CAS_FIELDS : {};
-  const pairs = readPairs(rest, (name) => ownField(fields, name), Object.keys(fields), `no setting of ${op}`);
+  const pairs = readPairs(rest, (name) => own(fields, name), Object.keys(fields), `no setting of ${op}`);
   if (!pairs.ok) return pairs;
   return ok({
     key: key.value,
@@ -157,8 +158,4 @@ function strayWordMessage(op: string, key: string, value: string | undefined, st
   return value === undefined
     ? `${quote(stray)} follows the key without "=": write ${abridged(`${key}=${stray}`, 40)}, and put a key with blanks in quotes`
     : `${quote(stray)} follows the value: put a value with blanks in quotes, and # before a comment`;
-}
-
-function ownField(fields: Readonly<Record<string, FieldKind>>, key: string): FieldKind | undefined {
-  return Object.hasOwn(fields, key) ? fields[key] : undefined;
 }

@@ -83,14 +83,15 @@ interface OptionFieldProps {
 function OptionField({ option, value, ceiling, set }: OptionFieldProps) {
   switch (option.kind) {
     case 'duration':
+    case 'number':
       return (
         <NumberField
           label={option.title}
           value={Number(value) / MS}
           min={option.min / MS}
           max={option.max / MS}
-          unit="ms"
-          onSettle={(ms) => set(ms * MS)}
+          {...(option.kind === 'duration' && { unit: 'ms' })}
+          onSettle={(number) => set(number * MS)}
         />
       );
     case 'durations':
@@ -105,16 +106,6 @@ function OptionField({ option, value, ceiling, set }: OptionFieldProps) {
           max={Math.min(option.max, ceiling)}
           decimals={0}
           onSettle={set}
-        />
-      );
-    case 'number':
-      return (
-        <NumberField
-          label={option.title}
-          value={Number(value) / MS}
-          min={option.min / MS}
-          max={option.max / MS}
-          onSettle={(number) => set(number * MS)}
         />
       );
     case 'text':

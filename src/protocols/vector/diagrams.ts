@@ -1,5 +1,6 @@
 import { range, scaleBand, scaleLinear } from 'd3';
 import { centreOf } from '../../base/geometry.ts';
+import { thousands } from '../../base/words.ts';
 import { nameOf } from '../../model/names.ts';
 import { type Block, type Diagram, type DiagramView, paragraph } from '../../scene/diagram/diagram.ts';
 import { table } from '../../scene/diagram/table.ts';
@@ -75,7 +76,7 @@ function counterpart(events: readonly Stamped[], focus: Stamped): Stamped | unde
 function size({ world, scenario, width, height: room }: DiagramView): readonly Block[] {
   const count = scenario.processes.length;
   const sent = world.links.reduce((sum, link) => sum + link.sent, 0);
-  const total = (each: number) => String(sent * each * COUNTER_BYTES).replace(/\B(?=(\d{3})+$)/g, ',');
+  const total = (each: number) => thousands(sent * each * COUNTER_BYTES);
   const most = Math.max(MOST_PROCESSES, count);
   const height = Math.max(room - 100, 120);
   const x = scaleBand(range(2, most + 1), [0, width]).padding(0.3);

@@ -119,7 +119,7 @@ function drawSpan(label: string, left: number, right: number, box: Box): readonl
   ];
 }
 
-export function struck(words: TextShape): readonly Shape[] {
+function struck(words: TextShape): readonly Shape[] {
   const { x, width } = words.box;
   const { y } = centreOf(words.box);
   return [

@@ -37,7 +37,7 @@ type Stretch = readonly [from: number, to: number];
 
 const ORIGIN = { x: 0, y: 0 };
 export const DOT = { width: 12, height: 12 };
-export const ROUTINE_DOT = { radius: 3.5, paint: { fill: 'muted', opacity: 0.45 } } as const;
+const ROUTINE_DOT = { radius: 3.5, paint: { fill: 'muted', opacity: 0.45 } } as const;
 const ARROW_WIDTH = 1.4;
 /** Simultaneous messages beyond this number are drawn as dots. */
 const MOST_PILLS = 16;

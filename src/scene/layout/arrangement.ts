@@ -63,7 +63,7 @@ export function leastScale(size: Size): number {
 
 export const LARGEST_SCALE = 1.6;
 /** Between a card and the first frame around it, and from one frame to the next. */
-export const GROUP_PADDING = { first: 7, next: 6 };
+const GROUP_PADDING = { first: 7, next: 6 };
 /** The height of a group's label above its frame. */
 export const GROUP_LABEL = 19;
 export const PILL = { height: 22, padding: 9 };

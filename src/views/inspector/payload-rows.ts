@@ -9,7 +9,7 @@ export interface PayloadRow {
 }
 
 /** Further rows are counted but not shown. */
-export const MOST_ROWS = 40;
+const MOST_ROWS = 40;
 const LONGEST_VALUE = 600;
 
 export function payloadRows(json: Json): { readonly rows: readonly PayloadRow[]; readonly leftOut: number } {

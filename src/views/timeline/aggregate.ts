@@ -18,7 +18,7 @@ export interface Column {
 }
 
 /** Width of a column, px. */
-export const COLUMN = 2;
+const COLUMN = 2;
 /** Width of a ×, px. */
 const CROSS = 7;
 /** An arrow narrower than this looks vertical and is binned into a column, px. */

@@ -70,7 +70,7 @@ export function rowCount(clips: readonly Clip[]): number {
 }
 
 /** Width of a fault that takes no time, px. */
-export const INSTANT = 10;
+const INSTANT = 10;
 
 /** Up to this many visible clips are all rendered, so that the keyboard also reaches covered ones. */
 export const FEW = 60;

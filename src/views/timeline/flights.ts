@@ -42,7 +42,7 @@ export function* walkFlights(trace: Trace, window: TimeSpan, reached: TrueTime, 
 }
 
 /** Above these counts, the view is aggregated on a canvas, because SVG pans too slowly with software rendering. */
-export const FEW = { events: 400, flights: 250 } as const;
+const FEW = { events: 400, flights: 250 } as const;
 
 /** Whether `window` holds more than SVG draws well; looks at no more than `FEW.events` events. */
 export function isDense(trace: Trace, window: TimeSpan): boolean {

@@ -87,7 +87,7 @@ function flightAt(field: Field, x: number, y: number, reach: number): Hit {
 }
 
 /** Distance of x, y from a line between two points. */
-export function distanceTo(x1: number, y1: number, x2: number, y2: number, x: number, y: number): number {
+function distanceTo(x1: number, y1: number, x2: number, y2: number, x: number, y: number): number {
   const dx = x2 - x1;
   const dy = y2 - y1;
   const length = dx * dx + dy * dy;

@@ -200,7 +200,7 @@ function finish(draft: Draft, first: string | undefined): LaneSpan {
 }
 
 /** The index of the first span that ends after `at`. The spans are sorted and disjoint. */
-export function firstAfter(spans: readonly TimeSpan[], at: TrueTime): number {
+function firstAfter(spans: readonly TimeSpan[], at: TrueTime): number {
   return countWhile(spans, ({ to }) => to <= at);
 }
 

@@ -1,7 +1,7 @@
 /** Detects a long press, the touch equivalent of a right click. */
 
 /** The usual delay on phones. */
-export const LONG_PRESS_MS = 500;
+const LONG_PRESS_MS = 500;
 /** The movement tolerated during a long press, px. */
 const SLACK = 8;
 

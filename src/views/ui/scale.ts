@@ -1,7 +1,7 @@
 /** The time scale: converts between true time and pixels, and generates axis ticks. */
 
 import { causalStep } from '#strings/scene.ts';
-import { timeText } from '../../base/words.ts';
+import { thousands, timeText } from '../../base/words.ts';
 import { GAP, placeOf, type Spacing, timeOf } from '../../model/spacing.ts';
 import type { TimeSpan } from '../../model/time-span.ts';
 import { FONTS, textWidth } from '../../scene/text.ts';
@@ -143,8 +143,8 @@ function stepTicks(scale: TimeScale, from: number, to: number, spacing: number):
 }
 
 /** Formats a causal depth, such as `step 12`. */
-export function stepText(at: TrueTime): string {
-  return causalStep(String(Math.round(at / CAUSAL_STEP)).replace(/\B(?=(\d{3})+$)/g, ','));
+function stepText(at: TrueTime): string {
+  return causalStep(thousands(Math.round(at / CAUSAL_STEP)));
 }
 
 /** Formats an event's time, or its causal step if the trace has no times. */

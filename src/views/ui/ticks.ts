@@ -1,4 +1,7 @@
-/** About `count` round values between two numbers, in steps of 1, 2 or 5 times a power of ten. */
+/**
+ * About `count` round values between two numbers, in steps of 1, 2 or 5 times a power of ten. D3's `ticks` gives the
+ * same, but makes the first load larger.
+ */
 export function ticks(from: number, to: number, count: number): readonly number[] {
   const rough = (to - from) / Math.max(count, 1);
   if (!(rough > 0)) return [];
