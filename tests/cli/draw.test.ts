@@ -49,7 +49,7 @@ describe('draw', { timeout: 120_000 }, () => {
     [['--moment', 'all'], 'name their folder with --out'],
     [['--moment', '1', '--at', '5'], '--moment and --at both'],
     [['--at', '1001'], '--at takes a number from 0 to 1000'],
-    [['--view', 'ring'], '--view takes scene, timeline'],
+    [['--view', 'ring'], '--view takes phases, scene, statechart, timeline'],
   ])('refuses %j', (options, message) => {
     const stderr = expect.stringContaining(message);
     expect(lightcone(['draw', '-', ...options], COMMIT)).toEqual({ status: 2, stdout: '', stderr });

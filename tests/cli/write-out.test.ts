@@ -1,9 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { writeOut } from '../../src/cli/write-out.ts';
+import { runProgram } from '../support/run-program.ts';
 import { COMMAND } from './lightcone.ts';
 
 let folder: string;
@@ -52,7 +53,7 @@ it('refuses a folder and a loop of links', () => {
 
 it('appends where the path leads to a standard output that appends', () => {
   const log = fs.openSync(at('file'), 'a');
-  spawnSync(process.execPath, [COMMAND, 'simulate', '-', '--out', at('file')], {
+  runProgram(process.execPath, [COMMAND, 'simulate', '-', '--out', at('file')], {
     input: 'raft duration=100ms',
     stdio: ['pipe', log, 'pipe'],
   });

@@ -2,13 +2,14 @@
  * The manual's commands and scripts run. A command finds the page's named blocks as files, and exits with 0 unless its
  * comment says `# exits with N`.
  */
-import { spawnSync } from 'node:child_process';
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import * as library from '../../src/api/index.ts';
 import { COMMAND } from '../cli/lightcone.ts';
+import { runProgram } from '../support/run-program.ts';
 import { examples, examplesIn } from './examples.ts';
 
 /** `site` builds the whole page first. tests/e2e/package.spec.ts runs it. */
@@ -24,7 +25,7 @@ it.each(commands)(
     for (const line of text.split('\n')) {
       const script = `lightcone() { "$NODE" "$COMMAND" "$@"; }\n${line}`;
       const env = { ...process.env, NODE: process.execPath, COMMAND };
-      const { status, stderr } = spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8' });
+      const { status, stderr } = runProgram('sh', ['-c', script], { cwd, env });
       expect(status, `${line}\n${stderr}`).toBe(Number(/# exits with (\d)/.exec(line)?.[1] ?? 0));
     }
   },

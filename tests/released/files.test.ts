@@ -1,9 +1,10 @@
 /** Files that a release wrote open whole, and give the same tables and marks. */
-import { spawnSync } from 'node:child_process';
+
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { classTables, readSheets, tablesToCsv } from '../../src/app/lessons/answers/answer-sheet.ts';
 import { parseLesson } from '../../src/lesson/parse-lesson.ts';
 import { openPage } from '../support/open-page.ts';
+import { runProgram } from '../support/run-program.ts';
 import { released, releasedPath } from './released.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -16,7 +17,7 @@ const rowsOf = (csv: string) =>
     .split(/\r?\n/);
 
 function command(name: string, ...args: string[]): string {
-  const { stdout, stderr, status } = spawnSync('npm', ['run', '-s', name, '--', ...args], { encoding: 'utf8' });
+  const { stdout, stderr, status } = runProgram('npm', ['run', '-s', name, '--', ...args]);
   expect(status, stderr).toBe(0);
   return stdout;
 }
