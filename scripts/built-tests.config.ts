@@ -15,9 +15,12 @@ import { sourcePlugins } from './build/source-plugins.ts';
 const root = join(import.meta.dirname, '..');
 const outDir = join(root, 'node_modules/.cache/lightcone/tests');
 
-const tests = readdirSync(join(root, 'tests'), { recursive: true, encoding: 'utf8' })
-  .filter((file) => /\.test\.tsx?$/.test(file))
-  .map((file) => `tests/${file}`);
+/** `test:quick` names its files, so that no others are built. */
+const tests =
+  process.env.LIGHTCONE_TEST_FILES?.split('\n') ??
+  readdirSync(join(root, 'tests'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.test\.tsx?$/.test(file))
+    .map((file) => `tests/${file}`);
 /** Tests that mock or reload modules must run from source. `openPage` and `fakeFrames` do that. */
 const isReplacing = (file: string) =>
   /\b(vi\.mock|vi\.resetModules|openPage|fakeFrames)\(/.test(readFileSync(join(root, file), 'utf8'));
@@ -53,7 +56,7 @@ await build({
  * Starts slow files first, so that no core is idle at the end: the from-source tests, which wait for Vite, and then
  * these folders. Without times from an earlier run Vitest goes by file size, and the slowest files are short.
  */
-const SLOW = /\/(laws|runs|scene|verify|explore|manual)\/[^/]+$/;
+const SLOW = /\/(laws|scenes|runs|scene|verify|explore|manual)\/[^/]+$/;
 
 class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -1,9 +1,21 @@
 // `npm test`: every check. `--no-browser` leaves out the build, the browser tests and the package test.
+// `--quick [COMMIT]` also leaves out the unit tests that the change since COMMIT does not touch.
 // Tests with "(needs TOOL)" in their title are skipped without that tool. `--no-skips` makes that a failure.
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { changedFiles, touchedBy } from './touched-tests.mjs';
 
-const browser = !process.argv.includes('--no-browser');
+const { values: flags, positionals } = parseArgs({
+  options: { quick: { type: 'boolean' }, 'no-browser': { type: 'boolean' }, 'no-skips': { type: 'boolean' } },
+  allowPositionals: true,
+});
+const browser = !flags['no-browser'] && !flags.quick;
+const touched = flags.quick ? touchedBy(changedFiles(positionals[0])) : undefined;
+if (touched !== undefined) {
+  process.env.LIGHTCONE_TEST_FILES = touched.tests.join('\n');
+  process.env.LIGHTCONE_ONLY = touched.protocols.join();
+}
 const reports = 'node_modules/.cache/lightcone';
 mkdirSync(reports, { recursive: true });
 const counts = { passed: 0, failed: 0, flaky: 0 };
@@ -18,6 +30,8 @@ await phase(
     'unit tests, laws, golden runs',
     ...['vitest', 'run', '--config', 'scripts/built-tests.config.ts'],
     ...['--reporter=default', '--reporter=json', `--outputFile.json=${reports}/vitest.json`],
+    // A law may have nothing to check in the chosen protocols.
+    ...(flags.quick ? ['--passWithNoTests'] : []),
   ],
   // The build runs beside the unit tests, because alone it would leave one core idle.
   ...(browser
@@ -39,7 +53,13 @@ if (browser) {
   counts.flaky += journeys?.flaky ?? 0;
 }
 const skipped = reportMissingTools(unit);
-if (process.argv.includes('--no-skips')) counts.failed += skipped;
+if (flags['no-skips']) counts.failed += skipped;
+if (touched !== undefined) {
+  const { tests, protocols } = touched;
+  process.stdout.write(
+    `\nOnly ${tests.length} test files ran, any laws among them on ${protocols.join(', ')}. npm test runs all.\n`,
+  );
+}
 const flaky = counts.flaky === 0 ? '' : `, ${counts.flaky} passed at the second try`;
 process.stdout.write(`\n${counts.passed} passed, ${counts.failed} failed${flaky}\n`);
 process.exit(counts.failed > 0 || counts.passed === 0 ? 1 : 0);

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { type Move, offersIn } from '../../src/hand/offers.ts';
-import { catalog, protocols } from '../../src/protocols/catalog.ts';
+import { catalog } from '../../src/protocols/catalog.ts';
 import { boundedFrom } from '../../src/scenario/check-model.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link.ts';
 import { normalScenario } from '../../src/scenario/normal.ts';
@@ -10,6 +10,7 @@ import { advance, begin, type Simulation, worldAt } from '../../src/sim/engine/s
 import { drawWithin } from '../../src/sim/randomness.ts';
 import { Player } from '../support/by-hand.ts';
 import { runCount } from '../support/run-count.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const RUNS = runCount(2);

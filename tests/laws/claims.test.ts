@@ -1,9 +1,9 @@
 /** What protocols promise: each flaw is caught where it says, and only with the flaw; no claim goes without one. */
 import { describe, expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { brokenClaims } from '../support/run-queries.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { whole } from './run.ts';
 
 const cases = protocols.flatMap((protocol) => protocol.flaws.map((flaw) => ({ id: flaw.id, protocol, flaw })));

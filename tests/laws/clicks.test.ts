@@ -7,12 +7,12 @@ import { accountOf } from '../../src/model/account.ts';
 import { withoutFaults } from '../../src/model/extra-run.ts';
 import { isAction, originOf } from '../../src/model/origin.ts';
 import { tellWait } from '../../src/model/tell-account.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { printText } from '../../src/scenario/print.ts';
 import { passingWorld, runToEnd } from '../../src/sim/engine/simulation.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
 import { runCount } from '../support/run-count.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const RUNS = runCount(8);

@@ -1,7 +1,7 @@
 /** What a control can set, the text can say: whatever hands did to a run, a reload brings the same run back. */
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
-import { catalog, protocols } from '../../src/protocols/catalog.ts';
+import { catalog } from '../../src/protocols/catalog.ts';
 import { decodeLink, encodeLink, fitsInLink } from '../../src/scenario/link.ts';
 import { printText } from '../../src/scenario/print.ts';
 import { parseText } from '../../src/scenario/text.ts';
@@ -10,6 +10,7 @@ import { toJson } from '../../src/scenario/to-json.ts';
 import { createSession } from '../../src/store/session.ts';
 import { controlArbitrary } from '../support/control-arbitrary.ts';
 import { expectSameRun } from '../support/expect-same.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 describe.each(protocols)('a run of $id, whatever was done to it by hand,', (protocol) => {
   const parsed = parseText(`${protocol.id} duration=200ms`, catalog);

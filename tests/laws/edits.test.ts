@@ -4,11 +4,11 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { advance, amend, begin, type Simulation } from '../../src/sim/engine/simulation.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { editArbitrary } from '../support/edit-arbitrary.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';
 import { printed, printedWorld, whole } from './run.ts';
 

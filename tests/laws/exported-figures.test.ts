@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/base/at-once.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { pictureIds } from '../../src/protocols/figure-titles.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { printed } from '../support/svg.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 describe.each(protocols)('$id', (protocol) => {
   it('has a slide of its own for each figure', () => {

@@ -4,12 +4,12 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadFigure } from '../../src/app/player/load-figure.tsx';
 import { StillTimeline } from '../../src/app/workbench/still-timeline.tsx';
 import { nameOf } from '../../src/model/names.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
 import { type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
 import { AnySceneView } from '../../src/views/scene/any-scene-view.tsx';
 import { AssumedSize } from '../../src/views/ui/use-size.ts';
 import { galleryRun } from '../support/gallery-run.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 // A drawing that runs out of time goes on in a later task, which a static render does not wait for.
 beforeAll(() => {

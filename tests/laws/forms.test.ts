@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../src/base/result.ts';
-import { catalog, protocols } from '../../src/protocols/catalog.ts';
+import { catalog } from '../../src/protocols/catalog.ts';
 import { decodeLink, encodeLink, fitsInLink } from '../../src/scenario/link.ts';
 import { printText } from '../../src/scenario/print.ts';
 import { parseText } from '../../src/scenario/text.ts';
@@ -10,6 +10,7 @@ import { parseScenario } from '../../src/scenario/text-or-json.ts';
 import { toJson } from '../../src/scenario/to-json.ts';
 import { expectSameRun } from '../support/expect-same.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';
 
 function read<Value>(parsed: Result<Value, unknown>): Value {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
 import type { Fault, Scenario } from '../../src/sim/scenario.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';
 import { eventsOf, printed, whole } from './run.ts';
 

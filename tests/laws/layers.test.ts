@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../src/base/at-once.ts';
 import { figureDrawer } from '../../src/media/illustrator.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/sim/network/transport/steps.ts';
 import { broken, runModule } from '../sandbox/run-code.ts';
 import { printed } from '../support/svg.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const MOMENTS = 6;

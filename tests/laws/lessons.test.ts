@@ -9,7 +9,6 @@ import { parseLesson } from '../../src/lesson/parse-lesson.ts';
 import { printLesson } from '../../src/lesson/print-lesson.ts';
 import { runTextAt, sourceText } from '../../src/lesson/step-run.ts';
 import { isSolved, selectedBy, truthOf } from '../../src/lesson/truth.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
 import { ourLessons } from '../../src/protocols/lessons.ts';
 import { namesRow } from '../../src/scene/names-row.ts';
@@ -17,6 +16,7 @@ import { stillOf } from '../../src/scene/still.ts';
 import { type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
 import { answersTo } from '../support/answers.ts';
 import { findText as gallery, runText } from '../support/gallery-run.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 const VIEWS = ['cluster', 'timeline', 'state', 'claims', 'events', 'scenario'];
 

@@ -4,9 +4,9 @@ import { focusOf } from '../../src/model/focus.ts';
 import { moments } from '../../src/model/moments.ts';
 import { withNames } from '../../src/model/names.ts';
 import { originOf } from '../../src/model/origin.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { runToEnd } from '../../src/sim/engine/simulation.ts';
 import { galleryRun } from '../support/gallery-run.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 function expectTold(run) {
   const all = moments(run, run.reached);

@@ -4,12 +4,13 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { loadFigure } from '../../src/app/player/load-figure.tsx';
 import { figureSvg } from '../../src/media/picture-file.ts';
-import { catalog, protocols } from '../../src/protocols/catalog.ts';
+import { catalog } from '../../src/protocols/catalog.ts';
 import { parseJson } from '../../src/scenario/from-json.ts';
 import { printText } from '../../src/scenario/print.ts';
 import { type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
 import { INHERITED } from '../support/mutate.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { whole } from './run.ts';
 
 /** What objects inherit is a function, by whatever name; but for one, which is an object and can be set. */

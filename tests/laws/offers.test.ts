@@ -6,7 +6,6 @@ import { type EditPoint, faultOffer, type Offer } from '../../src/app/popover/of
 import { adminOffers, requestOffers } from '../../src/app/popover/offers/request-offers.ts';
 import { linkOffers, processOffers, promptOffers, timerOffers } from '../../src/app/popover/offers/target-offers.ts';
 import { runTextAt } from '../../src/lesson/step-run.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { ourLessons } from '../../src/protocols/lessons.ts';
 import { takesClients } from '../../src/scenario/cast.ts';
 import { normalEdit } from '../../src/scenario/normal.ts';
@@ -14,6 +13,7 @@ import { advance, begin, worldAt } from '../../src/sim/engine/simulation.ts';
 import type { SystemModel } from '../../src/sim/scenario.ts';
 import { refusalText } from '../../src/store/edits.ts';
 import { findText } from '../support/gallery-run.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 type Run = Pick<EditPoint, 'scenario' | 'protocol'>;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 // A count that does not say `integer` would be a duration of a few µs.
 it.each(protocols)('the options of $id have fallbacks within their bounds', ({ options }) => {

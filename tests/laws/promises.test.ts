@@ -4,11 +4,11 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { normalScenario } from '../../src/scenario/normal.ts';
 import { advance, begin, runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
 import { brokenPromises, extremeScenarios, neighboursOf } from '../support/broken-promises.ts';
 import { IS_LONG, runCount } from '../support/run-count.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { scenarioOf } from './run.ts';
 
 const COUNT = runCount(5);

@@ -4,17 +4,14 @@ import { applyChange, isApplied, reversed } from '../../src/app/guide/change.ts'
 import { findFirstDifference } from '../../src/app/guide/first-difference.ts';
 import { galleryTries, triedScenario } from '../../src/app/guide/tries.ts';
 import { atOnce } from '../../src/base/at-once.ts';
-import { catalog } from '../../src/protocols/catalog.ts';
-import { protocolIds } from '../../src/protocols/registry.ts';
 import { normalEdit } from '../../src/scenario/normal.ts';
 import { begin } from '../../src/sim/engine/simulation.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 /** Addresses of messages, links, settings, lines of a scenario, and places in the page. */
 const SCRIPT = /\w-[A-Z]\w*\.\d|->|@\d|[a-z]{2}=|\btab\b|slider|\b(?:Drag|Click|Press)\b/;
 
-describe.each(protocolIds)('the tries of %s', (id) => {
-  const protocol = catalog(id);
-
+describe.each(protocols)('the tries of $id', (protocol) => {
   it.each(protocol.gallery)('$path: each is a valid edit that changes the run', (run) => {
     expect(run.tries).not.toEqual([]);
     for (const one of run.tries) {

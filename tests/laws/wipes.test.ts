@@ -1,11 +1,11 @@
 /** A lost disk puts a protocol into states that its authors rule out. It must still run, and be told and drawn. */
 import { expect, it } from 'vitest';
 import { moments } from '../../src/model/moments.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
 import { contentOf } from '../../src/scene/content.ts';
 import { passingWorld, runToEnd } from '../../src/sim/engine/simulation.ts';
 import { galleryRun } from '../support/gallery-run.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 const NONSENSE = /undefined|NaN|\[object/;
 /** Of a crowd, only the last processes are wiped one by one. */

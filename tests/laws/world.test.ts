@@ -2,12 +2,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PersistentVector } from '../../src/base/persistent-vector.ts';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { advance, begin, type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
 import type { EventId } from '../../src/sim/trace/trace-event.ts';
 import type { ProcessState, World } from '../../src/sim/world.ts';
 import { expectSame } from '../support/expect-same.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
+import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';
 import { whole } from './run.ts';
 

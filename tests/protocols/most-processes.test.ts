@@ -1,8 +1,8 @@
 /** Every protocol keeps its promises with as many processes as it takes. */
 import { describe, expect, it } from 'vitest';
-import { protocols } from '../../src/protocols/catalog.ts';
 import { runToEnd } from '../../src/sim/engine/simulation.ts';
 import { scenarioOf } from '../laws/run.ts';
+import { protocols } from '../support/tested-protocols.ts';
 
 describe.each(protocols)('$id with as many processes as it takes', ({ id, limits, operations }) => {
   const [, most] = limits.processes;

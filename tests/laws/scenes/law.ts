@@ -1,0 +1,46 @@
+/**
+ * Every scene of the gallery can be read: at its moments nothing overlaps, nothing is cut and no card moves. A test file
+ * runs on one core, and this is the slowest law, so four files each take a share of the protocols.
+ */
+import { describe, expect, it } from 'vitest';
+import { protocols } from '../../../src/protocols/catalog.ts';
+import { figureTitles, isScene } from '../../../src/protocols/figure-titles.ts';
+import { checkScene } from '../../../src/scene/check-scene.ts';
+import { contentOf } from '../../../src/scene/content.ts';
+import { passingWorld } from '../../../src/sim/engine/simulation.ts';
+import { galleryRun } from '../../support/gallery-run.ts';
+import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
+import { isTested } from '../../support/tested-protocols.ts';
+
+const SHARES = 4;
+
+/** `share` is from 1 to `SHARES`. */
+export function describeScenes(share: number): void {
+  const scenes = protocols
+    .filter((_, index) => index % SHARES === share - 1)
+    .flatMap((protocol) =>
+      figureTitles(protocol)
+        .filter(({ id }) => isScene(protocol, id))
+        .map(({ id: figure }) => ({ id: protocol.id, gallery: protocol.gallery, figure })),
+    );
+
+  it('there are scenes to look at', () => {
+    expect(scenes.length).toBeGreaterThanOrEqual(5);
+  });
+
+  describe.each(scenes.filter(({ id }) => isTested(id)))('the $figure of $id', ({ id, figure, gallery }) => {
+    it.each(gallery)('can be read in $path', ({ path, opensAt = 0 }) => {
+      const simulation = galleryRun(`${id}/${path}`);
+      const { trace } = simulation;
+      const times = [opensAt, ...momentTimes(simulation)].sort((a, b) => a - b);
+      // The first run must also have its whole focus and large text at every moment, in every box.
+      const isFirst = path === gallery[0].path;
+      const sizes = isFirst ? Object.values(SIZES) : [SIZES.laptop, SIZES.phone];
+      const strictAt = isFirst ? momentTimes(simulation) : [];
+      expect(defectsOf(simulation, sizes, times, { figure, strictAt })).toEqual([]);
+      const world = passingWorld(simulation, opensAt);
+      const given = contentOf(simulation, world, figure).scene;
+      expect(checkScene(given, trace.lanes)).toMatchObject({ ok: true });
+    });
+  });
+}

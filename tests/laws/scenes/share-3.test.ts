@@ -1,0 +1,3 @@
+import { describeScenes } from './law.ts';
+
+describeScenes(3);
