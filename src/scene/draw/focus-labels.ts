@@ -1,16 +1,8 @@
 /** Places the label of each focus step (its number and text) beside one of its arrows, avoiding overlaps. */
-import {
-  type Box,
-  boxAt,
-  centreOf,
-  distance,
-  distanceToBox,
-  overlaps,
-  padded,
-  type Size,
-} from '../../base/geometry.ts';
+import { type Box, boxAt, centreOf, distanceToBox, overlaps, padded, type Size } from '../../base/geometry.ts';
 import type { Color } from '../colors.ts';
-import { distanceToTrack, passesThrough, pointOn, type Track } from '../layout/track.ts';
+import { besideTrack, cheapestPlace } from '../label-place.ts';
+import { distanceToTrack, passesThrough, type Track } from '../layout/track.ts';
 import { circle, rect, type Shape, text } from '../shapes.ts';
 import { balanced, FONTS, type Font, textWidth } from '../text.ts';
 import { isClear, type Occupied } from './labels.ts';
@@ -87,15 +79,17 @@ function placeFinder(label: Label, occupied: Occupied): (others: readonly Box[])
   });
   const rated = new Map<LabelPlace, number>();
   return (others) => {
+    const penalty = (place: LabelPlace) => {
+      if (others.some((other) => overlaps(other, place.box))) return Infinity;
+      const cost = rated.get(place) ?? overlapCost(place, label, occupied);
+      rated.set(place, cost);
+      return cost;
+    };
     let best: LabelPlace | undefined;
-    let limit = label.isOptional ? COST.coversArrow : Infinity;
-    for (const { least, all } of places)
-      for (const place of least < limit ? all() : []) {
-        if (place.cost >= limit || others.some((other) => overlaps(other, place.box))) continue;
-        const cost = rated.get(place) ?? place.cost + overlapCost(place, label, occupied);
-        rated.set(place, cost);
-        if (cost < limit) [best, limit] = [{ ...place, cost }, cost];
-      }
+    for (const { least, all } of places) {
+      const limit = best?.cost ?? (label.isOptional ? COST.coversArrow : Infinity);
+      if (least < limit) best = cheapestPlace(all(), penalty, limit) ?? best;
+    }
     return best;
   };
 }
@@ -120,12 +114,8 @@ function overlapCost({ box, track }: LabelPlace, { tracks }: Label, occupied: Oc
 /** Candidate positions: on both sides of the track, a little farther away, and on the track. */
 function boxesAt(track: Track, size: Size, gap: number): readonly Pick<LabelPlace, 'box' | 'cost'>[] {
   return SHARES.flatMap((share) => {
-    const at = pointOn(track, share);
-    const next = pointOn(track, share + 0.02);
-    const length = distance(at, next) || 1;
-    const x = (next.y - at.y) / length;
-    const y = (at.x - next.x) / length;
-    const far = (Math.abs(x) * size.width + Math.abs(y) * size.height) / 2 + gap;
+    const { at, normal, far } = besideTrack(track, share, size, gap);
+    const { x, y } = normal;
     const moved = (dx: number, dy: number, cost: number) => ({
       box: boxAt({ x: at.x + dx, y: at.y + dy }, size),
       cost: cost + COST.offMiddle * Math.abs(share - 0.5),

@@ -1,5 +1,6 @@
 /** Collision tests and candidate positions for labels. A label never moves once it is placed. */
-import { type Box, boxAt, contains, distance, overlaps, type Point, padded, type Size } from '../../base/geometry.ts';
+import { type Box, boxAt, contains, overlaps, type Point, padded, type Size } from '../../base/geometry.ts';
+import { besideTrack } from '../label-place.ts';
 import { passesThrough, pointOn, type Track } from '../layout/track.ts';
 
 /** The occupied areas of a picture. Drawing functions add to these arrays. */
@@ -54,12 +55,7 @@ export function placesOn(track: Track, size: Size): readonly Box[] {
 /** Candidate boxes on both sides of the track, at a distance of `gap`. */
 export function placesBeside(track: Track, size: Size, gap: number): readonly Box[] {
   return FROM_THE_MIDDLE.flatMap((share) => {
-    const at = pointOn(track, share);
-    const next = pointOn(track, share + 0.02);
-    const length = distance(at, next) || 1;
-    const x = (next.y - at.y) / length;
-    const y = (at.x - next.x) / length;
-    const far = (Math.abs(x) * size.width + Math.abs(y) * size.height) / 2 + gap;
-    return [far, -far].map((by) => boxAt({ x: at.x + x * by, y: at.y + y * by }, size));
+    const { at, normal, far } = besideTrack(track, share, size, gap);
+    return [far, -far].map((by) => boxAt({ x: at.x + normal.x * by, y: at.y + normal.y * by }, size));
   });
 }

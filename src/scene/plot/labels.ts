@@ -14,6 +14,7 @@ import {
 } from '../../base/geometry.ts';
 import type { Side } from '../../sim/protocol/scene-plot.ts';
 import type { Hue } from '../colors.ts';
+import { cheapestPlace } from '../label-place.ts';
 import { line, rect, type Shape, text } from '../shapes.ts';
 import { balanced, type Font, textWidth } from '../text.ts';
 
@@ -59,7 +60,8 @@ export function placeLabels(labels: readonly Label[], obstacles: Obstacles, font
   return labels
     .toSorted((a, b) => Number(b.isStrong) - Number(a.isStrong))
     .flatMap((label) => {
-      const place = bestPlace(placesFor(label, obstacles.bounds, font), { ...obstacles, texts, lines });
+      const places = placesFor(label, obstacles.bounds, font).toSorted((a, b) => a.cost - b.cost);
+      const place = cheapestPlace(places, (one) => penaltyOf(one, { ...obstacles, texts, lines }));
       if (place === undefined) return [];
       const { box, anchor, rows } = place;
       const { hue, isStrong, gap } = label;
@@ -84,17 +86,11 @@ export function placeLabels(labels: readonly Label[], obstacles: Obstacles, font
     });
 }
 
-function bestPlace(places: readonly Place[], obstacles: Obstacles): Place | undefined {
-  let best: Place | undefined;
-  for (const place of places.toSorted((a, b) => a.cost - b.cost)) {
-    if (best && place.cost >= best.cost) break;
-    if (obstacles.texts.some((box) => overlaps(box, place.box))) continue;
-    const edge = nearestIn(place.box, place.anchor);
-    const struck = obstacles.texts.filter((box) => crosses(box, place.anchor, edge)).length;
-    const cost = place.cost + coverCost(place.box, obstacles) + struck * COST.line;
-    if (best === undefined || cost < best.cost) best = { ...place, cost };
-  }
-  return best;
+function penaltyOf({ box, anchor }: Place, obstacles: Obstacles): number {
+  if (obstacles.texts.some((other) => overlaps(other, box))) return Infinity;
+  const edge = nearestIn(box, anchor);
+  const struck = obstacles.texts.filter((other) => crosses(other, anchor, edge)).length;
+  return coverCost(box, obstacles) + struck * COST.line;
 }
 
 function coverCost(box: Box, { lines, solids }: Obstacles): number {

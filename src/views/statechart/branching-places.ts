@@ -1,6 +1,8 @@
 /** Positions the states of a branching statechart: around an ellipse if there are few, otherwise in columns. */
+
+import type { Point, Size } from '../../base/geometry.ts';
 import { LINE } from './chart-layout.ts';
-import type { Places, Point, Room } from './curved-layout.ts';
+import type { Places } from './curved-layout.ts';
 
 /** Horizontal and vertical margins around the ellipse, excluding self-loop labels, px. */
 const SIDE = 100;
@@ -14,7 +16,7 @@ const ROUNDING = 1e-6;
 
 /** Spaces states by arc length, starting at the left. Equal angles would crowd the ends of a flat ellipse. */
 export function aroundEllipse(order: readonly string[]): Places {
-  const of = ({ width, height }: Room, loopLines: number) => {
+  const of = ({ width, height }: Size, loopLines: number) => {
     const ellipse = alongEllipse(width / 2 - SIDE, height / 2 - EDGE - loopLines * LINE);
     return new Map(
       order.map((id, index): [string, Point] => {
@@ -48,7 +50,7 @@ function alongEllipse(a: number, b: number): (share: number) => Point {
 /** One vertically centred column of states per layer. */
 export function inColumns(layers: readonly (readonly string[])[]): Places {
   const most = Math.max(...layers.map((layer) => layer.length));
-  const of = ({ width, height }: Room) => {
+  const of = ({ width, height }: Size) => {
     const pitch = (width - COLUMN_SIDE.left - COLUMN_SIDE.right) / Math.max(1, layers.length - 1);
     const step = (height - 2 * COLUMN_EDGE) / Math.max(1, most - 1);
     return new Map(

@@ -1,4 +1,5 @@
 /** Lays out a branching statechart from given state positions, with curved arrows and labels that avoid overlaps. */
+import { clamp, type Point, type Size } from '../../base/geometry.ts';
 import type { Statechart } from '../../sim/statechart/statechart.ts';
 import {
   boxesFor,
@@ -30,23 +31,12 @@ const OUTSIDE = 8;
 
 export interface Places {
   /** The minimum size without overlapping states. In less space the chart shrinks or scrolls. */
-  readonly least: Room;
+  readonly least: Size;
   /** Returns each state's centre. `loopLines` is the line count of the longest self-loop label. */
-  readonly of: (room: Room, loopLines: number) => ReadonlyMap<string, Point>;
+  readonly of: (room: Size, loopLines: number) => ReadonlyMap<string, Point>;
 }
 
-/** px */
-export interface Room {
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export function curvedLayout(chart: Statechart, places: Places, size: Room): ChartLayout {
+export function curvedLayout(chart: Statechart, places: Places, size: Size): ChartLayout {
   const room = {
     width: Math.max(size.width, places.least.width),
     height: Math.max(size.height, places.least.height),
@@ -81,11 +71,7 @@ interface Draft {
   readonly label: Label;
 }
 
-function draft(
-  arrow: Arrow,
-  boxes: ReadonlyMap<string, StateBox>,
-  centre: { readonly x: number; readonly y: number },
-): Draft {
+function draft(arrow: Arrow, boxes: ReadonlyMap<string, StateBox>, centre: Point): Draft {
   const from = boxes.get(arrow.from) as StateBox;
   const to = boxes.get(arrow.to) as StateBox;
   const lines = wrap(arrow.words, MOST_CHARACTERS);
@@ -121,10 +107,7 @@ function draft(
 }
 
 /** The point at which the line from the box's centre to `point` leaves the box. */
-function onBorder(
-  box: StateBox,
-  point: { readonly x: number; readonly y: number },
-): { readonly x: number; readonly y: number } {
+function onBorder(box: StateBox, point: Point): Point {
   const dx = point.x - box.x;
   const dy = point.y - box.y;
   const share = Math.min(
@@ -135,11 +118,7 @@ function onBorder(
 }
 
 /** Iteratively pushes labels up or down, away from other labels and from state boxes. */
-function separateLabels(
-  labels: readonly Label[],
-  boxes: readonly StateBox[],
-  size: { readonly width: number; readonly height: number },
-): void {
+function separateLabels(labels: readonly Label[], boxes: readonly StateBox[], size: Size): void {
   for (let turn = 0; turn < 60; turn += 1) {
     for (const [index, label] of labels.entries()) {
       for (const other of [...labels.slice(index + 1), ...boxes]) {
@@ -155,8 +134,8 @@ function separateLabels(
           other.y -= push;
         }
       }
-      label.x = Math.max(label.width / 2 + 4, Math.min(size.width - label.width / 2 - 4, label.x));
-      label.y = Math.max(label.height / 2 + 4, Math.min(size.height - label.height / 2 - 4, label.y));
+      label.x = clamp(label.x, label.width / 2 + 4, size.width - label.width / 2 - 4);
+      label.y = clamp(label.y, label.height / 2 + 4, size.height - label.height / 2 - 4);
     }
   }
 }

@@ -1,6 +1,7 @@
 /** The timeline's props, and the hook that computes the geometry and state shared by its layers. */
 
 import { useCallback, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react';
+import type { Size } from '../../base/geometry.ts';
 import { namedRun, nameOf } from '../../model/names.ts';
 import type { Selection } from '../../model/selection.ts';
 import { changeView, type Spacing } from '../../model/spacing.ts';
@@ -23,7 +24,7 @@ import type { Playhead as Motion } from '../ui/motion.ts';
 import { ticksOf, timeScale } from '../ui/scale.ts';
 import { tonesOf } from '../ui/tones.ts';
 import { useGrown } from '../ui/use-grown.ts';
-import { type Size, useSize } from '../ui/use-size.ts';
+import { useSize } from '../ui/use-size.ts';
 import type { Change } from './change.ts';
 import { placedFaults } from './fault-clips.ts';
 import { faultLabels, promptTitles } from './fault-label.ts';

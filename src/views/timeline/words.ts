@@ -1,6 +1,8 @@
 /** Places the timeline's labels without overlap: decisions and marks on the lanes, and captions beside the arrows. */
+import { sum } from 'd3';
 import * as strings from '#strings/timeline-marks.ts';
 import { type Box, clamp } from '../../base/geometry.ts';
+import { cheapestPlace } from '../../scene/label-place.ts';
 import { FONTS, type Font, fitted, textWidth } from '../../scene/text.ts';
 import { isTransportStep } from '../../sim/network/transport/steps.ts';
 import type { LaneMark, Tone } from '../../sim/protocol/presentation.ts';
@@ -44,8 +46,8 @@ const LEAST_GAP = 9;
 const LONGEST = 15;
 /** Half the height of a band, an operation's box and a timestamp, px. */
 const HALF = { band: 5, client: 9, mark: 12 } as const;
-/** The cost of a position that another arrow crosses. The label's own arrow costs 1. */
-const CROSSING = 5;
+/** The cost of an arrow through a label, in steps down the list of its positions. */
+const CROSSING = { own: 3, other: 15 };
 
 export function wordsOf(input: WordsInput): readonly Word[] {
   const { trace, scale, rows, reached } = input;
@@ -209,15 +211,10 @@ function cheapest<Place extends Box>(
   own: readonly Ends[],
   arrows: readonly Ends[],
 ): Place | undefined {
-  let best: Place | undefined;
-  let least = Infinity;
-  places.forEach((place, rank) => {
-    if (rank / 3 >= least) return;
-    const crossing = arrows.filter((arrow) => crosses(arrow, place));
-    const cost = crossing.reduce((sum, arrow) => sum + (own.includes(arrow) ? 1 : CROSSING), rank / 3);
-    if (cost < least) [best, least] = [place, cost];
-  });
-  return best;
+  const ranked = places.map((place, cost) => ({ place, cost }));
+  return cheapestPlace(ranked, ({ place }) =>
+    sum(arrows, (arrow) => (!crosses(arrow, place) ? 0 : own.includes(arrow) ? CROSSING.own : CROSSING.other)),
+  )?.place;
 }
 
 function crosses({ x1, y1, x2, y2 }: Ends, { x, y, width, height }: Box): boolean {

@@ -1,5 +1,6 @@
 /** The time scale: converts between true time and pixels, and generates axis ticks. */
 
+import { ticks } from 'd3';
 import { causalStep } from '#strings/scene.ts';
 import { thousands, timeText } from '../../base/words.ts';
 import { GAP, placeOf, type Spacing, timeOf } from '../../model/spacing.ts';
@@ -7,7 +8,6 @@ import type { TimeSpan } from '../../model/time-span.ts';
 import { FONTS, textWidth } from '../../scene/text.ts';
 import type { Micros, TrueTime } from '../../sim/scenario.ts';
 import { CAUSAL_STEP } from '../../sim/trace/trace.ts';
-import { ticks } from './ticks.ts';
 
 /** Padding at both ends of the axis, so that marks there are not clipped, px. */
 export const PAD = 10;

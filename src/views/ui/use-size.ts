@@ -1,11 +1,7 @@
 /** The size of an element as it is laid out. */
 import { createContext, type RefObject, useContext, useEffect, useState } from 'react';
+import type { Size } from '../../base/geometry.ts';
 import { whenLaidOut } from './laid-out.ts';
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
 
 /** The size to assume where nothing is laid out, as when a view is rendered to text. */
 export const AssumedSize = createContext<Size | undefined>(undefined);
