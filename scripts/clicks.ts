@@ -4,14 +4,14 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { loadScenario } from '../src/cli/load.ts';
-import { storyText } from '../src/cli/story-text.ts';
-import { withoutFaults } from '../src/model/extra-run.ts';
-import { nameOf } from '../src/model/names.ts';
-import { originOf } from '../src/model/origin.ts';
+import { printFaultLine, printText } from '../src/core/scenario/print.ts';
+import { runToEnd, type Simulation } from '../src/core/sim/engine/simulation.ts';
+import { loadScenario } from '../src/node/cli/load.ts';
+import { storyText } from '../src/node/cli/story-text.ts';
 import { protocols } from '../src/protocols/catalog.ts';
-import { printFaultLine, printText } from '../src/scenario/print.ts';
-import { runToEnd, type Simulation } from '../src/sim/engine/simulation.ts';
+import { withoutFaults } from '../src/story/extra-run.ts';
+import { nameOf } from '../src/story/names.ts';
+import { originOf } from '../src/story/origin.ts';
 import { printEvents } from '../tests/support/print-run.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Evaluates `src/protocols/contents.ts` at build time, so that the page gets the data without loading every protocol.
+ * Evaluates `src/teach/contents.ts` at build time, so that the page gets the data without loading every protocol.
  */
 import { rmSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -13,7 +13,7 @@ export function contents(code: string): Plugin {
     name: 'lightcone-contents',
     apply: 'build',
     load: {
-      filter: { id: /\/src\/protocols\/contents\.ts$/ },
+      filter: { id: /\/src\/teach\/contents\.ts$/ },
       handler: async () => `
         import { catalog } from '../strings/catalog.ts';
         import { applyPatch } from '../strings/patch.ts';
@@ -31,7 +31,7 @@ export async function contentsPatch(code: string): Promise<unknown> {
 const computed = new Map<string, Promise<unknown>>();
 
 function contentsIn(code: string): Promise<unknown> {
-  const file = fileURLToPath(new URL('../src/protocols/contents.ts', import.meta.url));
+  const file = fileURLToPath(new URL('../src/teach/contents.ts', import.meta.url));
   const data = computed.get(code) ?? importIn<{ contents: unknown }>(file, code).then((module) => module.contents);
   computed.set(code, data);
   return data;

@@ -3,13 +3,13 @@
  * `node scripts/run.mjs scripts/explore-table.ts flaws|aimed|tactics [PATTERN]`. `aimed` is `flaws` without the blind search.
  */
 import { readFileSync } from 'node:fs';
-import { openText } from '../src/api/open-scenario.ts';
-import { present } from '../src/base/assert.ts';
-import { TACTICS } from '../src/explore/aimed/plan.ts';
-import { aimedTries } from '../src/explore/aimed/tries.ts';
-import { countOf, firstHitOf, type Search, triesOf } from '../src/explore/search.ts';
-import { aimedSpace, USUAL_SPACE } from '../src/explore/space.ts';
-import { hitIn, safetyClaimsOf } from '../src/explore/target.ts';
+import { TACTICS } from '../src/analysis/explore/aimed/plan.ts';
+import { aimedTries } from '../src/analysis/explore/aimed/tries.ts';
+import { countOf, firstHitOf, type Search, triesOf } from '../src/analysis/explore/search.ts';
+import { aimedSpace, USUAL_SPACE } from '../src/analysis/explore/space.ts';
+import { hitIn, safetyClaimsOf } from '../src/analysis/explore/target.ts';
+import { present } from '../src/core/base/assert.ts';
+import { openText } from '../src/node/api/open-scenario.ts';
 import { protocols } from '../src/protocols/catalog.ts';
 
 interface Bug {
@@ -43,7 +43,7 @@ function flawsOfTheLab(): readonly Bug[] {
 }
 
 function fileBug(name: string): Bug {
-  return { name, texts: [readFileSync(`tests/explore/scenarios/${name}.scenario`, 'utf8')] };
+  return { name, texts: [readFileSync(`tests/analysis/explore/scenarios/${name}.scenario`, 'utf8')] };
 }
 
 /** The run without its faults, and so without any hint. */

@@ -1,6 +1,6 @@
 /** Makes the first load a small entry and one large file, `lab`, which are fetched together (docs/adr/responsiveness.md). */
 import type { Plugin } from 'vite';
-import { assert } from '../src/base/assert.ts';
+import { assert } from '../src/core/base/assert.ts';
 
 export function firstLoad(): Plugin {
   // As an input, the lab keeps its styles in the order in which it imports them.

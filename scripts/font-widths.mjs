@@ -19,7 +19,7 @@ const [regular, bold] = await page.evaluate(async (data) => {
 }, font);
 await browser.close();
 writeFileSync(
-  'src/scene/font-widths.ts',
+  'src/draw/font-widths.ts',
   `/** Widths of the ASCII characters from the space on in Inter, in thousandths of an em. Made by scripts/font-widths.mjs. */
 
 export const INTER_WIDTHS = {

@@ -8,13 +8,13 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { atOnce } from '../src/base/at-once.ts';
-import { loadScenario } from '../src/cli/load.ts';
+import { atOnce } from '../src/core/base/at-once.ts';
+import { runToEnd } from '../src/core/sim/engine/simulation.ts';
+import { survey } from '../src/draw/scene/forms.ts';
 import { figureSvg } from '../src/media/picture-file.ts';
-import { keyMoment, moments } from '../src/model/moments.ts';
+import { loadScenario } from '../src/node/cli/load.ts';
 import { figureTitles } from '../src/protocols/figure-titles.ts';
-import { survey } from '../src/scene/forms.ts';
-import { runToEnd } from '../src/sim/engine/simulation.ts';
+import { keyMoment, moments } from '../src/story/moments/moments.ts';
 import { SIZES } from '../tests/support/scenes.ts';
 
 const { values, positionals } = parseArgs({

@@ -1,8 +1,9 @@
 /** Prints the rows of "Known results" in docs/verifying.md: `node scripts/run.mjs scripts/verify-table.ts`. */
+
+import { type Limits, Search } from '../src/analysis/verify/search.ts';
+import { parseText } from '../src/core/scenario/text.ts';
 import { catalog } from '../src/protocols/catalog.ts';
-import { parseText } from '../src/scenario/text.ts';
-import { type Limits, Search } from '../src/verify/search.ts';
-import { KNOWN_RESULTS, type KnownResult } from '../tests/verify/known-results.ts';
+import { KNOWN_RESULTS, type KnownResult } from '../tests/analysis/verify/known-results.ts';
 
 const LIMITS: Limits = { timeouts: 0, crashes: 0, duplicates: 0, losses: 0, depth: 100, states: 3_000_000 };
 /** Too long for a test. */

@@ -3,13 +3,13 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { StrictFields } from '../src/base/fields.ts';
-import { linesOf } from '../src/base/lines.ts';
-import { parseCourse } from '../src/course/parse-course.ts';
-import { parseFailure } from '../src/lesson/failure.ts';
-import { parseLesson } from '../src/lesson/parse-lesson.ts';
+import { StrictFields } from '../src/core/base/fields.ts';
+import { linesOf } from '../src/core/base/lines.ts';
+import { readRuns } from '../src/core/sim/define/runs.ts';
 import { parseTopic } from '../src/protocols/topic-file.ts';
-import { readRuns } from '../src/sim/define/runs.ts';
+import { parseCourse } from '../src/teach/course/parse-course.ts';
+import { parseFailure } from '../src/teach/lesson/failure.ts';
+import { parseLesson } from '../src/teach/lesson/parse-lesson.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const sources = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' });
@@ -37,7 +37,7 @@ it.for([
   '.ci/run',
   'tests/released/files/class.csv',
   'tests/released/files/votes.lesson',
-  'tests/programs/version-1.tape',
+  'tests/analysis/programs/version-1.tape',
 ])('with core.autocrlf, git checks out and stores %s unchanged', (file, { skip }) => {
   if (!existsSync(join(ROOT, '.git'))) skip('not a git repository');
   const git = (...args: string[]) =>

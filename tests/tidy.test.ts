@@ -1,4 +1,4 @@
-/** The house rules that a machine can read: who may import whom, and which words have no place in the pure rooms. */
+/** The house rules that a machine can read: who may import whom, and which words have no place in the pure layers. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -7,109 +7,32 @@ import { describe, expect, it } from 'vitest';
 
 const SRC = resolve(import.meta.dirname, '../src');
 
-interface Rule {
-  readonly rooms: readonly string[];
-  readonly packages: readonly string[];
-  /** Packages whose types alone may be imported. */
-  readonly types?: readonly string[];
-}
-
-const PURE = [
-  'base',
-  'sim',
-  'scenario',
-  'sandbox',
-  'lesson',
-  'course',
-  'hand',
-  'model',
-  'scene',
-  'protocols',
-  'check',
-  'interop',
-  'explore',
-  'grade',
-  'verify',
-  'puzzle',
-  'programs',
-];
-
-/** In `protocols` the file's ending is the border: `.ts` decides, `.tsx` draws. */
-const RULES: Readonly<Record<string, Rule>> = {
-  base: { rooms: [], packages: [] },
-  sim: { rooms: ['base'], packages: ['#strings', '#language'], types: ['xstate'] },
-  'sim/statechart/actor.ts': { rooms: ['base'], packages: ['xstate'] },
-  scenario: { rooms: ['base', 'sim'], packages: ['valibot', 'fflate'] },
-  // A protocol made of code asks checkers as the others do (docs/adr/protocols.md).
-  sandbox: {
-    rooms: ['base', 'sim', 'scenario', 'check', 'scene'],
-    packages: ['acorn', 'quickjs-emscripten-core', '@jitl', 'virtual:guest-source'],
-  },
-  protocols: {
-    rooms: ['base', 'sim', 'scenario', 'check', 'model', 'scene'],
-    packages: ['d3', 'xstate', '#strings', '#language'],
-  },
-  lesson: { rooms: ['base', 'sim', 'scenario'], packages: [] },
-  'protocols/failures.ts': { rooms: ['base', 'lesson'], packages: [] },
-  course: { rooms: ['base', 'scenario'], packages: [] },
-  'protocols/lessons.ts': { rooms: ['base', 'lesson'], packages: [] },
-  'protocols/contents.ts': { rooms: ['sim', 'scenario', 'model', 'lesson'], packages: ['#language'] },
-  'protocols/loading.ts': { rooms: ['base', 'sim', 'scenario', 'check', 'sandbox'], packages: [] },
-  check: { rooms: ['base', 'sim', 'scenario'], packages: [] },
-  interop: { rooms: ['base', 'sim', 'scenario', 'lesson', 'course', 'check'], packages: [] },
-  explore: { rooms: ['base', 'sim', 'scenario'], packages: [] },
-  grade: { rooms: ['base', 'sim', 'scenario', 'protocols', 'explore', 'verify', 'puzzle'], packages: [] },
-  programs: { rooms: ['base', 'sim', 'scenario', 'check', 'interop'], packages: ['valibot', 'fflate'] },
-  'programs/shrink-test.ts': { rooms: ['sim', 'explore'], packages: [] },
-  'programs/node': { rooms: ['base', 'sim'], packages: ['node:*'] },
-  hand: { rooms: ['base', 'sim'], packages: [] },
-  verify: { rooms: ['base', 'sim', 'scenario', 'hand'], packages: [] },
-  puzzle: { rooms: ['base', 'sim', 'scenario', 'hand', 'verify'], packages: [] },
-  model: { rooms: ['base', 'sim', 'scenario', 'hand'], packages: ['#strings'] },
-  scene: { rooms: ['base', 'sim', 'check', 'model'], packages: ['d3', '#strings'] },
-  marks: { rooms: ['base'], packages: ['react', 'd3'] },
-  runtime: { rooms: [], packages: ['react', 'comlink'] },
-  views: {
-    rooms: ['base', 'sim', 'check', 'model', 'scene', 'marks', 'runtime'],
-    packages: ['react', 'comlink', 'd3', 'lucide-react', 'radix-ui', '#strings', '#language'],
-  },
-  strings: { rooms: [], packages: ['intl-messageformat'] },
-  store: {
-    rooms: ['base', 'sim', 'scenario', 'model', 'protocols', 'check', 'interop', 'explore', 'runtime', 'hand'],
-    packages: ['zustand', 'xstate'],
-  },
-  media: {
-    rooms: ['base', 'sim', 'model', 'scene', 'protocols', 'views', 'store'],
-    packages: ['fflate', 'gifenc', 'mediabunny', 'pptxgenjs', '#strings', '#language'],
-  },
-  app: {
-    rooms: [
-      ...['base', 'sim', 'scenario', 'lesson', 'model', 'protocols', 'check', 'interop', 'explore', 'verify'],
-      ...['course', 'grade', 'hand', 'media', 'puzzle', 'scene', 'marks', 'views', 'runtime', 'store', 'programs'],
-    ],
-    packages: ['*'],
-  },
-  // It runs before the language is known, so it cannot use `#language`.
-  'app/entry.ts': { rooms: ['strings', 'app'], packages: [] },
-  api: {
-    rooms: ['base', 'sim', 'scenario', 'model', 'protocols', 'check', 'interop', 'explore', 'verify'],
-    packages: ['node:*'],
-  },
-  cli: {
-    rooms: ['base', 'sim', 'scenario', 'model', 'protocols', 'check', 'interop', 'explore', 'grade', 'api', 'programs'],
-    packages: ['node:*'],
-  },
-  // It draws with the parts of the page that need no browser.
-  'cli/commands/draw.ts': {
-    rooms: ['base', 'sim', 'scenario', 'model', 'protocols', 'api', 'store', 'media'],
-    packages: [],
-  },
+/** Each top folder of `src`, and the folders and packages that it may import. All may import their texts. */
+const LAYERS: Readonly<Record<string, readonly string[]>> = {
+  strings: ['intl-messageformat'],
+  core: ['xstate', 'valibot', 'fflate'],
+  story: ['core'],
+  draw: ['core', 'story', 'd3'],
+  sandbox: ['core', 'draw', 'acorn', 'quickjs-emscripten-core', '@jitl', 'virtual:guest-source'],
+  protocols: ['core', 'story', 'draw', 'sandbox', 'xstate', 'd3'],
+  analysis: ['core', 'valibot', 'fflate'],
+  teach: ['core', 'story', 'protocols', 'analysis'],
+  interop: ['core', 'teach'],
+  media: ['core', 'story', 'draw', 'protocols', 'fflate', 'gifenc', 'mediabunny', 'pptxgenjs'],
+  scheduling: ['react', 'comlink'],
+  store: ['core', 'story', 'interop', 'scheduling', 'zustand'],
+  views: ['core', 'story', 'draw', 'scheduling', 'react', 'comlink', 'd3', 'lucide-react', 'radix-ui'],
+  node: ['core', 'story', 'protocols', 'analysis', 'teach', 'interop', 'media', 'node:*'],
+  app: ['*'],
 };
+
+/** These give the same bytes in every engine. */
+const PURE = ['core', 'story', 'draw', 'sandbox', 'protocols', 'analysis', 'teach', 'interop'];
 
 /** The only files that import something from outside `src`, and how its path begins. */
 const READS_OUTSIDE: Readonly<Record<string, string>> = {
-  'cli/help.ts': '../package.json',
-  'app/pages/manual/manual-pages.ts': '../docs/',
+  'node/cli/help.ts': '../package.json',
+  'app/manual/manual-pages.ts': '../docs/',
   'app/search/manual-entries.ts': '../docs/',
 };
 
@@ -130,9 +53,9 @@ const ENTRY_POINTS: readonly (string | undefined)[] = [
 ];
 
 /** What differs between engines, machines or moments. `Math.sqrt` is exact by IEEE 754 and may stay. */
-// A key may be called `window`: the trace of a transport has one.
+// `window` is a span of time here. `tsconfig.core.json` keeps the browser's out.
 const BANNED =
-  /\bDate\b|\bperformance\b|\bcrypto\b|\bMath\.(?:random|a?(?:sin|cos|tan)h?|atan2|exp|expm1|log(?:10|1p|2)?|pow|cbrt|hypot)\b|\bsetTimeout\b|\bsetInterval\b|\bwindow\b(?!:)|\bdocument\b|\bfetch\(|\blocalStorage\b/;
+  /\bDate\b|\bperformance\b|\bcrypto\b|\bMath\.(?:random|a?(?:sin|cos|tan)h?|atan2|exp|expm1|log(?:10|1p|2)?|pow|cbrt|hypot)\b|\bsetTimeout\b|\bsetInterval\b|\bdocument\b|\bfetch\(|\blocalStorage\b/;
 
 const LONGEST_FILE = 400;
 const LONGEST_FUNCTION = 70;
@@ -167,13 +90,11 @@ const imports = sources.flatMap(({ path, text }) => [
     .map((of) => ({ path, of, typeOnly: false })),
 ]);
 
-describe('the rooms', () => {
+describe('the layers', () => {
   it('are looked at: there are files and imports', () => {
     expect(sources.length).toBeGreaterThan(80);
     expect(imports.length).toBeGreaterThan(200);
-    expect(new Set(sources.map(({ path }) => roomOf(path)))).toEqual(
-      new Set(Object.keys(RULES).filter((room) => sources.some(({ path }) => roomOf(path) === room))),
-    );
+    expect(new Set(sources.map(({ path }) => layerOf(path)))).toEqual(new Set(Object.keys(LAYERS)));
   });
 
   it('import only what their row of the table allows', () => {
@@ -184,19 +105,35 @@ describe('the rooms', () => {
     expect(cyclesIn(importsBetween((path) => path))).toEqual([]);
   });
 
-  it('have no import cycle between them', () => {
-    expect(cyclesIn(importsBetween((path) => path.split('/')[0] ?? ''))).toEqual([]);
+  it('have no import cycle between them, nor between the parts of core, analysis, teach and node', () => {
+    expect(cyclesIn(importsBetween(layerOf))).toEqual([]);
+    const partOf = (path: string) => /^(core|analysis|teach|node)\/[^/]+/.exec(path)?.[0] ?? layerOf(path);
+    expect(cyclesIn(importsBetween(partOf))).toEqual([]);
+  });
+
+  it('keep the core free of XState, apart from its types and one adapter', () => {
+    const running = imports.filter(
+      ({ path, of, typeOnly }) => layerOf(path) === 'core' && of === 'xstate' && !typeOnly,
+    );
+    expect(new Set(running.map(({ path }) => path))).toEqual(new Set(['core/sim/statechart/actor.ts']));
+  });
+
+  it('keep texts out of the entry, which runs before the language is known', () => {
+    expect(imports.filter(({ path, of }) => path === 'app/entry.ts' && of.startsWith('#'))).toEqual([]);
   });
 
   it('keep the shell below the guide, the presenter and the lesson editor, and those three apart', () => {
-    const partOf = (path: string) => /^app\/(shell|guide|presenter|lessons\/write)\//.exec(path)?.[1] ?? 'other';
+    const partOf = (path: string) =>
+      /^app\/(shell|routing|state|commands|browser|files|offline)\//.test(path)
+        ? 'shell'
+        : (/^app\/(guide|presenter|lessons\/write)\//.exec(path)?.[1] ?? 'other');
     const edges = importsBetween(partOf).filter((edge) => !edge.includes('other'));
     expect(new Set(edges.map(([, to]) => to))).toEqual(new Set(['shell']));
   });
 
   it('would show a cycle', () => {
     const edges = importsBetween((path) => path);
-    expect(cyclesIn([...edges, ['base/lines.ts', 'base/fields.ts']])).toHaveLength(1);
+    expect(cyclesIn([...edges, ['core/base/lines.ts', 'core/base/fields.ts']])).toHaveLength(1);
   });
 
   it('keep the two sides of the sandbox apart: the guest runs in another engine', () => {
@@ -213,7 +150,8 @@ describe('the rooms', () => {
       const target = targetOf(path, of);
       if (target === undefined || !target.startsWith('protocols/')) return false;
       const [, folder, file] = target.split('/');
-      if (file === undefined || path.startsWith(`protocols/${folder}/`)) return false;
+      // Lessons and failures are collected from the folders of all protocols.
+      if (file === undefined || folder === '*' || path.startsWith(`protocols/${folder}/`)) return false;
       const own = /^protocols\/([^/]+)\//.exec(path)?.[1];
       if (folder === 'common') return own === undefined;
       if (own !== undefined && !(BUILT_ON[own] ?? []).includes(folder ?? '')) return true;
@@ -224,10 +162,8 @@ describe('the rooms', () => {
 });
 
 describe('the words', () => {
-  it('of the pure rooms ask nothing that differs between engines, machines or moments', () => {
-    const pure = sources.filter(
-      ({ path }) => PURE.includes(path.split('/')[0] ?? '') && path.endsWith('.ts') && roomOf(path) !== 'programs/node',
-    );
+  it('of the pure layers ask nothing that differs between engines, machines or moments', () => {
+    const pure = sources.filter(({ path }) => PURE.includes(layerOf(path)));
     expect(pure.length).toBeGreaterThan(40);
     expect(pure.flatMap(({ path, code }) => (BANNED.exec(code) ?? []).map((word) => `${path}: ${word}`))).toEqual([]);
   });
@@ -255,7 +191,7 @@ describe('the words', () => {
 
   it('ask for animation frames only in the frame loop', () => {
     const asking = sources.filter(
-      ({ path, code }) => code.includes('requestAnimationFrame') && path !== 'runtime/frame-loop.ts',
+      ({ path, code }) => code.includes('requestAnimationFrame') && path !== 'scheduling/frame-loop.ts',
     );
     expect(asking.map(({ path }) => path)).toEqual([]);
   });
@@ -439,29 +375,16 @@ function isFunction(node: object): node is { readonly start: number; readonly en
   return 'type' in node && /Function(?:Expression|Declaration)$/.test(String(node.type));
 }
 
-function isAllowed({ path, of, typeOnly }: (typeof imports)[number]): boolean {
-  const room = roomOf(path);
-  const rule = RULES[room];
-  if (rule === undefined) return false;
+function isAllowed({ path, of }: (typeof imports)[number]): boolean {
   const target = targetOf(path, of);
   if (target?.startsWith('../')) return Object.hasOwn(READS_OUTSIDE, path) && target.startsWith(READS_OUTSIDE[path]);
-  if (target?.startsWith('programs/node/')) return room === 'programs/node' || path.startsWith('cli/');
-  if (target !== undefined)
-    return (
-      target.split('/')[0] === path.split('/')[0] ||
-      rule.rooms.includes(target.split('/')[0] ?? '') ||
-      room === 'protocols/figures.ts'
-    );
-  if (path.startsWith('app/')) return true;
-  const name = of.startsWith('node:') ? 'node:*' : of.split('/')[0];
-  return rule.packages.includes(name ?? '') || (typeOnly && (rule.types ?? []).includes(name ?? ''));
+  const name = of.startsWith('node:') ? 'node:*' : layerOf(target ?? of);
+  const allowed = [layerOf(path), '#strings', '#language', ...LAYERS[layerOf(path)]];
+  return allowed.includes(name) || (allowed.includes('*') && name !== 'node');
 }
 
-function roomOf(path: string): string {
-  if (RULES[path] !== undefined) return path;
-  if (path.startsWith('programs/node/')) return 'programs/node';
-  const room = path.split('/')[0] ?? '';
-  return room === 'protocols' && path.endsWith('.tsx') ? 'protocols drawn' : room;
+function layerOf(path: string): string {
+  return path.split('/')[0] ?? '';
 }
 
 /** The imported file under `src`; undefined: a package. */

@@ -1,6 +1,6 @@
 /** Times the checkers of linearizability and of transactions on generated histories, and prints the figures as one line of JSON. */
-import { checkHistory } from '../../src/check/check-history.ts';
-import { checkTransactions } from '../../src/check/transactions/check-transactions.ts';
+import { checkHistory } from '../../src/core/check/check-history.ts';
+import { checkTransactions } from '../../src/core/check/transactions/check-transactions.ts';
 import {
   busyHistory,
   crowdedHistory,

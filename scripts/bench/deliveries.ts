@@ -1,9 +1,9 @@
 /** `deliveries.ts SCENARIO-TEXT`: prints the kernel's speed divided by that of `plain-loop.ts`, as JSON. */
 import { deepStrictEqual } from 'node:assert';
-import { present } from '../../src/base/assert.ts';
+import { present } from '../../src/core/base/assert.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
 import { PlainLoop } from './plain-loop.ts';
 
 const WARM_UP_ROUNDS = 8;

@@ -1,15 +1,15 @@
 /** The verdict on each wrong program in its challenge: in the default run, and with `--seed 1`. */
 import { readFileSync } from 'node:fs';
-import { orThrow } from '../../src/api/input-error.ts';
-import { present } from '../../src/base/assert.ts';
-import { CHALLENGES, flagsOf } from '../../src/programs/challenges.ts';
-import { buildGo } from '../../src/programs/node/build-go.ts';
-import { readCommand } from '../../src/programs/read-command.ts';
-import { runVirtual } from '../../src/programs/run-virtual.ts';
-import { hostPrograms } from '../../src/programs/wasm/host.ts';
-import { loadModule } from '../../src/programs/wasm/load-module.ts';
+import { CHALLENGES, flagsOf } from '../../src/analysis/programs/challenges.ts';
+import { readCommand } from '../../src/analysis/programs/read-command.ts';
+import { runVirtual } from '../../src/analysis/programs/run-virtual.ts';
+import { hostPrograms } from '../../src/analysis/programs/wasm/host.ts';
+import { loadModule } from '../../src/analysis/programs/wasm/load-module.ts';
+import { present } from '../../src/core/base/assert.ts';
+import { orThrow } from '../../src/node/api/input-error.ts';
+import { buildGo } from '../../src/node/processes/build-go.ts';
 
-const FOLDER = 'tests/programs/go/mistakes';
+const FOLDER = 'tests/analysis/programs/go/mistakes';
 
 const module = orThrow(await loadModule(orThrow(await buildGo(FOLDER)).bytes));
 for (const line of readFileSync(`${FOLDER}/list.tsv`, 'utf8').trim().split('\n')) {

@@ -2,15 +2,15 @@
  * An event loop as one would write it in an hour, to compare the kernel with. It runs the protocol's own machines with
  * the kernel's message delays, so it computes the same run. It has no claims, keyframes, faults, clock drift or limits.
  */
-import { present } from '../../src/base/assert.ts';
-import type { ProcessEffect } from '../../src/sim/engine/carry-out.ts';
-import { inputOf } from '../../src/sim/engine/process-record.ts';
-import { Requests } from '../../src/sim/engine/requests.ts';
-import { machineFor, type ProtocolRuntime } from '../../src/sim/protocol/runtime.ts';
-import { drawWithin } from '../../src/sim/randomness.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
-import { start, transition } from '../../src/sim/statechart/actor.ts';
-import type { ClockReading, Effect, Machine, ProcessEvent, Snapshot } from '../../src/sim/statechart/machine.ts';
+import { present } from '../../src/core/base/assert.ts';
+import type { ProcessEffect } from '../../src/core/sim/engine/carry-out.ts';
+import { inputOf } from '../../src/core/sim/engine/process-record.ts';
+import { Requests } from '../../src/core/sim/engine/requests.ts';
+import { machineFor, type ProtocolRuntime } from '../../src/core/sim/protocol/runtime.ts';
+import { drawWithin } from '../../src/core/sim/randomness.ts';
+import type { Scenario } from '../../src/core/sim/scenario.ts';
+import { start, transition } from '../../src/core/sim/statechart/actor.ts';
+import type { ClockReading, Effect, Machine, ProcessEvent, Snapshot } from '../../src/core/sim/statechart/machine.ts';
 
 interface Process {
   readonly id: string;

@@ -1,10 +1,11 @@
 /** One challenge of Gossip Glomers on the virtual clock, from the module's bytes to the verdict and the hash. */
-import { buildGo } from '../../src/programs/node/build-go.ts';
-import { runVirtual } from '../../src/programs/run-virtual.ts';
-import { settingsOf, type TestSettings } from '../../src/programs/settings.ts';
-import { hashOf } from '../../src/programs/tape-file.ts';
-import { hostPrograms } from '../../src/programs/wasm/host.ts';
-import { loadModule } from '../../src/programs/wasm/load-module.ts';
+
+import { runVirtual } from '../../src/analysis/programs/run-virtual.ts';
+import { settingsOf, type TestSettings } from '../../src/analysis/programs/settings.ts';
+import { hashOf } from '../../src/analysis/programs/tape-file.ts';
+import { hostPrograms } from '../../src/analysis/programs/wasm/host.ts';
+import { loadModule } from '../../src/analysis/programs/wasm/load-module.ts';
+import { buildGo } from '../../src/node/processes/build-go.ts';
 
 const CHALLENGES = new Map<string, { readonly solution: string; readonly flags: Partial<TestSettings> }>([
   ['3c', { solution: 'broadcast', flags: { nodeCount: 5, rate: 10, nemesis: ['partition'] } }],
@@ -14,7 +15,7 @@ const CHALLENGES = new Map<string, { readonly solution: string; readonly flags: 
 const name = process.argv[2] ?? '';
 const challenge = CHALLENGES.get(name);
 if (challenge === undefined) throw new Error(`The challenges are ${[...CHALLENGES.keys()].join(' and ')}.`);
-const built = await buildGo('tests/programs/go/solutions');
+const built = await buildGo('tests/analysis/programs/go/solutions');
 if (!built.ok) throw new Error(built.error);
 
 const start = performance.now();

@@ -1,6 +1,6 @@
 /** Generates valid transaction histories, with a workload like Jepsen's. */
-import type { Access, Transaction } from '../../src/check/transactions/transaction.ts';
-import { draw } from '../../src/sim/randomness.ts';
+import type { Access, Transaction } from '../../src/core/check/transactions/transaction.ts';
+import { draw } from '../../src/core/sim/randomness.ts';
 
 const CLIENTS = 10;
 const KEYS_IN_USE = 10;

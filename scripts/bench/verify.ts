@@ -1,9 +1,9 @@
 /** `verify.ts MODEL [plain]`: searches one model to a fixed depth, and prints its states and the processor time as JSON. */
 import { readFileSync } from 'node:fs';
-import { present } from '../../src/base/assert.ts';
+import { Search } from '../../src/analysis/verify/search.ts';
+import { present } from '../../src/core/base/assert.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { Search } from '../../src/verify/search.ts';
 import { plainSearch } from './plain-search.ts';
 
 const MODELS: Readonly<Record<string, { text: string; timeouts: number; depth: number }>> = {

@@ -8,7 +8,7 @@ const PAGE_SOURCES = ['src', 'public', 'docs', 'index.html', 'package-lock.json'
 const folder = join(root, 'dist');
 
 export async function runCommand(args) {
-  const { main } = await importSource('src/cli/main.ts');
+  const { main } = await importSource('src/node/cli/main.ts');
   await main(args, { folder, build, buildSingleFile });
 }
 

@@ -9,6 +9,6 @@ export default mergeConfig(node, {
   build: {
     ssr: true,
     outDir: 'lib',
-    rolldownOptions: { input: { lightcone: 'src/cli/bin.ts', index: 'src/api/index.ts' } },
+    rolldownOptions: { input: { lightcone: 'src/node/cli/bin.ts', index: 'src/node/api/index.ts' } },
   },
 } satisfies UserConfig);

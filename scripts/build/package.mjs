@@ -29,7 +29,7 @@ async function buildPage() {
 async function buildTypes() {
   const options = ['--ignoreConfig', '--noCheck', '--noResolve', '--target', 'es2023', '--rootDir', 'src'];
   const output = ['--declaration', '--emitDeclarationOnly', '--isolatedDeclarations', '--outDir', 'lib/types'];
-  const files = new Set([join('api', 'index.ts')]);
+  const files = new Set([join('node', 'api', 'index.ts')]);
   for (const file of files) {
     await runNode('node_modules/typescript/bin/tsc', ...options, ...output, join('src', file));
     const declaration = readFileSync(join(lib, 'types', file.replace(/ts$/, 'd.ts')), 'utf8');

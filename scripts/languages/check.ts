@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type MessageFormatElement, parse, TYPE } from '@formatjs/icu-messageformat-parser';
-import { parseLesson } from '../../src/lesson/parse-lesson.ts';
 import { parseTopic } from '../../src/protocols/topic-file.ts';
+import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
 import type { English } from './english.ts';
 import { expectedTexts } from './expected.ts';
 import {

@@ -1,10 +1,10 @@
 /** The files that a language should have, with their English texts. */
 
 import { join } from 'node:path';
+import { mapWords } from '../../src/core/sim/define/words.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
 import { folderOf } from '../../src/protocols/registry.ts';
 import { topicFiles } from '../../src/protocols/topics.ts';
-import { mapWords } from '../../src/sim/define/words.ts';
 import { type English, exportsOf } from './english.ts';
 import { filesIn, OVERVIEW, protocolOf, readText, SRC, STRINGS, sourceOf } from './folders.ts';
 

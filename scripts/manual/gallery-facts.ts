@@ -2,14 +2,14 @@
  * Collects facts for the manual by running a protocol's gallery. The fields of messages and steps are declared only as
  * types, so they must be observed.
  */
-import { present } from '../../src/base/assert.ts';
+import { present } from '../../src/core/base/assert.ts';
+import { formatProblems } from '../../src/core/scenario/problems.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
+import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
+import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { formatProblems } from '../../src/scenario/problems.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { runToEnd, type Simulation } from '../../src/sim/engine/simulation.ts';
-import { isTransportStep } from '../../src/sim/network/transport/steps.ts';
-import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
 
 export interface GalleryFacts {
   readonly runs: readonly { readonly path: string; readonly scenario: Scenario; readonly broken: readonly string[] }[];

@@ -1,18 +1,19 @@
 /** The manual's pages about the protocols, made from their definitions. `npm run manual` writes them to `docs`. */
+
+import { namesOf, numbered } from '../../src/core/scenario/cast.ts';
+import { MAX_PROCESSES } from '../../src/core/scenario/limits.ts';
+import { printDuration, printDurations } from '../../src/core/scenario/units.ts';
+import type { ProtocolSpec } from '../../src/core/sim/define/define-protocol.ts';
+import type { Kind } from '../../src/core/sim/define/kind.ts';
+import { inWords } from '../../src/core/sim/define/messages.ts';
+import type { OptionDefinition } from '../../src/core/sim/protocol/options.ts';
+import { promptNamed, promptsOf } from '../../src/core/sim/protocol/runtime.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
+import { delaysOf } from '../../src/core/sim/statechart/chart-nodes.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
-import { ourLessons } from '../../src/protocols/lessons.ts';
 import { rest, sections } from '../../src/protocols/registry.ts';
-import { namesOf, numbered } from '../../src/scenario/cast.ts';
-import { MAX_PROCESSES } from '../../src/scenario/limits.ts';
-import { printDuration, printDurations } from '../../src/scenario/units.ts';
-import type { ProtocolSpec } from '../../src/sim/define/define-protocol.ts';
-import type { Kind } from '../../src/sim/define/kind.ts';
-import { inWords } from '../../src/sim/define/messages.ts';
-import type { OptionDefinition } from '../../src/sim/protocol/options.ts';
-import { promptNamed, promptsOf } from '../../src/sim/protocol/runtime.ts';
-import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
-import { delaysOf } from '../../src/sim/statechart/chart-nodes.ts';
+import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
 import { type GalleryFacts, galleryFacts, type RunOf } from './gallery-facts.ts';
 import { blocks, code, codes, escaped, section, table } from './markdown.ts';
 

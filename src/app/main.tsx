@@ -7,10 +7,10 @@ import { createRoot } from 'react-dom/client';
 import { LANGUAGE } from '#language';
 import { watchCode } from '../protocols/loading.ts';
 import { App } from './app.tsx';
-import { openAddress } from './shell/address.ts';
-import { EMBEDDED } from './shell/embed.ts';
-import { listenForKeys } from './shell/keyboard.ts';
-import { keepForOffline } from './shell/offline.ts';
+import { listenForKeys } from './commands/keyboard.ts';
+import { keepForOffline } from './offline/offline.ts';
+import { openAddress } from './routing/address.ts';
+import { EMBEDDED } from './routing/embed.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('Lightcone bug: the page has no root');

@@ -1,11 +1,12 @@
 /** What a file is, told by its content. The page and the command line both ask here. */
-import { isCourse } from '../course/parse-course.ts';
-import { isLesson } from '../lesson/is-lesson.ts';
-import { LINK_START } from '../scenario/repair-link.ts';
-import { isClojure } from './clojure-source.ts';
-import { notationOf, withoutPasting } from './history-text.ts';
-import { isJepsenLog, isOperationLine } from './jepsen-entries.ts';
-import { clockLineOf } from './log-lines.ts';
+
+import { LINK_START } from '../core/scenario/repair-link.ts';
+import { isCourse } from '../teach/course/parse-course.ts';
+import { isLesson } from '../teach/lesson/is-lesson.ts';
+import { isClojure } from './histories/clojure-source.ts';
+import { notationOf, withoutPasting } from './histories/history-text.ts';
+import { isJepsenLog, isOperationLine } from './histories/jepsen-entries.ts';
+import { clockLineOf } from './logs/log-lines.ts';
 
 export type FileKind =
   | 'scenario'

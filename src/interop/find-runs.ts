@@ -1,10 +1,10 @@
 /** Finds the histories among the files of a folder: a store of Jepsen or Maelstrom, a report of etcd, or any other. */
-import { fail, ok, type Result } from '../base/result.ts';
-import { unrecordedPolls } from '../check/kafka.ts';
+import { fail, ok, type Result } from '../core/base/result.ts';
+import { unrecordedPolls } from '../core/check/kafka.ts';
 import { HEAD_BYTES, kindOf } from './file-kind.ts';
-import { type HistoryOptions, MAX_HISTORY_BYTES } from './history-content.ts';
-import { messagesInResults, resultsNote } from './jepsen-results.ts';
-import { type History, readHistory, withJepsenLevels } from './read-history.ts';
+import { type HistoryOptions, MAX_HISTORY_BYTES } from './histories/history-content.ts';
+import { messagesInResults, resultsNote } from './histories/jepsen-results.ts';
+import { type History, readHistory, withJepsenLevels } from './histories/read-history.ts';
 
 /** A file on the disk or in the browser. Plain data around `source`, so that it can be sent to a worker. */
 export interface InputFile<Source> {

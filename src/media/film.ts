@@ -1,14 +1,14 @@
 /** A run as the frames of a film: messages travel, and it rests at each moment under its sentence. */
-import { clamp } from '../base/geometry.ts';
-import type { Pieces } from '../base/pieces.ts';
-import { timeText } from '../base/words.ts';
-import { runTitle } from '../model/title.ts';
-import { layer, placedIn } from '../scene/drawing.ts';
-import type { Shade } from '../scene/palette.ts';
-import { drawSentence, plainText, type SentencePart } from '../scene/sentence.ts';
-import { circle, type Shape, text } from '../scene/shapes.ts';
-import { FONTS, fitted, textWidth } from '../scene/text.ts';
-import type { Simulation } from '../sim/engine/simulation.ts';
+import { clamp } from '../core/base/geometry.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import { timeText } from '../core/base/words.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import { layer, placedIn } from '../draw/drawing.ts';
+import type { Shade } from '../draw/palette.ts';
+import { drawSentence, plainText, type SentencePart } from '../draw/sentence.ts';
+import { circle, type Shape, text } from '../draw/shapes.ts';
+import { FONTS, fitted, textWidth } from '../draw/text.ts';
+import { runTitle } from '../story/title.ts';
 import { type Illustration, illustrator, onSurface, type Shot, type Style } from './illustrator.ts';
 import { shotsBetween } from './pace.ts';
 import { fittingSize } from './slide-layout.ts';

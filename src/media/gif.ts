@@ -1,6 +1,6 @@
 /** A looping GIF. Each frame holds only the pixels that changed, which keeps the file small. */
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
-import { colorsOf, type Shade } from '../scene/palette.ts';
+import { colorsOf, type Shade } from '../draw/palette.ts';
 import type { Encoder } from './encode-film.ts';
 import { SCREEN } from './film.ts';
 import { createCanvas } from './paint.ts';

@@ -1,34 +1,34 @@
 /** Any figure of a run at any time, as a drawing without a sentence. Slides, films and picture files come from here. */
 
-import { present } from '../base/assert.ts';
-import { atOnce } from '../base/at-once.ts';
-import type { Size } from '../base/geometry.ts';
-import type { Pieces } from '../base/pieces.ts';
-import type { Moment } from '../model/moment.ts';
-import { shownMoment } from '../model/moments.ts';
-import { nameOf } from '../model/names.ts';
-import type { Selection } from '../model/selection.ts';
-import { revealing } from '../model/spacing.ts';
-import type { TimeSpan } from '../model/time-span.ts';
+import { present } from '../core/base/assert.ts';
+import { atOnce } from '../core/base/at-once.ts';
+import type { Size } from '../core/base/geometry.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
+import type { Micros, ProcessId, TrueTime } from '../core/sim/scenario.ts';
+import { diagramDrawer } from '../draw/diagram/diagram.ts';
+import { type Drawing, layer, placedIn } from '../draw/drawing.ts';
+import { historyDrawer } from '../draw/history/history-drawing.ts';
+import type { Shade } from '../draw/palette.ts';
+import { type FocusArrow, focusArrows } from '../draw/scene/focus-arrows.ts';
+import { arrangeScene, survey, withRoomFor } from '../draw/scene/forms.ts';
+import type { Picture } from '../draw/scene/picture.ts';
+import type { Room } from '../draw/scene/room.ts';
+import { sceneDrawing } from '../draw/scene/scene-drawing.ts';
+import { type Still, stillOf } from '../draw/scene/still.ts';
+import { rect } from '../draw/shapes.ts';
+import { arrangeChart, chartDrawing } from '../draw/statechart/draw-statechart.ts';
+import { withoutNotes } from '../draw/timeline/spotlight.ts';
+import { type TimelineInput, timelineDrawing } from '../draw/timeline/timeline-drawing.ts';
+import { slideInput } from '../draw/timeline/timeline-slide.ts';
 import { diagramOf } from '../protocols/diagrams.ts';
-import { diagramDrawer } from '../scene/diagram/diagram.ts';
-import { type Drawing, layer, placedIn } from '../scene/drawing.ts';
-import { type FocusArrow, focusArrows } from '../scene/focus-arrows.ts';
-import { arrangeScene, survey, withRoomFor } from '../scene/forms.ts';
-import type { Shade } from '../scene/palette.ts';
-import type { Picture } from '../scene/picture.ts';
-import type { Room } from '../scene/room.ts';
-import { sceneDrawing } from '../scene/scene-drawing.ts';
-import { rect } from '../scene/shapes.ts';
-import { type Still, stillOf } from '../scene/still.ts';
-import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
-import type { Micros, ProcessId, TrueTime } from '../sim/scenario.ts';
-import { viewAt } from '../store/view.ts';
-import { historyDrawer } from '../views/history/history-drawing.ts';
-import { arrangeChart, chartDrawing } from '../views/statechart/draw-statechart.ts';
-import { withoutNotes } from '../views/timeline/spotlight.ts';
-import { type TimelineInput, timelineDrawing } from '../views/timeline/timeline-drawing.ts';
-import { slideInput } from '../views/timeline/timeline-slide.ts';
+import type { Moment } from '../story/moments/moment.ts';
+import { shownMoment } from '../story/moments/moments.ts';
+import { nameOf } from '../story/names.ts';
+import type { Selection } from '../story/view/selection.ts';
+import { revealing } from '../story/view/spacing.ts';
+import type { TimeSpan } from '../story/view/time-span.ts';
+import { viewAt } from '../story/view/view.ts';
 
 export interface Style {
   /** The id of a figure. An unknown one is drawn as the main scene. */

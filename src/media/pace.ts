@@ -1,11 +1,12 @@
 /** The times of a film's frames between two moments: slow while their messages travel, and fast through the rest. */
-import { fateOf } from '../model/find-messages.ts';
-import { focusOf } from '../model/focus.ts';
-import type { Moment } from '../model/moment.ts';
-import type { TimeSpan } from '../model/time-span.ts';
-import { isRoutine } from '../scene/messages.ts';
-import type { Simulation } from '../sim/engine/simulation.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
+
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { EventId } from '../core/sim/trace/trace-event.ts';
+import { isRoutine } from '../draw/scene/messages.ts';
+import { fateOf } from '../story/find-messages.ts';
+import { focusOf } from '../story/moments/focus.ts';
+import type { Moment } from '../story/moments/moment.ts';
+import type { TimeSpan } from '../story/view/time-span.ts';
 import type { Shot } from './illustrator.ts';
 import { evenSample } from './storyboard.ts';
 

@@ -1,8 +1,8 @@
 /** Illustrations as pixels. An SVG image would not do, because it cannot use the page's fonts. */
-import { present } from '../base/assert.ts';
-import type { Size } from '../base/geometry.ts';
-import { FAMILIES, fileTheme } from '../scene/palette.ts';
-import { paintShapes } from '../views/ui/paint.ts';
+import { present } from '../core/base/assert.ts';
+import type { Size } from '../core/base/geometry.ts';
+import { paintShapes } from '../draw/painters/canvas.ts';
+import { FAMILIES, fileTheme } from '../draw/palette.ts';
 import type { Illustration } from './illustrator.ts';
 
 /** Pixels of a PNG for each pixel of the picture: enough to be sharp on a projector. */

@@ -1,15 +1,15 @@
 /** One picture of a run under its sentence, as Share and `lightcone draw` save it. */
-import { atOnce } from '../base/at-once.ts';
-import type { Size } from '../base/geometry.ts';
-import type { Pieces } from '../base/pieces.ts';
-import { shownMoment } from '../model/moments.ts';
-import { type Drawing, layer, placedIn } from '../scene/drawing.ts';
-import { fileTheme } from '../scene/palette.ts';
-import { drawSentence, plainText, sentenceParts } from '../scene/sentence.ts';
-import { printSvg } from '../scene/svg.ts';
-import { FONTS, textFloor } from '../scene/text.ts';
-import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
-import type { TrueTime } from '../sim/scenario.ts';
+import { atOnce } from '../core/base/at-once.ts';
+import type { Size } from '../core/base/geometry.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../core/sim/scenario.ts';
+import { type Drawing, layer, placedIn } from '../draw/drawing.ts';
+import { printSvg } from '../draw/painters/svg.ts';
+import { fileTheme } from '../draw/palette.ts';
+import { drawSentence, plainText, sentenceParts } from '../draw/sentence.ts';
+import { FONTS, textFloor } from '../draw/text.ts';
+import { shownMoment } from '../story/moments/moments.ts';
 import { type FigureOptions, figureDrawer, type Illustration, onSurface, type Style } from './illustrator.ts';
 
 export interface PictureOptions extends Partial<Style>, FigureOptions {

@@ -2,11 +2,11 @@
 import Pptx from 'pptxgenjs';
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/media.ts';
-import type { Box } from '../base/geometry.ts';
-import { withXmlCharacters } from '../base/xml.ts';
-import type { Color } from '../scene/colors.ts';
-import { fileTheme, type Shade } from '../scene/palette.ts';
-import { FONTS, fitted } from '../scene/text.ts';
+import type { Box } from '../core/base/geometry.ts';
+import { withXmlCharacters } from '../core/base/xml.ts';
+import type { Color } from '../draw/colors.ts';
+import { fileTheme, type Shade } from '../draw/palette.ts';
+import { FONTS, fitted } from '../draw/text.ts';
 import type { Illustration } from './illustrator.ts';
 import { repairPptx } from './repair-pptx.ts';
 import { FONT_SIZES, FOOTER, LAYOUTS, LINK, layOutSlide, PARAGRAPH_GAP } from './slide-layout.ts';

@@ -3,7 +3,7 @@
  * text, so a pattern for a tag matches only markup.
  */
 import { strFromU8, strToU8, unzipSync, type Zippable, zipSync } from 'fflate';
-import { present } from '../base/assert.ts';
+import { present } from '../core/base/assert.ts';
 
 const PARAGRAPH_PROPERTIES = /<a:pPr\b[^>]*?(?:\/>|>.*?<\/a:pPr>)/gs;
 

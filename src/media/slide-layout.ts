@@ -1,8 +1,8 @@
 /** Where the parts of a slide go, in the file and in its preview. Lengths are px, at 96 to the inch. */
-import type { Box } from '../base/geometry.ts';
-import { contained } from '../scene/drawing.ts';
-import { plainText } from '../scene/sentence.ts';
-import { FONTS, wrapped } from '../scene/text.ts';
+import type { Box } from '../core/base/geometry.ts';
+import { contained } from '../draw/drawing.ts';
+import { plainText } from '../draw/sentence.ts';
+import { FONTS, wrapped } from '../draw/text.ts';
 import type { Format, Slide } from './slides.ts';
 
 export const PAGE = { width: 1280, height: 720 };

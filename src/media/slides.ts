@@ -1,14 +1,14 @@
 /** A run as slides, which a deck and a handout each lay out in their own way. */
 import * as strings from '#strings/media.ts';
-import type { Size } from '../base/geometry.ts';
-import type { Pieces } from '../base/pieces.ts';
-import { abridged, timeText } from '../base/words.ts';
-import { nameOf } from '../model/names.ts';
-import { contentOf } from '../scene/content.ts';
-import type { SentencePart } from '../scene/sentence.ts';
-import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
-import type { TrueTime } from '../sim/scenario.ts';
-import { cardName } from '../views/scene/spoken.ts';
+import type { Size } from '../core/base/geometry.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import { abridged, timeText } from '../core/base/words.ts';
+import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../core/sim/scenario.ts';
+import { contentOf } from '../draw/scene/content.ts';
+import { cardName } from '../draw/scene/spoken.ts';
+import type { SentencePart } from '../draw/sentence.ts';
+import { nameOf } from '../story/names.ts';
 import { type Illustration, type Illustrator, illustrator, type Shot, type Style } from './illustrator.ts';
 import { storyboard } from './storyboard.ts';
 

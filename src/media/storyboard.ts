@@ -1,9 +1,9 @@
 /** The moments that a deck, handout or film tells, each with the player's sentence. */
-import type { Pieces } from '../base/pieces.ts';
-import type { Moment } from '../model/moment.ts';
-import { allMoments, keyMoment } from '../model/moments.ts';
-import { type SentencePart, sentenceParts } from '../scene/sentence.ts';
-import { passingWorld, type Simulation } from '../sim/engine/simulation.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
+import { type SentencePart, sentenceParts } from '../draw/sentence.ts';
+import type { Moment } from '../story/moments/moment.ts';
+import { allMoments, keyMoment } from '../story/moments/moments.ts';
 
 export interface ToldMoment extends Moment {
   readonly sentence: readonly SentencePart[];

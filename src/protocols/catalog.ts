@@ -1,5 +1,5 @@
 /** Every protocol, loaded: for the command line and the tests. The page opens doors one by one: `loading.ts`. */
-import type { Catalog, ProtocolDefinition } from '../sim/protocol.ts';
+import type { Catalog, ProtocolDefinition } from '../core/sim/protocol.ts';
 import { loadAll } from './loading.ts';
 import { currentId } from './registry.ts';
 

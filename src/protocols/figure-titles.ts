@@ -1,8 +1,8 @@
 /** The drawings that a protocol brings, by name. */
 
 import * as strings from '#strings/figure-titles.ts';
-import type { ProtocolDefinition } from '../sim/protocol.ts';
-import { isChart } from '../sim/statechart/actor.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
+import { isChart } from '../core/sim/statechart/actor.ts';
 
 export interface FigureTitle {
   readonly id: string;

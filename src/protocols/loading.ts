@@ -1,12 +1,12 @@
 /** Protocols are lazy-loaded, except Raft, whose run opens the page. */
-import type { Problem } from '../base/result.ts';
+import type { Problem } from '../core/base/result.ts';
+import { CUSTOM } from '../core/scenario/code.ts';
+import { bringsCode } from '../core/scenario/link.ts';
+import { repairedForms } from '../core/scenario/repair-link.ts';
+import type { Catalog, ProtocolDefinition } from '../core/sim/protocol.ts';
+import type { Scenario } from '../core/sim/scenario.ts';
+import type { TraceEvent } from '../core/sim/trace/trace-event.ts';
 import type { PageTime, SetTask } from '../sandbox/index.ts';
-import { CUSTOM } from '../scenario/code.ts';
-import { bringsCode } from '../scenario/link.ts';
-import { repairedForms } from '../scenario/repair-link.ts';
-import type { Catalog, ProtocolDefinition } from '../sim/protocol.ts';
-import type { Scenario } from '../sim/scenario.ts';
-import type { TraceEvent } from '../sim/trace/trace-event.ts';
 import { raft } from './raft/index.ts';
 import { currentId, fetchProtocol, idsIn, protocolIds } from './registry.ts';
 

@@ -3,7 +3,7 @@
  * Sections stand in the order of the books. `raft/Elections` puts one section of a protocol's own gallery elsewhere.
  */
 import * as strings from '#strings/sections.ts';
-import type { ProtocolDefinition } from '../sim/protocol.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import * as raft from './raft/index.ts';
 
 export interface Section {

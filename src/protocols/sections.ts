@@ -1,5 +1,5 @@
 /** Gallery and palette group the runs by the sections of the registry. */
-import type { ProtocolDefinition } from '../sim/protocol.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import { rest, sections } from './registry.ts';
 
 /** Runs of one protocol that stand together under one heading. */

@@ -1,6 +1,6 @@
 /** What people type when they look for a protocol or one of its runs, rules or lessons. The names on the page are found anyway. */
-import { StrictFields } from '../base/fields.ts';
-import { okUnless, valueOrThrow } from '../base/result.ts';
+import { StrictFields } from '../core/base/fields.ts';
+import { okUnless, valueOrThrow } from '../core/base/result.ts';
 
 const files: Readonly<Record<string, string>> = import.meta.glob('./*/synonyms.txt', {
   query: '?raw',

@@ -1,6 +1,6 @@
 /** The text of a topic's page: lines of `field: value` (docs/adding-a-protocol.md). */
-import { StrictFields } from '../base/fields.ts';
-import { fail, ok, okUnless, type Result } from '../base/result.ts';
+import { StrictFields } from '../core/base/fields.ts';
+import { fail, ok, okUnless, type Result } from '../core/base/result.ts';
 
 export interface TopicFile {
   /** A few words for the overview. */

@@ -1,5 +1,5 @@
 /** Our topics: the file `ID.topic` in the folder of each protocol. */
-import { valueOrThrow } from '../base/result.ts';
+import { valueOrThrow } from '../core/base/result.ts';
 import { parseTopic, type TopicFile } from './topic-file.ts';
 
 const files: Readonly<Record<string, string>> = import.meta.glob('./*/*.topic', {

@@ -2,11 +2,11 @@
  * The sandbox's entry point: turns the code in a scenario into a protocol, or into claims about another protocol. Await
  * `loadInterpreter` first; everything else is synchronous (docs/adr/sandbox.md).
  */
-import type { DataTree } from '../base/data-tree.ts';
-import type { Problem } from '../base/result.ts';
-import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Snapshot } from '../sim/statechart/machine.ts';
-import type { TraceEvent } from '../sim/trace/trace-event.ts';
+import type { DataTree } from '../core/base/data-tree.ts';
+import type { Problem } from '../core/base/result.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
+import type { Snapshot } from '../core/sim/statechart/machine.ts';
+import type { TraceEvent } from '../core/sim/trace/trace-event.ts';
 import { readFields } from './host/data-tree.ts';
 import { definitionOf } from './host/definition.ts';
 import { kindOf } from './host/kinds.ts';

@@ -1,8 +1,8 @@
 /** Computes a run in steps that are bounded by the clock: the same events may take a hundred times as long as others. */
 
-import { timeLeft } from '../runtime/scheduler.ts';
-import { advance, type Simulation } from '../sim/engine/simulation.ts';
-import type { TrueTime } from '../sim/scenario.ts';
+import { advance, type Simulation } from '../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../core/sim/scenario.ts';
+import { timeLeft } from '../scheduling/scheduler.ts';
 
 /** Real ms since any fixed moment. */
 export type Stopwatch = () => number;

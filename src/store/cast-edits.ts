@@ -1,12 +1,13 @@
 /** Edits that add and remove processes and clients. */
-import { lettersOf } from '../model/names.ts';
-import { type Cast, namesOf, numbered, takesClients } from '../scenario/cast.ts';
-import { readAddress } from '../scenario/json-values.ts';
-import { MAX_CLIENTS, MAX_PROCESSES } from '../scenario/limits.ts';
-import { withFittingOptions } from '../scenario/option-fit.ts';
-import { promptNamed, promptsOf } from '../sim/protocol/runtime.ts';
-import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Fault, ProcessId, Request } from '../sim/scenario.ts';
+
+import { type Cast, namesOf, numbered, takesClients } from '../core/scenario/cast.ts';
+import { readAddress } from '../core/scenario/json-values.ts';
+import { MAX_CLIENTS, MAX_PROCESSES } from '../core/scenario/limits.ts';
+import { withFittingOptions } from '../core/scenario/option-fit.ts';
+import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
+import type { Fault, ProcessId, Request } from '../core/sim/scenario.ts';
+import { lettersOf } from '../story/names.ts';
 import type { Edit } from './edits.ts';
 
 /** For one kind of process, the next larger and the next smaller cast, where the protocol allows them. */

@@ -1,8 +1,8 @@
 /** The moments around the playhead, as the session keeps them. */
-import type { Pieces } from '../base/pieces.ts';
-import { type Chapter, chapterAt } from '../model/moments.ts';
-import type { Simulation } from '../sim/engine/simulation.ts';
-import type { TrueTime } from '../sim/scenario.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../core/sim/scenario.ts';
+import { type Chapter, chapterAt } from '../story/moments/moments.ts';
 
 /** With the run that it was read from. */
 export type KnownChapter = Chapter & Pick<Simulation, 'scenario' | 'reached'>;

@@ -1,7 +1,7 @@
 /** The time at which an edit at the playhead takes effect. */
 
-import type { Simulation } from '../sim/engine/simulation.ts';
-import type { TrueTime } from '../sim/scenario.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../core/sim/scenario.ts';
 
 const MS = 1000;
 

@@ -1,8 +1,8 @@
 /** Edits of a scenario: a scenario in, a scenario out. */
 
-import type { Problem } from '../base/result.ts';
-import { excludedFault } from '../model/excluded-fault.ts';
-import type { Fault, Scenario, SystemModel, TrueTime } from '../sim/scenario.ts';
+import type { Problem } from '../core/base/result.ts';
+import type { Fault, Scenario, SystemModel, TrueTime } from '../core/sim/scenario.ts';
+import { excludedFault } from '../story/excluded-fault.ts';
 
 export type Edit = (scenario: Scenario) => Scenario;
 

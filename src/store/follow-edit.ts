@@ -1,12 +1,12 @@
 /** What follows an edit: the run gets the time that the edit's consequences need. */
-import type { Pieces } from '../base/pieces.ts';
-import { holdAt } from '../hand/play.ts';
-import { settledRun } from '../model/go-on.ts';
-import { isAction } from '../model/origin.ts';
-import { isSame, sameGlobalFields } from '../sim/engine/difference.ts';
-import { endOf } from '../sim/engine/script.ts';
-import type { Simulation } from '../sim/engine/simulation.ts';
-import type { Scenario, TrueTime } from '../sim/scenario.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import { holdAt } from '../core/hand/play.ts';
+import { isSame, sameGlobalFields } from '../core/sim/engine/difference.ts';
+import { endOf } from '../core/sim/engine/script.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
+import { settledRun } from '../story/go-on.ts';
+import { isAction } from '../story/origin.ts';
 import type { SessionStore } from './session.ts';
 
 /** When the faults and requests that an edit has added or changed begin to act, and when they last do. */

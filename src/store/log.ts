@@ -1,11 +1,11 @@
 /** The imported log: which execution is shown, the view and the selection. It is independent of the session. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { ImportedExecution, ImportedLog } from '../interop/imported-log.ts';
-import { durationOf, traceOf } from '../interop/log-trace.ts';
-import { paired, type Selection } from '../model/selection.ts';
-import { follow, type TimeSpan } from '../model/time-span.ts';
-import { CAUSAL_STEP, type Trace } from '../sim/trace/trace.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
+import { CAUSAL_STEP, type Trace } from '../core/sim/trace/trace.ts';
+import type { EventId } from '../core/sim/trace/trace-event.ts';
+import type { ImportedExecution, ImportedLog } from '../interop/logs/imported-log.ts';
+import { durationOf, traceOf } from '../interop/logs/log-trace.ts';
+import { paired, type Selection } from '../story/view/selection.ts';
+import { follow, type TimeSpan } from '../story/view/time-span.ts';
 
 /** The view of one execution of the log. */
 export interface LogView {

@@ -1,14 +1,14 @@
 /** What playback does to the session: it moves the playhead, and computes the run ahead of it. */
 
-import type { Pieces } from '../base/pieces.ts';
-import { isChapterComplete } from '../model/moments.ts';
-import type { TrueTime } from '../sim/scenario.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import type { TrueTime } from '../core/sim/scenario.ts';
+import { isChapterComplete } from '../story/moments/moments.ts';
+import { endOf } from '../story/view/first-view.ts';
+import { following } from '../story/view/view.ts';
 import { currentChapter, findChapter } from './chapter.ts';
-import { endOf } from './first-view.ts';
 import { PAUSED, SPEEDS } from './play-state.ts';
 import { isCatchingUp, isStopped, type Session, type SessionStore } from './session.ts';
 import { rateOf } from './tempo.ts';
-import { following } from './view.ts';
 
 /** A store as playback sees it. The page calls `move` in each frame, and `compute` in the scheduler's slices. */
 export interface Player {

@@ -1,6 +1,6 @@
 /** The text of a file that was dropped on the page or opened in it. */
-import { decodeText } from '../base/decode-text.ts';
-import { fail, type Result } from '../base/result.ts';
+import { decodeText } from '../core/base/decode-text.ts';
+import { fail, type Result } from '../core/base/result.ts';
 
 /** A failure is a message that names the file. The caller checks the size first. */
 export async function readFile(file: File): Promise<Result<string, string>> {

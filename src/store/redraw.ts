@@ -1,12 +1,12 @@
 /** Draws, moves and deletes the events and messages of a clock's run. Each is one `trigger` line. */
-import { present } from '../base/assert.ts';
-import { printDuration } from '../scenario/units.ts';
-import { runToEnd, type Simulation } from '../sim/engine/simulation.ts';
-import { unboundedUntil } from '../sim/network/network.ts';
-import { promptNamed, promptsOf } from '../sim/protocol/runtime.ts';
-import type { Address, Fault, Scenario } from '../sim/scenario.ts';
-import { type Redrawing, type Stroke, strokesOf, triggerOf } from '../sim/trace/strokes.ts';
-import type { Trace } from '../sim/trace/trace.ts';
+import { present } from '../core/base/assert.ts';
+import { printDuration } from '../core/scenario/units.ts';
+import { runToEnd, type Simulation } from '../core/sim/engine/simulation.ts';
+import { unboundedUntil } from '../core/sim/network/network.ts';
+import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
+import type { Address, Fault, Scenario } from '../core/sim/scenario.ts';
+import { type Redrawing, type Stroke, strokesOf, triggerOf } from '../core/sim/trace/strokes.ts';
+import type { Trace } from '../core/sim/trace/trace.ts';
 
 /** The new lines, at the indices of the old ones. undefined: deleted. */
 type Lines = readonly (Fault | undefined)[];

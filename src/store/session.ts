@@ -4,22 +4,16 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { timeText } from '../base/words.ts';
-import { paired, type Selection } from '../model/selection.ts';
-import type { TimeSpan } from '../model/time-span.ts';
-import { limitMet } from '../scenario/limit-met.ts';
-import { normalEdit } from '../scenario/normal.ts';
-import { begin, rewind, type Simulation } from '../sim/engine/simulation.ts';
-import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Micros, Scenario, TrueTime } from '../sim/scenario.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
-import { advanceFor, type Stopwatch } from './advance.ts';
-import { type Edit, refusalText } from './edits.ts';
-import { endOf, FIRST_VIEW } from './first-view.ts';
-import { type Notice, nextNotice } from './notice.ts';
-import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
-import type { Recording } from './recording.ts';
-import { afterEdit, runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
+import { timeText } from '../core/base/words.ts';
+import { limitMet } from '../core/scenario/limit-met.ts';
+import { normalEdit } from '../core/scenario/normal.ts';
+import { begin, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
+import type { Micros, Scenario, TrueTime } from '../core/sim/scenario.ts';
+import type { EventId } from '../core/sim/trace/trace-event.ts';
+import { endOf, FIRST_VIEW } from '../story/view/first-view.ts';
+import { paired, type Selection } from '../story/view/selection.ts';
+import type { TimeSpan } from '../story/view/time-span.ts';
 import {
   clampCursor,
   clampView,
@@ -30,7 +24,13 @@ import {
   spacedRun,
   USUAL_ROOM,
   type ViewState,
-} from './view.ts';
+} from '../story/view/view.ts';
+import { advanceFor, type Stopwatch } from './advance.ts';
+import { type Edit, refusalText } from './edits.ts';
+import { type Notice, nextNotice } from './notice.ts';
+import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
+import type { Recording } from './recording.ts';
+import { afterEdit, runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
 
 /** The old run of a what-if. */
 export interface Reference {

@@ -1,7 +1,7 @@
 /** What React draws of a run that plays or grows, and which changes may wait for the next snapshot (docs/adr/responsiveness.md). */
 
-import type { Simulation } from '../sim/engine/simulation.ts';
-import type { TrueTime } from '../sim/scenario.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../core/sim/scenario.ts';
 import { isCatchingUp, type Session } from './session.ts';
 
 /** Text that changes more often than this cannot be read, real ms. */

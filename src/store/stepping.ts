@@ -1,13 +1,13 @@
 /** Moves the playhead and the selection from event to event. */
-import type { Pieces } from '../base/pieces.ts';
-import { adjacentMoment, chapterAt, isChapterComplete, keyMoment } from '../model/moments.ts';
-import type { TimeSpan } from '../model/time-span.ts';
-import type { Micros, TrueTime } from '../sim/scenario.ts';
-import type { Trace } from '../sim/trace/trace.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
-import { endOf } from './first-view.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import type { Micros, TrueTime } from '../core/sim/scenario.ts';
+import type { Trace } from '../core/sim/trace/trace.ts';
+import type { EventId } from '../core/sim/trace/trace-event.ts';
+import { adjacentMoment, chapterAt, isChapterComplete, keyMoment } from '../story/moments/moments.ts';
+import { endOf } from '../story/view/first-view.ts';
+import type { TimeSpan } from '../story/view/time-span.ts';
+import { fittedView } from '../story/view/view.ts';
 import { isStopped, type Session, type SessionStore } from './session.ts';
-import { fittedView } from './view.ts';
 
 /** To the instant of the next (`1`) or previous (`-1`) event. */
 export function stepEvent(session: SessionStore, direction: 1 | -1): void {

@@ -3,12 +3,12 @@
  * ms and a lease of 10 s can both be watched without changing the speed.
  */
 
-import type { TimeSpan } from '../model/time-span.ts';
-import type { Simulation } from '../sim/engine/simulation.ts';
-import type { TrueTime } from '../sim/scenario.ts';
-import { payloadOf } from '../sim/trace/payload.ts';
-import type { Trace } from '../sim/trace/trace.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../core/sim/scenario.ts';
+import { payloadOf } from '../core/sim/trace/payload.ts';
+import type { Trace } from '../core/sim/trace/trace.ts';
+import type { EventId } from '../core/sim/trace/trace-event.ts';
+import type { TimeSpan } from '../story/view/time-span.ts';
 import { currentChapter } from './chapter.ts';
 import { SPEEDS } from './play-state.ts';
 import type { Session } from './session.ts';

@@ -1,9 +1,9 @@
 /** The undo history keeps every scenario, and computed runs as far as memory allows. */
 
-import { holdAt } from '../hand/play.ts';
-import { begin, rewind, type Simulation } from '../sim/engine/simulation.ts';
-import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Scenario, TrueTime } from '../sim/scenario.ts';
+import { holdAt } from '../core/hand/play.ts';
+import { begin, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
+import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
 
 export interface UndoEntry {
   readonly scenario: Scenario;

@@ -1,10 +1,10 @@
 /** Messages that will be sent before the next snapshot. The stage renders them early, hidden. */
 
-import { present } from '../base/assert.ts';
-import type { Simulation } from '../sim/engine/simulation.ts';
-import type { Json, TrueTime } from '../sim/scenario.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
-import type { Flight } from '../sim/world.ts';
+import { present } from '../core/base/assert.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { Json, TrueTime } from '../core/sim/scenario.ts';
+import type { EventId } from '../core/sim/trace/trace-event.ts';
+import type { Flight } from '../core/sim/world.ts';
 import { SNAPSHOT_INTERVAL_MS } from './snapshot.ts';
 
 /** A limit on the events that are read: at high speeds no single message can be seen. */

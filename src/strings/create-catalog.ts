@@ -20,7 +20,7 @@ export function createCatalog({ texts, ...rest }: Translations): Catalog {
   };
 }
 
-/** A message that is ill-formed or names an unknown value gives the English text. `tests/strings.test.ts` finds it. */
+/** A message that is ill-formed or names an unknown value gives the English text. `tests/strings/strings.test.ts` finds it. */
 function formatter(message: string, parameters: readonly Parameter[], language: string, english: Text): Text {
   let format: IntlMessageFormat | undefined;
   return (...values) => {

@@ -1,10 +1,10 @@
 /** What the views of diagrams, histories and statecharts take. */
 
-import type { Selection } from '../model/selection.ts';
-import type { ProtocolDefinition } from '../sim/protocol.ts';
-import type { Scenario, TrueTime } from '../sim/scenario.ts';
-import type { Trace } from '../sim/trace/trace.ts';
-import type { World } from '../sim/world.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
+import type { Scenario, TrueTime } from '../core/sim/scenario.ts';
+import type { Trace } from '../core/sim/trace/trace.ts';
+import type { World } from '../core/sim/world.ts';
+import type { Selection } from '../story/view/selection.ts';
 import type { Intents } from './intents.ts';
 
 export interface FigureProps {

@@ -1,8 +1,9 @@
 /** The callbacks through which views report user actions. Views never change application state themselves. */
-import type { Selection, Target } from '../model/selection.ts';
-import type { TimeSpan } from '../model/time-span.ts';
-import type { Fault, TrueTime } from '../sim/scenario.ts';
-import type { EventId } from '../sim/trace/trace-event.ts';
+
+import type { Fault, TrueTime } from '../core/sim/scenario.ts';
+import type { EventId } from '../core/sim/trace/trace-event.ts';
+import type { Selection, Target } from '../story/view/selection.ts';
+import type { TimeSpan } from '../story/view/time-span.ts';
 
 /** The rectangle that a popover attaches to, in client pixels. */
 export interface Anchor {

@@ -99,7 +99,7 @@ async function useIt(project: string, command: string, page: Page): Promise<void
     ...{ hash: trace.hash, verdict: 'undecided', complete: true, path: 'crash' },
   });
 
-  const echo = ['-w', 'echo', '--bin', resolve('tests/programs/js/echo.mjs'), '--node-count=1', '--rate=100'];
+  const echo = ['-w', 'echo', '--bin', resolve('tests/analysis/programs/js/echo.mjs'), '--node-count=1', '--rate=100'];
   const tester = spawn(command, ['test', ...echo, '--time-limit=0.1', '--out=my.tape', '--open', '--port=0'], {
     cwd: project,
     env: { ...process.env, BROWSER: 'none' },

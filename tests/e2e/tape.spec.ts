@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { orThrow } from '../../src/api/input-error.ts';
-import { readCommand } from '../../src/programs/read-command.ts';
-import { runVirtual } from '../../src/programs/run-virtual.ts';
-import { hashOf, readTape, writeTape } from '../../src/programs/tape-file.ts';
-import { hostPrograms } from '../../src/programs/wasm/host.ts';
-import { loadModule } from '../../src/programs/wasm/load-module.ts';
-import { BUILD_TIMEOUT_MS, goBytes, hasGo } from '../programs/go.ts';
-import { inProcess } from '../programs/in-process.ts';
+import { readCommand } from '../../src/analysis/programs/read-command.ts';
+import { runVirtual } from '../../src/analysis/programs/run-virtual.ts';
+import { hashOf, readTape, writeTape } from '../../src/analysis/programs/tape-file.ts';
+import { hostPrograms } from '../../src/analysis/programs/wasm/host.ts';
+import { loadModule } from '../../src/analysis/programs/wasm/load-module.ts';
+import { orThrow } from '../../src/node/api/input-error.ts';
+import { BUILD_TIMEOUT_MS, goBytes, hasGo } from '../analysis/programs/go.ts';
+import { inProcess } from '../analysis/programs/in-process.ts';
 import { expect, expectClean, known, onStage, test } from './lab.ts';
 
 const FLAGS = "-w broadcast --node-count 3 --time-limit 3 --rate 10 --faults '@1s..2s partition n0,n1/n2'";

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ok } from '../../src/base/result.ts';
+import { ok } from '../../src/core/base/result.ts';
 import { kindOf, linkIn } from '../../src/interop/file-kind.ts';
 import { findRuns } from '../../src/interop/find-runs.ts';
 import { asEdn, historyTxt } from '../support/jepsen.ts';

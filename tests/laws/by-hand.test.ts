@@ -1,13 +1,13 @@
 /** What is played by hand is a scenario that replays the same moves. `LIGHTCONE_RUNS=30` tries more. */
 
 import { expect, it } from 'vitest';
-import { type Move, offersIn } from '../../src/hand/offers.ts';
+import { type Move, offersIn } from '../../src/core/hand/offers.ts';
+import { boundedFrom } from '../../src/core/scenario/check-model.ts';
+import { decodeLink, encodeLink } from '../../src/core/scenario/link.ts';
+import { normalScenario } from '../../src/core/scenario/normal.ts';
+import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { drawWithin } from '../../src/core/sim/randomness.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { boundedFrom } from '../../src/scenario/check-model.ts';
-import { decodeLink, encodeLink } from '../../src/scenario/link.ts';
-import { normalScenario } from '../../src/scenario/normal.ts';
-import { advance, begin, type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
-import { drawWithin } from '../../src/sim/randomness.ts';
 import { Player } from '../support/by-hand.ts';
 import { runCount } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';

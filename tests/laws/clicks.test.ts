@@ -1,14 +1,14 @@
 /** Every click on a gallery run is answered, and the answer agrees with the trace. */
 
 import { describe, expect, it } from 'vitest';
-import { explainRun } from '../../src/api/explain.ts';
-import { atOnce } from '../../src/base/at-once.ts';
-import { accountOf } from '../../src/model/account.ts';
-import { withoutFaults } from '../../src/model/extra-run.ts';
-import { isAction, originOf } from '../../src/model/origin.ts';
-import { tellWait } from '../../src/model/tell-account.ts';
-import { printText } from '../../src/scenario/print.ts';
-import { passingWorld, runToEnd } from '../../src/sim/engine/simulation.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { explainRun } from '../../src/node/api/explain.ts';
+import { withoutFaults } from '../../src/story/extra-run.ts';
+import { isAction, originOf } from '../../src/story/origin.ts';
+import { accountOf } from '../../src/story/outcome/account.ts';
+import { tellWait } from '../../src/story/outcome/tell-account.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
 import { runCount } from '../support/run-count.ts';

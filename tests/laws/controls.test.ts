@@ -1,12 +1,12 @@
 /** What a control can set, the text can say: whatever hands did to a run, a reload brings the same run back. */
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
+import { decodeLink, encodeLink, fitsInLink } from '../../src/core/scenario/link.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
+import { toJson } from '../../src/core/scenario/to-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { decodeLink, encodeLink, fitsInLink } from '../../src/scenario/link.ts';
-import { printText } from '../../src/scenario/print.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { parseScenario } from '../../src/scenario/text-or-json.ts';
-import { toJson } from '../../src/scenario/to-json.ts';
 import { createSession } from '../../src/store/session.ts';
 import { controlArbitrary } from '../support/control-arbitrary.ts';
 import { expectSameRun } from '../support/expect-same.ts';

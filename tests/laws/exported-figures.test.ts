@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
 import { pictureIds } from '../../src/protocols/figure-titles.ts';

@@ -1,13 +1,13 @@
 /** Text, JSON and link say the same of every scenario of every protocol, and the run does not depend on the form. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Result } from '../../src/base/result.ts';
+import type { Result } from '../../src/core/base/result.ts';
+import { decodeLink, encodeLink, fitsInLink } from '../../src/core/scenario/link.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
+import { toJson } from '../../src/core/scenario/to-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { decodeLink, encodeLink, fitsInLink } from '../../src/scenario/link.ts';
-import { printText } from '../../src/scenario/print.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { parseScenario } from '../../src/scenario/text-or-json.ts';
-import { toJson } from '../../src/scenario/to-json.ts';
 import { expectSameRun } from '../support/expect-same.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { protocols } from '../support/tested-protocols.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Fault, Scenario } from '../../src/sim/scenario.ts';
+import type { Fault, Scenario } from '../../src/core/sim/scenario.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { trials } from '../support/trials.ts';

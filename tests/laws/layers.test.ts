@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { figureDrawer } from '../../src/media/illustrator.ts';
-import { runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
-import { isTransportStep } from '../../src/sim/network/transport/steps.ts';
 import { broken, runModule } from '../sandbox/run-code.ts';
 import { printed } from '../support/svg.ts';
 import { protocols } from '../support/tested-protocols.ts';

@@ -1,10 +1,10 @@
 /** Every run is told in a few short moments that end with its outcome. */
 import { describe, expect, it } from 'vitest';
-import { focusOf } from '../../src/model/focus.ts';
-import { moments } from '../../src/model/moments.ts';
-import { withNames } from '../../src/model/names.ts';
-import { originOf } from '../../src/model/origin.ts';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { focusOf } from '../../src/story/moments/focus.ts';
+import { moments } from '../../src/story/moments/moments.ts';
+import { withNames } from '../../src/story/names.ts';
+import { originOf } from '../../src/story/origin.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
 

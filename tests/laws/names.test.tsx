@@ -3,12 +3,12 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { loadFigure } from '../../src/app/player/load-figure.tsx';
+import { parseJson } from '../../src/core/scenario/from-json.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import { figureSvg } from '../../src/media/picture-file.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { parseJson } from '../../src/scenario/from-json.ts';
-import { printText } from '../../src/scenario/print.ts';
-import { type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
 import { INHERITED } from '../support/mutate.ts';
 import { protocols } from '../support/tested-protocols.ts';
 import { whole } from './run.ts';

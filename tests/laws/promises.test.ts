@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { normalScenario } from '../../src/scenario/normal.ts';
-import { advance, begin, runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
+import { normalScenario } from '../../src/core/scenario/normal.ts';
+import { advance, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { brokenPromises, extremeScenarios, neighboursOf } from '../support/broken-promises.ts';
 import { IS_LONG, runCount } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';

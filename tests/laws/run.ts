@@ -1,9 +1,10 @@
 /** What the laws compare: a run as text, whole and at moments. */
+
+import { parseText } from '../../src/core/scenario/text.ts';
+import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
+import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { advance, begin, type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
 
 export function eventsOf({ trace }: Simulation): string[] {
   return Array.from({ length: trace.length }, (_, id) => JSON.stringify(trace.event(id)));

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { EXERCISES } from '../../src/app/exercises/exercises.ts';
 import { FIRST_LESSON } from '../../src/app/shell/places.ts';
 import { TEMPLATES } from '../../src/app/templates/templates.ts';
+import { parseExactText } from '../../src/core/scenario/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { contents } from '../../src/protocols/contents.ts';
 import { protocolIds } from '../../src/protocols/registry.ts';
 import { parseTopic } from '../../src/protocols/topic-file.ts';
 import { topicFiles } from '../../src/protocols/topics.ts';
-import { parseExactText } from '../../src/scenario/text.ts';
+import { contents } from '../../src/teach/contents.ts';
 import { runText } from '../support/gallery-run.ts';
 import { events } from '../support/run-queries.ts';
 

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { applyChange, isApplied, reversed } from '../../src/app/guide/change.ts';
 import { findFirstDifference } from '../../src/app/guide/first-difference.ts';
 import { galleryTries, triedScenario } from '../../src/app/guide/tries.ts';
-import { atOnce } from '../../src/base/at-once.ts';
-import { normalEdit } from '../../src/scenario/normal.ts';
-import { begin } from '../../src/sim/engine/simulation.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { normalEdit } from '../../src/core/scenario/normal.ts';
+import { begin } from '../../src/core/sim/engine/simulation.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
 /** Addresses of messages, links, settings, lines of a scenario, and places in the page. */

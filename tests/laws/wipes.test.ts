@@ -1,9 +1,9 @@
 /** A lost disk puts a protocol into states that its authors rule out. It must still run, and be told and drawn. */
 import { expect, it } from 'vitest';
-import { moments } from '../../src/model/moments.ts';
+import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { contentOf } from '../../src/draw/scene/content.ts';
 import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
-import { contentOf } from '../../src/scene/content.ts';
-import { passingWorld, runToEnd } from '../../src/sim/engine/simulation.ts';
+import { moments } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
 

@@ -1,10 +1,10 @@
 /** The world at a moment says what the trace says. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { PersistentVector } from '../../src/base/persistent-vector.ts';
-import { advance, begin, type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { EventId } from '../../src/sim/trace/trace-event.ts';
-import type { ProcessState, World } from '../../src/sim/world.ts';
+import { PersistentVector } from '../../src/core/base/persistent-vector.ts';
+import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { EventId } from '../../src/core/sim/trace/trace-event.ts';
+import type { ProcessState, World } from '../../src/core/sim/world.ts';
 import { expectSame } from '../support/expect-same.ts';
 import { scenarioArbitrary } from '../support/scenario-arbitrary.ts';
 import { protocols } from '../support/tested-protocols.ts';

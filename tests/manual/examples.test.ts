@@ -5,16 +5,16 @@
  *   # breaks: CLAIM        # reaches: SITUATION        # says: PART OF A VERDICT        # error: PART OF THE MESSAGE
  */
 import { describe, expect, it } from 'vitest';
-import { expected } from '../../src/app/pages/manual/example-kind.ts';
-import type { RunSource } from '../../src/lesson/lesson.ts';
-import { parseLesson } from '../../src/lesson/parse-lesson.ts';
-import { runTextAt, sourceText } from '../../src/lesson/step-run.ts';
-import { isSolved, truthOf } from '../../src/lesson/truth.ts';
+import { expected } from '../../src/app/manual/example-kind.ts';
+import { decodeLink } from '../../src/core/scenario/link.ts';
+import { formatProblems } from '../../src/core/scenario/problems.ts';
+import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
-import { decodeLink } from '../../src/scenario/link.ts';
-import { formatProblems } from '../../src/scenario/problems.ts';
-import { parseScenario } from '../../src/scenario/text-or-json.ts';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
+import type { RunSource } from '../../src/teach/lesson/lesson.ts';
+import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
+import { runTextAt, sourceText } from '../../src/teach/lesson/step-run.ts';
+import { isSolved, truthOf } from '../../src/teach/lesson/truth.ts';
 import { answersTo } from '../support/answers.ts';
 import { findText, runText } from '../support/gallery-run.ts';
 import { examples, examplesIn } from './examples.ts';

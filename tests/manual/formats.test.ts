@@ -1,6 +1,6 @@
 /** Another program can compute what the manual describes. These follow its words, and share no code with the lab. */
 import { expect, it } from 'vitest';
-import { simulate } from '../../src/api/index.ts';
+import { simulate } from '../../src/node/api/index.ts';
 import { examplesIn } from './examples.ts';
 
 function fnv1a(ascii: string): string {

@@ -1,21 +1,27 @@
 /** The manual names everything that the code has. Names come from the code itself, so a new one fails here. */
 import { expect, it } from 'vitest';
-import { manualPage, plainText } from '../../src/app/pages/manual/manual-pages.ts';
-import { LEVELS, PARTS } from '../../src/lesson/lesson.ts';
-import { AGGREGATES } from '../../src/lesson/query.ts';
-import { KEYS as LESSON_KEYS } from '../../src/lesson/read-lines.ts';
-import { readCondition, readEvent, readValue } from '../../src/lesson/read-query.ts';
-import { KIND_WORDS } from '../../src/lesson/read-selection.ts';
+import { manualPage, plainText } from '../../src/app/manual/manual-pages.ts';
+import {
+  OPERATIONS,
+  PROCESS_MODELS,
+  scenarioSchema,
+  TIMINGS,
+  TRANSPORTS,
+} from '../../src/core/scenario/json-schema.ts';
+import { STATEMENTS } from '../../src/core/scenario/read-line.ts';
+import { FAULT_SHAPES, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS } from '../../src/core/scenario/shapes.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
+import { KINDS } from '../../src/core/sim/trace/kinds.ts';
+import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
 import { CONSISTENCIES, KEYS } from '../../src/sandbox/host/validate-module.ts';
-import { OPERATIONS, PROCESS_MODELS, scenarioSchema, TIMINGS, TRANSPORTS } from '../../src/scenario/json-schema.ts';
-import { STATEMENTS } from '../../src/scenario/read-line.ts';
-import { FAULT_SHAPES, HEADER_FIELDS, MODEL_FIELDS, NETWORK_FIELDS } from '../../src/scenario/shapes.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
-import { isTransportStep } from '../../src/sim/network/transport/steps.ts';
-import { KINDS } from '../../src/sim/trace/kinds.ts';
-import { printTrace } from '../../src/sim/trace/trace-json.ts';
+import { LEVELS, PARTS } from '../../src/teach/lesson/lesson.ts';
+import { AGGREGATES } from '../../src/teach/lesson/query.ts';
+import { KEYS as LESSON_KEYS } from '../../src/teach/lesson/read-lines.ts';
+import { readCondition, readEvent, readValue } from '../../src/teach/lesson/read-query.ts';
+import { KIND_WORDS } from '../../src/teach/lesson/read-selection.ts';
 import { examplesIn, tokensOf } from './examples.ts';
 
 const tokensOn = (name: string) => tokensOf(manualPage(name) ?? expect.unreachable(name));

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { anchorOf, manualAddress, manualPlace } from '../../src/app/pages/manual/manual-address.ts';
+import { anchorOf, manualAddress, manualPlace } from '../../src/app/manual/manual-address.ts';
 import {
   allPages,
   LAB_PATH,
@@ -10,14 +10,14 @@ import {
   manualPage,
   PAGE_NAMES,
   pagesListedIn,
-} from '../../src/app/pages/manual/manual-pages.ts';
-import { searchManual } from '../../src/app/pages/manual/search-manual.ts';
-import { overview } from '../../src/app/pages/topic/overview.ts';
+} from '../../src/app/manual/manual-pages.ts';
+import { searchManual } from '../../src/app/manual/search-manual.ts';
 import { PUZZLES } from '../../src/app/puzzles/our-puzzles.ts';
-import { PLAIN_PAGES } from '../../src/app/shell/page.ts';
-import { ourCourses } from '../../src/course/our-courses.ts';
-import { ourLessons } from '../../src/protocols/lessons.ts';
-import { repairPath } from '../../src/scenario/repair-link.ts';
+import { PLAIN_PAGES } from '../../src/app/routing/page.ts';
+import { overview } from '../../src/app/topics/overview.ts';
+import { repairPath } from '../../src/core/scenario/repair-link.ts';
+import { ourCourses } from '../../src/teach/course/our-courses.ts';
+import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
 import { findText } from '../support/gallery-run.ts';
 import { tokensOf } from './examples.ts';
 

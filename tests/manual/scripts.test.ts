@@ -7,8 +7,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import * as library from '../../src/api/index.ts';
-import { COMMAND } from '../cli/lightcone.ts';
+import * as library from '../../src/node/api/index.ts';
+import { COMMAND } from '../node/cli/lightcone.ts';
 import { runProgram } from '../support/run-program.ts';
 import { examples, examplesIn } from './examples.ts';
 

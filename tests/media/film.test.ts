@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
 import { planFilm } from '../../src/media/film.ts';
-import { moments } from '../../src/model/moments.ts';
+import { moments } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { printed } from '../support/svg.ts';
 

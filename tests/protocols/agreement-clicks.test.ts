@@ -1,6 +1,6 @@
 /** Edited runs of the protocols that elect or agree: their colour, what they must say, and what would be false. */
 import { expect, it } from 'vitest';
-import { explainRun } from '../../src/api/explain.ts';
+import { explainRun } from '../../src/node/api/explain.ts';
 import { runText, textOf } from '../support/gallery-run.ts';
 
 const clicked = (path: string, ...lines: string[]) => [textOf(path), ...lines].join('\n');

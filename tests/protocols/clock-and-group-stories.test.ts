@@ -1,10 +1,10 @@
 /** The stories of clocks, broadcast, snapshots, gossip and SWIM stay true under faults that no gallery run has. */
 import { expect, it } from 'vitest';
-import { explainRun } from '../../src/api/explain.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { explainRun } from '../../src/node/api/explain.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { printText } from '../../src/scenario/print.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 
 const CASES = `

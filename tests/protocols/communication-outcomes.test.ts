@@ -1,9 +1,9 @@
 /** The key moments and outcomes of links, processes, calls and TCP's streams. */
 import { expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
-import { keyMoment } from '../../src/model/moments.ts';
-import { outcomeOf } from '../../src/model/outcome.ts';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { keyMoment } from '../../src/story/moments/moments.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 
 it.each([

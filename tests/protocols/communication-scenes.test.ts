@@ -1,13 +1,13 @@
 /** The scenes of links, processes, calls and transports say what their runs are about. */
 import { describe, expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
-import { keyMoment } from '../../src/model/moments.ts';
-import { drawScene } from '../../src/scene/draw/cards.ts';
-import { survey } from '../../src/scene/forms.ts';
-import { arrange } from '../../src/scene/layout/arrange.ts';
-import type { Shape } from '../../src/scene/shapes.ts';
-import { stillOf } from '../../src/scene/still.ts';
-import { passingWorld } from '../../src/sim/engine/simulation.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
+import { survey } from '../../src/draw/scene/forms.ts';
+import { arrange } from '../../src/draw/scene/layout/arrange.ts';
+import { drawScene } from '../../src/draw/scene/marks/cards.ts';
+import { stillOf } from '../../src/draw/scene/still.ts';
+import type { Shape } from '../../src/draw/shapes.ts';
+import { keyMoment } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { SIZES } from '../support/scenes.ts';
 

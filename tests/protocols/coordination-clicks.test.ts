@@ -1,9 +1,9 @@
 /** Clicks on leases, transactions, locks and lookups get the right colour and a true story. */
 import { expect, it } from 'vitest';
-import { explainRun } from '../../src/api/explain.ts';
-import { momentAt } from '../../src/model/moment.ts';
-import { outcomeOf } from '../../src/model/outcome.ts';
-import { tellWait } from '../../src/model/tell-account.ts';
+import { explainRun } from '../../src/node/api/explain.ts';
+import { momentAt } from '../../src/story/moments/moment.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
+import { tellWait } from '../../src/story/outcome/tell-account.ts';
 import { runText, textOf } from '../support/gallery-run.ts';
 
 const LEASE = 'lease/acquire-and-renew';

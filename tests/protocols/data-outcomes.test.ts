@@ -1,15 +1,15 @@
 /** The outcomes of transactions and replicated data follow from the run, edited or not. */
 import { expect, it } from 'vitest';
-import { moments } from '../../src/model/moments.ts';
-import { outcomeOf } from '../../src/model/outcome.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { statesIn } from '../../src/core/sim/define.ts';
+import { worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { contentOf } from '../../src/draw/scene/content.ts';
+import { drawAnomaly } from '../../src/draw/scene/marks/anomaly.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { latestAnomaly } from '../../src/protocols/isolation/anomalies.ts';
 import { database } from '../../src/protocols/isolation/store.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { contentOf } from '../../src/scene/content.ts';
-import { drawAnomaly } from '../../src/scene/draw/anomaly.ts';
-import { statesIn } from '../../src/sim/define.ts';
-import { worldAt } from '../../src/sim/engine/simulation.ts';
+import { moments } from '../../src/story/moments/moments.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { galleryRun, runText, textOf } from '../support/gallery-run.ts';
 
 it.each([

@@ -1,7 +1,7 @@
 /** What has become of each message of a link. */
 import { expect, it } from 'vitest';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { deliveries } from '../../src/protocols/common/deliveries.ts';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
 import { scenarioOf } from '../laws/run.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 

@@ -1,8 +1,8 @@
 /** The sentence and the arrows of key moments that are easy to misread. */
 import { expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
-import { focusOf } from '../../src/model/focus.ts';
-import { keyMoment } from '../../src/model/moments.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { focusOf } from '../../src/story/moments/focus.ts';
+import { keyMoment } from '../../src/story/moments/moments.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 
 it.each([

@@ -1,6 +1,6 @@
 /** An event that comes late is not told as if it were news, or the act of a process that is down. */
 import { expect, it } from 'vitest';
-import { sentenceOf } from '../../src/model/moment.ts';
+import { sentenceOf } from '../../src/story/moments/moment.ts';
 import { runText, textOf } from '../support/gallery-run.ts';
 
 it.each([

@@ -1,6 +1,6 @@
 /** Every protocol keeps its promises with as many processes as it takes. */
 import { describe, expect, it } from 'vitest';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { scenarioOf } from '../laws/run.ts';
 import { protocols } from '../support/tested-protocols.ts';
 

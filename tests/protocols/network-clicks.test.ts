@@ -1,6 +1,6 @@
 /** What faults do to links, failure detectors and transports is told truly. */
 import { expect, it } from 'vitest';
-import { explainRun } from '../../src/api/explain.ts';
+import { explainRun } from '../../src/node/api/explain.ts';
 import { runText, textOf } from '../support/gallery-run.ts';
 
 /** The result, and all sentences, of a gallery run with more lines. */

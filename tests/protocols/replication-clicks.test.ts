@@ -1,6 +1,6 @@
 /** What the replicated stores say about faults that no gallery run has. */
 import { expect, it } from 'vitest';
-import { explainRun } from '../../src/api/explain.ts';
+import { explainRun } from '../../src/node/api/explain.ts';
 import { countStaleReads } from '../../src/protocols/common/store-work.ts';
 import { galleryRun, runText, textOf } from '../support/gallery-run.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { outcomeOf } from '../../src/model/outcome.ts';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 
 const crash = (process: string, at: number) => ({ faults: [{ kind: 'crash', at, process }] });

@@ -1,8 +1,8 @@
 /** What the scenes say follows from a state is true of the run. */
 import { describe, expect, it } from 'vitest';
-import { momentAt } from '../../src/model/moment.ts';
-import { contentOf } from '../../src/scene/content.ts';
-import { passingWorld, type Simulation } from '../../src/sim/engine/simulation.ts';
+import { passingWorld, type Simulation } from '../../src/core/sim/engine/simulation.ts';
+import { contentOf } from '../../src/draw/scene/content.ts';
+import { momentAt } from '../../src/story/moments/moment.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 
 const content = (run: Simulation, ms: number) => contentOf(run, passingWorld(run, ms * 1000));

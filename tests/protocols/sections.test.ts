@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { parseText } from '../../src/core/scenario/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { idsIn, protocolIds, rest } from '../../src/protocols/registry.ts';
 import { bySection, sectionOf } from '../../src/protocols/sections.ts';
-import { parseText } from '../../src/scenario/text.ts';
 
 describe('names that protocols had before', () => {
   it('open the protocols of today, in links and in paths of the gallery', () => {

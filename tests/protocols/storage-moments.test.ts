@@ -1,8 +1,8 @@
 /** The key moments and outcomes of leases, chains, quorums and DNS. */
 import { expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
-import { keyMoment } from '../../src/model/moments.ts';
-import { outcomeOf } from '../../src/model/outcome.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { keyMoment } from '../../src/story/moments/moments.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { edited, galleryRun } from '../support/gallery-run.ts';
 
 it.each([

@@ -1,6 +1,6 @@
 /** The sentence of the moment says what happens, also where a rule is left out. */
 import { expect, it } from 'vitest';
-import { sentenceOf } from '../../src/model/moment.ts';
+import { sentenceOf } from '../../src/story/moments/moment.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 
 function told(protocolId: string, path: string): readonly string[] {

@@ -1,6 +1,6 @@
 /** 32509217 ran these, and gave these hashes. */
 import { expect, it } from 'vitest';
-import { simulate } from '../../src/api/index.ts';
+import { simulate } from '../../src/node/api/index.ts';
 
 it.each([
   ['saga processes=9', '0e9e361c21a4bf0b'],

@@ -5,10 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { sheetOf } from '../../src/app/lessons/answers/answer-sheet.ts';
 import { NO_PROGRESS } from '../../src/app/lessons/lesson-progress.ts';
 import { scoreOf } from '../../src/app/lessons/report/score.ts';
-import { present } from '../../src/base/assert.ts';
-import { choiceId, keyOfStep } from '../../src/lesson/ids.ts';
-import { parseLesson } from '../../src/lesson/parse-lesson.ts';
-import { ourLessons } from '../../src/protocols/lessons.ts';
+import { present } from '../../src/core/base/assert.ts';
+import { choiceId, keyOfStep } from '../../src/teach/lesson/ids.ts';
+import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
+import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
 import { released } from './released.ts';
 
 interface Released {

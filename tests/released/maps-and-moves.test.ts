@@ -1,10 +1,10 @@
 /** The page of 32509217 wrote these in Chromium: a course map, puzzles, played moves, a lesson of version 2, progress. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { orThrow } from '../../src/api/input-error.ts';
-import { printCourse } from '../../src/course/course.ts';
-import { parseCourse } from '../../src/course/parse-course.ts';
-import { parseLesson } from '../../src/lesson/parse-lesson.ts';
-import { printLesson } from '../../src/lesson/print-lesson.ts';
+import { orThrow } from '../../src/node/api/input-error.ts';
+import { printCourse } from '../../src/teach/course/course.ts';
+import { parseCourse } from '../../src/teach/course/parse-course.ts';
+import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
+import { printLesson } from '../../src/teach/lesson/print-lesson.ts';
 import { openPage } from '../support/open-page.ts';
 import { released } from './released.ts';
 
@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => void vi.unstubAllGlobals());
 
 async function mapAt(link: string) {
-  const { coursePlace, findCourse } = await import('../../src/app/pages/course/find-course.ts');
+  const { coursePlace, findCourse } = await import('../../src/app/courses/find-course.ts');
   expect(await page.visit(link)).toBe('course');
   return orThrow(findCourse(coursePlace(link).name));
 }
@@ -71,15 +71,17 @@ it.each([links.step, '#/lesson/kafka/in-sync-replicas'])('%s opens the step that
 });
 
 it('an export without maps is imported whole', async () => {
-  const { importFiles } = await import('../../src/app/pages/yours/yours-page.tsx');
+  const { importFiles } = await import('../../src/app/your-runs/yours-page.tsx');
   await importFiles([new File([file('lightcone-runs.json')], 'runs.json')]);
-  expect(await (await import('../../src/app/runs/runs-database.ts')).allRuns()).toEqual(json('lightcone-runs').runs);
+  expect(await (await import('../../src/app/your-runs/runs-database.ts')).allRuns()).toEqual(
+    json('lightcone-runs').runs,
+  );
 });
 
 it('an import neither replaces nor duplicates a stored map', async () => {
-  const { importFiles } = await import('../../src/app/pages/yours/yours-page.tsx');
-  const { runsFile } = await import('../../src/app/runs/runs-file.ts');
-  const { allOwnMaps } = await import('../../src/app/pages/course/own-maps.ts');
+  const { importFiles } = await import('../../src/app/your-runs/yours-page.tsx');
+  const { runsFile } = await import('../../src/app/your-runs/runs-file.ts');
+  const { allOwnMaps } = await import('../../src/app/courses/own-maps.ts');
   const text = file('systems.course');
   const changed = text.replace('Locks', 'Leases');
   const exported = new File(

@@ -1,6 +1,6 @@
 /** Every name that a scenario, a link or a command could use in a release is still understood. */
 import { describe, expect, it } from 'vitest';
-import { targetsOf } from '../../src/explore/target.ts';
+import { targetsOf } from '../../src/analysis/explore/target.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
 import { runText } from '../support/gallery-run.ts';

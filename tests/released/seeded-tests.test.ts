@@ -1,8 +1,8 @@
-/** 3dd331ab gave these hashes and verdicts for the programs in tests/programs/js. */
+/** 3dd331ab gave these hashes and verdicts for the programs in tests/analysis/programs/js. */
 import { expect, it } from 'vitest';
-import { hashOf } from '../../src/programs/tape-file.ts';
-import { runFlags } from '../programs/commands.ts';
-import { inProcess } from '../programs/in-process.ts';
+import { hashOf } from '../../src/analysis/programs/tape-file.ts';
+import { runFlags } from '../analysis/programs/commands.ts';
+import { inProcess } from '../analysis/programs/in-process.ts';
 import { released } from './released.ts';
 
 const rows = released('3dd331ab/seeded-tests.txt')

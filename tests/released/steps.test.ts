@@ -1,8 +1,8 @@
 /** A released step keeps its id. If this fails after a step was added or moved, write `step ids:` (docs/lessons.md). */
 import { expect, it } from 'vitest';
-import { present } from '../../src/base/assert.ts';
-import { stepIds } from '../../src/lesson/step-ids.ts';
-import { ourLessons } from '../../src/protocols/lessons.ts';
+import { present } from '../../src/core/base/assert.ts';
+import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
+import { stepIds } from '../../src/teach/lesson/step-ids.ts';
 import { released } from './released.ts';
 
 const lessons = Object.entries<string[]>(JSON.parse(released('32509217/lesson-steps.json')));

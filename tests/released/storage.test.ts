@@ -1,9 +1,9 @@
 /** What a release left in the browser is taken up whole. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { keyOfStep } from '../../src/lesson/ids.ts';
-import { runTextAt } from '../../src/lesson/step-run.ts';
-import { truthOf } from '../../src/lesson/truth.ts';
-import { ourLessons } from '../../src/protocols/lessons.ts';
+import { keyOfStep } from '../../src/teach/lesson/ids.ts';
+import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
+import { runTextAt } from '../../src/teach/lesson/step-run.ts';
+import { truthOf } from '../../src/teach/lesson/truth.ts';
 import { findText, runText } from '../support/gallery-run.ts';
 import { openPage } from '../support/open-page.ts';
 import { released } from './released.ts';
@@ -52,16 +52,16 @@ describe('the storage of 5a396ced', () => {
   it('has the place of a page that reloads for this version', async () => {
     const place = { cursor: 1000, playing: false, ui: { tab: 'events' }, presenting: { on: false } };
     const page = await openPage({ 'lightcone.place': JSON.stringify(place) });
-    (await import('../../src/app/shell/place.ts')).restorePlace();
+    (await import('../../src/app/routing/place.ts')).restorePlace();
     expect(page.session.getState().cursor).toBe(1000);
-    expect((await import('../../src/app/shell/ui.ts')).useUi.getState().tab).toBe('events');
+    expect((await import('../../src/app/state/ui.ts')).useUi.getState().tab).toBe('events');
     expect({ ...localStorage }).toEqual({});
   });
 
   it('has the address that was written while the page was left', async () => {
     await openPage();
     sessionStorage.setItem('lightcone.left', '{"from":[""],"last":"","to":"#v1/raft_seed=7","entry":null}');
-    (await import('../../src/app/shell/replace-address.ts')).restoreAddress();
+    (await import('../../src/app/routing/replace-address.ts')).restoreAddress();
     expect(location.hash).toBe('#v1/raft_seed=7');
     expect({ ...sessionStorage }).toEqual({});
   });
@@ -78,9 +78,9 @@ describe('the storage of 04da6e8', () => {
 
   it('has its drafts among Your runs, and the last one offered on the front page', async () => {
     const page = await openPage(stored);
-    const [offer] = await (await import('../../src/app/pages/front/unfinished-work.ts')).unfinishedWork();
+    const [offer] = await (await import('../../src/app/front-page/unfinished-work.ts')).unfinishedWork();
     await page.visit(offer.address);
-    const { allRuns } = await import('../../src/app/runs/runs-database.ts');
+    const { allRuns } = await import('../../src/app/your-runs/runs-database.ts');
     expect((await allRuns()).map(({ title, at }) => [title, at])).toEqual([
       ['Chain work', 1_000_000],
       ['My newest work', 160_000],
@@ -123,7 +123,7 @@ describe('the storage of 04da6e8', () => {
 it('damaged storage keeps no page from opening', async () => {
   const keys = ['lessons', 'lessons.v1', 'exercises.v1', 'place.v1', 'unkept.a'];
   const page = await openPage(Object.fromEntries(keys.map((key) => [`lightcone.${key}`, '{"cut'])));
-  (await import('../../src/app/shell/place.ts')).restorePlace();
+  (await import('../../src/app/routing/place.ts')).restorePlace();
   expect((await import('../../src/app/code/answering.ts')).answersExercise('a')).toBe(false);
   expect(await page.visit('#/lesson/raft/electing-a-leader')).toBe('workbench');
 });

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { openDB } from 'idb';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { orThrow } from '../../src/api/input-error.ts';
+import { replayOf } from '../../src/analysis/programs/replay.ts';
+import { hashOf, readTape } from '../../src/analysis/programs/tape-file.ts';
 import { readSheets } from '../../src/app/lessons/answers/answer-sheet.ts';
-import { printCourse } from '../../src/course/course.ts';
-import { parseLesson } from '../../src/lesson/parse-lesson.ts';
-import { replayOf } from '../../src/programs/replay.ts';
-import { hashOf, readTape } from '../../src/programs/tape-file.ts';
+import { orThrow } from '../../src/node/api/input-error.ts';
+import { printCourse } from '../../src/teach/course/course.ts';
+import { parseLesson } from '../../src/teach/lesson/parse-lesson.ts';
 import { openPage } from '../support/open-page.ts';
 import { released, releasedPath } from './released.ts';
 
@@ -41,7 +41,7 @@ describe('in the browser that the release left', () => {
   });
 
   it('every saved run is there, and gives the same trace', async () => {
-    expect(await (await import('../../src/app/runs/runs-database.ts')).allRuns()).toEqual(exported.runs);
+    expect(await (await import('../../src/app/your-runs/runs-database.ts')).allRuns()).toEqual(exported.runs);
     for (const [id, outcome] of Object.entries<object>(outcomes.runs)) {
       expect(await page.visit(`#/yours/${id}`)).toBe('workbench');
       expect(page.outcome()).toMatchObject(outcome);
@@ -64,7 +64,7 @@ describe('in the browser that the release left', () => {
 
   it('a comparison opens both runs', async () => {
     expect(await page.visit(links.compare)).toBe('compare');
-    const { useCompared } = await import('../../src/app/pages/compare/compare.ts');
+    const { useCompared } = await import('../../src/app/compare/compare.ts');
     const sides = useCompared.getState().store?.getState();
     expect(sides && [sides.left, sides.right].map(page.outcomeOf)).toMatchObject(outcomes.compare);
   });
@@ -75,7 +75,7 @@ describe('in the browser that the release left', () => {
   });
 
   it.each(['map', 'ownMap'])('the link "%s" opens the whole course map', async (name) => {
-    const { coursePlace, findCourse } = await import('../../src/app/pages/course/find-course.ts');
+    const { coursePlace, findCourse } = await import('../../src/app/courses/find-course.ts');
     expect(await page.visit(links[name])).toBe('course');
     expect(printCourse(orThrow(findCourse(coursePlace(links[name]).name)))).toBe(exported.maps[0].text);
   });
@@ -101,8 +101,8 @@ it('a link with answers gives the same sheet', async () => {
 
 it('an export is imported with its runs, its lesson and its map', async () => {
   await openPage();
-  const { importFiles } = await import('../../src/app/pages/yours/yours-page.tsx');
+  const { importFiles } = await import('../../src/app/your-runs/yours-page.tsx');
   await importFiles([new File([released('3dd331ab/lightcone-runs.json')], 'runs.json')]);
-  expect(await (await import('../../src/app/runs/runs-database.ts')).allRuns()).toEqual(exported.runs);
-  expect((await import('../../src/app/pages/course/own-maps.ts')).allOwnMaps()).toMatchObject(exported.maps);
+  expect(await (await import('../../src/app/your-runs/runs-database.ts')).allRuns()).toEqual(exported.runs);
+  expect((await import('../../src/app/courses/own-maps.ts')).allOwnMaps()).toMatchObject(exported.maps);
 });

@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/catalog.ts';
-import { traceHash } from '../../src/sim/trace/trace-json.ts';
+import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { crossingSlices } from '../support/crossing-slices.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { brokenClaims } from '../support/run-queries.ts';

@@ -1,7 +1,7 @@
 /** Algorithms that people write in a scenario, whole: they run, keep their claims, and lose them where a rule is broken. */
 import { describe, expect, it } from 'vitest';
-import { advance, amend, begin, runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { ProcessState } from '../../src/sim/world.ts';
+import { advance, amend, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { ProcessState } from '../../src/core/sim/world.ts';
 import { ALGORITHMS, broken, open, printed, run, runModule, seenAt, textOf } from './run-code.ts';
 
 const HASHES = {

@@ -1,8 +1,8 @@
 /** Modules with processes of several kinds. */
 import { expect, it } from 'vitest';
-import { verify } from '../../src/api/index.ts';
+import { worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { verify } from '../../src/node/api/index.ts';
 import { handlerLineOf, stateOf } from '../../src/sandbox/index.ts';
-import { worldAt } from '../../src/sim/engine/simulation.ts';
 import { broken, problemsIn, runModule } from './run-code.ts';
 
 const MODULE = `export default {

@@ -1,13 +1,13 @@
 /** Code of one's own is told in moments, and can draw every form. */
 import { expect, it } from 'vitest';
 import { TEMPLATES } from '../../src/app/templates/templates.ts';
-import { atOnce } from '../../src/base/at-once.ts';
-import { focusOf } from '../../src/model/focus.ts';
-import { keyMoment, moments } from '../../src/model/moments.ts';
-import { withNames } from '../../src/model/names.ts';
-import { contentOf } from '../../src/scene/content.ts';
-import { plainText, sentenceParts } from '../../src/scene/sentence.ts';
-import { worldAt } from '../../src/sim/engine/simulation.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { contentOf } from '../../src/draw/scene/content.ts';
+import { plainText, sentenceParts } from '../../src/draw/sentence.ts';
+import { focusOf } from '../../src/story/moments/focus.ts';
+import { keyMoment, moments } from '../../src/story/moments/moments.ts';
+import { withNames } from '../../src/story/names.ts';
 import { defectsOf, momentTimes, SIZES } from '../support/scenes.ts';
 import { run, runModule } from './run-code.ts';
 

@@ -1,7 +1,7 @@
 /** Operations that a module declares for its clients. */
 import { expect, it } from 'vitest';
-import { checkHistory, simulate, toLink, verify } from '../../src/api/index.ts';
-import { printText } from '../../src/scenario/print.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { checkHistory, simulate, toLink, verify } from '../../src/node/api/index.ts';
 import { broken, open, problemsIn, runModule } from './run-code.ts';
 
 const moduleWith = (more = '') => `export default {

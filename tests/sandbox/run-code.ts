@@ -1,15 +1,15 @@
 /** Runs scenarios with code, for the tests of this room. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { formatProblem } from '../../src/core/scenario/problems.ts';
+import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
+import { toJson } from '../../src/core/scenario/to-json.ts';
+import { runToEnd, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
+import type { Scenario } from '../../src/core/sim/scenario.ts';
+import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
 import { stateOf } from '../../src/sandbox/index.ts';
-import { formatProblem } from '../../src/scenario/problems.ts';
-import { parseScenario } from '../../src/scenario/text-or-json.ts';
-import { toJson } from '../../src/scenario/to-json.ts';
-import { runToEnd, type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
-import { printTrace } from '../../src/sim/trace/trace-json.ts';
 
 export const ALGORITHMS = ['echo', 'elections', 'quorum', 'two-phase-commit'] as const;
 

@@ -1,9 +1,9 @@
 /** The figure of a module: its own `scene`, and the one that is made from its state. */
 import { expect, it } from 'vitest';
 import { TEMPLATES } from '../../src/app/templates/templates.ts';
-import { momentAt } from '../../src/model/moment.ts';
+import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { figureTitles } from '../../src/protocols/figure-titles.ts';
-import { type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
+import { momentAt } from '../../src/story/moments/moment.ts';
 import { defectsOf, momentTimes, SIZES } from '../support/scenes.ts';
 import { printed, run, runModule } from './run-code.ts';
 

@@ -1,7 +1,7 @@
 /** Untrusted code tries to escape, to freeze the page, to keep state outside `state`, or to reach another process. */
 import { describe, expect, it } from 'vitest';
-import { advance, begin, runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { ProcessState } from '../../src/sim/world.ts';
+import { advance, begin, runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { ProcessState } from '../../src/core/sim/world.ts';
 import { broken, open, printed, problemsIn, run, runModule, seenAt } from './run-code.ts';
 
 const handler = (body: string, more = '') =>

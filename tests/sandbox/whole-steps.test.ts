@@ -1,9 +1,9 @@
 /** Claims of code are asked after whole steps, and likely mistakes in code get a warning. */
 import { describe, expect, it } from 'vitest';
-import { shrink } from '../../src/explore/shrink.ts';
-import { hitIn, type Target } from '../../src/explore/target.ts';
-import { isWarning } from '../../src/model/warnings.ts';
-import { sample } from '../verify/run-verify.ts';
+import { shrink } from '../../src/analysis/explore/shrink.ts';
+import { hitIn, type Target } from '../../src/analysis/explore/target.ts';
+import { isWarning } from '../../src/story/warnings.ts';
+import { sample } from '../analysis/verify/run-verify.ts';
 import { broken, open, run, runModule } from './run-code.ts';
 
 describe('a claim', () => {

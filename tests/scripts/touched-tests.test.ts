@@ -16,9 +16,11 @@ describe('the quick test', () => {
   });
 
   it('runs the tests that mirror other source, and those that import it', () => {
-    const { tests, protocols } = touchedBy(['src/verify/search.ts', 'scripts/touched-tests.mjs']);
+    const { tests, protocols } = touchedBy(['src/analysis/verify/search.ts', 'scripts/touched-tests.mjs']);
     expect(protocols).toEqual(['raft', 'two-phase-commit']);
-    expect(tests).toEqual(expect.arrayContaining(['tests/verify/code.test.ts', 'tests/scripts/touched-tests.test.ts']));
+    expect(tests).toEqual(
+      expect.arrayContaining(['tests/analysis/verify/code.test.ts', 'tests/scripts/touched-tests.test.ts']),
+    );
   });
 
   it('checks the hashes of the gallery and the house rules, but no law, after a change to the manual', () => {

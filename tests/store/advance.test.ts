@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { begin } from '../../src/sim/engine/simulation.ts';
+import { begin } from '../../src/core/sim/engine/simulation.ts';
 import { advanceFor } from '../../src/store/advance.ts';
 import { runText } from '../support/gallery-run.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { printText } from '../../src/core/scenario/print.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { printText } from '../../src/scenario/print.ts';
-import { parseText } from '../../src/scenario/text.ts';
 import type { Edit } from '../../src/store/edits.ts';
 import { setProcessOption } from '../../src/store/option-edits.ts';
 import { setDuration, setNetwork } from '../../src/store/setting-edits.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
-import { outcomeOf } from '../../src/model/outcome.ts';
-import { printText } from '../../src/scenario/print.ts';
-import { traceHash } from '../../src/sim/trace/trace-json.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { addFault, setTitle } from '../../src/store/edits.ts';
 import { makeRoom } from '../../src/store/follow-edit.ts';
 import { createSession } from '../../src/store/session.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { galleryRun, runText } from '../support/gallery-run.ts';
 import { steps } from '../support/run-queries.ts';
 

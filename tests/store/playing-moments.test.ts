@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
-import { keyMoment, moments } from '../../src/model/moments.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
 import { currentChapter } from '../../src/store/chapter.ts';
 import { addFault } from '../../src/store/edits.ts';
 import { sessionPlayer } from '../../src/store/playback.ts';
 import { createSession } from '../../src/store/session.ts';
 import { seekKeyMoment, stepMoment } from '../../src/store/stepping.ts';
+import { keyMoment, moments } from '../../src/story/moments/moments.ts';
 import { runText } from '../support/gallery-run.ts';
 
 const FRAME_MS = 20;

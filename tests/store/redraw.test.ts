@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { normalEdit } from '../../src/core/scenario/normal.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { advance, amend, runToEnd } from '../../src/core/sim/engine/simulation.ts';
+import { strokesOf } from '../../src/core/sim/trace/strokes.ts';
+import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { normalEdit } from '../../src/scenario/normal.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { advance, amend, runToEnd } from '../../src/sim/engine/simulation.ts';
-import { strokesOf } from '../../src/sim/trace/strokes.ts';
-import { traceHash } from '../../src/sim/trace/trace-json.ts';
 import { redraw } from '../../src/store/redraw.ts';
 import { events } from '../support/run-queries.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { advance, begin, worldAt } from '../../src/sim/engine/simulation.ts';
-import { traceHash } from '../../src/sim/trace/trace-json.ts';
 import {
   createSideBySide,
   durationOf,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { atOnce } from '../../src/base/at-once.ts';
-import { moments } from '../../src/model/moments.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
 import { createSession } from '../../src/store/session.ts';
 import { stepMoment } from '../../src/store/stepping.ts';
+import { moments } from '../../src/story/moments/moments.ts';
 import { runText } from '../support/gallery-run.ts';
 
 const TEXT = 'raft duration=2s\n@500ms..2s every=200ms C1 write x';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToEnd, worldAt } from '../../src/sim/engine/simulation.ts';
+import { runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { upcoming } from '../../src/store/upcoming.ts';
 import { scenarioOf } from '../laws/run.ts';
 

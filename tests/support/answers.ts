@@ -1,5 +1,5 @@
-import { choiceId } from '../../src/lesson/ids.ts';
-import type { Question, RunReading } from '../../src/lesson/lesson.ts';
+import { choiceId } from '../../src/teach/lesson/ids.ts';
+import type { Question, RunReading } from '../../src/teach/lesson/lesson.ts';
 
 /** All that can be answered to a question on this run. */
 export function answersTo(question: Question, { trace }: RunReading): readonly string[] {

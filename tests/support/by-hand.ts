@@ -1,12 +1,12 @@
 /** Plays a run by hand, as the page does. */
-import { type Move, offersIn, withMove } from '../../src/hand/offers.ts';
-import { takeOver } from '../../src/hand/play.ts';
+import { type Move, offersIn, withMove } from '../../src/core/hand/offers.ts';
+import { takeOver } from '../../src/core/hand/play.ts';
 import '../../src/protocols/catalog.ts';
+import { normalScenario } from '../../src/core/scenario/normal.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import { advance, begin, rewind, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { Scenario } from '../../src/core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../src/protocols/loading.ts';
-import { normalScenario } from '../../src/scenario/normal.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { advance, begin, rewind, type Simulation, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
 import { momentAfter } from '../../src/store/edit-moment.ts';
 
 export class Player {

@@ -1,6 +1,7 @@
 /** Perfetto drops a slice that begins inside another one of its thread and ends after it. */
-import { toPerfetto } from '../../src/interop/to-perfetto.ts';
-import type { Simulation } from '../../src/sim/engine/simulation.ts';
+
+import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
+import { toPerfetto } from '../../src/interop/exports/to-perfetto.ts';
 
 export function slicesOf({ trace, protocol, scenario }: Simulation) {
   const { traceEvents } = JSON.parse([...toPerfetto(trace, protocol, '', scenario.duration)].join(''));

@@ -2,9 +2,9 @@
  * Measures a failure detector from a trace: detection time, and the frequency and duration of false suspicions (Chen,
  * Toueg & Aguilera 2002, “On the quality of service of failure detectors”, §2).
  */
-import { own } from '../../src/base/own.ts';
-import type { Micros, ProcessId, TrueTime } from '../../src/sim/scenario.ts';
-import type { Trace } from '../../src/sim/trace/trace.ts';
+import { own } from '../../src/core/base/own.ts';
+import type { Micros, ProcessId, TrueTime } from '../../src/core/sim/scenario.ts';
+import type { Trace } from '../../src/core/sim/trace/trace.ts';
 
 /** One period of suspicion. `until` is null if it has not ended. */
 export interface Suspected {

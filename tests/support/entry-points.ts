@@ -1,22 +1,22 @@
 /** Every entry point through which a stranger's text comes in, with texts that are right and what must hold of any other. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { HISTORY_EXAMPLES } from '../../src/app/pages/history/history-examples.ts';
-import type { Problem } from '../../src/base/result.ts';
-import { HISTORY_MODELS } from '../../src/check/check-history.ts';
-import { beginRecordedCheck } from '../../src/check/check-recorded.ts';
-import { checkTransactions } from '../../src/check/transactions/check-transactions.ts';
-import { traceOf } from '../../src/interop/log-trace.ts';
-import { readHistory } from '../../src/interop/read-history.ts';
-import { parseLog } from '../../src/interop/shiviz-log.ts';
-import { toShiviz } from '../../src/interop/to-shiviz.ts';
+import { HISTORY_EXAMPLES } from '../../src/app/check-history/history-examples.ts';
+import type { Problem } from '../../src/core/base/result.ts';
+import { HISTORY_MODELS } from '../../src/core/check/check-history.ts';
+import { beginRecordedCheck } from '../../src/core/check/check-recorded.ts';
+import { checkTransactions } from '../../src/core/check/transactions/check-transactions.ts';
+import { decodeLink, encodeLink, fitsInLink } from '../../src/core/scenario/link.ts';
+import { printText } from '../../src/core/scenario/print.ts';
+import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
+import { toJson } from '../../src/core/scenario/to-json.ts';
+import { advance, begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { Scenario } from '../../src/core/sim/scenario.ts';
+import { toShiviz } from '../../src/interop/exports/to-shiviz.ts';
+import { readHistory } from '../../src/interop/histories/read-history.ts';
+import { traceOf } from '../../src/interop/logs/log-trace.ts';
+import { parseLog } from '../../src/interop/logs/shiviz-log.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
 import { protocolOf as definitionOf, loaded, loadFor } from '../../src/protocols/loading.ts';
-import { decodeLink, encodeLink, fitsInLink } from '../../src/scenario/link.ts';
-import { printText } from '../../src/scenario/print.ts';
-import { parseScenario } from '../../src/scenario/text-or-json.ts';
-import { toJson } from '../../src/scenario/to-json.ts';
-import { advance, begin, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
 import { generateLog } from './generate-log.ts';
 
 // Mutations bring code too.

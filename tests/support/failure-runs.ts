@@ -1,8 +1,9 @@
 /** The runs of a famous failure. */
-import { ourFailures, textsOf } from '../../src/protocols/failures.ts';
+
+import { parseText } from '../../src/core/scenario/text.ts';
+import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { loaded, loadFor, protocolOf } from '../../src/protocols/loading.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import { runToEnd } from '../../src/sim/engine/simulation.ts';
+import { ourFailures, textsOf } from '../../src/teach/lesson/our-failures.ts';
 import { findText } from './gallery-run.ts';
 
 /** Without the fix and with it. */

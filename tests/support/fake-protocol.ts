@@ -1,8 +1,8 @@
 /** A protocol in the shape of Raft that does nothing: scenarios of it can be read and written, not run. */
 import { createMachine } from 'xstate';
-import { fail, ok } from '../../src/base/result.ts';
-import type { Flaw } from '../../src/sim/protocol/syntax.ts';
-import type { Catalog, ProtocolDefinition } from '../../src/sim/protocol.ts';
+import { fail, ok } from '../../src/core/base/result.ts';
+import type { Flaw } from '../../src/core/sim/protocol/syntax.ts';
+import type { Catalog, ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 
 const idle = createMachine({ id: 'idle' });
 

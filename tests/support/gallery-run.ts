@@ -1,6 +1,7 @@
 /** Runs for tests: from a scenario text, or from the gallery by `protocol/path`. */
+
+import { runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
-import { runToEnd, type Simulation } from '../../src/sim/engine/simulation.ts';
 import { scenarioOf } from '../laws/run.ts';
 
 type Change = readonly [before: string, after: string];

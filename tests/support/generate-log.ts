@@ -1,5 +1,5 @@
 /** Valid logs of any length: hosts that work, send and receive, with the clocks of the books. */
-import { draw, drawWithin } from '../../src/sim/randomness.ts';
+import { draw, drawWithin } from '../../src/core/sim/randomness.ts';
 
 interface LogWish {
   readonly events: number;

@@ -1,8 +1,8 @@
 /** Histories written briefly, and what is said of them. */
-import type { HistoryModel } from '../../src/check/check-history.ts';
-import { beginRecordedCheck } from '../../src/check/check-recorded.ts';
-import type { HistoryOptions } from '../../src/interop/history-content.ts';
-import { readHistory } from '../../src/interop/read-history.ts';
+import type { HistoryModel } from '../../src/core/check/check-history.ts';
+import { beginRecordedCheck } from '../../src/core/check/check-recorded.ts';
+import type { HistoryOptions } from '../../src/interop/histories/history-content.ts';
+import { readHistory } from '../../src/interop/histories/read-history.ts';
 
 /** `0 write 1; 1 read nil > 1; 2 write 2 > info` as history.txt: each call ends before the next begins. */
 export function historyTxt(calls: string): string {

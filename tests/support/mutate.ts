@@ -1,5 +1,5 @@
 /** Texts that were right before something was done to them. The same number gives the same text everywhere. */
-import { hash } from '../../src/sim/randomness.ts';
+import { hash } from '../../src/core/sim/randomness.ts';
 
 /** Names that every object answers to. */
 export const INHERITED = ['constructor', 'toString', '__proto__', 'hasOwnProperty', 'valueOf'] as const;

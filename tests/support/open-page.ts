@@ -13,12 +13,12 @@ export async function openPage(stored = {}, search = '', window: object = {}) {
   vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), stored));
   vi.stubGlobal('window', Object.assign(window, { parent: window, ...window }));
   vi.resetModules();
-  const { openAddress } = await import('../../src/app/shell/address.ts');
-  const { session } = await import('../../src/app/shell/session.ts');
-  const { currentPage } = await import('../../src/app/shell/page.ts');
+  const { openAddress } = await import('../../src/app/routing/address.ts');
+  const { session } = await import('../../src/app/state/session.ts');
+  const { currentPage } = await import('../../src/app/routing/page.ts');
   const { useLesson } = await import('../../src/app/lessons/open-lesson.ts');
-  const { runToEnd } = await import('../../src/sim/engine/simulation.ts');
-  const { traceHash } = await import('../../src/sim/trace/trace-json.ts');
+  const { runToEnd } = await import('../../src/core/sim/engine/simulation.ts');
+  const { traceHash } = await import('../../src/core/sim/trace/trace-json.ts');
   await openAddress(true);
   const outcomeOf = ({ scenario, protocol }: ReturnType<typeof runToEnd>) => {
     const { trace, verdicts } = runToEnd(scenario, protocol);

@@ -1,15 +1,15 @@
 /** Seeded clicks on a run, as a user makes them: mostly where the player rests, and often at the end. */
-import { present } from '../../src/base/assert.ts';
-import { atOnce } from '../../src/base/at-once.ts';
-import { settledRun } from '../../src/model/go-on.ts';
-import { moments } from '../../src/model/moments.ts';
-import { normalScenario } from '../../src/scenario/normal.ts';
-import { eventsOfKind } from '../../src/sim/define/work.ts';
-import { endOf } from '../../src/sim/engine/script.ts';
-import { passingWorld, runToEnd, type Simulation } from '../../src/sim/engine/simulation.ts';
-import { drawWithin } from '../../src/sim/randomness.ts';
-import type { Fault } from '../../src/sim/scenario.ts';
+import { present } from '../../src/core/base/assert.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { normalScenario } from '../../src/core/scenario/normal.ts';
+import { eventsOfKind } from '../../src/core/sim/define/work.ts';
+import { endOf } from '../../src/core/sim/engine/script.ts';
+import { passingWorld, runToEnd, type Simulation } from '../../src/core/sim/engine/simulation.ts';
+import { drawWithin } from '../../src/core/sim/randomness.ts';
+import type { Fault } from '../../src/core/sim/scenario.ts';
 import { editMoment } from '../../src/store/edit-moment.ts';
+import { settledRun } from '../../src/story/go-on.ts';
+import { moments } from '../../src/story/moments/moments.ts';
 
 export type Pick = <Item>(items: readonly Item[]) => Item;
 

@@ -1,6 +1,6 @@
 /** What tests read from a run: its events, steps, messages and verdicts. */
-import type { Simulation } from '../../src/sim/engine/simulation.ts';
-import type { EventId, TraceEvent } from '../../src/sim/trace/trace-event.ts';
+import type { Simulation } from '../../src/core/sim/engine/simulation.ts';
+import type { EventId, TraceEvent } from '../../src/core/sim/trace/trace-event.ts';
 
 export type Step = Extract<TraceEvent, { kind: 'step' }>;
 type Send = Extract<TraceEvent, { kind: 'send' }>;

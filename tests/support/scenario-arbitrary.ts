@@ -1,10 +1,10 @@
 /** Arbitrary scenarios of a protocol, valid and in normal form: faults, workloads, options. */
 import fc from 'fast-check';
-import { namesOf } from '../../src/scenario/cast.ts';
-import { exclusionsOf } from '../../src/scenario/check-model.ts';
-import { parseText } from '../../src/scenario/text.ts';
-import type { OptionDefinition } from '../../src/sim/protocol/options.ts';
-import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
+import { namesOf } from '../../src/core/scenario/cast.ts';
+import { exclusionsOf } from '../../src/core/scenario/check-model.ts';
+import { parseText } from '../../src/core/scenario/text.ts';
+import type { OptionDefinition } from '../../src/core/sim/protocol/options.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import type {
   Fault,
   Json,
@@ -14,7 +14,7 @@ import type {
   Request,
   Scenario,
   SystemModel,
-} from '../../src/sim/scenario.ts';
+} from '../../src/core/sim/scenario.ts';
 import { type Cast, type FaultBounds, faultArbitrary, timersOf } from './fault-arbitrary.ts';
 import { probabilityArbitrary, rangeArbitrary, timeArbitrary } from './number-arbitrary.ts';
 

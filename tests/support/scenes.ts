@@ -1,15 +1,15 @@
 /** The sizes and moments at which scenes are looked at, and what may be wrong with them. */
-import { atOnce } from '../../src/base/at-once.ts';
-import { type Box, contains, overlaps, padded, type Size } from '../../src/base/geometry.ts';
-import { moments } from '../../src/model/moments.ts';
-import { positionOf } from '../../src/scene/draw/travelling.ts';
-import { arrangeScene, survey, withRoomFor } from '../../src/scene/forms.ts';
-import { passesThrough } from '../../src/scene/layout/track.ts';
-import type { Picture } from '../../src/scene/picture.ts';
-import type { Shape } from '../../src/scene/shapes.ts';
-import { type Still, stillOf } from '../../src/scene/still.ts';
-import { textFloor } from '../../src/scene/text.ts';
-import { passingWorld, type Simulation } from '../../src/sim/engine/simulation.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
+import { type Box, contains, overlaps, padded, type Size } from '../../src/core/base/geometry.ts';
+import { passingWorld, type Simulation } from '../../src/core/sim/engine/simulation.ts';
+import { arrangeScene, survey, withRoomFor } from '../../src/draw/scene/forms.ts';
+import { positionOf } from '../../src/draw/scene/marks/travelling.ts';
+import type { Picture } from '../../src/draw/scene/picture.ts';
+import { type Still, stillOf } from '../../src/draw/scene/still.ts';
+import type { Shape } from '../../src/draw/shapes.ts';
+import { textFloor } from '../../src/draw/text.ts';
+import { passesThrough } from '../../src/draw/track.ts';
+import { moments } from '../../src/story/moments/moments.ts';
 
 /** The picture below its sentence: at 1366×768, in a projected lesson, in a frame of 720×405, and on a phone. */
 export const SIZES = {

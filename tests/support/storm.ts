@@ -1,6 +1,6 @@
 /** Chance for storms. `LIGHTCONE_RUNS=3000 LIGHTCONE_SEED=$RANDOM` makes a long hunt of a test that uses `seeds`. */
 
-import { drawWithin } from '../../src/sim/randomness.ts';
+import { drawWithin } from '../../src/core/sim/randomness.ts';
 import { runCount } from './run-count.ts';
 
 export function seeds(usual: number): number[] {

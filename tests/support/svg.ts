@@ -1,4 +1,4 @@
-import { fileTheme } from '../../src/scene/palette.ts';
-import { printSvg } from '../../src/scene/svg.ts';
+import { printSvg } from '../../src/draw/painters/svg.ts';
+import { fileTheme } from '../../src/draw/palette.ts';
 
 export const printed = (drawing) => printSvg(drawing, fileTheme('light'), '');

@@ -1,6 +1,6 @@
 /** How hard a law is tried with one protocol. */
 
-import type { ProtocolDefinition } from '../../src/sim/protocol.ts';
+import type { ProtocolDefinition } from '../../src/core/sim/protocol.ts';
 import { IS_LONG } from './run-count.ts';
 
 /** Between them they use all that the kernel offers: clients, clocks, storage, streams, lies, roles, charts and reducers. */

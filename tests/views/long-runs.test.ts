@@ -1,18 +1,18 @@
 /** What figures make of a run that is too long to be read or drawn in one go. */
 
 import { describe, expect, it } from 'vitest';
+import { begin, worldAt } from '../../src/core/sim/engine/simulation.ts';
+import type { Scenario } from '../../src/core/sim/scenario.ts';
+import { followScan, type Scan, scanned } from '../../src/core/sim/trace/scan.ts';
+import { checkedPage, pageAround } from '../../src/draw/history/checked-page.ts';
+import { partOf } from '../../src/draw/scene/clocks/clock-track.ts';
+import { courseOf } from '../../src/draw/scene/clocks/course.ts';
+import { outline, pageAt, spaced } from '../../src/draw/scene/plot/thinned.ts';
+import { walkFlights } from '../../src/draw/timeline/flights.ts';
 import { scanCaches } from '../../src/protocols/dns/cache-history.ts';
 import { periods } from '../../src/protocols/lease/timeline.ts';
 import { stepsIn } from '../../src/protocols/ntp/messages.ts';
-import { partOf } from '../../src/scene/clocks/clock-track.ts';
-import { courseOf } from '../../src/scene/clocks/course.ts';
-import { outline, pageAt, spaced } from '../../src/scene/plot/thinned.ts';
-import { begin, worldAt } from '../../src/sim/engine/simulation.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
-import { followScan, type Scan, scanned } from '../../src/sim/trace/scan.ts';
 import { advanceFor } from '../../src/store/advance.ts';
-import { checkedPage, pageAround } from '../../src/views/history/checked-page.ts';
-import { walkFlights } from '../../src/views/timeline/flights.ts';
 import { runText } from '../support/gallery-run.ts';
 
 it.each<[string, (scenario: Scenario) => Scan<unknown>]>([

@@ -1,5 +1,5 @@
 /** Tells which runs are answers to an exercise, without loading the grading code. */
-import { readStored, type StoredFormat } from '../shell/storage.ts';
+import { readStored, type StoredFormat } from '../browser/storage.ts';
 
 /** The exercises stored in this browser. `exercise.ts` writes them. */
 export const EXERCISES: StoredFormat = { key: 'lightcone.exercises', version: 1 };

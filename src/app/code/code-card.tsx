@@ -2,17 +2,17 @@ import { ChevronDown } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { type RefObject, useRef, useState } from 'react';
 import * as strings from '#strings/code.ts';
-import type { Problem } from '../../base/result.ts';
-import { isWarning } from '../../model/warnings.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { isWarning } from '../../story/warnings.ts';
 import controls from '../../views/ui/controls.module.css';
 import { FilePicker } from '../controls/file-picker.tsx';
 import menu from '../controls/menu.module.css';
 import { Menu } from '../controls/menu.tsx';
 import { MenuButton, type MenuProps } from '../controls/menu-button.tsx';
-import { saveScenario } from '../dialogs/save-scenario.ts';
 import { EXERCISES } from '../exercises/exercises.ts';
-import { ManualLink } from '../pages/manual/manual-link.tsx';
-import { useSession } from '../shell/session.ts';
+import { saveScenario } from '../files/save-scenario.ts';
+import { ManualLink } from '../manual/manual-link.tsx';
+import { useSession } from '../state/session.ts';
 import { TEMPLATES } from '../templates/templates.ts';
 import styles from './code-card.module.css';
 import { type BuiltInScenario, openBuiltIn } from './open-text.ts';
@@ -123,7 +123,7 @@ function Files() {
     <>
       <FilePicker
         aria-label={strings.scenarioFile}
-        onFiles={(files) => import('../shell/open-files.ts').then(({ openFiles }) => openFiles(files, 'scenario'))}
+        onFiles={(files) => import('../files/open-files.ts').then(({ openFiles }) => openFiles(files, 'scenario'))}
       >
         {strings.openFile}
       </FilePicker>

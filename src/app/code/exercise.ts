@@ -2,18 +2,18 @@
 
 import { createStore } from 'zustand/vanilla';
 import * as strings from '#strings/code.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import { answerOf, type Exercise, exerciseOf } from '../../grade/exercise.ts';
-import type { Mark, Marking } from '../../grade/mark-answer.ts';
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import { printText } from '../../core/scenario/print.ts';
+import { parseScenario } from '../../core/scenario/text-or-json.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
-import { printText } from '../../scenario/print.ts';
-import { parseScenario } from '../../scenario/text-or-json.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { failureText } from '../dialogs/explore-run.ts';
-import { workOf } from '../shell/edited.ts';
-import { session } from '../shell/session.ts';
-import { writeStored } from '../shell/storage.ts';
-import { useUi } from '../shell/ui.ts';
+import { answerOf, type Exercise, exerciseOf } from '../../teach/grade/exercise.ts';
+import type { Mark, Marking } from '../../teach/grade/mark-answer.ts';
+import { writeStored } from '../browser/storage.ts';
+import { failureText } from '../explore/explore-run.ts';
+import { workOf } from '../state/edited.ts';
+import { session } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import { EXERCISES, keptExercises } from './answering.ts';
 import { startMarker } from './marker.ts';
 

@@ -3,8 +3,8 @@
 import { isolateHistory } from '@codemirror/commands';
 import type { EditorView } from '@codemirror/view';
 import * as strings from '#strings/code.ts';
-import { type CallWorker, connectWorker } from '../../runtime/worker.ts';
-import { session } from '../shell/session.ts';
+import { type CallWorker, connectWorker } from '../../scheduling/worker.ts';
+import { session } from '../state/session.ts';
 import type { FormatApi, FormatRequest, FormatResult } from './format-worker.ts';
 
 /** Started on first use, and kept. */

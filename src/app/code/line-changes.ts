@@ -1,5 +1,5 @@
 /** A line diff as editor changes, so that unchanged lines keep their decorations and scroll position. */
-import { diffLines } from '../../base/line-diff.ts';
+import { diffLines } from '../../core/base/line-diff.ts';
 
 export interface LineChange {
   readonly from: number;

@@ -1,8 +1,8 @@
 /** Grades answers in a worker. */
 import { expose } from 'comlink';
-import { readAnswer, readExercise } from '../../grade/exercise.ts';
-import { type Mark, type Marking, markAnswer } from '../../grade/mark-answer.ts';
-import { createProgressTimer, reportProgress } from '../../runtime/worker.ts';
+import { createProgressTimer, reportProgress } from '../../scheduling/worker.ts';
+import { readAnswer, readExercise } from '../../teach/grade/exercise.ts';
+import { type Mark, type Marking, markAnswer } from '../../teach/grade/mark-answer.ts';
 
 const api = { mark };
 export type MarkApi = typeof api;

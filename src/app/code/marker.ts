@@ -1,8 +1,9 @@
 /** The page's side of `mark-worker.ts`. */
-import type { Answer, Exercise } from '../../grade/exercise.ts';
-import type { Mark, Marking } from '../../grade/mark-answer.ts';
-import { connectWorker, type WorkerOptions } from '../../runtime/worker.ts';
-import { printText } from '../../scenario/print.ts';
+
+import { printText } from '../../core/scenario/print.ts';
+import { connectWorker, type WorkerOptions } from '../../scheduling/worker.ts';
+import type { Answer, Exercise } from '../../teach/grade/exercise.ts';
+import type { Mark, Marking } from '../../teach/grade/mark-answer.ts';
 import type { MarkApi } from './mark-worker.ts';
 
 export type Marker = (answer: Answer) => Promise<Mark>;

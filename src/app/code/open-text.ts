@@ -1,14 +1,14 @@
 /** Opens a scenario's text as a new run: a template, or a file that somebody saved. */
 import * as strings from '#strings/code.ts';
-import type { Problem } from '../../base/result.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { formatProblem } from '../../core/scenario/problems.ts';
+import { parseScenario } from '../../core/scenario/text-or-json.ts';
 import { loaded, loadFor, protocolOf, taskOf } from '../../protocols/loading.ts';
-import { formatProblem } from '../../scenario/problems.ts';
-import { parseScenario } from '../../scenario/text-or-json.ts';
 import { readFile } from '../../store/read-file.ts';
-import { addressOpened } from '../shell/address.ts';
+import { addressOpened } from '../routing/address.ts';
 import { noteInput } from '../shell/input-notes.ts';
-import { session } from '../shell/session.ts';
-import { openDialog, showView } from '../shell/ui.ts';
+import { session } from '../state/session.ts';
+import { openDialog, showView } from '../state/ui.ts';
 import { TEMPLATES } from '../templates/templates.ts';
 
 /** A template or an exercise. */

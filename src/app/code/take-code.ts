@@ -1,15 +1,15 @@
 /** Applies typed code as an edit of the current run. If the code has problems, they are returned and the run stays. */
 import * as strings from '#strings/code.ts';
-import type { Problem } from '../../base/result.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { CODE_MARK, normalCode } from '../../core/scenario/code.ts';
+import { printSettings } from '../../core/scenario/print.ts';
+import { parseText } from '../../core/scenario/text.ts';
+import { begin } from '../../core/sim/engine/simulation.ts';
+import type { Verdict } from '../../core/sim/protocol/claims.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
-import { CODE_MARK, normalCode } from '../../scenario/code.ts';
-import { printSettings } from '../../scenario/print.ts';
-import { parseText } from '../../scenario/text.ts';
-import { begin } from '../../sim/engine/simulation.ts';
-import type { Verdict } from '../../sim/protocol/claims.ts';
-import type { Scenario } from '../../sim/scenario.ts';
 import { advanceFor } from '../../store/advance.ts';
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 
 /** How long a new run is computed before it is shown, in wall-clock ms. This catches code that fails at once. */
 const TRIAL_MS = 15;

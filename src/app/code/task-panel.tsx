@@ -5,22 +5,22 @@ import { DropdownMenu } from 'radix-ui';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import * as strings from '#strings/code.ts';
-import { asSentence, listOf } from '../../base/words.ts';
-import type { Mark } from '../../grade/mark-answer.ts';
+import { asSentence, listOf } from '../../core/base/words.ts';
+import { encodeSealedLink, fitsInLink } from '../../core/scenario/link.ts';
+import { printText } from '../../core/scenario/print.ts';
 import { type SetTask, taskOf } from '../../protocols/loading.ts';
-import { encodeSealedLink, fitsInLink } from '../../scenario/link.ts';
-import { printText } from '../../scenario/print.ts';
+import type { Mark } from '../../teach/grade/mark-answer.ts';
 import controls from '../../views/ui/controls.module.css';
 import { English } from '../../views/ui/english-only.tsx';
+import { copyText } from '../browser/clipboard.ts';
 import menu from '../controls/menu.module.css';
 import { Menu } from '../controls/menu.tsx';
 import { MenuButton, type MenuProps } from '../controls/menu-button.tsx';
-import { save } from '../dialogs/download.ts';
 import { EXERCISES, hasTitle, nextOnLadder } from '../exercises/exercises.ts';
+import { save } from '../files/download.ts';
 import { PuzzleTask } from '../puzzles/puzzle-task.tsx';
-import { copyText } from '../shell/clipboard.ts';
-import { pageAddress } from '../shell/page-address.ts';
-import { session, useSession } from '../shell/session.ts';
+import { pageAddress } from '../routing/page-address.ts';
+import { session, useSession } from '../state/session.ts';
 import {
   type Check,
   checkStore,

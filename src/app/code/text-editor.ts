@@ -3,7 +3,7 @@ import { isolateHistory } from '@codemirror/commands';
 import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
 import { Transaction } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import type { Problem } from '../../base/result.ts';
+import type { Problem } from '../../core/base/result.ts';
 import { adoptEditorStyles } from './adopted-styles.ts';
 
 adoptEditorStyles();

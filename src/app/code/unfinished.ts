@@ -1,7 +1,7 @@
 /** Saves typed code that does not run yet, so that it survives a reload although it is in no scenario. */
-import { readJson } from '../../base/read-json.ts';
-import { isRecord } from '../../scenario/json-values.ts';
-import { keep, kept } from '../shell/storage.ts';
+import { readJson } from '../../core/base/read-json.ts';
+import { isRecord } from '../../core/scenario/json-values.ts';
+import { keep, kept } from '../browser/storage.ts';
 
 const KEY = 'lightcone.typed-code';
 /** Unapplied scenario texts. Earlier releases kept code here too, and a tab outlives an update. */

@@ -1,7 +1,7 @@
 /** How much of a long run is computed, with a button that stops or continues the computation. */
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/controls.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import controls from '../../views/ui/controls.module.css';
 import styles from './compute-progress.module.css';
 

@@ -2,7 +2,7 @@
 
 import { encode } from 'uqr';
 import * as strings from '#strings/controls.ts';
-import { useTask } from '../../runtime/use-task.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 
 /** A QR code beyond this holds too many modules for a phone to read off a projector. */
 export const MAX_QR_CHARACTERS = 1200;

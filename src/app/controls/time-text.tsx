@@ -1,5 +1,5 @@
 /** The time at the playhead, in seconds. */
-import { timeText } from '../../base/words.ts';
+import { timeText } from '../../core/base/words.ts';
 import { type Playhead, useStepwiseMotion, write } from '../../views/ui/motion.ts';
 
 interface TimeTextProps {

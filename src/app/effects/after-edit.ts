@@ -1,15 +1,15 @@
 /** After an edit, time goes on: the run is made long enough, and plays from the edit. */
 import * as strings from '#strings/effect-labels.ts';
-import type { Pieces } from '../../base/pieces.ts';
-import { lengthened } from '../../model/go-on.ts';
-import { schedule } from '../../runtime/scheduler.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { schedule } from '../../scheduling/scheduler.ts';
 import { editSpan, makeRoom } from '../../store/follow-edit.ts';
 import type { LastEdit } from '../../store/session.ts';
+import { lengthened } from '../../story/go-on.ts';
 import { useLesson } from '../lessons/open-lesson.ts';
 import { whenWhole } from '../lessons/when-whole.ts';
 import { allowsMotion, playOn } from '../player/playing.ts';
-import { session } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { session } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 
 /** *Go on* adds half of the run's duration, up to this. */
 const MOST_ADDED = 5_000_000;

@@ -1,8 +1,8 @@
 /** Gives the fault clips inside it their effects. */
 import { type ReactNode, useMemo } from 'react';
-import { withNames } from '../../model/names.ts';
-import { isAction } from '../../model/origin.ts';
-import { ClipEffects } from '../../views/timeline/clip-effect.ts';
+import { withNames } from '../../story/names.ts';
+import { isAction } from '../../story/origin.ts';
+import { ClipEffects } from '../../views/timeline/fault-track/clip-effect.ts';
 import { EFFECT_WORDS } from './effect-words.ts';
 import { type Effects, useEffects } from './use-effects.ts';
 

@@ -1,6 +1,6 @@
 /** The line under the picture that answers an edit. Its code is loaded with the first edit. */
 import { lazy } from '../../views/ui/lazy.tsx';
-import { useSession } from '../shell/session.ts';
+import { useSession } from '../state/session.ts';
 
 const LatestEffect = lazy(async () => (await import('./effect-list.tsx')).LatestEffect);
 

@@ -1,12 +1,12 @@
 /** Says what the user's edits did: in the outcome, under the picture, and in a fault's controls. */
 import * as strings from '#strings/effect-labels.ts';
-import type { Effect } from '../../model/effects/effect.ts';
-import { isAction, originOf } from '../../model/origin.ts';
-import { isSame } from '../../sim/engine/difference.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { faultLabels } from '../../views/timeline/fault-label.ts';
-import { useSession } from '../shell/session.ts';
-import { useNames } from '../shell/use-names.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { faultLabels } from '../../draw/timeline/fault-label.ts';
+import type { Effect } from '../../story/effects/effect.ts';
+import { isAction, originOf } from '../../story/origin.ts';
+import { useSession } from '../state/session.ts';
+import { useNames } from '../state/use-names.ts';
 import { EFFECT_WORDS } from './effect-words.ts';
 import styles from './effects.module.css';
 import { type Effects, useEffects, useHidesEffects } from './use-effects.ts';

@@ -1,6 +1,6 @@
 /** Loads the code that follows an edit when the first edit is made. */
 import * as strings from '#strings/controls.ts';
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 
 type AfterEdit = typeof import('./after-edit.ts');
 

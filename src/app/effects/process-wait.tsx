@@ -1,9 +1,10 @@
 /** What a process waits for at the playhead, and who of those that it needs is down or out of reach. */
-import { tellWait } from '../../model/tell-account.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import { useCursor, useSimulation } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
-import { useNames } from '../shell/use-names.ts';
+
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import { tellWait } from '../../story/outcome/tell-account.ts';
+import { useCursor, useSimulation } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
+import { useNames } from '../state/use-names.ts';
 import styles from './effects.module.css';
 
 export function ProcessWait({ process }: { readonly process: ProcessId }) {

@@ -1,18 +1,18 @@
 /** The effects of the current run's faults and of its last edit, computed once for all views, after everything else. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type { Pieces } from '../../base/pieces.ts';
-import { compareRuns } from '../../model/effects/compare-runs.ts';
-import type { Effect, FaultEffect } from '../../model/effects/effect.ts';
-import { faultEffects } from '../../model/effects/fault-effects.ts';
-import { extraRun } from '../../model/extra-run.ts';
-import { ignoreAbort, schedule } from '../../runtime/scheduler.ts';
-import { sameGlobalFields } from '../../sim/engine/difference.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { sameGlobalFields } from '../../core/sim/engine/difference.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { ignoreAbort, schedule } from '../../scheduling/scheduler.ts';
 import { currentChapter } from '../../store/chapter.ts';
 import type { UndoEntry } from '../../store/undo.ts';
-import { session, useIsHeld, useSession } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { compareRuns } from '../../story/effects/compare-runs.ts';
+import type { Effect, FaultEffect } from '../../story/effects/effect.ts';
+import { faultEffects } from '../../story/effects/fault-effects.ts';
+import { extraRun } from '../../story/extra-run.ts';
+import { session, useIsHeld, useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 
 export interface Effects {
   readonly run: Simulation;

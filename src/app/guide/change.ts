@@ -1,6 +1,6 @@
 /** A three-way merge: applies the difference between two scenarios to a third. */
-import { isSame } from '../../sim/engine/difference.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 
 export interface Change {
   readonly before: Scenario;

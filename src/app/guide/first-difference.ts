@@ -1,10 +1,11 @@
 /**
  * Finds when an edit first affects the run. That can be long after the edited line's time, and an option has no time.
  */
-import { timeLeft } from '../../runtime/scheduler.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import { findDivergence } from '../../sim/trace/divergence.ts';
+
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { findDivergence } from '../../core/sim/trace/divergence.ts';
+import { timeLeft } from '../../scheduling/scheduler.ts';
 import { advanceFor } from '../../store/advance.ts';
 
 /** The runs are first compared up to this time, µs, and then twice as far each time. */

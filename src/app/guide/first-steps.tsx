@@ -2,13 +2,13 @@
 
 import type { ReactNode } from 'react';
 import * as strings from '#strings/banner.ts';
-import { worldAt } from '../../sim/engine/simulation.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { worldAt } from '../../core/sim/engine/simulation.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
 import controls from '../../views/ui/controls.module.css';
+import { newAlgorithm } from '../commands/new-algorithm.ts';
 import { playOn } from '../player/playing.ts';
 import { add, now } from '../popover/fault-actions.ts';
-import { newAlgorithm } from '../shell/new-algorithm.ts';
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 import styles from './guide.module.css';
 import { nextLeader } from './next-leader.ts';
 

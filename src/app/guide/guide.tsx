@@ -2,14 +2,14 @@
 
 import { LANGUAGE } from '#language';
 import * as strings from '#strings/guide.ts';
-import { isWarning } from '../../model/warnings.ts';
-import type { GalleryRun } from '../../sim/protocol/presentation.ts';
+import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
+import { isWarning } from '../../story/warnings.ts';
 import { EnglishOnly, langOf } from '../../views/ui/english-only.tsx';
+import { compareAddress } from '../compare/compare-address.ts';
 import { Dials } from '../inspector/dials.tsx';
-import { compareAddress } from '../pages/compare/compare-address.ts';
-import { BLANK_SHEET } from '../shell/gallery-runs.ts';
-import { useSession } from '../shell/session.ts';
-import { useNames } from '../shell/use-names.ts';
+import { BLANK_SHEET } from '../state/gallery-runs.ts';
+import { useSession } from '../state/session.ts';
+import { useNames } from '../state/use-names.ts';
 import styles from './guide.module.css';
 import { ideaOf } from './idea.ts';
 import { SheetLink } from './sheet-link.tsx';

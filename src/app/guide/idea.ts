@@ -1,6 +1,6 @@
 /** The summary at the top of the guide. */
-import { CUSTOM } from '../../scenario/code.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import { CUSTOM } from '../../core/scenario/code.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
 
 /** In characters. A longer comment is documentation, not a summary. */
 const MAX_LENGTH = 400;

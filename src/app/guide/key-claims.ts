@@ -1,5 +1,5 @@
 /** Chooses the few claims that are listed first. */
-import type { ShownClaim } from '../../model/standing.ts';
+import type { ShownClaim } from '../../story/standing.ts';
 
 const MAX_CLAIMS = 3;
 

@@ -1,5 +1,5 @@
-import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
+import { type Simulation, worldAt } from '../../core/sim/engine/simulation.ts';
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 
 interface Leader {
   readonly process: ProcessId;

@@ -1,8 +1,8 @@
 /** Applies one of the guide's "Things to try", and plays the run from just before the first difference. */
 import * as strings from '#strings/guide.ts';
-import { ignoreAbort, schedule } from '../../runtime/scheduler.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import { session } from '../shell/session.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { ignoreAbort, schedule } from '../../scheduling/scheduler.ts';
+import { session } from '../state/session.ts';
 import { applyChange, isApplied, reversed } from './change.ts';
 import { findFirstDifference } from './first-difference.ts';
 import { scenarioAfter, type Try } from './tries.ts';

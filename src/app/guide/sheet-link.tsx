@@ -1,6 +1,6 @@
 /** The link to a protocol's blank sheet, if its gallery has one. */
 import * as strings from '#strings/sheet.ts';
-import { BLANK_SHEET } from '../shell/gallery-runs.ts';
+import { BLANK_SHEET } from '../state/gallery-runs.ts';
 
 interface SheetLinkProps {
   readonly protocol: string;

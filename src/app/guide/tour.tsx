@@ -1,10 +1,10 @@
 /** The first run has a guided tour: a sentence about the last step, and a button for the next. */
 import { create } from 'zustand';
 import * as strings from '#strings/banner.ts';
+import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import { raft } from '../../protocols/raft/index.ts';
-import type { GalleryRun } from '../../sim/protocol/presentation.ts';
 import controls from '../../views/ui/controls.module.css';
-import { useSession } from '../shell/session.ts';
+import { useSession } from '../state/session.ts';
 import { type TourState, takeStep } from './first-steps.tsx';
 import styles from './guide.module.css';
 

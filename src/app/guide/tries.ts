@@ -3,15 +3,15 @@
  * also applies after other edits.
  */
 import * as strings from '#strings/guide.ts';
-import { fail, type Result } from '../../base/result.ts';
-import { editText } from '../../lesson/edit-text.ts';
-import { formatProblem } from '../../scenario/problems.ts';
-import { parseText } from '../../scenario/text.ts';
-import { isSame } from '../../sim/engine/difference.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { GalleryRun, GalleryTry } from '../../sim/protocol/presentation.ts';
-import type { Catalog } from '../../sim/protocol.ts';
-import type { Fault, Scenario, TrueTime } from '../../sim/scenario.ts';
+import { fail, type Result } from '../../core/base/result.ts';
+import { formatProblem } from '../../core/scenario/problems.ts';
+import { parseText } from '../../core/scenario/text.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { GalleryRun, GalleryTry } from '../../core/sim/protocol/presentation.ts';
+import type { Catalog } from '../../core/sim/protocol.ts';
+import type { Fault, Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import { editText } from '../../teach/lesson/edit-text.ts';
 import { applyChange, type Change } from './change.ts';
 
 export interface Try extends Change {

@@ -2,12 +2,12 @@
 
 import { Check, Play } from 'lucide-react';
 import { useId } from 'react';
-import { normalEdit } from '../../scenario/normal.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import { normalEdit } from '../../core/scenario/normal.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import { refusalText } from '../../store/edits.ts';
 import { langOf } from '../../views/ui/english-only.tsx';
-import { session } from '../shell/session.ts';
-import { useNames } from '../shell/use-names.ts';
+import { session } from '../state/session.ts';
+import { useNames } from '../state/use-names.ts';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
 import { pressTry } from './press-try.ts';

@@ -1,12 +1,12 @@
 /** Hooks that give the guide its data about the current run. */
 import { useMemo } from 'react';
+import { parseText } from '../../core/scenario/text.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
+import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import { loaded } from '../../protocols/loading.ts';
-import { parseText } from '../../scenario/text.ts';
-import { isSame } from '../../sim/engine/difference.ts';
-import type { GalleryRun } from '../../sim/protocol/presentation.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { usePage } from '../shell/page.ts';
-import { useSession } from '../shell/session.ts';
+import { usePage } from '../routing/page.ts';
+import { useSession } from '../state/session.ts';
 import { commonTries, galleryTries, startOfWork, type Try } from './tries.ts';
 
 /** The gallery run that was opened, edited or not. undefined for any other run, and once the protocol is changed. */

@@ -2,16 +2,16 @@
 
 import { useEffect } from 'react';
 import * as strings from '#strings/hand.ts';
-import { holdAt } from '../../hand/play.ts';
-import { findingsAt } from '../../model/findings.ts';
-import { withNames } from '../../model/names.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import { holdAt } from '../../core/hand/play.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { findingsAt } from '../../story/findings.ts';
+import { withNames } from '../../story/names.ts';
 import controls from '../../views/ui/controls.module.css';
 import { English } from '../../views/ui/english-only.tsx';
 import { isSolvedAt } from '../puzzles/game.ts';
 import { PuzzlePanel } from '../puzzles/puzzle-panel.tsx';
-import { useCursor, useSimulation } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { useCursor, useSimulation } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import styles from './hand.module.css';
 import { MoveTree } from './move-tree.tsx';
 import { OfferList } from './offer-list.tsx';

@@ -4,12 +4,12 @@
  */
 import { useMemo } from 'react';
 import * as strings from '#strings/hand.ts';
-import type { Offer } from '../../hand/offers.ts';
-import { nameOf } from '../../model/names.ts';
-import type { Target } from '../../model/selection.ts';
-import { printOperation } from '../../scenario/print.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { World } from '../../sim/world.ts';
+import type { Offer } from '../../core/hand/offers.ts';
+import { printOperation } from '../../core/scenario/print.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { World } from '../../core/sim/world.ts';
+import { nameOf } from '../../story/names.ts';
+import type { Target } from '../../story/view/selection.ts';
 import type { Anchor } from '../../views/intents.ts';
 import { AnySceneView } from '../../views/scene/any-scene-view.tsx';
 import type { CardButton, Controls } from '../../views/scene/card-buttons.tsx';

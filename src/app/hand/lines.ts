@@ -1,10 +1,10 @@
 /** The move sequences tried in the current run. A scenario, and so a link, contains only the current one. */
 
 import { create } from 'zustand';
-import { withLine } from '../../hand/branches.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import { withLine } from '../../core/hand/branches.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import type { Session } from '../../store/session.ts';
-import { subscribeToWorkbench, workbenchState } from '../shell/borrowed-session.ts';
+import { subscribeToWorkbench, workbenchState } from '../state/borrowed-session.ts';
 
 export const useLines = create<{ readonly lines: readonly Scenario[] }>(() => ({ lines: [] }));
 

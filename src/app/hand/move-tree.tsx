@@ -1,9 +1,9 @@
 /** The moves played so far, each with the alternatives that were tried. */
 import { Fragment } from 'react';
 import * as strings from '#strings/hand.ts';
-import { type Branch, branchesOf } from '../../hand/branches.ts';
-import { type Hold, holdAt, lastMoveAt, movesIn } from '../../hand/play.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import { type Branch, branchesOf } from '../../core/hand/branches.ts';
+import { type Hold, holdAt, lastMoveAt, movesIn } from '../../core/hand/play.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import controls from '../../views/ui/controls.module.css';
 import styles from './hand.module.css';
 import { useLines } from './lines.ts';

@@ -1,15 +1,15 @@
 /** Text descriptions of moves. */
 import * as strings from '#strings/hand.ts';
-import type { Move, Offer } from '../../hand/offers.ts';
-import type { Played } from '../../hand/play.ts';
-import { nameOf, withNames } from '../../model/names.ts';
-import { describeFault } from '../../scenario/describe.ts';
-import { printOperation } from '../../scenario/print.ts';
-import { wordsOfMessage } from '../../scene/messages.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { Fault, MessageMove, ProcessId, Request } from '../../sim/scenario.ts';
-import { findSend } from '../../sim/trace/find-send.ts';
-import { promptTitles } from '../../views/timeline/fault-label.ts';
+import type { Move, Offer } from '../../core/hand/offers.ts';
+import type { Played } from '../../core/hand/play.ts';
+import { describeFault } from '../../core/scenario/describe.ts';
+import { printOperation } from '../../core/scenario/print.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Fault, MessageMove, ProcessId, Request } from '../../core/sim/scenario.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
+import { wordsOfMessage } from '../../draw/scene/messages.ts';
+import { promptTitles } from '../../draw/timeline/fault-label.ts';
+import { nameOf, withNames } from '../../story/names.ts';
 
 export function playedWords(run: Simulation, played: Played): string {
   if ('request' in played) return requestWords(run, played.request);

@@ -2,13 +2,13 @@
 
 import { useEffect, useRef } from 'react';
 import * as strings from '#strings/hand.ts';
-import type { Move, Offer } from '../../hand/offers.ts';
-import { holdAt, movesIn } from '../../hand/play.ts';
-import { suggestedOffer } from '../../hand/suggest.ts';
-import { nameOf } from '../../model/names.ts';
-import { wordsOfMessage } from '../../scene/messages.ts';
-import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
-import type { World } from '../../sim/world.ts';
+import type { Move, Offer } from '../../core/hand/offers.ts';
+import { holdAt, movesIn } from '../../core/hand/play.ts';
+import { suggestedOffer } from '../../core/hand/suggest.ts';
+import { type Simulation, worldAt } from '../../core/sim/engine/simulation.ts';
+import type { World } from '../../core/sim/world.ts';
+import { wordsOfMessage } from '../../draw/scene/messages.ts';
+import { nameOf } from '../../story/names.ts';
 import controls from '../../views/ui/controls.module.css';
 import { gameOf } from '../puzzles/game.ts';
 import styles from './hand.module.css';

@@ -1,9 +1,9 @@
 /** The moves that the page offers, in its list and on the scene alike. */
-import { type Offer, offersIn } from '../../hand/offers.ts';
-import { holdAt } from '../../hand/play.ts';
-import { offersWithin } from '../../puzzle/position.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { World } from '../../sim/world.ts';
+import { type Offer, offersIn } from '../../core/hand/offers.ts';
+import { holdAt } from '../../core/hand/play.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { World } from '../../core/sim/world.ts';
+import { offersWithin } from '../../teach/puzzle/position.ts';
 import { gameOf } from '../puzzles/game.ts';
 
 /** In an unsolved puzzle, only the moves that the puzzle allows. */

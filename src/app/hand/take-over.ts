@@ -1,14 +1,14 @@
 /** Playing by hand: holds the run at the playhead, makes moves, and lets it run again. */
 import * as strings from '#strings/workbench.ts';
-import { type Move, withMove } from '../../hand/offers.ts';
-import { holdAt, lastMoveAt, movesIn, STEP, takeOver as withHold, withRoomForMove } from '../../hand/play.ts';
+import { type Move, withMove } from '../../core/hand/offers.ts';
+import { holdAt, lastMoveAt, movesIn, STEP, takeOver as withHold, withRoomForMove } from '../../core/hand/play.ts';
+import { worldAt } from '../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
 import { taskOf } from '../../protocols/loading.ts';
-import { worldAt } from '../../sim/engine/simulation.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
 import { momentAfter } from '../../store/edit-moment.ts';
 import type { Edit } from '../../store/edits.ts';
-import { session } from '../shell/session.ts';
-import { showView } from '../shell/ui.ts';
+import { session } from '../state/session.ts';
+import { showView } from '../state/ui.ts';
 
 export function takeOverOrLetRun(): void {
   const { simulation, cursor } = session.getState();

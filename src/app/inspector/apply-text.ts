@@ -1,11 +1,11 @@
 /** Applies a scenario's text to the session, as one undoable edit. */
 import * as strings from '#strings/scenario.ts';
-import type { Problem } from '../../base/result.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { normalScenario } from '../../core/scenario/normal.ts';
+import { printText } from '../../core/scenario/print.ts';
+import { parseNewScenario } from '../../core/scenario/text-or-json.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
-import { normalScenario } from '../../scenario/normal.ts';
-import { printText } from '../../scenario/print.ts';
-import { parseNewScenario } from '../../scenario/text-or-json.ts';
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 
 interface Listeners {
   /** Called with an empty list if the text is valid. */

@@ -1,13 +1,13 @@
 /** The guide's sliders for a protocol's main options. The run is recomputed during a drag. */
 
 import * as strings from '#strings/inspector.ts';
-import { lengthText } from '../../base/words.ts';
-import { ceilingOf, unmetNeed } from '../../scenario/option-fit.ts';
-import type { OptionDefinition } from '../../sim/protocol/options.ts';
+import { lengthText } from '../../core/base/words.ts';
+import { ceilingOf, unmetNeed } from '../../core/scenario/option-fit.ts';
+import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import { setOption } from '../../store/option-edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Slider } from '../controls/slider.tsx';
-import { session, useSession } from '../shell/session.ts';
+import { session, useSession } from '../state/session.ts';
 import styles from './dials.module.css';
 
 /** Options of the kind `number` are kept in thousandths. */

@@ -2,8 +2,8 @@
 
 import { Tabs } from 'radix-ui';
 import * as strings from '#strings/inspector.ts';
-import { findDiskNotes } from '../../model/lost-disk.ts';
-import { useTask } from '../../runtime/use-task.ts';
+import { useTask } from '../../scheduling/use-task.ts';
+import { findDiskNotes } from '../../story/outcome/lost-disk.ts';
 import { ClaimsPanel } from '../../views/inspector/claims-panel.tsx';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
@@ -13,10 +13,10 @@ import { keyClaims } from '../guide/key-claims.ts';
 import { useGalleryRun } from '../guide/use-guide.ts';
 import { revealAside } from '../player/reveal-aside.ts';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
-import { goToEvent } from '../shell/go-to-event.ts';
-import { session, useSession, useSimulation } from '../shell/session.ts';
-import { openDialog, useUi } from '../shell/ui.ts';
-import { useClaims, useFindings } from '../shell/use-findings.ts';
+import { goToEvent } from '../state/go-to-event.ts';
+import { session, useSession, useSimulation } from '../state/session.ts';
+import { openDialog, useUi } from '../state/ui.ts';
+import { useClaims, useFindings } from '../state/use-findings.ts';
 import styles from './inspector-card.module.css';
 import { Outcome } from './outcome.tsx';
 import { useTabs } from './use-tabs.ts';

@@ -3,7 +3,7 @@ import * as strings from '#strings/scenario.ts';
 import { setNetwork } from '../../store/setting-edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
-import { session, useSession } from '../shell/session.ts';
+import { session, useSession } from '../state/session.ts';
 import styles from './scenario-panel.module.css';
 
 const MS = 1000;

@@ -2,13 +2,13 @@
 
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/scenario.ts';
-import { ceilingOf, unmetNeed, usersOf } from '../../scenario/option-fit.ts';
-import type { OptionDefinition } from '../../sim/protocol/options.ts';
-import type { OptionValue, ProcessId } from '../../sim/scenario.ts';
+import { ceilingOf, unmetNeed, usersOf } from '../../core/scenario/option-fit.ts';
+import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
+import type { OptionValue, ProcessId } from '../../core/sim/scenario.ts';
 import { setOption, setProcessOption } from '../../store/option-edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
-import { session, useSession } from '../shell/session.ts';
+import { session, useSession } from '../state/session.ts';
 import { DialSlider } from './dials.tsx';
 import styles from './scenario-panel.module.css';
 

@@ -1,16 +1,16 @@
 /** The inspector's footer: the run's outcome and a summary of its claims. Pressing it opens the Claims tab. */
 import { ChevronRight } from 'lucide-react';
 import * as strings from '#strings/inspector.ts';
-import { timeText } from '../../base/words.ts';
-import type { Findings } from '../../model/findings.ts';
-import { findOutcome } from '../../model/outcome.ts';
-import { countOf, type ShownClaim } from '../../model/standing.ts';
-import { useTask } from '../../runtime/use-task.ts';
+import { timeText } from '../../core/base/words.ts';
+import { useTask } from '../../scheduling/use-task.ts';
+import type { Findings } from '../../story/findings.ts';
+import { findOutcome } from '../../story/outcome/outcome.ts';
+import { countOf, type ShownClaim } from '../../story/standing.ts';
 import { EffectList } from '../effects/effect-list.tsx';
-import { useSession, useSimulation } from '../shell/session.ts';
-import { showView, useUi } from '../shell/ui.ts';
-import { useClaims, useFindings } from '../shell/use-findings.ts';
-import { useNames } from '../shell/use-names.ts';
+import { useSession, useSimulation } from '../state/session.ts';
+import { showView, useUi } from '../state/ui.ts';
+import { useClaims, useFindings } from '../state/use-findings.ts';
+import { useNames } from '../state/use-names.ts';
 import styles from './inspector-card.module.css';
 
 /** `isBrief`: the sentence is shown only for harm that the claims do not report. */

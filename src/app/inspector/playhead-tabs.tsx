@@ -1,11 +1,11 @@
 /** The inspector's tabs that follow the playhead: the state of the processes, and the events. */
-import { worldAt } from '../../sim/engine/simulation.ts';
+import { worldAt } from '../../core/sim/engine/simulation.ts';
 import { EventDetail } from '../../views/inspector/event-detail.tsx';
 import { EventList } from '../../views/inspector/event-list.tsx';
 import { StatePanel } from '../../views/inspector/state-panel.tsx';
 import controls from '../../views/ui/controls.module.css';
-import { goToEvent } from '../shell/go-to-event.ts';
-import { session, useCursor, useSession, useSimulation } from '../shell/session.ts';
+import { goToEvent } from '../state/go-to-event.ts';
+import { session, useCursor, useSession, useSimulation } from '../state/session.ts';
 import styles from './inspector-card.module.css';
 
 export function PlayheadTab({ tab }: { readonly tab: 'state' | 'events' }) {

@@ -1,6 +1,6 @@
 /** Props and attributes shared by the editors for short and long scenarios. */
 import * as strings from '#strings/scenario.ts';
-import type { Problem } from '../../base/result.ts';
+import type { Problem } from '../../core/base/result.ts';
 
 export interface TextFieldProps {
   readonly text: string;

@@ -1,6 +1,6 @@
 /** A scenario's text with line numbers. */
 import { useState } from 'react';
-import type { Problem } from '../../base/result.ts';
+import type { Problem } from '../../core/base/result.ts';
 import { lazy } from '../../views/ui/lazy.tsx';
 import styles from './scenario-panel.module.css';
 import { attributesOf, type TextFieldProps } from './text-field-props.ts';

@@ -1,9 +1,9 @@
 /** Drafts of the scenario text that are not applied yet. They survive tab switches, edits, other runs and reloads. */
 import { create } from 'zustand';
-import type { Problem } from '../../base/result.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { keep, kept } from '../browser/storage.ts';
 import { migrateCodeDraft, TEXTS_KEY } from '../code/unfinished.ts';
-import { session } from '../shell/session.ts';
-import { keep, kept } from '../shell/storage.ts';
+import { session } from '../state/session.ts';
 import { applyText } from './apply-text.ts';
 
 interface Typed {

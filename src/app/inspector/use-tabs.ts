@@ -5,9 +5,9 @@ import { taskOf } from '../../protocols/loading.ts';
 import type { Choice } from '../../views/ui/tabs.tsx';
 import { answersExercise } from '../code/answering.ts';
 import { useLesson } from '../lessons/open-lesson.ts';
-import { workOf } from '../shell/edited.ts';
-import { useHasHold, useSession } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { workOf } from '../state/edited.ts';
+import { useHasHold, useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 
 const TABS = [
   { id: 'state', title: strings.state },

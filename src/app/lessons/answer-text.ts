@@ -1,7 +1,7 @@
-import { timeText } from '../../base/words.ts';
-import { choiceWithId } from '../../lesson/ids.ts';
-import type { Question } from '../../lesson/lesson.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { choiceWithId } from '../../teach/lesson/ids.ts';
+import type { Question } from '../../teach/lesson/lesson.ts';
 import { eventSentence } from '../../views/inspector/event-sentence.ts';
 
 /** An answer in words. `given` has the form that `truthOf` returns. */

@@ -1,16 +1,16 @@
 /** Finds a lesson by name, and loads the protocols that it needs. */
 import { loadLessonTexts } from '#language';
 import * as strings from '#strings/lessons.ts';
-import { fail, ok, type Problem, type Result } from '../../base/result.ts';
-import type { Lesson } from '../../lesson/lesson.ts';
-import { parseLesson } from '../../lesson/parse-lesson.ts';
-import { printLesson } from '../../lesson/print-lesson.ts';
+import { fail, ok, type Problem, type Result } from '../../core/base/result.ts';
+import { MAX_CODE_BYTES } from '../../core/scenario/limits.ts';
+import { packCode, unpackCode } from '../../core/scenario/packing.ts';
+import { formatProblem } from '../../core/scenario/problems.ts';
+import type { Warn } from '../../core/scenario/text.ts';
 import { loadFor } from '../../protocols/loading.ts';
 import { currentId } from '../../protocols/registry.ts';
-import { MAX_CODE_BYTES } from '../../scenario/limits.ts';
-import { packCode, unpackCode } from '../../scenario/packing.ts';
-import { formatProblem } from '../../scenario/problems.ts';
-import type { Warn } from '../../scenario/text.ts';
+import type { Lesson } from '../../teach/lesson/lesson.ts';
+import { parseLesson } from '../../teach/lesson/parse-lesson.ts';
+import { printLesson } from '../../teach/lesson/print-lesson.ts';
 
 export interface Opening {
   /** Loading errors. */
@@ -49,7 +49,7 @@ export async function findLesson(name: string, warn?: Warn): Promise<Result<Foun
 export async function lessonText(name: string): Promise<Result<string, string>> {
   const [kind = '', id = ''] = name.split('/');
   if (kind === 'yours') {
-    const kept = await (await import('../runs/runs-database.ts')).findRun(id);
+    const kept = await (await import('../your-runs/runs-database.ts')).findRun(id);
     return kept === undefined ? fail(strings.thisLessonIsNot) : ok(kept.text);
   }
   if (kind === 'v1') {
@@ -79,9 +79,9 @@ export function loadRunsOf(lesson: Lesson): Promise<readonly Problem[]> {
   return loadFor(printLesson(lesson).replaceAll(/^---$/gm, ''), ...texts);
 }
 
-export async function loadLessons(): Promise<typeof import('../../protocols/lessons.ts')> {
+export async function loadLessons(): Promise<typeof import('../../teach/lesson/our-lessons.ts')> {
   await loadLessonTexts();
-  return import('../../protocols/lessons.ts');
+  return import('../../teach/lesson/our-lessons.ts');
 }
 
 function currentName(name: string): string {

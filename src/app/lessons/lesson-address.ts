@@ -3,8 +3,8 @@
  * `#/lesson/answers/…` contains a learner's answers, and `#/write…` opens the editor.
  */
 
-import type { Problem } from '../../base/result.ts';
-import { isStepId, placeOfStep, stepIds } from '../../lesson/step-ids.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { isStepId, placeOfStep, stepIds } from '../../teach/lesson/step-ids.ts';
 import { findLesson, loadRunsOf, type Opening } from './find-lesson.ts';
 import { openLesson } from './lessons.ts';
 

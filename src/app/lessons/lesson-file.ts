@@ -1,10 +1,10 @@
 /** Opens a lesson file by encoding it in the address. */
 import * as strings from '#strings/lessons.ts';
-import { MAX_LESSON_BYTES } from '../../lesson/limits.ts';
-import { MAX_CODE_BYTES } from '../../scenario/limits.ts';
-import { isLongerThan } from '../../scenario/utf8.ts';
+import { MAX_CODE_BYTES } from '../../core/scenario/limits.ts';
+import { isLongerThan } from '../../core/scenario/utf8.ts';
 import { readFile } from '../../store/read-file.ts';
-import { session } from '../shell/session.ts';
+import { MAX_LESSON_BYTES } from '../../teach/lesson/limits.ts';
+import { session } from '../state/session.ts';
 import { packedName } from './find-lesson.ts';
 import { addressOf } from './lessons.ts';
 

@@ -1,21 +1,21 @@
 /** Drives a lesson: moves between steps, checks answers, and opens each step's run in the session. */
 
 import * as strings from '#strings/lessons.ts';
-import { fail, type Result } from '../../base/result.ts';
-import { keyOfStep } from '../../lesson/ids.ts';
-import type { RunSource } from '../../lesson/lesson.ts';
-import { idOfStep, placeOfStep, stepIds } from '../../lesson/step-ids.ts';
-import { originOf, runTextAt, sourceText } from '../../lesson/step-run.ts';
-import { questionTimeOf, startOf } from '../../lesson/step-times.ts';
-import { truthOf } from '../../lesson/truth.ts';
+import { fail, type Result } from '../../core/base/result.ts';
+import { formatProblem } from '../../core/scenario/problems.ts';
+import { parseText } from '../../core/scenario/text.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
-import { formatProblem } from '../../scenario/problems.ts';
-import { parseText } from '../../scenario/text.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { usePresenting } from '../shell/presenting.ts';
-import { replaceAddress } from '../shell/replace-address.ts';
-import { session } from '../shell/session.ts';
-import { closePopover, useUi } from '../shell/ui.ts';
+import { keyOfStep } from '../../teach/lesson/ids.ts';
+import type { RunSource } from '../../teach/lesson/lesson.ts';
+import { idOfStep, placeOfStep, stepIds } from '../../teach/lesson/step-ids.ts';
+import { originOf, runTextAt, sourceText } from '../../teach/lesson/step-run.ts';
+import { questionTimeOf, startOf } from '../../teach/lesson/step-times.ts';
+import { truthOf } from '../../teach/lesson/truth.ts';
+import { replaceAddress } from '../routing/replace-address.ts';
+import { usePresenting } from '../state/presenting.ts';
+import { session } from '../state/session.ts';
+import { closePopover, useUi } from '../state/ui.ts';
 import type { FoundLesson } from './find-lesson.ts';
 import { galleryText } from './gallery-text.ts';
 import { NO_PROGRESS, type Progress } from './lesson-progress.ts';

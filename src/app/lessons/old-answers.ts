@@ -1,5 +1,5 @@
 /** Migrates answers from release 04da6e8, which stored a name for each choice where we now store a letter. */
-import { letterOf } from '../../lesson/ids.ts';
+import { letterOf } from '../../teach/lesson/ids.ts';
 
 /** `choices` has the old names in id order, and is empty for pick questions. `right` is in today's format. */
 type OldQuestion = readonly [lesson: string, step: number, choices: readonly string[], right: readonly string[]];

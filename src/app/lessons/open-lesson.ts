@@ -1,7 +1,7 @@
 /** The state of the open lesson: its current step, the answer given, and the step's original scenario. */
 import { create } from 'zustand';
-import type { Scenario, TrueTime } from '../../sim/scenario.ts';
-import { NO_LESSON, useUi } from '../shell/ui.ts';
+import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import { NO_LESSON, useUi } from '../state/ui.ts';
 import type { FoundLesson } from './find-lesson.ts';
 import type { Progress } from './lesson-progress.ts';
 

@@ -1,9 +1,9 @@
 /** Answers given by selecting a process, link or event in a view. */
 import * as strings from '#strings/lessons.ts';
-import type { PickQuestion } from '../../lesson/lesson.ts';
-import type { Selection } from '../../model/selection.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { Selection } from '../../story/view/selection.ts';
+import type { PickQuestion } from '../../teach/lesson/lesson.ts';
 
 type Kind = PickQuestion['pick'];
 

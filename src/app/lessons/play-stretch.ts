@@ -1,6 +1,6 @@
 /** Plays a step's time range, and pauses at its end. */
-import { session } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { session } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import { type Stretch, useLesson } from './open-lesson.ts';
 
 /** The playback time in real seconds, if the step sets no speed. */

@@ -1,8 +1,8 @@
 /** Opens the views and sets the selection that a lesson step asks for. */
-import type { LessonStep } from '../../lesson/lesson.ts';
-import { selectedBy } from '../../lesson/truth.ts';
-import { session } from '../shell/session.ts';
-import { showView } from '../shell/ui.ts';
+import type { LessonStep } from '../../teach/lesson/lesson.ts';
+import { selectedBy } from '../../teach/lesson/truth.ts';
+import { session } from '../state/session.ts';
+import { showView } from '../state/ui.ts';
 import { whenWhole } from './when-whole.ts';
 
 export function pointTo({ look, question }: LessonStep): void {

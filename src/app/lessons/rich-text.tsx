@@ -1,9 +1,9 @@
 /** Renders a step's text: paragraphs, lists, emphasis and links. */
 import type { ReactNode } from 'react';
-import { blocksOf, type Inline, inlineOf } from '../../lesson/markup.ts';
-import { splitAtNames } from '../../lesson/split-at-names.ts';
-import { EMBEDDED } from '../shell/embed.ts';
-import { pageAddress } from '../shell/page-address.ts';
+import { blocksOf, type Inline, inlineOf } from '../../teach/lesson/markup.ts';
+import { splitAtNames } from '../../teach/lesson/split-at-names.ts';
+import { EMBEDDED } from '../routing/embed.ts';
+import { pageAddress } from '../routing/page-address.ts';
 import styles from './rich-text.module.css';
 
 interface RichTextProps {

@@ -1,11 +1,11 @@
 /** Decides what the views highlight and hide for the current step. */
 
-import { choiceWithId, keyOfStep } from '../../lesson/ids.ts';
-import type { Choice, PickQuestion } from '../../lesson/lesson.ts';
-import { splitAtNames } from '../../lesson/split-at-names.ts';
-import { runTextAt } from '../../lesson/step-run.ts';
-import { type NamedRun, nameOf, withNames } from '../../model/names.ts';
-import { usePresenting } from '../shell/presenting.ts';
+import { type NamedRun, nameOf, withNames } from '../../story/names.ts';
+import { choiceWithId, keyOfStep } from '../../teach/lesson/ids.ts';
+import type { Choice, PickQuestion } from '../../teach/lesson/lesson.ts';
+import { splitAtNames } from '../../teach/lesson/split-at-names.ts';
+import { runTextAt } from '../../teach/lesson/step-run.ts';
+import { usePresenting } from '../state/presenting.ts';
 import { galleryText } from './gallery-text.ts';
 import type { OpenLesson } from './open-lesson.ts';
 

@@ -1,9 +1,10 @@
 /** The progress in all lessons, stored in this browser. */
+
+import { isRecord } from '../../core/scenario/json-values.ts';
+import { Fnv64 } from '../../core/sim/trace/fnv.ts';
 import { currentId } from '../../protocols/registry.ts';
-import { isRecord } from '../../scenario/json-values.ts';
-import { Fnv64 } from '../../sim/trace/fnv.ts';
-import { askToPersist } from '../runs/persist.ts';
-import { keep, keptJson, OLD_PROGRESS_KEY, PROGRESS_KEY } from '../shell/storage.ts';
+import { keep, keptJson, OLD_PROGRESS_KEY, PROGRESS_KEY } from '../browser/storage.ts';
+import { askToPersist } from '../your-runs/persist.ts';
 import { mergeProgress, type Progress, parseProgress } from './lesson-progress.ts';
 import { upgradeAnswer } from './old-answers.ts';
 

@@ -1,7 +1,8 @@
 /** Waits until the current run is fully computed, which questions and tasks need. */
-import type { RunReading } from '../../lesson/lesson.ts';
+
 import type { Session } from '../../store/session.ts';
-import { session } from '../shell/session.ts';
+import type { RunReading } from '../../teach/lesson/lesson.ts';
+import { session } from '../state/session.ts';
 
 /** Calls `act` once with the finished run, unless another run replaces it first. */
 export function whenWhole(act: (run: RunReading) => void): void {

@@ -2,13 +2,13 @@
 
 import { type ComponentType, useMemo } from 'react';
 import * as strings from '#strings/workbench.ts';
+import { worldAt } from '../../core/sim/engine/simulation.ts';
 import { drawingIdOf, type FigureTitle, isScene } from '../../protocols/figure-titles.ts';
-import { worldAt } from '../../sim/engine/simulation.ts';
 import type { FigureProps } from '../../views/figure.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
-import { session, useCursor, useSession, useSimulation } from '../shell/session.ts';
-import { openPopover, useUi } from '../shell/ui.ts';
+import { session, useCursor, useSession, useSimulation } from '../state/session.ts';
+import { openPopover, useUi } from '../state/ui.ts';
 import styles from './player.module.css';
 import { SceneCard, StatechartCard } from './stage-card.tsx';
 

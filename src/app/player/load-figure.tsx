@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import { present } from '../../base/assert.ts';
+import { present } from '../../core/base/assert.ts';
 import type { FigureProps } from '../../views/figure.ts';
 
 /** The view of one of the protocol's diagrams, or of `history`. */

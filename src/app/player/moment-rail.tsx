@@ -1,16 +1,16 @@
 /** The numbered moments on a rail. A press on one goes there, and a drag anywhere moves the playhead. */
 import type { CSSProperties, PointerEvent } from 'react';
 import * as strings from '#strings/workbench.ts';
-import type { Moment } from '../../model/moment.ts';
-import type { TimeSpan } from '../../model/time-span.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { type TimeScale, timeAt, xOf } from '../../draw/timeline/scale.ts';
+import type { Moment } from '../../story/moments/moment.ts';
+import type { TimeSpan } from '../../story/view/time-span.ts';
 import { useMotion } from '../../views/ui/motion.ts';
 import { pointIn } from '../../views/ui/on-screen.ts';
-import { type TimeScale, timeAt, xOf } from '../../views/ui/scale.ts';
 import { useDrag } from '../../views/ui/use-drag.ts';
-import { playhead, session, useIsHeld, useSession } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
-import { useNames } from '../shell/use-names.ts';
+import { playhead, session, useIsHeld, useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
+import { useNames } from '../state/use-names.ts';
 import styles from './strip.module.css';
 
 interface MomentRailProps {

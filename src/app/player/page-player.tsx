@@ -1,12 +1,12 @@
 /** The player in a card of a topic or a failure. */
 import { type ReactNode, useEffect, useEffectEvent } from 'react';
-import { encodeLink } from '../../scenario/link.ts';
+import { encodeLink } from '../../core/scenario/link.ts';
 import controls from '../../views/ui/controls.module.css';
+import { currentPage, usePage } from '../routing/page.ts';
 import { ShareButton } from '../share/share-button.tsx';
-import { type BorrowingRun, borrowSession, useBorrower } from '../shell/borrowed-session.ts';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
-import { currentPage, usePage } from '../shell/page.ts';
-import { useSession } from '../shell/session.ts';
+import { type BorrowingRun, borrowSession, useBorrower } from '../state/borrowed-session.ts';
+import { useSession } from '../state/session.ts';
 import styles from './page-player.module.css';
 import { Player } from './player.tsx';
 import { UndoChanges } from './undo-changes.tsx';

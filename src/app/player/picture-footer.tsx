@@ -1,14 +1,14 @@
 /** The line below the picture: a hint at a gesture that works here, and the button that adds a process. */
 import { Plus } from 'lucide-react';
 import * as strings from '#strings/controls.ts';
-import { takesClients } from '../../scenario/cast.ts';
-import { boundedFrom } from '../../scenario/check-model.ts';
+import { takesClients } from '../../core/scenario/cast.ts';
+import { boundedFrom } from '../../core/scenario/check-model.ts';
 import { classes } from '../../views/ui/classes.ts';
 import controls from '../../views/ui/controls.module.css';
 import { anchorOf } from '../../views/ui/on-screen.ts';
-import { useHasHold, useSession } from '../shell/session.ts';
-import { openPopover } from '../shell/ui.ts';
-import { useMediaQuery } from '../shell/use-media-query.ts';
+import { useMediaQuery } from '../browser/use-media-query.ts';
+import { useHasHold, useSession } from '../state/session.ts';
+import { openPopover } from '../state/ui.ts';
 import styles from './player.module.css';
 
 /** `canCompare`: a timeline is in view, and so is the inspector that shows the comparison. */

@@ -1,11 +1,11 @@
 /** How a run starts, and how Back and Next move through it. */
 import * as strings from '#strings/moments.ts';
-import type { TimeSpan } from '../../model/time-span.ts';
-import { schedule } from '../../runtime/scheduler.ts';
-import type { Micros, TrueTime } from '../../sim/scenario.ts';
+import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import { schedule } from '../../scheduling/scheduler.ts';
 import { seekKeyMoment, seekMoment, stepMoment } from '../../store/stepping.ts';
+import type { TimeSpan } from '../../story/view/time-span.ts';
 import { noteInput } from '../shell/input-notes.ts';
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 
 export function allowsMotion(): boolean {
   return !matchMedia('(prefers-reduced-motion: reduce)').matches;

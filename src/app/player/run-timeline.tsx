@@ -1,23 +1,23 @@
 /** The timeline with the fault track, wired to the session. */
 
 import { useMemo } from 'react';
-import { descriptionOf } from '../../model/description.ts';
-import { spacingOf } from '../../model/spacing.ts';
-import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
-import type { ProcessDescription } from '../../sim/protocol/presentation.ts';
-import type { ClockKind } from '../../sim/trace/logical-clock.ts';
-import { strokesOf } from '../../sim/trace/strokes.ts';
-import { spacedRun } from '../../store/view.ts';
-import { captionerOf } from '../../views/timeline/captions.ts';
-import type { Change } from '../../views/timeline/change.ts';
-import { firstRolesOf } from '../../views/timeline/first-roles.ts';
+import { type Simulation, worldAt } from '../../core/sim/engine/simulation.ts';
+import type { ProcessDescription } from '../../core/sim/protocol/presentation.ts';
+import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
+import { strokesOf } from '../../core/sim/trace/strokes.ts';
+import { captionerOf } from '../../draw/timeline/captions.ts';
+import type { Change } from '../../draw/timeline/change.ts';
+import { firstRolesOf } from '../../draw/timeline/first-roles.ts';
+import { descriptionOf } from '../../story/description.ts';
+import { spacingOf } from '../../story/view/spacing.ts';
+import { spacedRun } from '../../story/view/view.ts';
 import { Timeline } from '../../views/timeline/timeline.tsx';
 import { dropFault, moveFault, moveGst } from '../popover/fault-actions.ts';
-import { usePage } from '../shell/page.ts';
-import { usePresenting } from '../shell/presenting.ts';
-import { playhead, session, useCursor, useIsHeld, useLiveSimulation, useSession } from '../shell/session.ts';
-import { offerFaultAt, openPopover, usePageTheme, useUi } from '../shell/ui.ts';
-import { useFindings } from '../shell/use-findings.ts';
+import { usePage } from '../routing/page.ts';
+import { usePresenting } from '../state/presenting.ts';
+import { playhead, session, useCursor, useIsHeld, useLiveSimulation, useSession } from '../state/session.ts';
+import { offerFaultAt, openPopover, usePageTheme, useUi } from '../state/ui.ts';
+import { useFindings } from '../state/use-findings.ts';
 import { draw, tidy } from './sheet-actions.ts';
 import { useSpotlight } from './use-spotlight.ts';
 

@@ -1,14 +1,14 @@
 /** Says what happens now, and why. A press shows its event. Screen readers announce it only while the run is paused. */
 import type { CSSProperties } from 'react';
 import * as strings from '#strings/workbench.ts';
-import { plainText, sentenceParts } from '../../scene/sentence.ts';
-import { FONTS, textWidth } from '../../scene/text.ts';
-import { worldAt } from '../../sim/engine/simulation.ts';
+import { worldAt } from '../../core/sim/engine/simulation.ts';
+import { plainText, sentenceParts } from '../../draw/sentence.ts';
+import { FONTS, textWidth } from '../../draw/text.ts';
 import { isCatchingUp } from '../../store/session.ts';
 import { langOf } from '../../views/ui/english-only.tsx';
-import { goToEvent } from '../shell/go-to-event.ts';
-import { useCursor, useSession, useSimulation } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { goToEvent } from '../state/go-to-event.ts';
+import { useCursor, useSession, useSimulation } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import styles from './player.module.css';
 import { useMoment } from './use-moment.ts';
 

@@ -1,16 +1,16 @@
 /** Applies what the user draws on the timeline to the session. */
 
 import * as strings from '#strings/sheet.ts';
-import { holdAt } from '../../hand/play.ts';
-import { excludedFault } from '../../model/excluded-fault.ts';
-import { nameOf } from '../../model/names.ts';
-import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
-import { promptsOf } from '../../sim/protocol/runtime.ts';
-import { type Redrawing, type Spot, type Stroke, strokesOf } from '../../sim/trace/strokes.ts';
+import { holdAt } from '../../core/hand/play.ts';
+import { type Simulation, worldAt } from '../../core/sim/engine/simulation.ts';
+import { promptsOf } from '../../core/sim/protocol/runtime.ts';
+import { type Redrawing, type Spot, type Stroke, strokesOf } from '../../core/sim/trace/strokes.ts';
 import { redraw } from '../../store/redraw.ts';
-import { fittedView, spacedRun } from '../../store/view.ts';
+import { excludedFault } from '../../story/excluded-fault.ts';
+import { nameOf } from '../../story/names.ts';
+import { fittedView, spacedRun } from '../../story/view/view.ts';
 import { prompt } from '../popover/fault-actions.ts';
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 
 export function draw(change: Redrawing): void {
   const state = session.getState();

@@ -1,7 +1,7 @@
 /** The playhead moves only while a player is on the page, so that no moment passes while the page's code loads. */
 import { useEffect } from 'react';
 import { type Player, sessionPlayer } from '../../store/playback.ts';
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 
 let mounted = 0;
 

@@ -5,8 +5,8 @@ import { StatechartFigure } from '../../views/statechart/statechart-figure.tsx';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { useLesson } from '../lessons/open-lesson.ts';
-import { useHasHold } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { useHasHold } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import { useAtPlayhead } from './use-at-playhead.ts';
 import { usePlayingMoment } from './use-moment.ts';
 

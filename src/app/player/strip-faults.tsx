@@ -2,17 +2,17 @@
 import { Plus } from 'lucide-react';
 import { useMemo } from 'react';
 import * as strings from '#strings/timeline.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { ClipIntents } from '../../views/timeline/fault-clip.tsx';
-import { placedFaults } from '../../views/timeline/fault-clips.ts';
-import { faultLabels, promptTitles } from '../../views/timeline/fault-label.ts';
-import { FaultTrack } from '../../views/timeline/fault-track.tsx';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { placedFaults } from '../../draw/timeline/fault-clips.ts';
+import { faultLabels, promptTitles } from '../../draw/timeline/fault-label.ts';
+import { type TimeScale, xOf } from '../../draw/timeline/scale.ts';
+import type { ClipIntents } from '../../views/timeline/fault-track/fault-clip.tsx';
+import { FaultTrack } from '../../views/timeline/fault-track/fault-track.tsx';
 import { useMotion } from '../../views/ui/motion.ts';
 import { anchorOf } from '../../views/ui/on-screen.ts';
-import { type TimeScale, xOf } from '../../views/ui/scale.ts';
 import { dropFault, moveFault } from '../popover/fault-actions.ts';
-import { playhead, session, useLiveSimulation, useSession } from '../shell/session.ts';
-import { offerFaultAt, openPopover } from '../shell/ui.ts';
+import { playhead, session, useLiveSimulation, useSession } from '../state/session.ts';
+import { offerFaultAt, openPopover } from '../state/ui.ts';
 import styles from './strip.module.css';
 
 const INTENTS: ClipIntents = {

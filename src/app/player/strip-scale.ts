@@ -1,7 +1,8 @@
 /** The strip's time scale. Each moment is centred in a cell, and all cells are equally wide. */
-import type { TimeSpan } from '../../model/time-span.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import { type TimeScale, timeScale } from '../../views/ui/scale.ts';
+
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { type TimeScale, timeScale } from '../../draw/timeline/scale.ts';
+import type { TimeSpan } from '../../story/view/time-span.ts';
 
 /** `times`: ascending, and inside `span`. Without any, the axis is true time. */
 export function stripScale(times: readonly TrueTime[], span: TimeSpan, width: number): TimeScale {

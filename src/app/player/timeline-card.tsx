@@ -1,7 +1,7 @@
 /** The run's timeline, or two timelines during a what-if. */
 
 import { lazy } from '../../views/ui/lazy.tsx';
-import { useSession } from '../shell/session.ts';
+import { useSession } from '../state/session.ts';
 
 const RunTimeline = lazy(async () => (await import('./run-timeline.tsx')).RunTimeline);
 const WhatIf = lazy(async () => (await import('../workbench/what-if.tsx')).WhatIf);

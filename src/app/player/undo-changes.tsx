@@ -3,8 +3,8 @@ import { RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import * as strings from '#strings/pages.ts';
 import controls from '../../views/ui/controls.module.css';
-import { session, useSession } from '../shell/session.ts';
-import { closePopover } from '../shell/ui.ts';
+import { session, useSession } from '../state/session.ts';
+import { closePopover } from '../state/ui.ts';
 
 /** Keeps edits made before it mounted, because a teacher may have prepared the run. */
 export function UndoChanges() {

@@ -1,12 +1,12 @@
-import { worldAt } from '../../sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
+import { worldAt } from '../../core/sim/engine/simulation.ts';
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { startingAt } from '../../store/edits.ts';
 import { rateOf } from '../../store/tempo.ts';
 import { upcoming } from '../../store/upcoming.ts';
+import { usePrefersReducedMotion } from '../browser/use-reduced-motion.ts';
 import { add, moveFault, now } from '../popover/fault-actions.ts';
-import { knownPlayhead, session, useCursor, useSession, useSimulation } from '../shell/session.ts';
-import { openPopover, useUi } from '../shell/ui.ts';
-import { usePrefersReducedMotion } from '../shell/use-reduced-motion.ts';
+import { knownPlayhead, session, useCursor, useSession, useSimulation } from '../state/session.ts';
+import { openPopover, useUi } from '../state/ui.ts';
 
 export function useAtPlayhead() {
   const simulation = useSimulation();

@@ -1,11 +1,11 @@
 /** Hooks for the moment whose sentence the player shows. */
 import { useMemo } from 'react';
-import type { Moment } from '../../model/moment.ts';
-import { shownMoment } from '../../model/moments.ts';
-import { useTask } from '../../runtime/use-task.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 import { currentChapter } from '../../store/chapter.ts';
 import { isCatchingUp } from '../../store/session.ts';
-import { useCursor, useSession, useSimulation } from '../shell/session.ts';
+import type { Moment } from '../../story/moments/moment.ts';
+import { shownMoment } from '../../story/moments/moments.ts';
+import { useCursor, useSession, useSimulation } from '../state/session.ts';
 
 /** While the run plays: the last numbered moment. The sentences between two of them pass too fast to be read. */
 export function usePlayingMoment(): Moment | undefined {

@@ -1,12 +1,12 @@
 /** The focus of the current moment, which the timeline highlights and keeps in view. */
 import { useEffect, useMemo } from 'react';
-import { shownMoment } from '../../model/moments.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import { type Spotlight, spotlightOf, withoutNotes } from '../../views/timeline/spotlight.ts';
-import { session, useSession } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { type Spotlight, spotlightOf, withoutNotes } from '../../draw/timeline/spotlight.ts';
+import { useTask } from '../../scheduling/use-task.ts';
+import { shownMoment } from '../../story/moments/moments.ts';
+import { session, useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import { usePlayingMoment } from './use-moment.ts';
 
 export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotlight | undefined {

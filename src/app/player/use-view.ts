@@ -1,7 +1,7 @@
 /** Chooses the player's view: a figure, the timeline or both, and which figure. */
 import { type FigureTitle, figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
-import { useHasHold, useSession } from '../shell/session.ts';
-import { type Pane, rememberedPane, useUi } from '../shell/ui.ts';
+import { useHasHold, useSession } from '../state/session.ts';
+import { type Pane, rememberedPane, useUi } from '../state/ui.ts';
 
 export interface FixedView {
   readonly pane: Pane;

@@ -1,7 +1,7 @@
 /** Figure, Timeline or Both, and the list of the protocol's figures. */
 import * as strings from '#strings/workbench.ts';
 import { type Choice, RadioButtons } from '../../views/ui/tabs.tsx';
-import { choosePane, type Pane, useUi } from '../shell/ui.ts';
+import { choosePane, type Pane, useUi } from '../state/ui.ts';
 import styles from './player.module.css';
 import type { View } from './use-view.ts';
 

@@ -1,15 +1,15 @@
 /** The popover for a new fault: choose its kind and length, then press its target. */
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { lengthText } from '../../base/words.ts';
-import { printFaultLine } from '../../scenario/print.ts';
-import type { Fault, ProcessId, TrueTime } from '../../sim/scenario.ts';
-import { endOfNewFault } from '../../store/view.ts';
+import { lengthText } from '../../core/base/words.ts';
+import { printFaultLine } from '../../core/scenario/print.ts';
+import type { Fault, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import { endOfNewFault } from '../../story/view/view.ts';
 import controls from '../../views/ui/controls.module.css';
 import { RadioButtons } from '../../views/ui/tabs.tsx';
-import { session, useSession } from '../shell/session.ts';
-import { closePopover } from '../shell/ui.ts';
-import { useNames } from '../shell/use-names.ts';
+import { session, useSession } from '../state/session.ts';
+import { closePopover } from '../state/ui.ts';
+import { useNames } from '../state/use-names.ts';
 import { add } from './fault-actions.ts';
 import { bringIntoView, FaultLine } from './fault-controls.tsx';
 import { OfferButtons, Reasons, useOffers } from './offer-buttons.tsx';

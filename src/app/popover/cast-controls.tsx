@@ -2,8 +2,8 @@
 import { useMemo } from 'react';
 import * as strings from '#strings/popover.ts';
 import controls from '../../views/ui/controls.module.css';
-import { session, useSession } from '../shell/session.ts';
-import { closePopover, retargetPopover } from '../shell/ui.ts';
+import { session, useSession } from '../state/session.ts';
+import { closePopover, retargetPopover } from '../state/ui.ts';
 import { OfferButtons, Reasons } from './offer-buttons.tsx';
 import { castOffers } from './offers/cast-offers.ts';
 import type { Offer } from './offers/offer.ts';

@@ -1,9 +1,9 @@
 /** Lets a client start an operation at the playhead: by a button for each operation, or as scenario text. */
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
 import styles from '../../views/ui/controls.module.css';
-import { closePopover } from '../shell/ui.ts';
+import { closePopover } from '../state/ui.ts';
 import { type OfferButton, OfferButtons } from './offer-buttons.tsx';
 import { requestOffer } from './offers/request-offers.ts';
 import { editPoint, takeOffer } from './take-offer.ts';

@@ -2,15 +2,15 @@
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { lengthText } from '../../base/words.ts';
-import { fittedToModel } from '../../model/excluded-fault.ts';
-import { boundedFrom, MAX_DRIFT_PPM } from '../../scenario/check-model.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { lengthText } from '../../core/base/words.ts';
+import { boundedFrom, MAX_DRIFT_PPM } from '../../core/scenario/check-model.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
 import { addFault } from '../../store/edits.ts';
+import { fittedToModel } from '../../story/excluded-fault.ts';
 import styles from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { Slider } from '../controls/slider.tsx';
-import { session, useSession } from '../shell/session.ts';
+import { session, useSession } from '../state/session.ts';
 import { editAt, now } from './fault-actions.ts';
 
 const SLIDER_SKEW_MS = 500;

@@ -1,12 +1,12 @@
 /** The button that deletes an event or a message of a clock's sheet. */
 import * as strings from '#strings/sheet.ts';
-import type { Target } from '../../model/selection.ts';
-import { strokesOf } from '../../sim/trace/strokes.ts';
-import { selectedStroke } from '../../views/timeline/selected-stroke.ts';
+import { strokesOf } from '../../core/sim/trace/strokes.ts';
+import type { Target } from '../../story/view/selection.ts';
+import { selectedStroke } from '../../views/timeline/sheet/selected-stroke.ts';
 import controls from '../../views/ui/controls.module.css';
 import { draw } from '../player/sheet-actions.ts';
-import { useSimulation } from '../shell/session.ts';
-import { closePopover } from '../shell/ui.ts';
+import { useSimulation } from '../state/session.ts';
+import { closePopover } from '../state/ui.ts';
 
 export function DeleteStroke({ target }: { readonly target: Target }) {
   const run = useSimulation();

@@ -1,11 +1,11 @@
 /** The popover for an event: its details and causal relations. */
 import { useStore } from 'zustand';
 import { chooseOther } from '#strings/event-details.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { EventDetail } from '../../views/inspector/event-detail.tsx';
-import { goToEvent } from '../shell/go-to-event.ts';
-import { session, useSimulation } from '../shell/session.ts';
-import { closePopover } from '../shell/ui.ts';
+import { goToEvent } from '../state/go-to-event.ts';
+import { session, useSimulation } from '../state/session.ts';
+import { closePopover } from '../state/ui.ts';
 
 export function EventControls({ event, other }: { readonly event: EventId; readonly other?: EventId | undefined }) {
   const { trace, protocol, scenario } = useSimulation();

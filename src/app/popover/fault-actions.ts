@@ -1,12 +1,12 @@
 /** Edits at the playhead that add, move or remove faults on processes, links and messages. */
 
 import * as strings from '#strings/faults.ts';
-import { holdAt, lastMoveAt, STEP, withRoomForMove } from '../../hand/play.ts';
-import { fittedToModel } from '../../model/excluded-fault.ts';
-import type { Fault, ProcessId, TrueTime } from '../../sim/scenario.ts';
+import { holdAt, lastMoveAt, STEP, withRoomForMove } from '../../core/hand/play.ts';
+import type { Fault, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { editMoment } from '../../store/edit-moment.ts';
 import { addFault, changeFault, type Edit, removeFault, setModel } from '../../store/edits.ts';
-import { session } from '../shell/session.ts';
+import { fittedToModel } from '../../story/excluded-fault.ts';
+import { session } from '../state/session.ts';
 import { titleOf } from './fault-title.ts';
 
 /**

@@ -2,16 +2,16 @@
 
 import { useEffect, useId, useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { whyExcluded } from '../../model/excluded-fault.ts';
-import { describeFault } from '../../scenario/describe.ts';
-import { printFaultLine } from '../../scenario/print.ts';
-import { endOf } from '../../sim/engine/script.ts';
-import type { Fault } from '../../sim/scenario.ts';
+import { describeFault } from '../../core/scenario/describe.ts';
+import { printFaultLine } from '../../core/scenario/print.ts';
+import { endOf } from '../../core/sim/engine/script.ts';
+import type { Fault } from '../../core/sim/scenario.ts';
 import { addFault, changeFault, removeFault, startingAt } from '../../store/edits.ts';
-import { showing } from '../../store/view.ts';
+import { whyExcluded } from '../../story/excluded-fault.ts';
+import { showing } from '../../story/view/view.ts';
 import styles from '../../views/ui/controls.module.css';
-import { session, useLiveSimulation } from '../shell/session.ts';
-import { closePopover } from '../shell/ui.ts';
+import { session, useLiveSimulation } from '../state/session.ts';
+import { closePopover } from '../state/ui.ts';
 import { parseFault } from './fault-line.ts';
 import { titleOf } from './fault-title.ts';
 

@@ -1,10 +1,10 @@
 /** Prints and parses a single fault as one line of scenario text. */
 import * as strings from '#strings/popover.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import { printText } from '../../scenario/print.ts';
-import { parseText } from '../../scenario/text.ts';
-import type { Fault, Scenario } from '../../sim/scenario.ts';
-import { session } from '../shell/session.ts';
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import { printText } from '../../core/scenario/print.ts';
+import { parseText } from '../../core/scenario/text.ts';
+import type { Fault, Scenario } from '../../core/sim/scenario.ts';
+import { session } from '../state/session.ts';
 
 export function parseFault(line: string): Result<Fault, string> {
   const { protocol } = session.getState().simulation;

@@ -2,16 +2,16 @@
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { abridged } from '../../base/words.ts';
-import { stringifyExact } from '../../programs/exact-json.ts';
-import { readAddress } from '../../scenario/json-values.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import { findSend } from '../../sim/trace/find-send.ts';
-import { payloadOf } from '../../sim/trace/payload.ts';
+import { stringifyExact } from '../../analysis/programs/exact-json.ts';
+import { abridged } from '../../core/base/words.ts';
+import { readAddress } from '../../core/scenario/json-values.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
+import { payloadOf } from '../../core/sim/trace/payload.ts';
 import styles from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
-import { session, useSimulation } from '../shell/session.ts';
-import { useNames } from '../shell/use-names.ts';
+import { session, useSimulation } from '../state/session.ts';
+import { useNames } from '../state/use-names.ts';
 import { OfferButtons, Reasons, useOffers } from './offer-buttons.tsx';
 import { faultOffer } from './offers/offer.ts';
 import { cutOffer, linkOffers } from './offers/target-offers.ts';

@@ -1,12 +1,12 @@
 /** The buttons of a popover, and the sentences that say why some are disabled or limited. */
 import * as strings from '#strings/popover.ts';
-import { isAllowedBy } from '../../lesson/task-parts.ts';
-import { printFaultLine } from '../../scenario/print.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
+import { printFaultLine } from '../../core/scenario/print.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { isAllowedBy } from '../../teach/lesson/task-parts.ts';
 import controls from '../../views/ui/controls.module.css';
 import { useLesson } from '../lessons/open-lesson.ts';
-import { session, useCursor, useSession, useSimulation } from '../shell/session.ts';
-import { closePopover } from '../shell/ui.ts';
+import { session, useCursor, useSession, useSimulation } from '../state/session.ts';
+import { closePopover } from '../state/ui.ts';
 import type { EditPoint, Offer } from './offers/offer.ts';
 import { editPoint, takeOffer } from './take-offer.ts';
 

@@ -2,14 +2,14 @@
 
 import { useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { nameOf } from '../../model/names.ts';
+import { worldAt } from '../../core/sim/engine/simulation.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessState } from '../../core/sim/world.ts';
 import { figureTitles } from '../../protocols/figure-titles.ts';
-import { worldAt } from '../../sim/engine/simulation.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { ProcessState } from '../../sim/world.ts';
+import { nameOf } from '../../story/names.ts';
 import styles from '../../views/ui/controls.module.css';
-import { session, useSimulation } from '../shell/session.ts';
-import { retargetPopover, useUi } from '../shell/ui.ts';
+import { session, useSimulation } from '../state/session.ts';
+import { retargetPopover, useUi } from '../state/ui.ts';
 import { ClientRequest } from './client-request.tsx';
 import { ClockControls } from './clock-controls.tsx';
 import { OfferButtons, Reasons, useOffers } from './offer-buttons.tsx';

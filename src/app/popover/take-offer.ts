@@ -1,7 +1,7 @@
 /** Carries out offers in the page's session. */
-import { worldAt } from '../../sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import { session } from '../shell/session.ts';
+import { worldAt } from '../../core/sim/engine/simulation.ts';
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import { session } from '../state/session.ts';
 import { editAt, now } from './fault-actions.ts';
 import { type EditPoint, faultOffer, type Offer } from './offers/offer.ts';
 import { cutOffer, isolateOffer, pauseOffer } from './offers/target-offers.ts';

@@ -1,17 +1,17 @@
 /** For the audience: a link to what is being presented, and the question as text for a polling tool. */
 
-import type { Lesson, Question } from '../../lesson/lesson.ts';
-import { printLesson } from '../../lesson/print-lesson.ts';
-import { idOfStep } from '../../lesson/step-ids.ts';
-import { originOf, runTextAt } from '../../lesson/step-run.ts';
-import { startOf } from '../../lesson/step-times.ts';
+import type { Lesson, Question } from '../../teach/lesson/lesson.ts';
+import { printLesson } from '../../teach/lesson/print-lesson.ts';
+import { idOfStep } from '../../teach/lesson/step-ids.ts';
+import { originOf, runTextAt } from '../../teach/lesson/step-run.ts';
+import { startOf } from '../../teach/lesson/step-times.ts';
 import { MAX_QR_CHARACTERS } from '../controls/qr-code.tsx';
 import { packedName } from '../lessons/find-lesson.ts';
 import { galleryText } from '../lessons/gallery-text.ts';
 import { addressOf } from '../lessons/lessons.ts';
 import { type OpenLesson, useLesson } from '../lessons/open-lesson.ts';
-import { currentLink } from '../shell/current-run.ts';
-import { pageAddress } from '../shell/page-address.ts';
+import { pageAddress } from '../routing/page-address.ts';
+import { currentLink } from '../state/current-run.ts';
 
 /** Links to the current lesson step, or else to the run. */
 export async function audienceLink(): Promise<string> {

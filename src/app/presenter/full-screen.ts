@@ -1,8 +1,8 @@
 /** Full-screen handling for presentations: the Escape key and the notes window. */
 
-import { pageAddress } from '../shell/page-address.ts';
-import { stopPresenting, usePresenting } from '../shell/presenting.ts';
-import { closePopover, openDialog, useUi } from '../shell/ui.ts';
+import { pageAddress } from '../routing/page-address.ts';
+import { stopPresenting, usePresenting } from '../state/presenting.ts';
+import { closePopover, openDialog, useUi } from '../state/ui.ts';
 
 /** While true, leaving full screen is treated as a press of Escape. */
 let isFullScreen = false;

@@ -1,7 +1,7 @@
 /** The speaker notes window: the current and next step, a timer, and remote controls for the presentation. */
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/presenter.ts';
-import type { LessonStep } from '../../lesson/lesson.ts';
+import type { LessonStep } from '../../teach/lesson/lesson.ts';
 import controls from '../../views/ui/controls.module.css';
 import { RichText } from '../lessons/rich-text.tsx';
 import styles from './notes-page.module.css';

@@ -1,13 +1,13 @@
 /** Slide navigation, and the messages between the presentation window and the notes window. */
 
 import * as strings from '#strings/presenter.ts';
-import type { LessonStep } from '../../lesson/lesson.ts';
-import { runTitle } from '../../model/title.ts';
+import { runTitle } from '../../story/title.ts';
+import type { LessonStep } from '../../teach/lesson/lesson.ts';
 import { goToStep, restoreStep, showAnswer } from '../lessons/lessons.ts';
 import { useLesson } from '../lessons/open-lesson.ts';
 import { goToMoment } from '../player/playing.ts';
-import { usePresenting } from '../shell/presenting.ts';
-import { session } from '../shell/session.ts';
+import { usePresenting } from '../state/presenting.ts';
+import { session } from '../state/session.ts';
 
 /** The state sent to the notes window. It does not include the run. */
 export interface Slide {

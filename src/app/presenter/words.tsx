@@ -1,16 +1,16 @@
 /** A lesson step's text and question in presentation mode. */
 import { useLayoutEffect, useRef } from 'react';
 import * as strings from '#strings/lessons.ts';
-import { choiceId, letterOf } from '../../lesson/ids.ts';
-import type { Question } from '../../lesson/lesson.ts';
+import { choiceId, letterOf } from '../../teach/lesson/ids.ts';
+import type { Question } from '../../teach/lesson/lesson.ts';
 import { useSize } from '../../views/ui/use-size.ts';
 import { answerText } from '../lessons/answer-text.ts';
 import { answer } from '../lessons/lessons.ts';
 import type { Answering, OpenLesson } from '../lessons/open-lesson.ts';
 import { RichLine, RichText } from '../lessons/rich-text.tsx';
 import { markOf, reasonFor } from '../lessons/story/story-question.tsx';
-import { session } from '../shell/session.ts';
-import { useNames } from '../shell/use-names.ts';
+import { session } from '../state/session.ts';
+import { useNames } from '../state/use-names.ts';
 import styles from './presenter.module.css';
 
 /** Once the question is answered, its explanation replaces the step's text. */

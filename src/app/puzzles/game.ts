@@ -1,12 +1,12 @@
 /** The current run's puzzle, and the player's position in it. */
-import { ok, type Result } from '../../base/result.ts';
-import { answerOf, type Exercise, exerciseOf } from '../../grade/exercise.ts';
-import { puzzleIn } from '../../grade/mark-puzzle.ts';
+import { ok, type Result } from '../../core/base/result.ts';
+import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { taskOf } from '../../protocols/loading.ts';
-import { movesOf, playedIn } from '../../puzzle/moves.ts';
-import { type Position, positionAfter } from '../../puzzle/position.ts';
-import type { Puzzle } from '../../puzzle/puzzle.ts';
-import type { Scenario, TrueTime } from '../../sim/scenario.ts';
+import { answerOf, type Exercise, exerciseOf } from '../../teach/grade/exercise.ts';
+import { puzzleIn } from '../../teach/grade/mark-puzzle.ts';
+import { movesOf, playedIn } from '../../teach/puzzle/moves.ts';
+import { type Position, positionAfter } from '../../teach/puzzle/position.ts';
+import type { Puzzle } from '../../teach/puzzle/puzzle.ts';
 import { currentExercise, setExercise } from '../code/exercise.ts';
 
 export interface Game {

@@ -1,10 +1,10 @@
 /** The Hint button: shows the next move of a shortest solution from the current position. */
 import { useState } from 'react';
 import * as strings from '#strings/puzzles.ts';
-import type { Move } from '../../hand/offers.ts';
-import { keyOf } from '../../puzzle/moves.ts';
-import type { Puzzle } from '../../puzzle/puzzle.ts';
-import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
+import type { Move } from '../../core/hand/offers.ts';
+import { type Simulation, worldAt } from '../../core/sim/engine/simulation.ts';
+import { keyOf } from '../../teach/puzzle/moves.ts';
+import type { Puzzle } from '../../teach/puzzle/puzzle.ts';
 import controls from '../../views/ui/controls.module.css';
 import { offerWords } from '../hand/move-words.ts';
 import { offersAt } from '../hand/offers-at.ts';

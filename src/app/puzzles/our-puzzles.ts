@@ -1,5 +1,5 @@
 /** The built-in puzzles. Their files are read as text, so that listing them needs no interpreter. */
-import { present } from '../../base/assert.ts';
+import { present } from '../../core/base/assert.ts';
 import shortest from './shortest.json';
 
 const FILES = import.meta.glob('./*.scenario', { query: '?raw', import: 'default', eager: true });

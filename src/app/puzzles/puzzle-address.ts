@@ -1,9 +1,9 @@
 /** Redirects `#/puzzle/NAME` to the link of that puzzle's scenario. */
 import * as strings from '#strings/puzzles.ts';
-import type { Problem } from '../../base/result.ts';
-import { readExercise } from '../../grade/exercise.ts';
-import { encodeLink } from '../../scenario/link.ts';
-import { useUi } from '../shell/ui.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { encodeLink } from '../../core/scenario/link.ts';
+import { readExercise } from '../../teach/grade/exercise.ts';
+import { useUi } from '../state/ui.ts';
 import { PUZZLES } from './our-puzzles.ts';
 
 export async function puzzleAt(hash: string): Promise<{ problems: readonly Problem[]; instead?: string }> {

@@ -1,6 +1,6 @@
 /** A puzzle in a list: how long it is, and whether it was solved. */
 import * as strings from '#strings/puzzles.ts';
-import { Card } from '../pages/topic/cards.tsx';
+import { Card } from '../topics/cards.tsx';
 import type { OurPuzzle } from './our-puzzles.ts';
 import { readSolved } from './solved-puzzles.ts';
 

@@ -1,19 +1,19 @@
 /** Above the moves of a puzzle: its goal, the budget, hints and the result. */
 import { useEffect, useMemo } from 'react';
 import * as strings from '#strings/puzzles.ts';
-import { readExercise } from '../../grade/exercise.ts';
-import { markPuzzle } from '../../grade/mark-puzzle.ts';
-import type { Move } from '../../hand/offers.ts';
-import { playedIn, withRules } from '../../puzzle/moves.ts';
-import type { Position } from '../../puzzle/position.ts';
-import type { Puzzle } from '../../puzzle/puzzle.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import type { Move } from '../../core/hand/offers.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { readExercise } from '../../teach/grade/exercise.ts';
+import { markPuzzle } from '../../teach/grade/mark-puzzle.ts';
+import { playedIn, withRules } from '../../teach/puzzle/moves.ts';
+import type { Position } from '../../teach/puzzle/position.ts';
+import type { Puzzle } from '../../teach/puzzle/puzzle.ts';
 import controls from '../../views/ui/controls.module.css';
 import { English, langOf } from '../../views/ui/english-only.tsx';
 import { setExercise } from '../code/exercise.ts';
 import { goTo, playTo } from '../hand/take-over.ts';
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 import { type Game, gameOf } from './game.ts';
 import { Hint } from './hint.tsx';
 import { type OurPuzzle, PUZZLES } from './our-puzzles.ts';

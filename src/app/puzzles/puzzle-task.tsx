@@ -1,10 +1,10 @@
 /** A puzzle's goal and Play button, shown beside its code. */
 import * as strings from '#strings/puzzles.ts';
-import { holdAt, takeOver } from '../../hand/play.ts';
+import { holdAt, takeOver } from '../../core/hand/play.ts';
 import controls from '../../views/ui/controls.module.css';
 import { playTo } from '../hand/take-over.ts';
-import { session } from '../shell/session.ts';
-import { showView } from '../shell/ui.ts';
+import { session } from '../state/session.ts';
+import { showView } from '../state/ui.ts';
 import styles from './puzzle.module.css';
 
 export function PuzzleTask({ goal }: { readonly goal: string }) {

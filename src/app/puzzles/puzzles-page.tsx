@@ -1,8 +1,8 @@
 /** The list of our puzzles, by difficulty. */
 import * as strings from '#strings/puzzles.ts';
-import { contents } from '../../protocols/contents.ts';
-import { Cards } from '../pages/topic/cards.tsx';
+import { contents } from '../../teach/contents.ts';
 import { PageFrame } from '../shell/page-frame.tsx';
+import { Cards } from '../topics/cards.tsx';
 import { LEVELS, PUZZLES } from './our-puzzles.ts';
 import styles from './puzzle.module.css';
 import { PuzzleCard } from './puzzle-card.tsx';

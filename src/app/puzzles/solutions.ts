@@ -1,12 +1,12 @@
 /** Caches the open puzzle's shortest solutions, keyed by the moves already made. */
 import { create } from 'zustand';
 import * as strings from '#strings/puzzles.ts';
-import type { Move } from '../../hand/offers.ts';
-import { keyOf } from '../../puzzle/moves.ts';
-import type { Puzzle } from '../../puzzle/puzzle.ts';
-import type { Solution } from '../../puzzle/solve.ts';
-import { connectWorker } from '../../runtime/worker.ts';
-import { printText } from '../../scenario/print.ts';
+import type { Move } from '../../core/hand/offers.ts';
+import { printText } from '../../core/scenario/print.ts';
+import { connectWorker } from '../../scheduling/worker.ts';
+import { keyOf } from '../../teach/puzzle/moves.ts';
+import type { Puzzle } from '../../teach/puzzle/puzzle.ts';
+import type { Solution } from '../../teach/puzzle/solve.ts';
 import type { SolveApi } from './solve-worker.ts';
 
 export type SolutionState = Solution | { readonly kind: 'searching' };

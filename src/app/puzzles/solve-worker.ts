@@ -1,9 +1,9 @@
 /** Looks for the shortest solution of a puzzle. */
 import { expose } from 'comlink';
-import { readExercise } from '../../grade/exercise.ts';
-import { puzzleIn } from '../../grade/mark-puzzle.ts';
-import type { Move } from '../../hand/offers.ts';
-import { type Solution, solve } from '../../puzzle/solve.ts';
+import type { Move } from '../../core/hand/offers.ts';
+import { readExercise } from '../../teach/grade/exercise.ts';
+import { puzzleIn } from '../../teach/grade/mark-puzzle.ts';
+import { type Solution, solve } from '../../teach/puzzle/solve.ts';
 
 /** The time limit for a hint. */
 const MAX_MS = 30_000;

@@ -1,6 +1,6 @@
 /** Which of our puzzles were solved in this browser. */
-import { isRecord } from '../../scenario/json-values.ts';
-import { readStored, type StoredFormat, writeStored } from '../shell/storage.ts';
+import { isRecord } from '../../core/scenario/json-values.ts';
+import { readStored, type StoredFormat, writeStored } from '../browser/storage.ts';
 
 const SOLVED: StoredFormat = { key: 'lightcone.puzzles', version: 1 };
 

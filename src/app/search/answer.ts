@@ -1,6 +1,6 @@
 /** Arranges the matches of a query into the answer that is shown. */
 import * as strings from '#strings/palette.ts';
-import type { OurLesson } from '../../protocols/lessons.ts';
+import type { OurLesson } from '../../teach/lesson/our-lessons.ts';
 import { type Actions, actionEntries, shareAnswer } from './action-entries.ts';
 import { CONTENT_ENTRIES } from './entries.ts';
 import type { Answer, Entry, Kind } from './entry.ts';

@@ -1,9 +1,9 @@
 /** The search over all that the lab holds and can do, for the palette and the search fields. */
 import { useEffect, useMemo } from 'react';
 import { create } from 'zustand';
-import type { OurLesson } from '../../protocols/lessons.ts';
+import type { OurLesson } from '../../teach/lesson/our-lessons.ts';
 import { loadLessons } from '../lessons/find-lesson.ts';
-import { useUi } from '../shell/ui.ts';
+import { useUi } from '../state/ui.ts';
 import { actionEntries } from './action-entries.ts';
 import { labAnswers } from './answer.ts';
 import { CONTENT_ENTRIES, KIND_NAMES } from './entries.ts';

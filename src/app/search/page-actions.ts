@@ -1,11 +1,12 @@
 /** Carries out the search's actions, on whichever page is open. */
-import { openAddress } from '../shell/address.ts';
-import { allCommands } from '../shell/all-commands.ts';
-import { returnSession, useBorrower } from '../shell/borrowed-session.ts';
-import { type Command, isAvailable } from '../shell/commands.ts';
-import { currentAddress, currentEntry, currentLink } from '../shell/current-run.ts';
-import { currentPage } from '../shell/page.ts';
-import { openShare, type ShareTab } from '../shell/ui.ts';
+
+import { allCommands } from '../commands/all-commands.ts';
+import { type Command, isAvailable } from '../commands/commands.ts';
+import { openAddress } from '../routing/address.ts';
+import { currentPage } from '../routing/page.ts';
+import { returnSession, useBorrower } from '../state/borrowed-session.ts';
+import { currentAddress, currentEntry, currentLink } from '../state/current-run.ts';
+import { openShare, type ShareTab } from '../state/ui.ts';
 import type { Actions } from './action-entries.ts';
 import type { Entry } from './entry.ts';
 

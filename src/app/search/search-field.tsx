@@ -7,8 +7,8 @@ import * as shellStrings from '#strings/shell.ts';
 import { searchIsLoading } from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
+import { useTrail } from '../routing/trail.ts';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
-import { useTrail } from '../shell/trail.ts';
 import styles from './search-field.module.css';
 import type { SearchResultsProps } from './search-results.tsx';
 

@@ -1,10 +1,10 @@
 /** The steps of the lessons. A step is named by the terms that it introduces in *emphasis*. */
 
-import { plainText } from '../../lesson/markup.ts';
-import { idOfStep } from '../../lesson/step-ids.ts';
-import { namedRun, withNames } from '../../model/names.ts';
-import { contents } from '../../protocols/contents.ts';
-import type { OurLesson } from '../../protocols/lessons.ts';
+import { namedRun, withNames } from '../../story/names.ts';
+import { contents } from '../../teach/contents.ts';
+import { plainText } from '../../teach/lesson/markup.ts';
+import type { OurLesson } from '../../teach/lesson/our-lessons.ts';
+import { idOfStep } from '../../teach/lesson/step-ids.ts';
 import type { Entry } from './entry.ts';
 
 export function stepEntries({ name, protocol, lesson }: OurLesson): readonly Entry[] {

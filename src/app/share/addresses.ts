@@ -1,15 +1,15 @@
 /** The addresses that Share writes, from `#` on, and the HTML of a frame. */
 import * as strings from '#strings/share.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import type { Lesson } from '../../lesson/lesson.ts';
-import { idOfStep } from '../../lesson/step-ids.ts';
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import { MAX_LINK_BYTES } from '../../core/scenario/limits.ts';
+import { encodeLink, encodeSealedLink, fitsInLink } from '../../core/scenario/link.ts';
+import { type LinkView, withView } from '../../core/scenario/link-view.ts';
+import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import { figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
-import { MAX_LINK_BYTES } from '../../scenario/limits.ts';
-import { encodeLink, encodeSealedLink, fitsInLink } from '../../scenario/link.ts';
-import { type LinkView, withView } from '../../scenario/link-view.ts';
-import type { GalleryRun } from '../../sim/protocol/presentation.ts';
 import type { Subject } from '../../store/side-by-side.ts';
-import { openGalleryRun } from '../shell/gallery-runs.ts';
+import type { Lesson } from '../../teach/lesson/lesson.ts';
+import { idOfStep } from '../../teach/lesson/step-ids.ts';
+import { openGalleryRun } from '../state/gallery-runs.ts';
 
 /** The error says why there is none. */
 export type Address = Result<string, string>;

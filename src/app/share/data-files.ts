@@ -1,15 +1,15 @@
 /** The run as files for other tools. */
 import * as strings from '#strings/export.ts';
-import { toMermaid } from '../../interop/to-mermaid.ts';
-import { toPerfetto } from '../../interop/to-perfetto.ts';
-import { printText } from '../../scenario/print.ts';
-import { toJson } from '../../scenario/to-json.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import { traceParts } from '../../sim/trace/trace-json.ts';
-import { save } from '../dialogs/download.ts';
-import { copyLater, fileOfRun, isWriting, nameOfRun, type Write } from '../dialogs/whole-run.tsx';
-import { copyText } from '../shell/clipboard.ts';
-import { session } from '../shell/session.ts';
+import { printText } from '../../core/scenario/print.ts';
+import { toJson } from '../../core/scenario/to-json.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { traceParts } from '../../core/sim/trace/trace-json.ts';
+import { toMermaid } from '../../interop/exports/to-mermaid.ts';
+import { toPerfetto } from '../../interop/exports/to-perfetto.ts';
+import { copyText } from '../browser/clipboard.ts';
+import { save } from '../files/download.ts';
+import { session } from '../state/session.ts';
+import { copyLater, fileOfRun, isWriting, nameOfRun, type Write } from './whole-run.tsx';
 
 /** A file is made at once from the run so far, or written in parts from the whole run. */
 type Content = { readonly make: (run: Simulation) => string } | { readonly write: Write };

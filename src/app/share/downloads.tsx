@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import * as strings from '#strings/media.ts';
 import type { ReportProgress } from '../../media/encode-film.ts';
 import controls from '../../views/ui/controls.module.css';
-import { save } from '../dialogs/download.ts';
+import { save } from '../files/download.ts';
 import styles from './media.module.css';
 
 export interface Download {

@@ -5,8 +5,8 @@ import * as strings from '#strings/share.ts';
 import { classes } from '../../views/ui/classes.ts';
 import controls from '../../views/ui/controls.module.css';
 import type { Choice } from '../../views/ui/tabs.tsx';
-import { saveScenario } from '../dialogs/save-scenario.ts';
-import { copyText } from '../shell/clipboard.ts';
+import { copyText } from '../browser/clipboard.ts';
+import { saveScenario } from '../files/save-scenario.ts';
 import styles from './share.module.css';
 
 interface CopyFieldProps {

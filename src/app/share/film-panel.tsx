@@ -2,10 +2,10 @@
 import { Pause, Play } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/media.ts';
+import { plainText } from '../../draw/sentence.ts';
 import { encodeFilm, type ReportProgress } from '../../media/encode-film.ts';
 import { type Film, planFilm } from '../../media/film.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import { plainText } from '../../scene/sentence.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 import controls from '../../views/ui/controls.module.css';
 import { type Download, Downloads } from './downloads.tsx';
 import { Painted } from './illustration-parts.tsx';

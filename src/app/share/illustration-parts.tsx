@@ -1,9 +1,9 @@
 /** A picture and its sentence on the page, for previews and for print. */
 import { useEffect, useRef } from 'react';
+import { fileTheme, type Shade } from '../../draw/palette.ts';
+import type { SentencePart } from '../../draw/sentence.ts';
 import type { Illustration } from '../../media/illustrator.ts';
 import { rasterize } from '../../media/paint.ts';
-import { fileTheme, type Shade } from '../../scene/palette.ts';
-import type { SentencePart } from '../../scene/sentence.ts';
 import styles from './media.module.css';
 
 interface PaintedProps {

@@ -1,11 +1,11 @@
 /** Offers the decks of a topic's lessons beside the deck of one run. */
 import * as strings from '#strings/media.ts';
-import { contents } from '../../protocols/contents.ts';
+import { contents } from '../../teach/contents.ts';
 import controls from '../../views/ui/controls.module.css';
 import { langOf } from '../../views/ui/english-only.tsx';
 import { useLesson } from '../lessons/open-lesson.ts';
 import { PAGE_ACTIONS } from '../search/page-actions.ts';
-import { openDialog, useUi } from '../shell/ui.ts';
+import { openDialog, useUi } from '../state/ui.ts';
 import styles from './media.module.css';
 
 export function LessonDecks({ topic }: { readonly topic: string }) {

@@ -4,17 +4,17 @@ import * as strings from '#strings/export.ts';
 import { pngOf } from '../../media/paint.ts';
 import { type PictureFile, svgOf } from '../../media/picture-file.ts';
 import controls from '../../views/ui/controls.module.css';
-import { save } from '../dialogs/download.ts';
-import { saveShivizLog } from '../dialogs/shiviz-export.ts';
-import { Cancelled, nameOfRun, WritingProgress } from '../dialogs/whole-run.tsx';
+import { save } from '../files/download.ts';
 import { type ShownTheme, shownTheme } from '../shell/theme.ts';
-import { useUi } from '../shell/ui.ts';
+import { useUi } from '../state/ui.ts';
 import { copyFile, DATA_FILES, saveFile } from './data-files.ts';
 import { Checkbox, Select } from './fields.tsx';
 import { type PictureKind, pictureAtPlayhead } from './picture-at-playhead.ts';
 import { PicturePreview } from './previews.tsx';
 import styles from './share.module.css';
+import { saveShivizLog } from './shiviz-export.ts';
 import { TraceDigest } from './trace-digest.tsx';
+import { Cancelled, nameOfRun, WritingProgress } from './whole-run.tsx';
 
 const THEMES = [
   { id: 'light', title: strings.light },

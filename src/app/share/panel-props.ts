@@ -1,8 +1,8 @@
 /** What the Share dialog gives its panels. */
 
-import type { Lesson } from '../../lesson/lesson.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Lesson } from '../../teach/lesson/lesson.ts';
 import type { SharedLesson } from './addresses.ts';
 
 export interface TabProps {

@@ -1,18 +1,18 @@
 /** The player's figure or timeline at the playhead. */
-import type { Pieces } from '../../base/pieces.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { firstRolesOf } from '../../draw/timeline/first-roles.ts';
+import { spotlightOf } from '../../draw/timeline/spotlight.ts';
+import { timelineDrawing } from '../../draw/timeline/timeline-drawing.ts';
 import { fileOf, type PictureFile, pictureAt } from '../../media/picture-file.ts';
-import { shownMoment } from '../../model/moments.ts';
-import { runTitle } from '../../model/title.ts';
 import { drawingIdOf, figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
-import { schedule } from '../../runtime/scheduler.ts';
+import { schedule } from '../../scheduling/scheduler.ts';
 import { isCatchingUp } from '../../store/session.ts';
-import { spacingIn } from '../../store/view.ts';
-import { firstRolesOf } from '../../views/timeline/first-roles.ts';
-import { spotlightOf } from '../../views/timeline/spotlight.ts';
-import { timelineDrawing } from '../../views/timeline/timeline-drawing.ts';
-import { session } from '../shell/session.ts';
+import { shownMoment } from '../../story/moments/moments.ts';
+import { runTitle } from '../../story/title.ts';
+import { spacingIn } from '../../story/view/view.ts';
 import type { ShownTheme } from '../shell/theme.ts';
-import { useUi } from '../shell/ui.ts';
+import { session } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 
 export type PictureKind = 'stage' | 'timeline';
 

@@ -3,20 +3,20 @@
 import { useEffect, useMemo, useState } from 'react';
 import * as exportStrings from '#strings/export.ts';
 import * as strings from '#strings/share.ts';
-import type { Pieces } from '../../base/pieces.ts';
-import type { Lesson } from '../../lesson/lesson.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { pngOf } from '../../media/paint.ts';
 import { type PictureFile, type PictureOptions, pictureAt, svgOf } from '../../media/picture-file.ts';
-import { keyMoment } from '../../model/moments.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 import { isStopped } from '../../store/session.ts';
+import { keyMoment } from '../../story/moments/moments.ts';
+import type { Lesson } from '../../teach/lesson/lesson.ts';
 import controls from '../../views/ui/controls.module.css';
 import { RichText } from '../lessons/rich-text.tsx';
 import { useView } from '../player/use-view.ts';
-import { useSession } from '../shell/session.ts';
 import { shownTheme } from '../shell/theme.ts';
-import { useUi } from '../shell/ui.ts';
+import { useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import styles from './share.module.css';
 import { useHidesFuture } from './use-start.ts';
 

@@ -4,9 +4,9 @@ import { Share2 } from 'lucide-react';
 import { embed, slides } from '#strings/share.ts';
 import * as strings from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
-import { useBorrower } from '../shell/borrowed-session.ts';
-import { openShare } from '../shell/ui.ts';
-import { useMediaQuery } from '../shell/use-media-query.ts';
+import { useMediaQuery } from '../browser/use-media-query.ts';
+import { useBorrower } from '../state/borrowed-session.ts';
+import { openShare } from '../state/ui.ts';
 
 export function ShareButton() {
   const hasRoom = useMediaQuery('(min-width: 480px)');

@@ -3,9 +3,9 @@ import { useEffect, useState } from 'react';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { useLesson } from '../lessons/open-lesson.ts';
 import { suspendPlaying } from '../player/playing.ts';
-import { useBorrower } from '../shell/borrowed-session.ts';
-import { session } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { useBorrower } from '../state/borrowed-session.ts';
+import { session } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import { ShareTabs } from './share-tabs.tsx';
 
 const ShareLesson = lazy(async () => (await import('./share-lesson.tsx')).ShareLesson);

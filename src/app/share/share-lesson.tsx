@@ -1,7 +1,7 @@
 /** The Share dialog for a lesson. It is a file of its own so that sharing a run loads no lesson code. */
 import { useMemo } from 'react';
-import { fail, ok } from '../../base/result.ts';
-import { printLesson } from '../../lesson/print-lesson.ts';
+import { fail, ok } from '../../core/base/result.ts';
+import { printLesson } from '../../teach/lesson/print-lesson.ts';
 import { addressWith } from '../lessons/lesson-link.ts';
 import { addressOf } from '../lessons/lessons.ts';
 import { type OpenLesson, useLesson } from '../lessons/open-lesson.ts';

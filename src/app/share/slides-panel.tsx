@@ -3,12 +3,12 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { type CSSProperties, useState } from 'react';
 import * as strings from '#strings/media.ts';
-import type { Box } from '../../base/geometry.ts';
+import type { Box } from '../../core/base/geometry.ts';
+import { colorsOf, type Shade } from '../../draw/palette.ts';
 import type { ReportProgress } from '../../media/encode-film.ts';
 import { rasterize } from '../../media/paint.ts';
 import { DECK, FONT_SIZES, layOutSlide, PAGE } from '../../media/slide-layout.ts';
 import type { Slide } from '../../media/slides.ts';
-import { colorsOf, type Shade } from '../../scene/palette.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Downloads } from './downloads.tsx';
 import { ColoredSentence, Painted, Paragraphs } from './illustration-parts.tsx';

@@ -2,10 +2,10 @@
 import { useState } from 'react';
 import * as strings from '#strings/media.ts';
 import { figure as figureTitle } from '#strings/workbench.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Style } from '../../media/illustrator.ts';
 import { figureNamed, figureTitles, pictureIds } from '../../protocols/figure-titles.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import { useUi } from '../shell/ui.ts';
+import { useUi } from '../state/ui.ts';
 import { Checkbox, Select } from './fields.tsx';
 import type { PanelProps } from './panel-props.ts';
 

@@ -1,8 +1,8 @@
 /** The first slide of a run's deck: its title, the topic's idea and the run's premise. */
-import { abridged } from '../../base/words.ts';
+import { abridged } from '../../core/base/words.ts';
 import type { Slide } from '../../media/slides.ts';
-import { withNames } from '../../model/names.ts';
 import type { Subject } from '../../store/side-by-side.ts';
+import { withNames } from '../../story/names.ts';
 import { ideaOf } from '../guide/idea.ts';
 import { galleryRunOf } from './addresses.ts';
 

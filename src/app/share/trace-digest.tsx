@@ -1,10 +1,10 @@
 /** The hash of the whole run. It appears when it has been computed. */
 
 import * as strings from '#strings/export.ts';
-import type { Pieces } from '../../base/pieces.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import { hashSteps } from '../../sim/trace/trace-json.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { hashSteps } from '../../core/sim/trace/trace-json.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 import styles from '../../views/ui/controls.module.css';
 import { useWholeRun } from './use-whole-run.ts';
 

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import type { Pieces } from '../../base/pieces.ts';
-import { ok, type Result } from '../../base/result.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { ok, type Result } from '../../core/base/result.ts';
 import type { Style } from '../../media/illustrator.ts';
 import { type Deck, type Format, runSlides } from '../../media/slides.ts';
-import { useTask } from '../../runtime/use-task.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 import { lessonSlides } from './lesson-slides.ts';
 import type { PanelProps } from './panel-props.ts';
 

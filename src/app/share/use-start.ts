@@ -3,9 +3,9 @@ import { useMemo, useState } from 'react';
 import * as strings from '#strings/share.ts';
 import { currentChapter } from '../../store/chapter.ts';
 import type { Choice } from '../../views/ui/tabs.tsx';
-import { useIsHeld, useSession } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
-import { useNames } from '../shell/use-names.ts';
+import { useIsHeld, useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
+import { useNames } from '../state/use-names.ts';
 import { type Address, lessonAddress, runAddress, type SharedLesson } from './addresses.ts';
 import type { SelectProps } from './fields.tsx';
 

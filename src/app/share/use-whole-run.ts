@@ -1,10 +1,10 @@
 /** The session's run, computed to its end. */
-import type { Pieces } from '../../base/pieces.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 import { toEnd } from '../../store/advance.ts';
 import { isStopped } from '../../store/session.ts';
-import { useSession, useSimulation } from '../shell/session.ts';
+import { useSession, useSimulation } from '../state/session.ts';
 
 /** undefined: not yet. */
 export function useWholeRun(): Simulation | undefined {

@@ -1,11 +1,11 @@
 /** Loads a panel that tells the whole run, and shows it once the run is computed to its end. */
 import { type ComponentType, useMemo } from 'react';
 import * as strings from '#strings/export.ts';
-import { runTitle } from '../../model/title.ts';
+import { runTitle } from '../../story/title.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
-import { pageAddress } from '../shell/page-address.ts';
-import { useUi } from '../shell/ui.ts';
+import { pageAddress } from '../routing/page-address.ts';
+import { useUi } from '../state/ui.ts';
 import { type Address, lessonAddress, runAddress } from './addresses.ts';
 import type { PanelProps, TabProps } from './panel-props.ts';
 import { useWholeRun } from './use-whole-run.ts';

@@ -4,8 +4,8 @@ import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import * as strings from '#strings/banner.ts';
 import controls from '../../views/ui/controls.module.css';
+import { useUi } from '../state/ui.ts';
 import styles from './banner.module.css';
-import { useUi } from './ui.ts';
 
 /** Shown when a link was opened in a browser that has edited runs. */
 export function Banner() {

@@ -2,8 +2,8 @@
 import { ChevronRight } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
 import * as strings from '#strings/shell.ts';
+import type { Crumb } from '../routing/trail.ts';
 import styles from './header.module.css';
-import type { Crumb } from './trail.ts';
 
 interface BreadcrumbsProps {
   readonly crumbs: readonly Crumb[];

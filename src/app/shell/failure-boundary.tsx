@@ -3,10 +3,10 @@ import { Component, type ReactNode } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
 import { NotFetched } from '../../views/ui/lazy.tsx';
-import { copyText } from './clipboard.ts';
-import { currentLink } from './current-run.ts';
-import { pageAddress } from './page-address.ts';
-import { session } from './session.ts';
+import { copyText } from '../browser/clipboard.ts';
+import { pageAddress } from '../routing/page-address.ts';
+import { currentLink } from '../state/current-run.ts';
+import { session } from '../state/session.ts';
 
 interface Props {
   /** The view's name, for `The … view has failed`. */

@@ -1,7 +1,7 @@
 /** Shows that a link was repaired, or warnings about a text. It stays until it is closed. */
 
 import * as strings from '#strings/shell.ts';
-import { formatProblem } from '../../scenario/problems.ts';
+import { formatProblem } from '../../core/scenario/problems.ts';
 import { Note } from './banner.tsx';
 import { type InputNotes, noteInput, useInputNotes } from './input-notes.ts';
 

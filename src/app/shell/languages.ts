@@ -1,6 +1,7 @@
 /** Switching the language. The page loads one at its start (docs/adr/languages.md). */
-import { place, reloadAt } from './place.ts';
-import { keep } from './storage.ts';
+
+import { keep } from '../browser/storage.ts';
+import { place, reloadAt } from '../routing/place.ts';
 
 /** The native name, capitalized: `Español`. */
 export function ownName(language: string): string {

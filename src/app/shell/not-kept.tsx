@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
+import { openShare } from '../state/ui.ts';
 import { Note } from './banner.tsx';
-import { openShare } from './ui.ts';
 
 export function NotKept({ reason }: { readonly reason: string }) {
   const [closed, setClosed] = useState(false);

@@ -4,12 +4,12 @@ import { useEffect, useState } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
 import { useLesson } from '../lessons/open-lesson.ts';
-import { useBorrower } from './borrowed-session.ts';
-import { EMBEDDED } from './embed.ts';
+import { EMBEDDED } from '../routing/embed.ts';
+import { useBorrower } from '../state/borrowed-session.ts';
+import { usePresenting } from '../state/presenting.ts';
+import { session, useSession } from '../state/session.ts';
+import { useFindings } from '../state/use-findings.ts';
 import styles from './notices.module.css';
-import { usePresenting } from './presenting.ts';
-import { session, useSession } from './session.ts';
-import { useFindings } from './use-findings.ts';
 
 const SHOWN_MS = 6000;
 

@@ -2,10 +2,10 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import * as strings from '#strings/shell.ts';
 import controls from '../../views/ui/controls.module.css';
+import { usePage } from '../routing/page.ts';
+import { type Crumb, scrollPositions, useTrail } from '../routing/trail.ts';
 import { Breadcrumbs } from './breadcrumbs.tsx';
-import { usePage } from './page.ts';
 import styles from './page-frame.module.css';
-import { type Crumb, scrollPositions, useTrail } from './trail.ts';
 
 interface PageFrameProps {
   /** For the browser's tab and history. The page writes its own `h1`. */

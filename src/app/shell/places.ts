@@ -1,6 +1,6 @@
 /** The lab's main pages. */
 import * as strings from '#strings/shell.ts';
-import { TOPICS_ADDRESS } from './trail.ts';
+import { TOPICS_ADDRESS } from '../routing/trail.ts';
 
 /** The first on the path through the lessons. The front page does not load their list. */
 export const FIRST_LESSON = 'raft/electing-a-leader';

@@ -2,15 +2,15 @@
 import { DropdownMenu } from 'radix-ui';
 import { languages } from '#language';
 import * as strings from '#strings/shell.ts';
+import { switchTheme } from '../commands/commands.ts';
 import styles from '../controls/menu.module.css';
 import { Menu } from '../controls/menu.tsx';
 import type { MenuProps } from '../controls/menu-button.tsx';
-import { backToWork } from './address.ts';
-import { switchTheme } from './commands.ts';
+import { backToWork } from '../routing/address.ts';
+import { usePage } from '../routing/page.ts';
+import { useUi } from '../state/ui.ts';
 import { LanguageChoices } from './language-choices.tsx';
-import { usePage } from './page.ts';
 import { PLACES } from './places.ts';
-import { useUi } from './ui.ts';
 
 export function SiteMenu(props: MenuProps) {
   const { kind } = usePage();

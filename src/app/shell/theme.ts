@@ -1,6 +1,6 @@
 /** Light, dark, or the system's theme. `public/theme.js` sets it before the first paint. */
 
-import { keep, kept } from './storage.ts';
+import { keep, kept } from '../browser/storage.ts';
 
 export type ThemeChoice = 'light' | 'dark' | 'system';
 

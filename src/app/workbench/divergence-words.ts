@@ -1,11 +1,11 @@
 /** Sentences that describe how two runs differ. */
 
 import * as strings from '#strings/what-if.ts';
-import { timeText } from '../../base/words.ts';
-import { limitMet } from '../../scenario/limit-met.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { Divergence, Pair, PlaceOutcome } from '../../sim/trace/divergence.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import { timeText } from '../../core/base/words.ts';
+import { limitMet } from '../../core/scenario/limit-met.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Divergence, Pair, PlaceOutcome } from '../../core/sim/trace/divergence.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { eventSentence } from '../../views/inspector/event-sentence.ts';
 
 /** `Differs from 3.000 s on: S1 and S4 are affected, 212 of 5,188 events are new …`. */

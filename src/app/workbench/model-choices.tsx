@@ -3,16 +3,16 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/system-model.ts';
-import { excludedFault } from '../../model/excluded-fault.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { faultLabels } from '../../draw/timeline/fault-label.ts';
 import { type Edit, setModel } from '../../store/edits.ts';
 import { setTransport, withoutGst } from '../../store/setting-edits.ts';
-import { faultLabels } from '../../views/timeline/fault-label.ts';
+import { excludedFault } from '../../story/excluded-fault.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Menu } from '../controls/menu.tsx';
 import type { MenuProps } from '../controls/menu-button.tsx';
-import { session, useCursor, useSession } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { session, useCursor, useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import styles from './model-menu.module.css';
 import { MODEL_WORDS, type Part } from './model-words.ts';
 

@@ -5,7 +5,7 @@ import * as strings from '#strings/workbench.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { MenuButton } from '../controls/menu-button.tsx';
-import { useSession } from '../shell/session.ts';
+import { useSession } from '../state/session.ts';
 import styles from './model-menu.module.css';
 import { MODEL_WORDS } from './model-words.ts';
 

@@ -8,12 +8,12 @@ import { SPEEDS } from '../../store/play-state.ts';
 import { isCatchingUp } from '../../store/session.ts';
 import { stepEvent } from '../../store/stepping.ts';
 import controls from '../../views/ui/controls.module.css';
+import { zoomBy } from '../commands/commands.ts';
 import menu from '../controls/menu.module.css';
 import type { MenuProps } from '../controls/menu-button.tsx';
 import { NumberField } from '../controls/number-field.tsx';
 import { SpeedSlider, speedText } from '../controls/speed-slider.tsx';
-import { zoomBy } from '../shell/commands.ts';
-import { session, useCursor, useSession, useSimulation } from '../shell/session.ts';
+import { session, useCursor, useSession, useSimulation } from '../state/session.ts';
 import { ModelMenu } from './model-menu.tsx';
 import styles from './workbench.module.css';
 

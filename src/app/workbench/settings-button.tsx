@@ -7,7 +7,7 @@ import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { MenuButton } from '../controls/menu-button.tsx';
 import { speedText } from '../controls/speed-slider.tsx';
-import { useSession } from '../shell/session.ts';
+import { useSession } from '../state/session.ts';
 import styles from './workbench.module.css';
 
 const RunSettings = lazy(async () => (await import('./run-settings.tsx')).RunSettings);

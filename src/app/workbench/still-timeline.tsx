@@ -1,8 +1,9 @@
 /** A read-only timeline. Hovering over an event shows its light cone. */
-import { findingsAt } from '../../model/findings.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import { firstRolesOf } from '../../views/timeline/first-roles.ts';
+
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { firstRolesOf } from '../../draw/timeline/first-roles.ts';
+import { findingsAt } from '../../story/findings.ts';
 import { Timeline } from '../../views/timeline/timeline.tsx';
 import type { TimelineProps } from '../../views/timeline/use-diagram.ts';
 

@@ -2,11 +2,11 @@
 
 import { Hand } from 'lucide-react';
 import * as strings from '#strings/workbench.ts';
-import { takeOver } from '../../hand/play.ts';
-import { excludedFault } from '../../model/excluded-fault.ts';
+import { takeOver } from '../../core/hand/play.ts';
+import { excludedFault } from '../../story/excluded-fault.ts';
 import controls from '../../views/ui/controls.module.css';
-import { takeOverOrLetRun } from '../shell/commands.ts';
-import { useIsHeld, useSession } from '../shell/session.ts';
+import { takeOverOrLetRun } from '../commands/commands.ts';
+import { useIsHeld, useSession } from '../state/session.ts';
 import styles from './workbench.module.css';
 
 export function TakeOverButton() {

@@ -3,8 +3,8 @@ import { ArrowDown } from 'lucide-react';
 import { flushSync } from 'react-dom';
 import * as strings from '#strings/guide.ts';
 import { revealAside } from '../player/reveal-aside.ts';
-import { useCursor, useSession } from '../shell/session.ts';
-import { useUi } from '../shell/ui.ts';
+import { useCursor, useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import styles from './workbench.module.css';
 
 export function TriesButton() {

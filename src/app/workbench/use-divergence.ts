@@ -1,10 +1,10 @@
 /** Finds where two runs diverge, as a task of the scheduler. */
 
 import { useMemo } from 'react';
-import type { Pieces } from '../../base/pieces.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import { type Divergence, divergenceOf, findDivergence } from '../../sim/trace/divergence.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { type Divergence, divergenceOf, findDivergence } from '../../core/sim/trace/divergence.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 
 interface Comparison {
   /** undefined: they are the same as far as they were compared. */

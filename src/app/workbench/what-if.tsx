@@ -1,17 +1,17 @@
 /** A what-if: the old run above, the new one below, and a sentence on how they differ. */
 import { useMemo, useState } from 'react';
 import * as strings from '#strings/what-if.ts';
-import type { Selection } from '../../model/selection.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { Divergence, Pair } from '../../sim/trace/divergence.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Divergence, Pair } from '../../core/sim/trace/divergence.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Change } from '../../draw/timeline/change.ts';
 import { playheadOf } from '../../store/playhead.ts';
-import type { Change } from '../../views/timeline/change.ts';
+import type { Selection } from '../../story/view/selection.ts';
 import controls from '../../views/ui/controls.module.css';
 import { RadioButtons } from '../../views/ui/tabs.tsx';
 import { RunTimeline } from '../player/run-timeline.tsx';
-import { session, useCursor, useLiveSimulation, useSession } from '../shell/session.ts';
-import { usePageTheme, useUi } from '../shell/ui.ts';
+import { session, useCursor, useLiveSimulation, useSession } from '../state/session.ts';
+import { usePageTheme, useUi } from '../state/ui.ts';
 import { divergenceSentence, firstWords, flagWords, sameSentence } from './divergence-words.ts';
 import { StillTimeline } from './still-timeline.tsx';
 import { useDivergence } from './use-divergence.ts';

@@ -3,20 +3,20 @@
 import { CircleHelp, Redo2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import * as strings from '#strings/shell.ts';
-import { own } from '../../base/own.ts';
-import { shownTitle } from '../../model/title.ts';
-import { CUSTOM } from '../../scenario/code.ts';
+import { own } from '../../core/base/own.ts';
+import { CUSTOM } from '../../core/scenario/code.ts';
 import { setTitle } from '../../store/edits.ts';
+import { shownTitle } from '../../story/title.ts';
 import controls from '../../views/ui/controls.module.css';
+import { commands } from '../commands/commands.ts';
+import { ToolsMenu } from '../commands/tools-menu.tsx';
 import { useLesson } from '../lessons/open-lesson.ts';
+import { topicAddress, useTrail } from '../routing/trail.ts';
 import { Breadcrumbs } from '../shell/breadcrumbs.tsx';
-import { commands } from '../shell/commands.ts';
 import styles from '../shell/header.module.css';
 import { Header } from '../shell/header.tsx';
-import { session, useSession } from '../shell/session.ts';
-import { ToolsMenu } from '../shell/tools-menu.tsx';
-import { topicAddress, useTrail } from '../shell/trail.ts';
-import { openDialog } from '../shell/ui.ts';
+import { session, useSession } from '../state/session.ts';
+import { openDialog } from '../state/ui.ts';
 
 /** Tools that have their own button if there is room. The Tools menu has all of them. */
 const SHOWN: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 /** Accidental corruption: a checksum, a range check and a majority of time servers, against accidents and not against malice. */
 
-import { timeText } from '../../base/words.ts';
-import { defineFlaws, defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { timeText } from '../../core/base/words.ts';
+import { defineFlaws, defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { behaviours, lie } from './lies.ts';
 import { messages, steps } from './messages.ts';
 import { outvoted, rejected, validTime } from './monitors.ts';

@@ -1,5 +1,5 @@
 /** How a faulty server's answers differ from what it meant to say. */
-import type { HonestMessage, Json } from '../../sim/define.ts';
+import type { HonestMessage, Json } from '../../core/sim/define.ts';
 import { checksumOf, messageOf } from './messages.ts';
 
 export const behaviours = ['flip-bit', 'nonsense', 'ahead'];

@@ -1,7 +1,7 @@
 /** What a time server is asked and answers, with a checksum against accidents on the way. */
-import { count, listOf, timeText } from '../../base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../sim/define.ts';
-import { Fnv64 } from '../../sim/trace/fnv.ts';
+import { count, listOf, timeText } from '../../core/base/words.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../core/sim/define.ts';
+import { Fnv64 } from '../../core/sim/trace/fnv.ts';
 
 /** The server's time of day, µs. */
 export type Time = { readonly round: number; readonly time: number; readonly checksum: string };

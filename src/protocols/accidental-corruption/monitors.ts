@@ -1,6 +1,6 @@
 /** What is accepted is the time, as far as a majority of the servers knows it. */
 
-import { broken, type Claim, type ProcessId, situationAt } from '../../sim/define.ts';
+import { broken, type Claim, type ProcessId, situationAt } from '../../core/sim/define.ts';
 import { stepOf, steps } from './messages.ts';
 
 /** Readings are whole µs. */

@@ -1,6 +1,6 @@
 /** Whether the client learned the right time, and how many answers its checks caught. */
-import { count, inMs } from '../../base/words.ts';
-import type { EndedRun, OutcomeTelling, World } from '../../sim/define.ts';
+import { count, inMs } from '../../core/base/words.ts';
+import type { EndedRun, OutcomeTelling, World } from '../../core/sim/define.ts';
 import { stepsIn } from './messages.ts';
 import { isOutOfBound } from './monitors.ts';
 

@@ -1,5 +1,5 @@
 /** The first process asks all others for the time and believes what survives three tests: checksum, range, majority. */
-import { type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
+import { type ProcessId, type Reaction, reducer, startTimer } from '../../core/sim/define.ts';
 import { agree, type Offer } from './agree.ts';
 import { checksumOf, type Of, type Reason, send, step, type TimeEvent } from './messages.ts';
 import type { TimeInput } from './options.ts';

@@ -1,6 +1,6 @@
 /** The latest round: what each server sent, what arrived, and what the asker made of it. */
-import { present } from '../../base/assert.ts';
-import type { ProcessId, Trace } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import type { ProcessId, Trace } from '../../core/sim/define.ts';
 import { payloadAt, type Reason, stepAt, type Time } from './messages.ts';
 
 export interface Answer {

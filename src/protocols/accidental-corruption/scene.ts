@@ -1,7 +1,7 @@
 /** The servers and the times that they sent. Of the three tests only the one that catches an answer is shown. */
-import { timeText } from '../../base/words.ts';
-import { type Card, type Cell, cardsOf, type Group, type Row, type Scene } from '../../scene/parts.ts';
-import type { ProcessId, RunSoFar, World } from '../../sim/define.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { ProcessId, RunSoFar, World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Group, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { checksumOf, type Time, toldText } from './messages.ts';
 import { type Answer, lastRound, type Round } from './readings.ts';
 

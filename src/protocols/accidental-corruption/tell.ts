@@ -1,7 +1,7 @@
 /** The sentence of the moment: what a server said, and which check it passed or failed. */
 
-import { count, inMs, listOf, timeText } from '../../base/words.ts';
-import type { Scenario, StepsOf, Telling, Trace, TraceEvent } from '../../sim/define.ts';
+import { count, inMs, listOf, timeText } from '../../core/base/words.ts';
+import type { Scenario, StepsOf, Telling, Trace, TraceEvent } from '../../core/sim/define.ts';
 import { stepOf, type steps, toldText } from './messages.ts';
 import { isOutOfBound } from './monitors.ts';
 import { lastRound } from './readings.ts';

@@ -1,6 +1,6 @@
 /** The client is there to learn the time, round after round. */
 
-import { count, timeText } from '../../base/words.ts';
+import { count, timeText } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -13,7 +13,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { countMeasure, harmMeasure, retriedJobs, runningWork } from '../common/upkeep.ts';
 import { stepsIn } from './messages.ts';
 import { isOutOfBound } from './monitors.ts';

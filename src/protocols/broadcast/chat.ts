@@ -1,7 +1,7 @@
 /** The application above the broadcast: people who plan a lunch. */
-import { present } from '../../base/assert.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import type { Prompt } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import type { Prompt } from '../../core/sim/define.ts';
 import type { Line } from './messages.ts';
 
 const QUESTIONS: readonly Line[] = [

@@ -1,5 +1,5 @@
 /** The deliveries that a group owes to its surviving members. */
-import type { ProcessId, Trace, TrueTime, World } from '../../sim/define.ts';
+import type { ProcessId, Trace, TrueTime, World } from '../../core/sim/define.ts';
 import { type Named, stepsIn } from './messages.ts';
 
 export interface Delivery extends Named {

@@ -1,6 +1,6 @@
 /** Broadcast in a group chat: best-effort, reliable, and in FIFO, causal or total order. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
 import { PROMPTS } from './chat.ts';
 import { member } from './member.ts';

@@ -1,5 +1,5 @@
 /** The messages of a chat, and the steps that its members record. */
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../core/sim/define.ts';
 
 /** What a member wants to say. */
 export type Line = {

@@ -1,8 +1,8 @@
 /** The safety claims. They read only the steps `broadcast` and `deliver`, never the numbers that messages carry. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Claim, EventId, Step } from '../../sim/define.ts';
-import { broken, situationAt, stateOf } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { Claim, EventId, Step } from '../../core/sim/define.ts';
+import { broken, situationAt, stateOf } from '../../core/sim/define.ts';
 import { member } from './member.ts';
 import { idOf, lacksQuestion, type Named, steps } from './messages.ts';
 import { KLEPPMANN } from './options.ts';

@@ -1,5 +1,5 @@
 /** What a scenario can choose: the order of delivery, and rules to leave out. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
+import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../core/sim/define.ts';
 
 export const KLEPPMANN = 'Kleppmann: Distributed Systems, lecture notes, “Broadcast”';
 

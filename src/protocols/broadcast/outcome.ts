@@ -1,6 +1,6 @@
 /** How a chat ends. */
-import { count } from '../../base/words.ts';
-import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../sim/define.ts';
+import { count } from '../../core/base/words.ts';
+import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../core/sim/define.ts';
 import { deliveriesIn } from './deliveries.ts';
 import { type Member, member } from './member.ts';
 import { idOf, lacksQuestion, stepsIn } from './messages.ts';

@@ -1,8 +1,8 @@
 /** The liveness claims: who must deliver a message in the end. They assume reliable links between members that stay up. */
-import { present } from '../../base/assert.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, TraceEvent } from '../../sim/define.ts';
-import { broken, undecided, upheld } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, TraceEvent } from '../../core/sim/define.ts';
+import { broken, undecided, upheld } from '../../core/sim/define.ts';
 import { type Named, stepOf } from './messages.ts';
 import { KLEPPMANN } from './options.ts';
 import { promisedBy } from './promises.ts';

@@ -1,7 +1,7 @@
 /** Each member with its chat and its hold-back queue, in a frame that names the order and counts the messages. */
-import { count } from '../../base/words.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import { type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+import { count } from '../../core/base/words.ts';
+import { type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { awaitedBy, isSequencer, type Member, member } from './member.ts';
 import { idOf, lacksQuestion, type Post } from './messages.ts';
 import { ORDER_TITLES } from './options.ts';

@@ -8,7 +8,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isSequencer, type Member, member } from './member.ts';
 import { idOf, lacksQuestion, type Named, type Post, stepOf, stepsIn } from './messages.ts';
 

@@ -1,6 +1,6 @@
 /** A broadcast is there to bring each message to every surviving member. */
 
-import { joined, listOf } from '../../base/words.ts';
+import { joined, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type EventId,
@@ -15,7 +15,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { harmMeasure, runningWork } from '../common/upkeep.ts';
 import { type Delivery, deliveriesIn } from './deliveries.ts';
 import { awaitedBy, member } from './member.ts';

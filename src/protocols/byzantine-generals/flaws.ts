@@ -1,5 +1,5 @@
 /** Rules that can be left out, each with the claims it breaks and the run that shows it. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 export const flaws = defineFlaws([
   {

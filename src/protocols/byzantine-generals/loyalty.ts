@@ -3,8 +3,8 @@
  * general whose word does not come in time is as bad as one: so whoever was corrupt when it spoke, was down or paused,
  * ended a round at the wrong time, or sent what was lost or late counts among the m.
  */
-import type { Address, EventId, LiveWorld, ProcessId, TraceEvent } from '../../sim/define.ts';
-import { stateOf } from '../../sim/define.ts';
+import type { Address, EventId, LiveWorld, ProcessId, TraceEvent } from '../../core/sim/define.ts';
+import { stateOf } from '../../core/sim/define.ts';
 import { general } from './machine.ts';
 import { stepOf } from './messages.ts';
 

@@ -1,8 +1,8 @@
 /** The two interactive consistency conditions (Lamport, Shostak, Pease 1982, §1), for as many traitors as were prepared for. */
-import { present } from '../../base/assert.ts';
-import { count } from '../../base/words.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation } from '../../sim/define.ts';
-import { broken, situationAt, stateOf } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { count } from '../../core/base/words.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation } from '../../core/sim/define.ts';
+import { broken, situationAt, stateOf } from '../../core/sim/define.ts';
 import { type Decision, FOLLOWED, follow, type Loyalty, loyalDecisions, NOTHING_KNOWN } from './loyalty.ts';
 import { general } from './machine.ts';
 import { keyOf, messageOf, steps } from './messages.ts';

@@ -1,7 +1,7 @@
 /** Whether the loyal generals decide, and do the same. */
 
-import { own } from '../../base/own.ts';
-import { count, joined, listOf } from '../../base/words.ts';
+import { own } from '../../core/base/own.ts';
+import { count, joined, listOf } from '../../core/base/words.ts';
 import {
   type Fault,
   type Job,
@@ -13,7 +13,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { takesAway } from '../common/leader.ts';
 import { traitorsIn } from './lies.ts';
 import { general } from './machine.ts';

@@ -1,7 +1,7 @@
 /** The commander above the lieutenants: what each was told and decides. Only we see who is a traitor. */
-import { own } from '../../base/own.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import { type ProcessId, type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { traitorsIn } from './lies.ts';
 import { general } from './machine.ts';
 import { keyOf, type Value } from './messages.ts';

@@ -1,6 +1,6 @@
 /** What one general knows, and the rules of OM(m) and SM(m) as plain functions. Lamport, Shostak, Pease 1982. */
-import { own } from '../../base/own.ts';
-import type { Effect, Reaction } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import type { Effect, Reaction } from '../../core/sim/define.ts';
 import { DEFAULT_VALUE, type GeneralEvent, keyOf, type Report, send, step, type Value } from './messages.ts';
 import type { GeneralInput } from './options.ts';
 import { sign, verifies } from './signatures.ts';

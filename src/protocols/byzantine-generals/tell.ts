@@ -1,7 +1,7 @@
 /** The sentence of the moment: who tells whom what, which reports contradict each other, and what the generals make of it. */
 
-import { own } from '../../base/own.ts';
-import { count, joined, listOf } from '../../base/words.ts';
+import { own } from '../../core/base/own.ts';
+import { count, joined, listOf } from '../../core/base/words.ts';
 import {
   type FocusSpec,
   type ProcessId,
@@ -12,7 +12,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { traitorsIn } from './lies.ts';
 import { general } from './machine.ts';
 import { DEFAULT_VALUE, keyOf, messageOf, type Report, stepOf, stepsIn, type Value } from './messages.ts';

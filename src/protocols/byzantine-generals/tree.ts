@@ -1,6 +1,6 @@
 /** The tree of what one general has heard: who said that who said … what the order is. Majorities from the leaves up. */
-import { own } from '../../base/own.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { DEFAULT_VALUE, keyOf, type Path, type Value } from './messages.ts';
 
 /** Who hears: what it was told, by path; a path that is missing was never told in time. */

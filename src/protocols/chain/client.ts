@@ -1,6 +1,6 @@
 /** A client of the chain: writes go to the head, reads to the tail (with CRAQ to any server). */
-import type { ClientState, Effect, OperationInput, ProcessId } from '../../sim/define.ts';
-import { retryingClient } from '../../sim/define.ts';
+import type { ClientState, Effect, OperationInput, ProcessId } from '../../core/sim/define.ts';
+import { retryingClient } from '../../core/sim/define.ts';
 import { type Configuration, chainOf, headOf, isController, tailOf, UNCONFIGURED } from './configuration.ts';
 import { type messages, send } from './messages.ts';
 

@@ -3,9 +3,9 @@
  * it decides stands as soon as it is written down. In a group, configurations are values in the log of a Raft group
  * (`raft/embedded.ts`): the leader proposes them, and nobody acts on one before it is applied.
  */
-import type { Writable } from '../../base/writable.ts';
-import type { Effect, ProcessId, ProcessInput, Reaction, WithReading } from '../../sim/define.ts';
-import { cancelTimer, reducer, startTimer } from '../../sim/define.ts';
+import type { Writable } from '../../core/base/writable.ts';
+import type { Effect, ProcessId, ProcessInput, Reaction, WithReading } from '../../core/sim/define.ts';
+import { cancelTimer, reducer, startTimer } from '../../core/sim/define.ts';
 import {
   decidedValue,
   isConfirmed,

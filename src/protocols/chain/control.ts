@@ -1,5 +1,5 @@
 /** What the control plane has heard of servers, and which chain should come next. */
-import type { ProcessId } from '../../sim/define.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { type Configuration, chainOf, type Member, UNCONFIGURED } from './configuration.ts';
 import type { Heartbeat } from './messages.ts';
 

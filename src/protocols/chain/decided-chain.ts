@@ -1,6 +1,6 @@
 /** The chain as an onlooker sees it. */
 
-import { stateOf, type World } from '../../sim/define.ts';
+import { stateOf, type World } from '../../core/sim/define.ts';
 import { type Configuration, UNCONFIGURED } from './configuration.ts';
 import { controlPlane } from './control-plane.ts';
 import { serverOf } from './server.ts';

@@ -1,7 +1,7 @@
 /** Servers and the control plane as facts. */
 
-import { inMs } from '../../base/words.ts';
-import type { Fact } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import type { Fact } from '../../core/sim/define.ts';
 import { raftOf } from '../raft/embedded.ts';
 import { chainOf } from './configuration.ts';
 import type { ControlState } from './control-plane.ts';

@@ -1,5 +1,5 @@
 /** Rules of chain replication that can be left out, to see which claim breaks. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 const PAPER = 'van Renesse, Schneider 2004';
 

@@ -1,5 +1,5 @@
 /** A server's place: it takes on what the control plane decides, keeps its lease, and comes back as one that has to copy first. */
-import { andThen, type Effect, type WithReading } from '../../sim/define.ts';
+import { andThen, type Effect, type WithReading } from '../../core/sim/define.ts';
 import { chainOf, predecessorOf, tailOf } from './configuration.ts';
 import { type Of, send, step, type Update } from './messages.ts';
 import { type History, NO_HISTORY, objectsOf } from './objects.ts';

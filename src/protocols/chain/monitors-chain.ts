@@ -1,7 +1,7 @@
 /** Claims about the chain itself: one an epoch, histories that are prefixes, acknowledgements that mean what they say. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step, TraceEvent } from '../../sim/define.ts';
-import { broken } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step, TraceEvent } from '../../core/sim/define.ts';
+import { broken } from '../../core/sim/define.ts';
 import { chainOf, predecessorOf } from './configuration.ts';
 import { detailOf, type steps, type Update } from './messages.ts';
 import { serverOf } from './server.ts';

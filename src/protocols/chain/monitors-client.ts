@@ -1,7 +1,7 @@
 /** What clients were promised: an acknowledged write is kept. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { broken, type EventId, type LiveWorld, type Monitor, type ProcessId } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { broken, type EventId, type LiveWorld, type Monitor, type ProcessId } from '../../core/sim/define.ts';
 import { headOf } from './configuration.ts';
 import { describeCommand } from './messages.ts';
 import { serverOf } from './server.ts';

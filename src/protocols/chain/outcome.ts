@@ -1,6 +1,6 @@
 /** How a run ended for the clients of a chain. */
 
-import { count, roundedLength } from '../../base/words.ts';
+import { count, roundedLength } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Measure,
@@ -11,7 +11,7 @@ import {
   type Trace,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { damageCount } from '../common/request-words.ts';
 import { countStaleReads, type Outage, serviceWork } from '../common/store-work.ts';
 import { chainOf, headOf } from './configuration.ts';

@@ -1,5 +1,5 @@
 /** Reads: by the tail alone, or, with CRAQ, by every server of the chain (Terrace, Freedman: Object Storage on CRAQ, 2009). */
-import type { Effect } from '../../sim/define.ts';
+import type { Effect } from '../../core/sim/define.ts';
 import { tailOf } from './configuration.ts';
 import { type Command, type Of, send, step } from './messages.ts';
 import { newestOf } from './objects.ts';

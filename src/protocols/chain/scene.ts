@@ -1,15 +1,6 @@
 /** The servers from head to tail, with what is committed and what is still dirty. Below them, who decides on the chain. */
 
 import {
-  type Card,
-  type ClientOperation,
-  cardsOf,
-  clientCard,
-  type Pointer,
-  type Row,
-  type Scene,
-} from '../../scene/parts.ts';
-import {
   isCut,
   operationText,
   type ProcessId,
@@ -17,7 +8,16 @@ import {
   type RunSoFar,
   stateOf,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import {
+  type Card,
+  type ClientOperation,
+  cardsOf,
+  clientCard,
+  type Pointer,
+  type Row,
+  type Scene,
+} from '../../draw/scene/parts.ts';
 import { chainOf, isController, positionOf } from './configuration.ts';
 import { controlPlane } from './control-plane.ts';
 import { decidedChain } from './decided-chain.ts';

@@ -1,6 +1,6 @@
 /** The control plane can be made to suspect a server: by hand, and where every order is tried and clocks stand still. */
-import { ok } from '../../base/result.ts';
-import type { ProcessId, ProtocolSpec, WithReading } from '../../sim/define.ts';
+import { ok } from '../../core/base/result.ts';
+import type { ProcessId, ProtocolSpec, WithReading } from '../../core/sim/define.ts';
 import { isController } from './configuration.ts';
 
 export type Suspicion = { readonly type: 'suspicion'; readonly server: ProcessId } & WithReading;

@@ -1,6 +1,6 @@
 /** The sentences of reads: at the tail, and with CRAQ at any server. */
 
-import type { EventId, ProcessId, StepsOf, Telling, Trace, World } from '../../sim/define.ts';
+import type { EventId, ProcessId, StepsOf, Telling, Trace, World } from '../../core/sim/define.ts';
 import { clientIn } from '../common/retries.ts';
 import { tailOf } from './configuration.ts';
 import { decidedChain } from './decided-chain.ts';

@@ -1,7 +1,7 @@
 /** The sentences of a chain in trouble: crashes, resends and refusals. */
 
-import { joined } from '../../base/words.ts';
-import type { ProcessId, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import { joined } from '../../core/base/words.ts';
+import type { ProcessId, Scenario, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
 import { isController, positionOf } from './configuration.ts';
 import { decidedChain } from './decided-chain.ts';
 import { messageOf } from './messages.ts';

@@ -1,6 +1,6 @@
 /** The sentence of the moment: where an update is, who mends the chain, and what stands still until then. */
 
-import { inMs, joined, listOf } from '../../base/words.ts';
+import { inMs, joined, listOf } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type ProcessState,
@@ -11,7 +11,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { chainOf, isController, positionOf, predecessorOf, successorOf } from './configuration.ts';
 import { type ControlState, controlPlane, leads } from './control-plane.ts';
 import { decidedChain } from './decided-chain.ts';

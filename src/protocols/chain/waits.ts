@@ -1,6 +1,6 @@
 /** Why a chain stands still, and why some faults do not stop it. */
 
-import { count, joined, listOf, roundedLength } from '../../base/words.ts';
+import { count, joined, listOf, roundedLength } from '../../core/base/words.ts';
 import {
   type Fault,
   inReach,
@@ -12,7 +12,7 @@ import {
   type Wait,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { typeHitBy } from '../common/request-words.ts';
 import { clientIn } from '../common/retries.ts';
 import { type Call, storeClients, tellUnreachable } from '../common/store-clients.ts';

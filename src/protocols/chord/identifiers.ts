@@ -1,5 +1,5 @@
 /** The circle of identifiers, on which nodes and keys have their places. */
-import type { ProcessId } from '../../sim/define.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { numberOf } from '../common/rank.ts';
 
 export const MAX_BITS = 16;

@@ -1,6 +1,6 @@
 /** Chord: lookups on a ring in which each node knows only a few others, with Zave's corrections to its maintenance. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './client.ts';
 import { checkNames, fingerStart, usualNames } from './identifiers.ts';
 import { messages, steps } from './messages.ts';

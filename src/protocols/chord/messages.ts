@@ -1,6 +1,6 @@
 /** What nodes and clients say to each other, and the steps that they record. */
-import { listOf } from '../../base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
+import { listOf } from '../../core/base/words.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../core/sim/define.ts';
 
 /** `request` is a client's request number, or the index of a finger. `path` has the nodes that passed it on. */
 export type Lookup = {

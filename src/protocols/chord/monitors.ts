@@ -2,9 +2,18 @@
  * What Chord promises. Zave showed that the invariants claimed for the published protocol do not hold, and proved the
  * corrected one under the premises that are named here.
  */
-import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../sim/define.ts';
-import { broken, connectedBothWays, situationAt, undecided, upheld } from '../../sim/define.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import type {
+  Claim,
+  EventId,
+  Finding,
+  LiveWorld,
+  ProcessId,
+  Situation,
+  Step,
+  TraceEvent,
+} from '../../core/sim/define.ts';
+import { broken, connectedBothWays, situationAt, undecided, upheld } from '../../core/sim/define.ts';
 import { ownerOf } from './identifiers.ts';
 import { stepOf, steps } from './messages.ts';
 import { firstMembers, STOICA, ZAVE } from './options.ts';

@@ -1,10 +1,10 @@
 /** What a scenario can choose: what a node knows, how often it checks that, and rules to leave out. */
 
-import type { Problem } from '../../base/result.ts';
-import type { OptionsOf, ProcessId, ProcessInput } from '../../sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
-import type { OwnOperation } from '../../sim/protocol/syntax.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import type { Problem } from '../../core/base/result.ts';
+import type { OptionsOf, ProcessId, ProcessInput } from '../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../core/sim/define.ts';
+import type { OwnOperation } from '../../core/sim/protocol/syntax.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import { MAX_BITS, placeOf, sizeOf } from './identifiers.ts';
 
 export const STOICA = 'Stoica et al. 2003';

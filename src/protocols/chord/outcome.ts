@@ -1,6 +1,6 @@
 /** Whether the lookups found their owners, and whether the ring is whole. */
 
-import { count } from '../../base/words.ts';
+import { count } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -14,7 +14,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { damageCount } from '../common/request-words.ts';
 import { type Outage, serviceWork } from '../common/store-work.ts';
 import { ownerOf } from './identifiers.ts';

@@ -1,5 +1,7 @@
 /** The nodes on the circle of identifiers, with the way of the latest lookup, or else with their successors. */
-import { MOST_ROWS, MOST_TABLES } from '../../scene/limits.ts';
+
+import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../core/sim/define.ts';
+import { MOST_ROWS, MOST_TABLES } from '../../draw/scene/limits.ts';
 import {
   type Card,
   cardsOf,
@@ -8,8 +10,7 @@ import {
   type RoutingTable,
   type Row,
   type Scene,
-} from '../../scene/parts.ts';
-import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
+} from '../../draw/scene/parts.ts';
 import { clockwiseFrom, fingerStart, ownerOf, placeOf } from './identifiers.ts';
 import { messageOf, stepsIn } from './messages.ts';
 import { node } from './node.ts';

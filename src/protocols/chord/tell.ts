@@ -1,6 +1,6 @@
 /** The sentence of the moment: where a lookup goes and why, and which pointer is repaired. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type FocusSpec,
   type ProcessId,
@@ -10,7 +10,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { ownerOf, placeOf } from './identifiers.ts';
 import { type Answer, type Lookup, messageOf, stepOf } from './messages.ts';
 import { node } from './node.ts';

@@ -1,6 +1,6 @@
 /** What a node or a lookup waits for, and why the ring survives some faults. */
-import { roundedLength } from '../../base/words.ts';
-import { type Fault, type ProcessId, type RunSoFar, stateIn, type Wait, type World } from '../../sim/define.ts';
+import { roundedLength } from '../../core/base/words.ts';
+import { type Fault, type ProcessId, type RunSoFar, stateIn, type Wait, type World } from '../../core/sim/define.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
 import { stoppedBy } from '../common/store-work.ts';
 import { stepsIn } from './messages.ts';

@@ -1,8 +1,7 @@
 /** What any failure detector is for: to run, to notice crashes and restarts, and to make few mistakes. */
 
 import * as strings from '#strings/detection.ts';
-import { roundedLength } from '../../base/words.ts';
-import { isDown } from '../../scene/plot/parts.ts';
+import { roundedLength } from '../../core/base/words.ts';
 import type {
   EventId,
   Job,
@@ -15,8 +14,9 @@ import type {
   TrueTime,
   Wait,
   Work,
-} from '../../sim/define.ts';
-import { scanned } from '../../sim/trace/scan.ts';
+} from '../../core/sim/define.ts';
+import { scanned } from '../../core/sim/trace/scan.ts';
+import { isDown } from '../../draw/scene/plot/parts.ts';
 import { type Belief, opinionAt, type Span, scanBeliefs } from './belief-spans.ts';
 
 interface Opinion extends Span<Belief> {

@@ -12,7 +12,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { type Instant, outageJobs } from './outages.ts';
 import { currentOperation } from './retries.ts';
 

@@ -1,7 +1,7 @@
 /** A timeout proves a silence of its length only if nothing has tampered with its timer. */
 
 import * as strings from '#strings/detection.ts';
-import type { ProcessId, RunSoFar, TraceEvent, World } from '../../sim/define.ts';
+import type { ProcessId, RunSoFar, TraceEvent, World } from '../../core/sim/define.ts';
 import { hasJustResumed } from './past-events.ts';
 
 type Happening = Pick<TraceEvent, 'id' | 'at' | 'process'>;

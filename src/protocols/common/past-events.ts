@@ -7,7 +7,7 @@ import {
   type Trace,
   type TraceEvent,
   type TrueTime,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 
 /** The arrival, timer or restart that the event's process was handling. */
 export function triggerOf(trace: Trace, event: EventId): TraceEvent | undefined {

@@ -1,5 +1,5 @@
 /** Orders processes by the number at the end of their names, as exercises do: N80 is higher than N9. */
-import type { ProcessId } from '../../sim/define.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 
 const NUMBER = /\d+$/;
 

@@ -1,7 +1,7 @@
 /** Reads the timestamped events of a run, for the sentences of logical clocks. */
-import { present } from '../../base/assert.ts';
-import type { EventId, MessageQuery, ProcessId, Trace } from '../../sim/define.ts';
-import { type ClockValue, clockText, isStamp, type StampDetail } from '../../sim/trace/logical-clock.ts';
+import { present } from '../../core/base/assert.ts';
+import type { EventId, MessageQuery, ProcessId, Trace } from '../../core/sim/define.ts';
+import { type ClockValue, clockText, isStamp, type StampDetail } from '../../core/sim/trace/logical-clock.ts';
 
 export interface Stamped<Value extends ClockValue> extends StampDetail<Value> {
   readonly event: EventId;

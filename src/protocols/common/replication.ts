@@ -1,4 +1,4 @@
-import { countWhile } from '../../base/count-while.ts';
+import { countWhile } from '../../core/base/count-while.ts';
 import type {
   Fault,
   Job,
@@ -11,7 +11,7 @@ import type {
   Wait,
   Work,
   World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isUp, serviceWork, stoppedBy } from './store-work.ts';
 
 /** From `at` on, a replica needs no update of `stream` up to `rank` any more. */

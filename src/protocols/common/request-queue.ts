@@ -1,7 +1,7 @@
 /** Client requests that wait at a server, in order of arrival and without duplicates. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { Queue } from '../../base/queue.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { Queue } from '../../core/base/queue.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 
 interface Numbered {
   readonly client: ProcessId;

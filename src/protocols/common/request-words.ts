@@ -1,8 +1,8 @@
 /** Sentences on requests and their answers, for protocols whose clients are a `retryingClient`. */
 
-import { count, joined, roundedLength } from '../../base/words.ts';
-import type { ClientState, Fault, Measure, ProcessId, Tally, Trace, World } from '../../sim/define.ts';
-import { findSend } from '../../sim/trace/find-send.ts';
+import { count, joined, roundedLength } from '../../core/base/words.ts';
+import type { ClientState, Fault, Measure, ProcessId, Tally, Trace, World } from '../../core/sim/define.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
 import { receivedSince } from './past-events.ts';
 import { clientIn } from './retries.ts';
 

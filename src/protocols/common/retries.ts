@@ -1,7 +1,7 @@
 /** Sentences for clients made by `retryingClient`. */
 import * as strings from '#strings/cluster.ts';
-import { asSentence } from '../../base/words.ts';
-import { tellGiveUp } from '../../sim/define/tell.ts';
+import { asSentence } from '../../core/base/words.ts';
+import { tellGiveUp } from '../../core/sim/define/tell.ts';
 import {
   type ClientState,
   type Fault,
@@ -12,9 +12,9 @@ import {
   type Telling,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
-import { findSend } from '../../sim/trace/find-send.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+} from '../../core/sim/define.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
 
 export function clientIn<Memory>({ processes }: World, process: ProcessId): ClientState<Memory> | undefined {
   // The callers' protocols have no other kind of client.

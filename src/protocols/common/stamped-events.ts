@@ -1,9 +1,9 @@
 /** Finds the events in a trace that processes stamped with their own logical clocks. */
 
-import type { Selection, Target } from '../../model/selection.ts';
-import { type ClockValue, isStamp, type StampDetail, stampOf } from '../../sim/trace/logical-clock.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import { type ClockValue, isStamp, type StampDetail, stampOf } from '../../core/sim/trace/logical-clock.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Selection, Target } from '../../story/view/selection.ts';
 
 export interface StampedEvent<Value extends ClockValue> {
   /** The `stamp` step event. */

@@ -13,8 +13,8 @@ import {
   type TraceEvent,
   type Work,
   type World,
-} from '../../sim/define.ts';
-import { type ClockValue, clockText } from '../../sim/trace/logical-clock.ts';
+} from '../../core/sim/define.ts';
+import { type ClockValue, clockText } from '../../core/sim/trace/logical-clock.ts';
 import { lastStampOf, type Stamped, stampAt } from './recent-stamps.ts';
 import { countMeasure, harmMeasure, runningWork } from './upkeep.ts';
 

@@ -1,8 +1,8 @@
 /** Every stamped event so far, by process, held against the kernel's vector clocks: the true happened-before. */
-import { countWhile } from '../../base/count-while.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { EventId, Json, ProcessId, TraceEvent } from '../../sim/define.ts';
+import { countWhile } from '../../core/base/count-while.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { EventId, Json, ProcessId, TraceEvent } from '../../core/sim/define.ts';
 
 export interface Stamped<Stamp extends Json> {
   readonly event: EventId;

@@ -4,11 +4,11 @@
  */
 
 import * as strings from '#strings/logical-clocks.ts';
-import { fail, ok } from '../../base/result.ts';
-import { formatMicros, readDuration } from '../../scenario/units.ts';
-import { sendWithDelay } from '../../sim/define/effects.ts';
-import type { Kind } from '../../sim/define/kind.ts';
-import { senderOf } from '../../sim/define/messages.ts';
+import { fail, ok } from '../../core/base/result.ts';
+import { formatMicros, readDuration } from '../../core/scenario/units.ts';
+import { sendWithDelay } from '../../core/sim/define/effects.ts';
+import type { Kind } from '../../core/sim/define/kind.ts';
+import { senderOf } from '../../core/sim/define/messages.ts';
 import type {
   EventsOf,
   OptionsOf,
@@ -23,7 +23,7 @@ import type {
   Telling,
   Trace,
   TraceEvent,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import {
   defineOptions,
   defineProtocol,
@@ -34,9 +34,9 @@ import {
   reducer,
   startTimer,
   step,
-} from '../../sim/define.ts';
-import type { Micros } from '../../sim/scenario.ts';
-import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../sim/trace/logical-clock.ts';
+} from '../../core/sim/define.ts';
+import type { Micros } from '../../core/sim/scenario.ts';
+import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/sim/trace/logical-clock.ts';
 import type { Stamped } from './recent-stamps.ts';
 import { recentStamps } from './recent-stamps.ts';
 import { measures, tellMishap, whyHarmless, work } from './stamped-faults.ts';

@@ -1,14 +1,14 @@
 /** Sentences on a `retryingClient` of a data store: what it waits for, its retries, and giving up. */
 
-import { joined } from '../../base/words.ts';
-import { tellObstacles } from '../../sim/define/obstacles.ts';
-import type { Telling } from '../../sim/protocol/telling.ts';
-import type { Wait } from '../../sim/protocol/work.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import { operationText } from '../../sim/trace/operation-text.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId, OperationInput, TraceEvent } from '../../sim/trace/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { joined } from '../../core/base/words.ts';
+import { tellObstacles } from '../../core/sim/define/obstacles.ts';
+import type { Telling } from '../../core/sim/protocol/telling.ts';
+import type { Wait } from '../../core/sim/protocol/work.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import { operationText } from '../../core/sim/trace/operation-text.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId, OperationInput, TraceEvent } from '../../core/sim/trace/trace-event.ts';
+import type { World } from '../../core/sim/world.ts';
 import { clientIn } from './retries.ts';
 
 /** A client's open operation. */

@@ -1,10 +1,10 @@
 /** Work and measures that replicated data stores share. */
-import { countWhile } from '../../base/count-while.ts';
-import type { Work } from '../../sim/protocol/work.ts';
-import type { Fault, ProcessId, Scenario, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { Operation } from '../../sim/trace/trace-event.ts';
-import type { World } from '../../sim/world.ts';
+import { countWhile } from '../../core/base/count-while.ts';
+import type { Work } from '../../core/sim/protocol/work.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import type { World } from '../../core/sim/world.ts';
 
 export interface Outage {
   /** "Writes are blocked at the end." */

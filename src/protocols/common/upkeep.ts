@@ -11,7 +11,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 
 /** A system that survives the loss of any of `among` is out of service once none of them runs. */
 export function runningWork(world: World, among: readonly ProcessId[], outage: string): Work {

@@ -1,5 +1,5 @@
 /** An acceptor promises, accepts and refuses. Both answers are on its disk before they leave (Paxos Made Simple, §2.5). */
-import { type ProcessId, type Reaction, reducer } from '../../sim/define.ts';
+import { type ProcessId, type Reaction, reducer } from '../../core/sim/define.ts';
 import { type Ballot, isBelow, isSame } from './ballot.ts';
 import { those } from './cast.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';

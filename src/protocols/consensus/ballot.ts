@@ -1,5 +1,5 @@
 /** Ballots and their order. Multi-Paxos uses them too. */
-import type { ProcessId } from '../../sim/define.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { compareNames } from '../common/rank.ts';
 
 /** Numbers of attempts: no two proposers share one, for equal rounds are put in order by name. */

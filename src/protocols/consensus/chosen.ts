@@ -1,5 +1,5 @@
 /** The values that are chosen, as an observer of all acceptors sees them. More than one is a violation. */
-import type { ProcessId, RunSoFar } from '../../sim/define.ts';
+import type { ProcessId, RunSoFar } from '../../core/sim/define.ts';
 import { ballotText } from './ballot.ts';
 import { those } from './cast.ts';
 import { stepsIn } from './messages.ts';

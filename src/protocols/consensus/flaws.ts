@@ -1,5 +1,5 @@
 /** One rule left out at a time. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 export const consensusFlaws = defineFlaws([
   {

@@ -1,5 +1,5 @@
 /** A learner counts what acceptors have accepted, and asks for it where messages were lost. */
-import { chart, type ProcessId, type Reaction } from '../../sim/define.ts';
+import { chart, type ProcessId, type Reaction } from '../../core/sim/define.ts';
 import { ballotText } from './ballot.ts';
 import { those } from './cast.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';

@@ -1,9 +1,9 @@
 /** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
-import { timeText } from '../../base/words.ts';
-import { whileTimely } from '../../check/timely.ts';
-import { boundedFrom } from '../../scenario/check-model.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../sim/define.ts';
+import { timeText } from '../../core/base/words.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import { boundedFrom } from '../../core/scenario/check-model.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../core/sim/define.ts';
+import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { majorityOf, partOf, those } from './cast.ts';
 import { learner } from './learner.ts';
 import { proposer } from './proposer.ts';

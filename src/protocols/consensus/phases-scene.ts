@@ -1,6 +1,7 @@
 /** Each ballot as four bands, with the acceptors between the proposers. Clients and learners are on the cards. */
-import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../scene/parts.ts';
-import { type RunSoFar, type Scenario, stateIn, type TraceEvent, type World } from '../../sim/define.ts';
+
+import { type RunSoFar, type Scenario, stateIn, type TraceEvent, type World } from '../../core/sim/define.ts';
+import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../draw/scene/parts.ts';
 import { acceptor } from './acceptor.ts';
 import { ballotText, isSame } from './ballot.ts';
 import { those } from './cast.ts';

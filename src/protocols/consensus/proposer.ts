@@ -1,5 +1,5 @@
 /** A proposer: it takes a client's value, asks for promises, and proposes the value that the promises leave it. */
-import { chart, drawWithin, type ProcessId, type Reaction } from '../../sim/define.ts';
+import { chart, drawWithin, type ProcessId, type Reaction } from '../../core/sim/define.ts';
 import { type Ballot, compareBallots, isSame } from './ballot.ts';
 import { those } from './cast.ts';
 import { type ConsensusEvent, type Of, type Proposal, send, step } from './messages.ts';

@@ -1,6 +1,7 @@
 /** Proposers on both sides of the acceptors: what each has promised and accepted, and the majority that chooses. */
-import { type Card, cardsOf, clientCard, colored, type Group, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
+
+import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../core/sim/define.ts';
+import { type Card, cardsOf, clientCard, colored, type Group, type Scene } from '../../draw/scene/parts.ts';
 import { type Acceptor, acceptor } from './acceptor.ts';
 import { ballotText } from './ballot.ts';
 import { those } from './cast.ts';

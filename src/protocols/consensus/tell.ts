@@ -1,6 +1,6 @@
 /** The sentence of the moment: what a proposer may propose and why, and when a value is chosen. */
 
-import { count, joined, listOf } from '../../base/words.ts';
+import { count, joined, listOf } from '../../core/base/words.ts';
 import {
   inReach,
   type MessageQuery,
@@ -14,7 +14,7 @@ import {
   type TraceEvent,
   tellObstacles,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { tellRetry } from '../common/retries.ts';
 import { type Ballot, ballotText, isBelow, isSame } from './ballot.ts';
 import { majorityOf, those } from './cast.ts';

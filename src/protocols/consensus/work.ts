@@ -1,6 +1,6 @@
 /** What a fault can change in Paxos, what its processes wait for, and why it survives. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type Fault,
   inReach,
@@ -11,7 +11,7 @@ import {
   type Wait,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { roleIn, takesAway } from '../common/leader.ts';
 import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
 import { ballotText } from './ballot.ts';

@@ -1,6 +1,6 @@
 /** A key-value store that is partitioned by hash, on a ring or mod n, and whose keys move while clients go on. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './client.ts';
 import { controller, prompts } from './controller.ts';
 import { messages, steps } from './messages.ts';

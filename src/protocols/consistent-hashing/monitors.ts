@@ -1,6 +1,6 @@
 /** What a move must not break. Both claims hold under any crashes, losses and delays. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../core/sim/define.ts';
 import { steps } from './messages.ts';
 import { FIRST_KEYS, FIRST_VALUE, SIZE } from './placement.ts';
 import { entriesOf, server, serves } from './server.ts';

@@ -1,6 +1,6 @@
 /** What a scenario can choose: how keys are placed, who is a member at first, and a rule to leave out. */
-import type { OptionsOf, ProcessId, ProcessInput } from '../../sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput } from '../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../core/sim/define.ts';
 import type { Change, Placement } from './placement.ts';
 
 export const options = defineOptions({

@@ -1,6 +1,6 @@
 /** Whether every key is served with its last value, and how evenly. */
 
-import { count, joined, listOf } from '../../base/words.ts';
+import { count, joined, listOf } from '../../core/base/words.ts';
 import {
   eventsOfKind,
   isCut,
@@ -17,7 +17,7 @@ import {
   tellObstacles,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { damageCount } from '../common/request-words.ts';
 import { isUp, type Outage, serviceWork } from '../common/store-work.ts';
 import { controller } from './controller.ts';

@@ -1,6 +1,7 @@
 /** The ring of hashes, coloured by who serves them, with the keys and the servers at their places. */
-import { type Arc, type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type RunSoFar, stateIn, statesIn, type World } from '../../sim/define.ts';
+
+import { type ProcessId, type RunSoFar, stateIn, statesIn, type World } from '../../core/sim/define.ts';
+import { type Arc, type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { type Controller, controller } from './controller.ts';
 import { stepsIn } from './messages.ts';
 import { FIRST_VALUE, hashOf, ownerAmong, percentOf, positionsOf, SIZE } from './placement.ts';

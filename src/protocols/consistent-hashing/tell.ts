@@ -1,6 +1,6 @@
 /** The sentence of the moment: which keys move, and why. */
 
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type Scenario,
@@ -10,7 +10,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
 import { type Controller, controller } from './controller.ts';
 import { changeText, type Entry, keysText, stepOf } from './messages.ts';

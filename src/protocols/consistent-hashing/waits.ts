@@ -1,6 +1,6 @@
 /** What a handover waits for, and why it survives some faults. */
 
-import { joined, listOf } from '../../base/words.ts';
+import { joined, listOf } from '../../core/base/words.ts';
 import {
   type Fault,
   type ProcessId,
@@ -10,7 +10,7 @@ import {
   tellObstacles,
   type Wait,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { typeHitBy } from '../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
 import { stoppedBy } from '../common/store-work.ts';

@@ -1,6 +1,6 @@
 /** Conflict-free replicated data types: a counter, registers, a set and a text, replicated by state or by operations. */
 
-import { defineProtocol, kind, readRuns, retryingClient } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
 import { messages, send, steps } from './messages.ts';
 import {
   causalOrder,

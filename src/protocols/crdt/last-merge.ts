@@ -1,5 +1,5 @@
 /** The two states that a replica merged last. The trace records only the one that arrived, so the other is rebuilt. */
-import type { ProcessId, Trace } from '../../sim/define.ts';
+import type { ProcessId, Trace } from '../../core/sim/define.ts';
 import { type Data, emptyData, merge } from './data.ts';
 import { payloadAt, stepAt } from './messages.ts';
 import type { Replica } from './replica.ts';

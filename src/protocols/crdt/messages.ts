@@ -1,5 +1,5 @@
 /** What clients and replicas say to each other, and the steps that replicas record. */
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   type EventsOf,
   message,
@@ -7,7 +7,7 @@ import {
   operationText,
   type ProcessId,
   vocabularyOf,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import type { Data, Update } from './data.ts';
 import { type Tag, tagText, type Vector } from './types/ids.ts';
 import { elementsOf } from './types/or-set.ts';

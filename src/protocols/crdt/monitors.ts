@@ -1,9 +1,9 @@
 /** Strong eventual consistency, and what the set and causal delivery promise besides. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Step, TrueTime } from '../../sim/define.ts';
-import { allConnected, broken, situationAt, stateOf, undecided, upheld } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Step, TrueTime } from '../../core/sim/define.ts';
+import { allConnected, broken, situationAt, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { isSameState, type Update } from './data.ts';
 import { steps, updateText } from './messages.ts';
 import { SHAPIRO } from './options.ts';

@@ -1,7 +1,7 @@
 /** What a scenario can choose: how updates travel, what clients ask, and rules to leave out. */
-import type { OptionsOf, ProcessInput } from '../../sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
-import type { OwnOperation } from '../../sim/protocol/syntax.ts';
+import type { OptionsOf, ProcessInput } from '../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../core/sim/define.ts';
+import type { OwnOperation } from '../../core/sim/protocol/syntax.ts';
 import { MAX_CHARACTERS } from './data.ts';
 
 export const SHAPIRO = 'Shapiro, Preguiça, Baquero, Zawirski 2011';

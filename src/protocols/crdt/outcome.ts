@@ -1,6 +1,6 @@
 /** Whether the replicas agree at the end, and whether the result is the one that their clients asked for. */
 
-import { abridged, count } from '../../base/words.ts';
+import { abridged, count } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Measure,
@@ -12,7 +12,7 @@ import {
   statesIn,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../common/replication.ts';
 import { damageCount } from '../common/request-words.ts';
 import type { Update } from './data.ts';

@@ -1,6 +1,6 @@
 /** A replica answers its clients at once, and tells the others afterwards: by its whole state, or by the operation. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { type Effect, type ProcessId, type Reaction, reducer, startTimer, weigh } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { type Effect, type ProcessId, type Reaction, reducer, startTimer, weigh } from '../../core/sim/define.ts';
 import { apply, type Data, emptyData, isSameState, markSeen, merge, prepare, type Update } from './data.ts';
 import { type CrdtEvent, type Of, send, step } from './messages.ts';
 import type { CrdtInput } from './options.ts';

@@ -1,5 +1,6 @@
 /** Each replica shows the objects that the workload uses, the updates that it has seen, and its hold-back queue. */
-import { abridged, listOf } from '../../base/words.ts';
+import { abridged, listOf } from '../../core/base/words.ts';
+import { type RunSoFar, type Scenario, stateIn, stateOf, type World } from '../../core/sim/define.ts';
 import {
   type Card,
   type Cell,
@@ -9,8 +10,7 @@ import {
   type Group,
   type Row,
   type Scene,
-} from '../../scene/parts.ts';
-import { type RunSoFar, type Scenario, stateIn, stateOf, type World } from '../../sim/define.ts';
+} from '../../draw/scene/parts.ts';
 import { areConcurrent, type Data, type Update } from './data.ts';
 import { lastMerge, type Merge } from './last-merge.ts';
 import { requestText, stepsIn } from './messages.ts';

@@ -1,6 +1,6 @@
 /** The sentence of the moment: what a replica does with an update or a state, and what follows. */
 
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   type MessageQuery,
   type ProcessId,
@@ -10,7 +10,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { areConcurrent, type Data, merge as mergeData, type Update } from './data.ts';
 import { lastMerge, type Merge } from './last-merge.ts';
 import { payloadAt, requestText, stepOf, stepsIn, updateText } from './messages.ts';

@@ -1,6 +1,6 @@
 /** Which replica still lacks which update, and why a fault costs little. */
 
-import type { Fault, ProcessId, RunSoFar, Wait, World } from '../../sim/define.ts';
+import type { Fault, ProcessId, RunSoFar, Wait, World } from '../../core/sim/define.ts';
 import { type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
 import { typeHitBy } from '../common/request-words.ts';
 import { storeClients } from '../common/store-clients.ts';

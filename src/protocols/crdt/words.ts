@@ -1,6 +1,6 @@
 /** Values and changes as the page says them. */
-import { unreachable } from '../../base/assert.ts';
-import { abridged, listOf } from '../../base/words.ts';
+import { unreachable } from '../../core/base/assert.ts';
+import { abridged, listOf } from '../../core/base/words.ts';
 import type { Change, Data } from './data.ts';
 import { counterValue } from './types/counter.ts';
 import { elementsOf } from './types/or-set.ts';

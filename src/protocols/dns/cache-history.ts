@@ -1,5 +1,5 @@
 /** What resolvers held and when, against what the authority said: read from the trace, for drawing and for counting. */
-import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../sim/define.ts';
+import type { EventId, ProcessId, Scan, Scenario, Trace, TrueTime } from '../../core/sim/define.ts';
 import { isKeptForEver } from './cache.ts';
 import { AUTHORITY } from './cast.ts';
 import { type RecordDetail, stepAt } from './messages.ts';

@@ -1,6 +1,6 @@
 /** What a resolver remembers, and for how long: until its time to live is over by the monotonic clock. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import type { Answer, Referral } from './messages.ts';
 

@@ -1,7 +1,8 @@
 /** What each resolver had in its cache and when, under what the authority said: bars over time. */
-import { type PlotMark, pageAt, type Scene, scanSince, tiles, timeAxis } from '../../scene/plot/parts.ts';
-import { spaced } from '../../scene/plot/thinned.ts';
-import type { RunSoFar, TrueTime, World } from '../../sim/define.ts';
+
+import type { RunSoFar, TrueTime, World } from '../../core/sim/define.ts';
+import { type PlotMark, pageAt, type Scene, scanSince, tiles, timeAxis } from '../../draw/scene/plot/parts.ts';
+import { spaced } from '../../draw/scene/plot/thinned.ts';
 import { type Edition, type Holding, outdatedAt, scanCaches } from './cache-history.ts';
 import { AUTHORITY } from './cast.ts';
 

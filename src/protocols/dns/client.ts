@@ -1,6 +1,6 @@
 /** A client: it reads names through its resolver, and changes them at the authority. */
-import { present } from '../../base/assert.ts';
-import { type ProcessId, retryingClient } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { type ProcessId, retryingClient } from '../../core/sim/define.ts';
 import { AUTHORITY, isResolver } from './cast.ts';
 import { type messages, send } from './messages.ts';
 

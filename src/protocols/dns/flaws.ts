@@ -1,5 +1,5 @@
 /** Rules of name resolution that can be left out. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 export const flaws = defineFlaws([
   {

@@ -1,6 +1,6 @@
 /** What clients ask resolvers, and resolvers the name servers. */
-import { msText } from '../../base/words.ts';
-import { type ClockReading, type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
+import { msText } from '../../core/base/words.ts';
+import { type ClockReading, type EventsOf, message, type ProcessId, vocabularyOf } from '../../core/sim/define.ts';
 
 /** A client's question; `request` counts those of one client from 1. */
 export type Lookup = { readonly request: number; readonly name: string };

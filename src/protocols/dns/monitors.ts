@@ -1,11 +1,11 @@
 /** What the time to live promises, and that every lookup ends. */
 
-import { present } from '../../base/assert.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { inMs } from '../../base/words.ts';
-import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TrueTime } from '../../sim/define.ts';
-import { allConnected, broken, connectedBothWays, upheld } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { inMs } from '../../core/base/words.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TrueTime } from '../../core/sim/define.ts';
+import { allConnected, broken, connectedBothWays, upheld } from '../../core/sim/define.ts';
 import { isResolver } from './cast.ts';
 import { stepOf, type steps } from './messages.ts';
 

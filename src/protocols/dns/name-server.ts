@@ -1,7 +1,7 @@
 /** A name server: the root and `com` refer to who knows more; the authority answers, and is where records change. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import { type Json, kind, type Reaction, reducer } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import { type Json, kind, type Reaction, reducer } from '../../core/sim/define.ts';
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import { type Of, send, step } from './messages.ts';
 import type { DnsInput } from './options.ts';

@@ -1,7 +1,7 @@
 /** How a run ended for the clients that looked names up. */
 
-import { count } from '../../base/words.ts';
-import type { OutcomeTelling, RunSoFar, World } from '../../sim/define.ts';
+import { count } from '../../core/base/words.ts';
+import type { OutcomeTelling, RunSoFar, World } from '../../core/sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
 
 import { AUTHORITY } from './cast.ts';

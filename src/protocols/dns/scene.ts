@@ -1,6 +1,7 @@
 /** Clients, their resolver with its cache, and the name servers from the root down to the authority. */
-import { type Card, type ClientOperation, cardsOf, clientCard, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateIn, stateOf, type World } from '../../sim/define.ts';
+
+import { type ProcessState, type RunSoFar, stateIn, stateOf, type World } from '../../core/sim/define.ts';
+import { type Card, type ClientOperation, cardsOf, clientCard, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { cachedAnswer, EMPTY_CACHE, nearestServer } from './cache.ts';
 import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from './cast.ts';
 import { stepsIn } from './messages.ts';

@@ -1,6 +1,6 @@
 /** The sentence of the moment: who asks whom, what is cached, and which answer is old. */
 
-import { joined, secondsText } from '../../base/words.ts';
+import { joined, secondsText } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type Scenario,
@@ -11,7 +11,7 @@ import {
   type TraceEvent,
   tellObstacles,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { triggerOf } from '../common/past-events.ts';
 
 import { tellRetry } from '../common/retries.ts';

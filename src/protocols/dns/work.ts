@@ -1,6 +1,6 @@
 /** Lookups and changes should be answered. "No such name" is an answer. */
 
-import { timeText } from '../../base/words.ts';
+import { timeText } from '../../core/base/words.ts';
 import {
   type EventId,
   eventsOfKind,
@@ -16,7 +16,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isDownAtEnd, receivedSince } from '../common/past-events.ts';
 import {
   damageCount,

@@ -1,8 +1,16 @@
 /** How far each clock is off, what its process believes, and which timers ran out early or late. */
-import { amount, type ClockMark } from '../../scene/clocks/clock-track.ts';
-import { clocksScene } from '../../scene/clocks/scene.ts';
-import { type ProcessId, type RunSoFar, stateOf, type Trace, type TrueTime, type World } from '../../sim/define.ts';
-import type { Scene } from '../../sim/protocol/scene.ts';
+
+import {
+  type ProcessId,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type TrueTime,
+  type World,
+} from '../../core/sim/define.ts';
+import type { Scene } from '../../core/sim/protocol/scene.ts';
+import { amount, type ClockMark } from '../../draw/scene/clocks/clock-track.ts';
+import { clocksScene } from '../../draw/scene/clocks/scene.ts';
 import { stepsIn } from './messages.ts';
 import type { DriftOptions } from './options.ts';
 import { driftProcess, slackOf, uncertainty } from './process.ts';

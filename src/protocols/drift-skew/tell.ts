@@ -1,7 +1,7 @@
 /** Tells how far a clock is off, and whether its process allows for that. */
-import { lengthText } from '../../base/words.ts';
-import { amount } from '../../scene/clocks/clock-track.ts';
-import type { OutcomeTelling, RunSoFar, Telling, TraceEvent, World } from '../../sim/define.ts';
+import { lengthText } from '../../core/base/words.ts';
+import type { OutcomeTelling, RunSoFar, Telling, TraceEvent, World } from '../../core/sim/define.ts';
+import { amount } from '../../draw/scene/clocks/clock-track.ts';
 import { detailOf, stepsIn } from './messages.ts';
 import { misses } from './monitors.ts';
 

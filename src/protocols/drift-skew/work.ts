@@ -1,7 +1,7 @@
 /** Each server reads its own clock, and needs no other for that. */
 
-import { amount } from '../../scene/clocks/clock-track.ts';
-import type { EndedRun, Fault, Measure, Work, World } from '../../sim/define.ts';
+import type { EndedRun, Fault, Measure, Work, World } from '../../core/sim/define.ts';
+import { amount } from '../../draw/scene/clocks/clock-track.ts';
 import { countMeasure, harmMeasure, isNetworkFault, runningWork } from '../common/upkeep.ts';
 import { stepsIn } from './messages.ts';
 import { misses } from './monitors.ts';

@@ -1,5 +1,5 @@
 /** Rules of dotted version vectors that can be left out, one at a time. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 export const dvvFlaws = defineFlaws([
   {

@@ -3,8 +3,8 @@
  * A write knows what its writer had been shown of the key, and all that those writes knew.
  */
 
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { EventId, ProcessId, TraceEvent } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { EventId, ProcessId, TraceEvent } from '../../core/sim/define.ts';
 import { type Basis, type Each, type Held, type SchemeId, type StateDetail, stepOf } from './messages.ts';
 
 const SCHEMES: readonly SchemeId[] = ['dotted', 'server', 'client'];

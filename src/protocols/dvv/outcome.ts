@@ -1,6 +1,6 @@
 /** The values that are left at the end, and whether any was lost or kept by mistake. */
 
-import { abridged } from '../../base/words.ts';
+import { abridged } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Measure,
@@ -10,7 +10,7 @@ import {
   stateIn,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../common/replication.ts';
 import { damageCount } from '../common/request-words.ts';
 import { judge, noHistory } from './history.ts';

@@ -1,7 +1,7 @@
 /** A replica: answers reads, carries out writes, and gossips all it holds to one other replica at a time. */
 
-import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
-import { defineOptions, drawWithin, MS, reducer, startTimer, weigh } from '../../sim/define.ts';
+import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../core/sim/define.ts';
+import { defineOptions, drawWithin, MS, reducer, startTimer, weigh } from '../../core/sim/define.ts';
 import { type Each, type Get, type KeyState, type Of, type ReplicaEvent, type Seen, send, step } from './messages.ts';
 import { nothing, type Scheme, schemesFor } from './schemes.ts';
 

@@ -1,5 +1,5 @@
 /** The values of one key at each replica, each with its dot and its vector, and what each client has read. */
-import { type Card, type Cell, cardsOf, clientCard, colored, type Scene } from '../../scene/parts.ts';
+
 import {
   type ClientState,
   type EventId,
@@ -9,7 +9,8 @@ import {
   stateOf,
   statesIn,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, colored, type Scene } from '../../draw/scene/parts.ts';
 import { type KeyState, type Memory, payloadAt, type SchemeId, stepsIn, type Version, valuesText } from './messages.ts';
 import { replica } from './replica.ts';
 import { nothing, schemesFor } from './schemes.ts';

@@ -10,7 +10,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { hasWipe } from '../common/has-wipe.ts';
 import { type Get, type Put, type StateDetail, stepOf, stepsIn, type Version, valuesText } from './messages.ts';
 import { tellClient } from './waits.ts';

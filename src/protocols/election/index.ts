@@ -1,8 +1,8 @@
 /** Leader election by rank: the Bully algorithm and the ring of Chang and Roberts. */
 
-import { fail } from '../../base/result.ts';
-import { inMs } from '../../base/words.ts';
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { fail } from '../../core/base/result.ts';
+import { inMs } from '../../core/base/words.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { messages, steps } from './messages.ts';
 import { highestLeads, oneLeader, twoLeaders } from './monitors.ts';
 import { node } from './node.ts';

@@ -1,7 +1,7 @@
 /** What an election promises: one leader, and in the end the highest living process. */
-import { listOf } from '../../base/words.ts';
-import type { Claim, EventId, ProcessId, Situation, TraceEvent, TrueTime } from '../../sim/define.ts';
-import { broken, stateOf, undecided, upheld } from '../../sim/define.ts';
+import { listOf } from '../../core/base/words.ts';
+import type { Claim, EventId, ProcessId, Situation, TraceEvent, TrueTime } from '../../core/sim/define.ts';
+import { broken, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { byRank } from '../common/rank.ts';
 import { node } from './node.ts';
 import { SOURCE } from './options.ts';

@@ -1,5 +1,5 @@
 /** The options and the flaw of the two election algorithms. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
+import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../core/sim/define.ts';
 
 export const SOURCE = 'Coulouris, Dollimore, Kindberg, Blair 2012, §15.3';
 

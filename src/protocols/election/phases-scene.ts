@@ -1,7 +1,8 @@
 /** Every message of an election, wave by wave. Of the routine ones, only pings to a crashed leader are drawn. */
-import { isInForce } from '../../scene/partitions.ts';
-import type { Badge, Phase, PhaseReader, Scene, Send } from '../../scene/parts.ts';
-import type { RunSoFar, Scenario, TraceEvent, World } from '../../sim/define.ts';
+
+import type { RunSoFar, Scenario, TraceEvent, World } from '../../core/sim/define.ts';
+import { isInForce } from '../../draw/scene/partitions.ts';
+import type { Badge, Phase, PhaseReader, Scene, Send } from '../../draw/scene/parts.ts';
 import { messageOf, stepOf } from './messages.ts';
 import { scene } from './scene.ts';
 

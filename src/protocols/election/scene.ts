@@ -1,6 +1,7 @@
 /** Whom each process takes for the leader, and where it stands in the election. */
-import { type Card, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
+
+import { type ProcessId, type RunSoFar, stateOf, type World } from '../../core/sim/define.ts';
+import { type Card, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { node } from './node.ts';
 import type { Node } from './state.ts';
 

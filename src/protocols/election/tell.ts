@@ -1,7 +1,14 @@
 /** The sentence of the moment: who starts an election, who yields, and who wins. */
-import { joined } from '../../base/words.ts';
-import { type Scenario, stateIn, type Telling, type TraceEvent, tellObstacles, type World } from '../../sim/define.ts';
-import type { FocusSpec } from '../../sim/protocol/telling.ts';
+import { joined } from '../../core/base/words.ts';
+import {
+  type Scenario,
+  stateIn,
+  type Telling,
+  type TraceEvent,
+  tellObstacles,
+  type World,
+} from '../../core/sim/define.ts';
+import type { FocusSpec } from '../../core/sim/protocol/telling.ts';
 import { type Round, stepOf } from './messages.ts';
 import { node } from './node.ts';
 import { livingNodes } from './scene.ts';

@@ -1,7 +1,7 @@
 /** What an election is for, how a run ends, and what a node waits for. */
 
 import { lastLeader, nobody } from '#strings/cluster.ts';
-import { count, joined, listOf, roundedLength } from '../../base/words.ts';
+import { count, joined, listOf, roundedLength } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -18,7 +18,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { roleIn } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';
 import { byRank } from '../common/rank.ts';

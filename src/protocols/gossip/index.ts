@@ -1,7 +1,7 @@
 /** Epidemic dissemination of one rumor: by push, by pull, or by both. */
 
-import type { ProtocolDefinition } from '../../sim/define.ts';
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import type { ProtocolDefinition } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { messages, steps } from './messages.ts';
 import { allLearn, lastOne } from './monitors.ts';
 import { hasStopped, knows, node } from './node.ts';

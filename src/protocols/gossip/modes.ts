@@ -1,7 +1,7 @@
 /** One scenario in each mode: the same nodes, faults and random choices. */
-import type { ProtocolDefinition, Scenario } from '../../sim/define.ts';
-import { advance, begin } from '../../sim/engine/simulation.ts';
-import { scanned } from '../../sim/trace/scan.ts';
+import type { ProtocolDefinition, Scenario } from '../../core/sim/define.ts';
+import { advance, begin } from '../../core/sim/engine/simulation.ts';
+import { scanned } from '../../core/sim/trace/scan.ts';
 import { intervalOf, options } from './options.ts';
 import { type Spread, scanSpread } from './spread.ts';
 

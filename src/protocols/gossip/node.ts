@@ -2,7 +2,7 @@
  * A node in the random phone call model (Karp et al. 2000): in each round it calls random other nodes. The first
  * process starts with the rumor.
  */
-import { type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
+import { type ProcessId, type Reaction, reducer, startTimer } from '../../core/sim/define.ts';
 import { shuffled } from '../common/shuffled.ts';
 import { type GossipEvent, type Route, send, step } from './messages.ts';
 import type { GossipInput, GossipOptions } from './options.ts';

@@ -1,7 +1,7 @@
 /** How many nodes know the rumor after each round: in this run, and in all three modes. */
-import { count } from '../../base/words.ts';
-import { type Pair, type PlotMark, type Scene, scanSince, seriesColor, tiles } from '../../scene/plot/parts.ts';
-import type { ProtocolDefinition, RunSoFar, Scenario, World } from '../../sim/define.ts';
+import { count } from '../../core/base/words.ts';
+import type { ProtocolDefinition, RunSoFar, Scenario, World } from '../../core/sim/define.ts';
+import { type Pair, type PlotMark, type Scene, scanSince, seriesColor, tiles } from '../../draw/scene/plot/parts.ts';
 import { spreadByMode } from './modes.ts';
 import { intervalOf } from './options.ts';
 import { type Spread, scanSpread } from './spread.ts';

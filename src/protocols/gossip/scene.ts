@@ -1,8 +1,8 @@
 /** Who knows the rumor and who has just learned it, beside their number after each round. */
 
-import { MOST_CELLS } from '../../scene/limits.ts';
-import { type Card, cardsOf, type Scene } from '../../scene/parts.ts';
-import { eventsOfKind, type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+import { eventsOfKind, type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { MOST_CELLS } from '../../draw/scene/limits.ts';
+import { type Card, cardsOf, type Scene } from '../../draw/scene/parts.ts';
 import { hasStopped, knows, node } from './node.ts';
 import { roundAt, startOfRound } from './options.ts';
 

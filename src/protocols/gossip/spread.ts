@@ -1,5 +1,5 @@
 /** How far the rumor has come after each round, read from a trace. A round is one interval of true time. */
-import type { Micros, Scan } from '../../sim/define.ts';
+import type { Micros, Scan } from '../../core/sim/define.ts';
 import { stepAt } from './messages.ts';
 
 /** Totals at the end of a round. */

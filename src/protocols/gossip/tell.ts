@@ -1,7 +1,7 @@
 /** A run told round by round: who learns the rumor, and how many messages are wasted. */
 
-import { present } from '../../base/assert.ts';
-import { count, listOf } from '../../base/words.ts';
+import { present } from '../../core/base/assert.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type OutcomeTelling,
   type ProcessId,
@@ -12,10 +12,10 @@ import {
   type TraceEvent,
   type World,
   withStatus,
-} from '../../sim/define.ts';
-import { endOf } from '../../sim/engine/script.ts';
-import type { FocusSpec } from '../../sim/protocol/telling.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+} from '../../core/sim/define.ts';
+import { endOf } from '../../core/sim/engine/script.ts';
+import type { FocusSpec } from '../../core/sim/protocol/telling.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
 import { knows, node } from './node.ts';
 import { roundAt, startOfRound } from './options.ts';
 import { hasDiedOut } from './scene.ts';

@@ -1,6 +1,6 @@
 /** The rumor should reach every node that has not crashed. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -13,8 +13,8 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
-import { findSend } from '../../sim/trace/find-send.ts';
+} from '../../core/sim/define.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
 import { countMeasure, runningWork } from '../common/upkeep.ts';
 import { hasStopped, knows, node } from './node.ts';
 import { roundAt } from './options.ts';

@@ -2,10 +2,10 @@
  * The browser: it asks for the document, and once that is complete for the resources it names; with HTTP/1.1 one at a
  * time on each connection, otherwise all at once. The page is loaded when every resource is complete.
  */
-import { present } from '../../base/assert.ts';
-import { Queue } from '../../base/queue.ts';
-import type { Effect, OperationInput, ProcessId, Reaction } from '../../sim/define.ts';
-import { cancelTimer, chart, invoke, respond, startTimer } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { Queue } from '../../core/base/queue.ts';
+import type { Effect, OperationInput, ProcessId, Reaction } from '../../core/sim/define.ts';
+import { cancelTimer, chart, invoke, respond, startTimer } from '../../core/sim/define.ts';
 import { type Data, type Get, type HttpEvent, type Of, send, step, type Version } from './messages.ts';
 import type { HttpInput } from './options.ts';
 import { EMPTY_BUFFER, type ReceiveBuffer, type Rules, receive } from './receive-buffer.ts';

@@ -1,5 +1,5 @@
 /** Rules that can be left out. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 const BYTES = 'RFC 9293 §3.4; RFC 9000 §2.2';
 

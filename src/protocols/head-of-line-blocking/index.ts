@@ -1,6 +1,6 @@
 /** HTTP/1.1, HTTP/2 and HTTP/3 load one page: what is delivered in order decides who waits for a lost packet. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { browser } from './browser.ts';
 import { flaws } from './flaws.ts';
 import { messages, steps } from './messages.ts';

@@ -1,7 +1,7 @@
 /** What a page may rely on, whatever carries it: the bytes of a resource in order, each once, and all of them in the end. */
-import { own } from '../../base/own.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { whileTimely } from '../../check/timely.ts';
+import { own } from '../../core/base/own.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { whileTimely } from '../../core/check/timely.ts';
 import type {
   Claim,
   EventId,
@@ -12,8 +12,8 @@ import type {
   Situation,
   Step,
   TrueTime,
-} from '../../sim/define.ts';
-import { broken, undecided, upheld } from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { broken, undecided, upheld } from '../../core/sim/define.ts';
 import { PAGE_TIMEOUT } from './browser.ts';
 import { type Data, messageOf, stepOf, type steps } from './messages.ts';
 

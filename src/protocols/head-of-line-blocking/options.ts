@@ -1,5 +1,5 @@
 /** The knobs of a page and of the network that carries it. */
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../core/sim/define.ts';
 
 export const options = defineOptions({
   version: {

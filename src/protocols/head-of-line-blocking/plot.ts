@@ -1,8 +1,8 @@
 /** A waterfall for each browser: a row for each resource, with its packets and the time that they were held back. */
-import { count, inMs } from '../../base/words.ts';
-import { MOST_PLOTS } from '../../scene/limits.ts';
-import { type Pair, type Plot, type PlotMark, type Scene, tiles } from '../../scene/plot/parts.ts';
-import { type ProcessId, type RunSoFar, stateIn, type TrueTime, type World } from '../../sim/define.ts';
+import { count, inMs } from '../../core/base/words.ts';
+import { type ProcessId, type RunSoFar, stateIn, type TrueTime, type World } from '../../core/sim/define.ts';
+import { MOST_PLOTS } from '../../draw/scene/limits.ts';
+import { type Pair, type Plot, type PlotMark, type Scene, tiles } from '../../draw/scene/plot/parts.ts';
 import { browser } from './browser.ts';
 import { VERSIONS } from './tell.ts';
 import { blockedRows, latestPage, type Waterfall } from './waterfall.ts';

@@ -1,7 +1,7 @@
 /** Each browser with the resources of its page, loaded, loading or blocked, and the server that sends them. */
-import { count, listOf } from '../../base/words.ts';
-import { type Card, type Cell, cardsOf, type Scene } from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateIn, stateOf, statesIn, type World } from '../../sim/define.ts';
+import { count, listOf } from '../../core/base/words.ts';
+import { type ProcessState, type RunSoFar, stateIn, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Scene } from '../../draw/scene/parts.ts';
 import { type Browser, browser } from './browser.ts';
 import type { Version } from './messages.ts';
 import { type Server, server } from './server.ts';

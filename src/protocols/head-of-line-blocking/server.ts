@@ -2,8 +2,8 @@
  * The server cuts resources into packets and sends them in turn, one each `pace`. A packet is considered lost when three
  * that were sent after it on the same connection are acknowledged (RFC 5681 §3.2, RFC 9002 §6.1.1), or after a timeout.
  */
-import { own } from '../../base/own.ts';
-import { cancelTimer, chart, type ProcessId, type Reaction, startTimer } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import { cancelTimer, chart, type ProcessId, type Reaction, startTimer } from '../../core/sim/define.ts';
 import { type Data, type HttpEvent, type Of, send, step } from './messages.ts';
 import type { HttpInput } from './options.ts';
 

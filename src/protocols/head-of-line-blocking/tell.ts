@@ -1,6 +1,6 @@
 /** The sentence of the moment: which packet is missing, and who waits for it. */
 
-import { count } from '../../base/words.ts';
+import { count } from '../../core/base/words.ts';
 import {
   type OutcomeTelling,
   type RunSoFar,
@@ -10,7 +10,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { type Browser, browser } from './browser.ts';
 import { detailOf, messageAt, stepOf, type Version } from './messages.ts';

@@ -1,6 +1,7 @@
 /** The resources of a page as a waterfall: known, asked for, arriving, held back, complete; read from the trace. */
-import { scanSince } from '../../scene/plot/parts.ts';
-import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
+
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../core/sim/define.ts';
+import { scanSince } from '../../draw/scene/plot/parts.ts';
 import { type Data, messageAt, stepAt, stepsIn } from './messages.ts';
 
 export interface Packet {

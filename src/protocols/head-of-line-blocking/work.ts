@@ -1,6 +1,6 @@
 /** What HTTP is for: each page that a browser asks for is loaded. */
 
-import { count, joined, roundedLength } from '../../base/words.ts';
+import { count, joined, roundedLength } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Fault,
@@ -14,7 +14,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { browser } from './browser.ts';
 import { stepsIn } from './messages.ts';
 import { server } from './server.ts';

@@ -1,7 +1,7 @@
 /** Hands the checker of transactions those commits that can lie on a cycle with a given one. */
-import { checkTransactions } from '../../check/transactions/check-transactions.ts';
-import type { IsolationLevel } from '../../check/transactions/levels.ts';
-import type { Access, Anomaly, Transaction } from '../../check/transactions/transaction.ts';
+import { checkTransactions } from '../../core/check/transactions/check-transactions.ts';
+import type { IsolationLevel } from '../../core/check/transactions/levels.ts';
+import type { Access, Anomaly, Transaction } from '../../core/check/transactions/transaction.ts';
 import { predicateAnomaly } from './phantoms.ts';
 import { type Committed, nameOfTransaction, type Store } from './state.ts';
 

@@ -1,11 +1,11 @@
 import * as strings from '#strings/transactions.ts';
-import { codeText } from '../../check/transactions/anomaly.ts';
-import { nameOf, withNames } from '../../model/names.ts';
-import { type Diagram, paragraph } from '../../scene/diagram/diagram.ts';
-import { type Entry, type TableRow, table } from '../../scene/diagram/table.ts';
-import { ANOMALY_TITLES, drawAnomaly } from '../../scene/draw/anomaly.ts';
-import { FONTS } from '../../scene/text.ts';
-import { statesIn } from '../../sim/define.ts';
+import { codeText } from '../../core/check/transactions/anomaly.ts';
+import { statesIn } from '../../core/sim/define.ts';
+import { type Diagram, paragraph } from '../../draw/diagram/diagram.ts';
+import { type Entry, type TableRow, table } from '../../draw/diagram/table.ts';
+import { ANOMALY_TITLES, drawAnomaly } from '../../draw/scene/marks/anomaly.ts';
+import { FONTS } from '../../draw/text.ts';
+import { nameOf, withNames } from '../../story/names.ts';
 import { runWith } from '../common/run-with.ts';
 import { latestAnomaly, MOST_COMMITS } from './anomalies.ts';
 import { type LevelRun, levelRun, summaryAt } from './level-summary.ts';

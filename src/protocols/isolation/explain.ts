@@ -1,7 +1,7 @@
 /** An anomaly in its clients' terms, with the statements that caused it. */
-import { listOf } from '../../base/words.ts';
-import type { Anomaly, Transaction } from '../../check/transactions/transaction.ts';
-import type { MessageQuery, ProcessId } from '../../sim/define.ts';
+import { listOf } from '../../core/base/words.ts';
+import type { Anomaly, Transaction } from '../../core/check/transactions/transaction.ts';
+import type { MessageQuery, ProcessId } from '../../core/sim/define.ts';
 import { type Item, itemText, type Reply, type Request } from './messages.ts';
 import { anomalyText } from './monitors.ts';
 import { dataOf, nameOfTransaction, openOf, type Store, sessionOf, versionAt } from './state.ts';

@@ -1,6 +1,6 @@
 /** Transactions on one database under a chosen isolation level. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './client.ts';
 import { locksOf } from './locks.ts';
 import { itemText, messages, statementText, steps } from './messages.ts';

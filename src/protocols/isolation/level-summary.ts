@@ -1,10 +1,10 @@
 /** What has become of the transactions of a run by some moment: one row of the figure *Levels*. */
 
-import { present } from '../../base/assert.ts';
-import { countWhile } from '../../base/count-while.ts';
-import type { AnomalyName } from '../../check/transactions/transaction.ts';
-import { statesIn, type TrueTime } from '../../sim/define.ts';
-import { type Simulation, worldAt } from '../../sim/engine/simulation.ts';
+import { present } from '../../core/base/assert.ts';
+import { countWhile } from '../../core/base/count-while.ts';
+import type { AnomalyName } from '../../core/check/transactions/transaction.ts';
+import { statesIn, type TrueTime } from '../../core/sim/define.ts';
+import { type Simulation, worldAt } from '../../core/sim/engine/simulation.ts';
 import { anomalyAt } from './anomalies.ts';
 import { itemText, stepAt, steps } from './messages.ts';
 import { dataOf, type Store, versionAt } from './state.ts';

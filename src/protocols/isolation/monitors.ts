@@ -1,10 +1,10 @@
 /** What each level promises, and the anomalies that the weaker ones allow. */
-import { present } from '../../base/assert.ts';
-import { listOf } from '../../base/words.ts';
-import type { IsolationLevel } from '../../check/transactions/levels.ts';
-import type { Anomaly, AnomalyName } from '../../check/transactions/transaction.ts';
-import type { Claim, Finding, LiveWorld, Situation, Step } from '../../sim/define.ts';
-import { broken, situationAt, stateOf, undecided, upheld } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { listOf } from '../../core/base/words.ts';
+import type { IsolationLevel } from '../../core/check/transactions/levels.ts';
+import type { Anomaly, AnomalyName } from '../../core/check/transactions/transaction.ts';
+import type { Claim, Finding, LiveWorld, Situation, Step } from '../../core/sim/define.ts';
+import { broken, situationAt, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { anomalyAmong, anomalyAt, commitsAround, MOST_COMMITS } from './anomalies.ts';
 import { deadlocked } from './locks.ts';
 import { itemText, steps } from './messages.ts';

@@ -1,7 +1,7 @@
 /** What a scenario can choose: the isolation level, the statements of transactions, and rules to leave out. */
-import type { OptionsOf, ProcessInput } from '../../sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
-import type { OwnOperation } from '../../sim/protocol/syntax.ts';
+import type { OptionsOf, ProcessInput } from '../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../core/sim/define.ts';
+import type { OwnOperation } from '../../core/sim/protocol/syntax.ts';
 import { type Clauses, parseClauses } from './sql.ts';
 
 export const BERENSON = 'Berenson et al. 1995';

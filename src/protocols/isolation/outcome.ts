@@ -1,8 +1,8 @@
 /** How the transactions ended, and whether the level allowed an anomaly. */
 
-import { count, listOf } from '../../base/words.ts';
-import type { Anomaly } from '../../check/transactions/transaction.ts';
-import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../sim/define.ts';
+import { count, listOf } from '../../core/base/words.ts';
+import type { Anomaly } from '../../core/check/transactions/transaction.ts';
+import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../core/sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
 import { anomalyAt, latestAnomaly } from './anomalies.ts';
 import { capitalized, explanationOf, isCurrent, messagesOf, onCall } from './explain.ts';

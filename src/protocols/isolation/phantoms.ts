@@ -3,10 +3,10 @@
  * each other row, the query comes after the commit that last made it stop matching, and before the next that makes it
  * match. The checker knows only keys, so each such conflict is materialized as a key of its own.
  */
-import { abridged } from '../../base/words.ts';
-import { checkTransactions } from '../../check/transactions/check-transactions.ts';
-import type { IsolationLevel } from '../../check/transactions/levels.ts';
-import type { Access, Anomaly, Transaction, VersionOrder } from '../../check/transactions/transaction.ts';
+import { abridged } from '../../core/base/words.ts';
+import { checkTransactions } from '../../core/check/transactions/check-transactions.ts';
+import type { IsolationLevel } from '../../core/check/transactions/levels.ts';
+import type { Access, Anomaly, Transaction, VersionOrder } from '../../core/check/transactions/transaction.ts';
 import { type Item, itemText, short } from './messages.ts';
 import { type Committed, nameOfTransaction, type Scan, wouldFind } from './state.ts';
 

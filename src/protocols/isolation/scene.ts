@@ -1,6 +1,5 @@
 /** The clients with their transactions, beside the database with its versions and locks. */
-import type { Anomaly } from '../../check/transactions/transaction.ts';
-import { type Card, type Cell, cardsOf, type Pointer, type Row, type Scene } from '../../scene/parts.ts';
+import type { Anomaly } from '../../core/check/transactions/transaction.ts';
 import {
   type EventId,
   type ProcessId,
@@ -8,7 +7,8 @@ import {
   type RunSoFar,
   statesIn,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Pointer, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { latestAnomaly } from './anomalies.ts';
 import { clientState } from './client.ts';
 import { accessOf, isCurrent, onCall } from './explain.ts';

@@ -1,9 +1,9 @@
 /** What the database holds: versions of each key, open and committed transactions, and a session for each client. */
-import { countWhile } from '../../base/count-while.ts';
-import { own } from '../../base/own.ts';
-import type { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Micros, ProcessId } from '../../sim/define.ts';
+import { countWhile } from '../../core/base/count-while.ts';
+import { own } from '../../core/base/own.ts';
+import type { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { Micros, ProcessId } from '../../core/sim/define.ts';
 import type { DataStatement, Item, Query, Reply, Request } from './messages.ts';
 import type { Level } from './options.ts';
 import { matches, type Predicate } from './sql.ts';

@@ -1,8 +1,8 @@
 /** The database: one session for each client, a queue of statements that wait for locks, and the deadlock check. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { ok, type Result, fail as refuse } from '../../base/result.ts';
-import { andThen, type Json, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { ok, type Result, fail as refuse } from '../../core/base/result.ts';
+import { andThen, type Json, type ProcessId, reducer, startTimer } from '../../core/sim/define.ts';
 import { abort, answer, execute, fail, type Next } from './execute.ts';
 import { blockersOf, deadlocked } from './locks.ts';
 import { type Request, type Statement, type StoreEvent, send, step } from './messages.ts';

@@ -1,6 +1,6 @@
 /** The sentence of the moment: what a statement sees, whom it waits for, and why a transaction ends as it does. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type Scenario,
@@ -11,7 +11,7 @@ import {
   type TraceEvent,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isDownAtEnd, triggerOf } from '../common/past-events.ts';
 
 import { tellRetry } from '../common/retries.ts';

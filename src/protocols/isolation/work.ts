@@ -1,6 +1,6 @@
 /** Every statement should be answered. An abort that the isolation level prescribes is such an answer. */
 
-import { abridged, listOf } from '../../base/words.ts';
+import { abridged, listOf } from '../../core/base/words.ts';
 import {
   eventsOfKind,
   type Fault,
@@ -14,7 +14,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { damageCount, diskMeasure, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
 
 import { statementOf } from './client.ts';

@@ -2,7 +2,7 @@
  * The controller: it alone decides who leads and who is in sync. It knows nothing of the logs.
  * In Kafka it is a Raft group; here it is one process with stable storage.
  */
-import { type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../core/sim/define.ts';
 import { type Election, type Of, type Partition, send, step } from './messages.ts';
 import { type KafkaInput, type Settings, settingsOf } from './options.ts';
 

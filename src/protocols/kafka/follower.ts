@@ -1,6 +1,6 @@
 /** A follower: it removes what the leader does not have, then fetches the rest. */
-import { present } from '../../base/assert.ts';
-import type { Reaction } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import type { Reaction } from '../../core/sim/define.ts';
 import { type EpochEnd, endOfEpoch, valuesOf } from './log.ts';
 import { type Of, send, step } from './messages.ts';
 import { appended, type Replica } from './replica.ts';

@@ -1,6 +1,6 @@
 /** One partition of Apache Kafka: a leader, followers that fetch from it, and a controller that says who is in sync. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { broker } from './broker.ts';
 import { client } from './client.ts';
 import { controller } from './controller.ts';

@@ -1,7 +1,7 @@
 /** A replica's log. Offsets count from 0, and an end offset is the first offset after what it describes. */
-import { countWhile } from '../../base/count-while.ts';
-import type { PersistentVector } from '../../base/persistent-vector.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { countWhile } from '../../core/base/count-while.ts';
+import type { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 
 /** `epoch` is that of the leader that appended it. Producer and sequence number identify it. */
 export type LogRecord = {

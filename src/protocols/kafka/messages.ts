@@ -1,6 +1,6 @@
 /** What producers, consumers, brokers and the controller say to each other. */
-import { listOf } from '../../base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
+import { listOf } from '../../core/base/words.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../core/sim/define.ts';
 import { type EpochEnd, type LogRecord, valuesOf, valuesText } from './log.ts';
 
 /** The controller's metadata. Every change raises `partitionEpoch`, and every election `leaderEpoch`. */

@@ -1,9 +1,9 @@
 /** What a partition promises, and when it promises nothing. */
-import { own } from '../../base/own.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step } from '../../sim/define.ts';
-import { broken, situationAt, stateOf, undecided } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step } from '../../core/sim/define.ts';
+import { broken, situationAt, stateOf, undecided } from '../../core/sim/define.ts';
 import { broker } from './broker.ts';
 import { isDuplicate, isSameRecord, type Log, type LogRecord } from './log.ts';
 import { steps } from './messages.ts';

@@ -1,6 +1,6 @@
 /** What a scenario can choose. The settings have Kafka's names; the durations are far shorter than Kafka's. */
-import type { OptionsOf, ProcessId, ProcessInput } from '../../sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput } from '../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../core/sim/define.ts';
 
 export const options = defineOptions({
   acks: {

@@ -1,6 +1,6 @@
 /** How a run ends for producers and consumers: records lost, doubled, waiting or safe. */
 
-import { count, joined, listOf } from '../../base/words.ts';
+import { count, joined, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Measure,
@@ -12,7 +12,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
 import { damageCount } from '../common/request-words.ts';
 import { isUp, serviceWork } from '../common/store-work.ts';

@@ -1,6 +1,6 @@
 /** What has become of the records: the figure, the sentences and the outcome agree on it. */
-import { listOf } from '../../base/words.ts';
-import { type ProcessId, statesIn, type Trace, type TrueTime, type World } from '../../sim/define.ts';
+import { listOf } from '../../core/base/words.ts';
+import { type ProcessId, statesIn, type Trace, type TrueTime, type World } from '../../core/sim/define.ts';
 import { broker } from './broker.ts';
 import { stepsIn } from './messages.ts';
 import type { Replica } from './replica.ts';

@@ -1,7 +1,7 @@
 /** The state of a broker's replica, and what leader and follower both do with it. */
-import { present } from '../../base/assert.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { firstPartition } from './controller.ts';
 import type { Log, LogRecord } from './log.ts';
 import type { Fetch, Partition } from './messages.ts';

@@ -1,6 +1,15 @@
 /** The brokers' logs under each other, between the clients and the controller. */
-import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+
+import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import {
+  type Card,
+  type Cell,
+  cardsOf,
+  clientCard,
+  firstInMiddle,
+  type Row,
+  type Scene,
+} from '../../draw/scene/parts.ts';
 import { broker } from './broker.ts';
 import type { ClientMemory, SeenRecord } from './client.ts';
 import { type Controller, controller } from './controller.ts';

@@ -1,8 +1,8 @@
 /** The sentence of the moment: what happens to the records, and to the in-sync replicas. */
 
-import { joined, listOf } from '../../base/words.ts';
-import type { EventId, RunSoFar, Scenario, StepsOf, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { stateIn } from '../../sim/define.ts';
+import { joined, listOf } from '../../core/base/words.ts';
+import type { EventId, RunSoFar, Scenario, StepsOf, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
+import { stateIn } from '../../core/sim/define.ts';
 import { isForced } from '../common/store-work.ts';
 import { broker } from './broker.ts';
 import { type Controller, controller } from './controller.ts';

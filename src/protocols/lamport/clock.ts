@@ -1,5 +1,5 @@
 /** Lamport's clock: one counter a process (Lamport 1978, “Conditions for our system of clocks”, rules IR1 and IR2). */
-import { wholeNumber } from '../../sim/define.ts';
+import { wholeNumber } from '../../core/sim/define.ts';
 import type { ClockRules } from '../common/stamped-talk.ts';
 import { tell } from './tell.ts';
 

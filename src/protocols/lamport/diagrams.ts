@@ -1,19 +1,19 @@
 /** Under the timeline: all events in the one order that Lamport's numbers make of them. The newest stands out. */
 
-import { present } from '../../base/assert.ts';
-import { centreOf } from '../../base/geometry.ts';
-import { nameOf } from '../../model/names.ts';
+import { present } from '../../core/base/assert.ts';
+import { centreOf } from '../../core/base/geometry.ts';
+import type { Trace } from '../../core/sim/define.ts';
+import { compare } from '../../core/sim/trace/causality.ts';
 import {
   type Block,
   type Diagram,
   type DiagramButton,
   type DiagramView,
   paragraph,
-} from '../../scene/diagram/diagram.ts';
-import { rect, type Shape, text } from '../../scene/shapes.ts';
-import { FONTS, textWidth } from '../../scene/text.ts';
-import type { Trace } from '../../sim/define.ts';
-import { compare } from '../../sim/trace/causality.ts';
+} from '../../draw/diagram/diagram.ts';
+import { rect, type Shape, text } from '../../draw/shapes.ts';
+import { FONTS, textWidth } from '../../draw/text.ts';
+import { nameOf } from '../../story/names.ts';
 import { byRank } from '../common/rank.ts';
 import { afterPress, chosenStamps, type StampedEvent, sentBy, stampedEvents } from '../common/stamped-events.ts';
 import * as strings from './strings.ts';

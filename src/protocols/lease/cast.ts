@@ -1,6 +1,6 @@
 /** Who takes part: stores `K1…`, holders `S1…`, one resource `R1`; the letter tells which is which. */
-import { present } from '../../base/assert.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 
 export type Part = 'store' | 'holder' | 'resource';
 

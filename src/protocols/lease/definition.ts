@@ -1,8 +1,8 @@
 /** What `lease` and `fencing` have in common: the same processes, watched for different claims. */
 
-import { timeText } from '../../base/words.ts';
-import type { Json, ProtocolDefinition, ProtocolSpec } from '../../sim/define.ts';
-import { defineProtocol, kind, readFields, wholeNumber } from '../../sim/define.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { Json, ProtocolDefinition, ProtocolSpec } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readFields, wholeNumber } from '../../core/sim/define.ts';
 import { peerRoles, raftOf } from '../raft/embedded.ts';
 import { checkCast, namedCast, partOf } from './cast.ts';
 import { heldIn, stableGroup } from './group.ts';

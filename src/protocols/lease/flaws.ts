@@ -1,5 +1,5 @@
 /** Rules that can be left out, to see which claim breaks. */
-import type { Flaw } from '../../sim/define.ts';
+import type { Flaw } from '../../core/sim/define.ts';
 
 export const trustLocalClock: Flaw = {
   id: 'trust-local-clock',

@@ -2,7 +2,7 @@
  * The store as a Raft group (`raft/embedded.ts`). The lease is a value that the group agrees on, changed by compare-and-swap
  * through the log; only the leader answers, and only it counts the time to live.
  */
-import type { Effect, ProcessId, Reaction, WithReading } from '../../sim/define.ts';
+import type { Effect, ProcessId, Reaction, WithReading } from '../../core/sim/define.ts';
 import {
   decidedValue,
   isInCharge,

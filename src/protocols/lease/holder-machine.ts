@@ -1,5 +1,5 @@
 /** A holder as a statechart: waiting, asking, holding; and while holding three things at once. */
-import { chart, type WithReading } from '../../sim/define.ts';
+import { chart, type WithReading } from '../../core/sim/define.ts';
 import {
   ask,
   askForMore,

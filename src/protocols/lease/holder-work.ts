@@ -1,5 +1,5 @@
 /** What a holder does with its lease: read the value, work on it, write it back. */
-import type { WithReading } from '../../sim/define.ts';
+import type { WithReading } from '../../core/sim/define.ts';
 import type { HolderContext, HolderOutcome } from './holder.ts';
 import { type Fetch, type Of, send, step, type Write } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /** One that wants the lease: asks for it, believes in it by its own clock, renews it, loses it. */
-import { present } from '../../base/assert.ts';
-import type { ClockReading, Effect, ProcessId, WithReading } from '../../sim/define.ts';
-import { drawWithin, nextServer } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import type { ClockReading, Effect, ProcessId, WithReading } from '../../core/sim/define.ts';
+import { drawWithin, nextServer } from '../../core/sim/define.ts';
 import { resourceOf, storesOf } from './cast.ts';
 import { type Grant, type Of, send } from './messages.ts';
 import type { LeaseInput } from './options.ts';

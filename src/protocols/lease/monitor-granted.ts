@@ -1,8 +1,8 @@
 /** The claim that somebody gets the lease at all: what a time to live is for. */
-import { timeText } from '../../base/words.ts';
-import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, rangeOf, undecided, upheld } from '../../sim/define.ts';
+import { timeText } from '../../core/base/words.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../core/sim/define.ts';
+import { broken, connectedBothWays, rangeOf, undecided, upheld } from '../../core/sim/define.ts';
 import { partOf } from './cast.ts';
 import { detailOf } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /** The knobs of leases; durations in µs. */
 
-import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
-import type { ProcessId, Scenario } from '../../sim/scenario.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../core/sim/define.ts';
+import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
 import { partOf } from './cast.ts';
 
 export const options = defineOptions({

@@ -1,6 +1,6 @@
 /** How a run ended for the data that the lease protects. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   eventsOfKind,
   type OutcomeTelling,
@@ -9,7 +9,7 @@ import {
   statesIn,
   type Trace,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
 
 import { resourceOf } from './cast.ts';

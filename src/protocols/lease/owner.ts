@@ -1,5 +1,5 @@
 /** Who has the lease, and who believes so. */
-import { type ProcessId, stateIn, statesIn, type Trace, type World } from '../../sim/define.ts';
+import { type ProcessId, stateIn, statesIn, type Trace, type World } from '../../core/sim/define.ts';
 import { holderMachine } from './holder-machine.ts';
 import { stepsIn } from './messages.ts';
 import { storeMachine } from './store-machine.ts';

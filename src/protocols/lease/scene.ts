@@ -1,8 +1,15 @@
 /** The store that grants the lease, the clients and what they believe, and the resource that they write to. */
 
-import { isInForce } from '../../scene/partitions.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type Trace, type World } from '../../sim/define.ts';
+import {
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../core/sim/define.ts';
+import { isInForce } from '../../draw/scene/partitions.ts';
+import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { partOf } from './cast.ts';
 import { heldIn } from './group.ts';
 import type { HolderContext } from './holder.ts';

@@ -1,6 +1,6 @@
 /** Moments of a lease worth a name. */
 
-import { type EventId, type ProcessId, type Situation, type Step, situationAt } from '../../sim/define.ts';
+import { type EventId, type ProcessId, type Situation, type Step, situationAt } from '../../core/sim/define.ts';
 import { steps } from './messages.ts';
 
 /** By process: the event with which it began to believe in its lease. */

@@ -1,6 +1,6 @@
 /** The store as a statechart: alone, where the lease is free or held and ends by itself, or as a member of a Raft group. */
-import { assert } from '../../base/assert.ts';
-import { chart, type Reaction, type WithReading } from '../../sim/define.ts';
+import { assert } from '../../core/base/assert.ts';
+import { chart, type Reaction, type WithReading } from '../../core/sim/define.ts';
 import type { RaftMessage, RaftTimer } from '../raft/embedded.ts';
 import { storesOf } from './cast.ts';
 import { createGroup, type GroupContext, look, openGroup, passToRaft, serve } from './group.ts';

@@ -1,5 +1,5 @@
 /** The store that grants the lease: one key with compare-and-swap and a time to live, on its own clock. */
-import type { Effect, ProcessId, WithReading } from '../../sim/define.ts';
+import type { Effect, ProcessId, WithReading } from '../../core/sim/define.ts';
 import { type Grant, type Of, type StoreEvent, send, step } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 

@@ -1,7 +1,14 @@
 /** The sentences for reads and writes that the resource accepts or refuses. */
 
-import { roundedLength } from '../../base/words.ts';
-import { type MessageQuery, type StepsOf, statesIn, type Telling, type Trace, type World } from '../../sim/define.ts';
+import { roundedLength } from '../../core/base/words.ts';
+import {
+  type MessageQuery,
+  type StepsOf,
+  statesIn,
+  type Telling,
+  type Trace,
+  type World,
+} from '../../core/sim/define.ts';
 import { beforeStop } from '../common/past-events.ts';
 import { type steps, stepsIn } from './messages.ts';
 import { currentGrant } from './owner.ts';

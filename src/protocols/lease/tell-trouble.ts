@@ -1,6 +1,6 @@
 /** The sentences for crashes, pauses, timeouts and the end of a lease. */
 
-import { joined, roundedLength, secondsText } from '../../base/words.ts';
+import { joined, roundedLength, secondsText } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type Scenario,
@@ -10,7 +10,7 @@ import {
   tellObstacles,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { hasJustResumed, receivedSince } from '../common/past-events.ts';
 
 import { resourceOf, storesOf } from './cast.ts';

@@ -1,7 +1,7 @@
 /** The sentence of the moment: who gets the lease, who loses it, and who does not know. */
 
-import { listOf, secondsText } from '../../base/words.ts';
-import type { MessageQuery, Scenario, StepsOf, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import { listOf, secondsText } from '../../core/base/words.ts';
+import type { MessageQuery, Scenario, StepsOf, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
 import { beforeStop, isCausedByTimer } from '../common/past-events.ts';
 
 import { partOf } from './cast.ts';

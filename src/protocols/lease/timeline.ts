@@ -1,6 +1,6 @@
 /** On the timeline: who has the lease, who believes that it has, and which tokens the resource accepts. */
-import { lengthText } from '../../base/words.ts';
-import type { EventId, LanePeriod, ProcessId, ProtocolSpec, Scan, Trace, TrueTime } from '../../sim/define.ts';
+import { lengthText } from '../../core/base/words.ts';
+import type { EventId, LanePeriod, ProcessId, ProtocolSpec, Scan, Trace, TrueTime } from '../../core/sim/define.ts';
 import { partOf } from './cast.ts';
 import { stepOf } from './messages.ts';
 

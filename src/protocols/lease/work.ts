@@ -1,6 +1,6 @@
 /** A lease is there so that somebody can write. Says who waits for what, and why a fault did not stop the writes. */
 
-import { timeText } from '../../base/words.ts';
+import { timeText } from '../../core/base/words.ts';
 import {
   type Fault,
   inReach,
@@ -14,7 +14,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { damageCount, tellResent, typeHitBy } from '../common/request-words.ts';
 
 import { partOf, resourceOf, storesOf } from './cast.ts';

@@ -1,5 +1,5 @@
 /** Rules of the transport that can be left out. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 const SOURCE = 'Cachin, Guerraoui, Rodrigues 2011, §2.4';
 

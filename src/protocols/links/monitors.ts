@@ -1,10 +1,10 @@
 /** What links promise, read off the messages themselves and not off what the processes believe. */
 
 import { bilingual } from '#language';
-import { present } from '../../base/assert.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent } from '../../sim/define.ts';
-import { broken, undecided, upheld } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent } from '../../core/sim/define.ts';
+import { broken, undecided, upheld } from '../../core/sim/define.ts';
 import { stepOf } from './messages.ts';
 import * as strings from './strings.ts';
 

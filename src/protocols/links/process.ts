@@ -1,7 +1,7 @@
 /** A sender counts items to a receiver, which accepts whatever comes from the sender. Others send items nobody asked for. */
 
-import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
-import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../core/sim/define.ts';
+import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../core/sim/define.ts';
 import { FORGED_FROM, type ItemEvent, send, step } from './messages.ts';
 import * as strings from './strings.ts';
 

@@ -1,7 +1,7 @@
 /** The latest items of the sender, and under each what the receiver has of it. An outsider may forge items. */
 
-import { type Card, type Cell, cardsOf, type Scene } from '../../scene/parts.ts';
-import type { EventId, RunSoFar, World } from '../../sim/define.ts';
+import type { EventId, RunSoFar, World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Scene } from '../../draw/scene/parts.ts';
 import { type Delivery, deliveries } from '../common/deliveries.ts';
 import { FORGED_FROM, payloadAt, stepsIn } from './messages.ts';
 import * as strings from './strings.ts';

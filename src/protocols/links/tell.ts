@@ -1,7 +1,7 @@
 /** The moments of a stream: what the link has done to an item. */
 
-import type { Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { stateIn } from '../../sim/define.ts';
+import type { Scenario, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
+import { stateIn } from '../../core/sim/define.ts';
 import { deliveries } from '../common/deliveries.ts';
 import { hasJustResumed } from '../common/past-events.ts';
 import { FORGED_FROM, payloadAt, stepOf, stepsIn } from './messages.ts';

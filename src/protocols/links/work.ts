@@ -1,6 +1,6 @@
 /** What a link is for: the items of the sender keep reaching the receiver. */
 
-import { joined, timeText } from '../../base/words.ts';
+import { joined, timeText } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type EventId,
@@ -16,7 +16,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { type Delivery, deliveries, type Fate } from '../common/deliveries.ts';
 import { FORGED_FROM, stepsIn } from './messages.ts';
 import * as strings from './strings.ts';

@@ -1,5 +1,5 @@
 /** Tells a write that is lost from one that is knowingly replaced. */
-import type { Trace } from '../../sim/define.ts';
+import type { Trace } from '../../core/sim/define.ts';
 import type { stepsIn, Version } from './messages.ts';
 
 export type Accepted = ReturnType<typeof stepsIn<'accept'>>[number];

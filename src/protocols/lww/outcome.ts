@@ -1,6 +1,6 @@
 /** Whether the replicas agree at the end, and which accepted writes were lost. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Measure,
@@ -12,7 +12,7 @@ import {
   type Trace,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { finalValue, replicationWork, survivors, survivorsDo } from '../common/replication.ts';
 import { damageCount } from '../common/request-words.ts';
 import { happenedBefore, writeText } from './losses.ts';

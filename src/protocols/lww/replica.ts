@@ -1,8 +1,8 @@
 /** One replica: it accepts writes, gives them timestamps, and keeps of every key the version with the latest one. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { timeText } from '../../base/words.ts';
-import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
-import { defineOptions, MS, reducer, startTimer, weigh } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../core/sim/define.ts';
+import { defineOptions, MS, reducer, startTimer, weigh } from '../../core/sim/define.ts';
 import { isLater, type Of, type ReplicaEvent, type Stamp, send, step, type Version } from './messages.ts';
 
 export const options = defineOptions({

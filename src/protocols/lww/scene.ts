@@ -1,6 +1,14 @@
 /** Each client above its replica: the replica's clock, and which write the timestamps keep. */
-import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../scene/parts.ts';
-import { type EventId, type ProcessState, type RunSoFar, stateOf, type Trace, type World } from '../../sim/define.ts';
+
+import {
+  type EventId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { type Accepted, happenedBefore, LOOKED_AT } from './losses.ts';
 import { messageAt, stepsIn, type Version } from './messages.ts';
 import { type Replica, replica, timestampText } from './replica.ts';

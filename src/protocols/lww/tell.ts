@@ -9,7 +9,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { type Accepted, happenedBefore, LOOKED_AT, writeText } from './losses.ts';
 import { type Discard, type Of, stepOf, stepsIn } from './messages.ts';
 import { type Replica, replica, timestampText } from './replica.ts';

@@ -1,6 +1,13 @@
 /** Which replica still lacks which update, and why a fault costs little. */
 
-import { eventsOfKind, type Fault, type ProcessId, type RunSoFar, type Wait, type World } from '../../sim/define.ts';
+import {
+  eventsOfKind,
+  type Fault,
+  type ProcessId,
+  type RunSoFar,
+  type Wait,
+  type World,
+} from '../../core/sim/define.ts';
 import { type Progress, type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
 import { typeHitBy } from '../common/request-words.ts';
 import { storeClients } from '../common/store-clients.ts';

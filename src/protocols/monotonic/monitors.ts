@@ -1,6 +1,6 @@
 /** What a measured duration must never be, and what a jump of the clock makes of one. */
-import { inMs } from '../../base/words.ts';
-import { broken, type Claim, type EventId, situationAt, stateOf } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import { broken, type Claim, type EventId, situationAt, stateOf } from '../../core/sim/define.ts';
 import { detailOf, steps } from './messages.ts';
 import { measureProcess } from './process.ts';
 

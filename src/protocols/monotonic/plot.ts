@@ -1,8 +1,17 @@
 /** One job on both clocks of its process, and how far all clocks are from true time. */
-import { courseOf } from '../../scene/clocks/course.ts';
-import { clocksScene } from '../../scene/clocks/scene.ts';
-import { heightAt, type Pair, type Plot, type PlotMark, type Scene, tiles, timeAxis } from '../../scene/plot/parts.ts';
-import { type RunSoFar, stateIn, type World } from '../../sim/define.ts';
+
+import { type RunSoFar, stateIn, type World } from '../../core/sim/define.ts';
+import { courseOf } from '../../draw/scene/clocks/course.ts';
+import { clocksScene } from '../../draw/scene/clocks/scene.ts';
+import {
+  heightAt,
+  type Pair,
+  type Plot,
+  type PlotMark,
+  type Scene,
+  tiles,
+  timeAxis,
+} from '../../draw/scene/plot/parts.ts';
 import { stepsIn } from './messages.ts';
 import { measureProcess } from './process.ts';
 import { durationText, isMismeasured } from './tell.ts';

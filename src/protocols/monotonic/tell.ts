@@ -1,6 +1,6 @@
 /** Tells what a job took on either clock, and when the time of day is set. */
-import { count, inMs, lengthText } from '../../base/words.ts';
-import type { OutcomeTelling, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import { count, inMs, lengthText } from '../../core/base/words.ts';
+import type { OutcomeTelling, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
 import { detailOf, type Measured, stepsIn } from './messages.ts';
 
 /** Smaller differences are not told, and those below `VISIBLE` are details; µs. */

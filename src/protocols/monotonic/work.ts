@@ -10,7 +10,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { countMeasure, harmMeasure, isNetworkFault, runningWork } from '../common/upkeep.ts';
 import { stepsIn } from './messages.ts';
 import { measureProcess } from './process.ts';

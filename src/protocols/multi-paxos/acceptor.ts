@@ -1,5 +1,5 @@
 /** A server as acceptor: it promises and accepts unless it has promised a higher ballot (Paxos Made Simple, §2.2). */
-import { weigh } from '../../sim/define.ts';
+import { weigh } from '../../core/sim/define.ts';
 import { type Ballot, isSame } from '../consensus/ballot.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';
 import { type Next, NO_BALLOT, type Server } from './state.ts';

@@ -1,7 +1,7 @@
 /** Multi-Paxos: one instance of Paxos for each slot of a log, and a stable leader that runs phase 1 once for all. */
 
-import { present } from '../../base/assert.ts';
-import { defineProtocol, kind, nextServer, type ProcessId, readRuns, retryingClient } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { defineProtocol, kind, nextServer, type ProcessId, readRuns, retryingClient } from '../../core/sim/define.ts';
 import { ballotText } from '../consensus/ballot.ts';
 import { stateText } from '../smr/state-machine.ts';
 import { messages, send, steps } from './messages.ts';

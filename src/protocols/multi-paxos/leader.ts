@@ -1,6 +1,6 @@
 /** A server as proposer: phase 1 once for all slots, then phase 2 for each command (Paxos Made Simple, §3). */
-import { present } from '../../base/assert.ts';
-import type { Effect, ProcessId } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import type { Effect, ProcessId } from '../../core/sim/define.ts';
 import { type Ballot, isBelow } from '../consensus/ballot.ts';
 import { acceptedFrom, follow } from './acceptor.ts';
 import { learn } from './learner.ts';

@@ -1,5 +1,5 @@
 /** The messages and steps of Multi-Paxos. Each slot of the log is one instance of Paxos; slots count from 1. */
-import { type EventsOf, message, operationText, type ProcessId, vocabularyOf } from '../../sim/define.ts';
+import { type EventsOf, message, operationText, type ProcessId, vocabularyOf } from '../../core/sim/define.ts';
 import { type Ballot, ballotText } from '../consensus/ballot.ts';
 import type { Command } from '../smr/state-machine.ts';
 

@@ -1,7 +1,7 @@
 /** What Multi-Paxos promises, and the moments at which it differs from a simple log. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { linearizabilityMonitor } from '../../check/monitor.ts';
-import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { linearizabilityMonitor } from '../../core/check/monitor.ts';
+import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../core/sim/define.ts';
 import { ballotText } from '../consensus/ballot.ts';
 import { votesFor } from './leader.ts';
 import { commandText, type Entry, isSameCommand, steps } from './messages.ts';

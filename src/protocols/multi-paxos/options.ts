@@ -1,5 +1,12 @@
 /** The options and flaws of Multi-Paxos. Timeouts have the names and defaults of Raft's, so that runs compare. */
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
+import {
+  CLIENT_OPTIONS,
+  defineFlaws,
+  defineOptions,
+  MS,
+  type OptionsOf,
+  type ProcessInput,
+} from '../../core/sim/define.ts';
 
 export const SOURCE = 'Lamport, Paxos Made Simple, 2001';
 export const SESSIONS_SOURCE = 'van Renesse, Altinbuken, Paxos Made Moderately Complex, 2015';

@@ -1,6 +1,7 @@
 /** Each server's latest slots: what is accepted in which ballot, what is chosen, and where the holes are. */
-import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Scene } from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+
+import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Scene } from '../../draw/scene/parts.ts';
 import { isBelow } from '../consensus/ballot.ts';
 import { commandText, isSameCommand } from './messages.ts';
 import { server } from './server.ts';

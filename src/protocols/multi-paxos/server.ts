@@ -1,5 +1,5 @@
 /** A server's statechart. Timeouts choose the leader; safety does not depend on there being only one. */
-import { chart, drawWithin } from '../../sim/define.ts';
+import { chart, drawWithin } from '../../core/sim/define.ts';
 import { isBelow, isSame } from '../consensus/ballot.ts';
 import { accept, follow, promise, refuse } from './acceptor.ts';
 import { countAccepted, countPromise, keepLeading, prepare, serve, takeOver } from './leader.ts';

@@ -1,7 +1,7 @@
 /** What a server holds. Each server is acceptor and learner, and may become the leader (Paxos Made Simple, §3). */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { ProcessId, Reaction } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { ProcessId, Reaction } from '../../core/sim/define.ts';
 import type { Ballot } from '../consensus/ballot.ts';
 import { EMPTY, type State } from '../smr/state-machine.ts';
 import type { Entry, Proposal } from './messages.ts';

@@ -1,8 +1,17 @@
 /** The two phases, and what a new leader does with each open slot. */
 
-import { joined } from '../../base/words.ts';
-import type { EventId, ProcessId, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { stateIn, tellObstacles } from '../../sim/define.ts';
+import { joined } from '../../core/base/words.ts';
+import type {
+  EventId,
+  ProcessId,
+  RunSoFar,
+  Scenario,
+  Telling,
+  Trace,
+  TraceEvent,
+  World,
+} from '../../core/sim/define.ts';
+import { stateIn, tellObstacles } from '../../core/sim/define.ts';
 import { lackOfMajority } from '../common/leader.ts';
 import { tellRetry } from '../common/retries.ts';
 import { isBelow } from '../consensus/ballot.ts';

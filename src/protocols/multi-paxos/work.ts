@@ -1,7 +1,7 @@
 /** What the servers are for, how a run ends, and what its processes wait for. */
 
 import { lastLeader, nobody, noLeader } from '#strings/cluster.ts';
-import { count } from '../../base/words.ts';
+import { count } from '../../core/base/words.ts';
 import {
   type Fault,
   type Measure,
@@ -15,7 +15,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { hasWipe } from '../common/has-wipe.ts';
 import { type Cluster, clusterWait, leaderWork, roleIn, whyMajority, workingLeader } from '../common/leader.ts';
 import { missedType, whyRetried } from '../common/retries.ts';

@@ -1,5 +1,5 @@
 /** A coordinator grants requests in the order of their arrival: 3 messages an entry (Coulouris et al., §15.2). */
-import type { ProcessId } from '../../sim/define.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { send } from './messages.ts';
 import { type Algorithm, countReply, isSame, type Next, type Node, type Request, requestIn, without } from './state.ts';
 

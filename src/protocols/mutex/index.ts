@@ -1,6 +1,6 @@
 /** Distributed mutual exclusion: four algorithms that let one process at a time into a critical section. */
 
-import { defineProtocol, kind, readRuns, wholeNumber } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { messages, steps } from './messages.ts';
 import { allGetIn, oneInside, tie } from './monitors.ts';
 import { node } from './node.ts';

@@ -1,5 +1,5 @@
 /** What mutual exclusion promises: one inside at a time, and everybody's turn comes. */
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   broken,
   type Claim,
@@ -9,7 +9,7 @@ import {
   type TraceEvent,
   undecided,
   upheld,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { stepOf, steps } from './messages.ts';
 import { SOURCE } from './options.ts';
 

@@ -1,5 +1,5 @@
 /** The options and flaws of mutual exclusion. Each algorithm has a flaw that lets two processes in. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
+import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../core/sim/define.ts';
 
 export const SOURCE = 'Coulouris, Dollimore, Kindberg, Blair 2012, §15.2';
 const OUR_RULE = 'This lab: the published algorithms have no restarts';

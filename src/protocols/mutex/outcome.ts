@@ -1,6 +1,6 @@
 /** Who got into the critical section, and how many messages that took. */
-import { count, listOf } from '../../base/words.ts';
-import type { OutcomeTelling, ProcessId, RunSoFar, Trace, World } from '../../sim/define.ts';
+import { count, listOf } from '../../core/base/words.ts';
+import type { OutcomeTelling, ProcessId, RunSoFar, Trace, World } from '../../core/sim/define.ts';
 import { stepsIn } from './messages.ts';
 
 export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {

@@ -1,6 +1,7 @@
 /** Who is inside, what each of the others waits for, and what the entries have cost. */
-import { type Cell, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type ProcessState, stateOf, statesIn, type World } from '../../sim/define.ts';
+
+import { type ProcessId, type ProcessState, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Cell, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { coordinatorOf } from './central.ts';
 import { aheadOf } from './lamport.ts';
 import { node } from './node.ts';

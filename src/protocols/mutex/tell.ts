@@ -9,7 +9,7 @@ import {
   type TraceEvent,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { type Stamped, stepOf } from './messages.ts';
 import { algorithmOf, node } from './node.ts';
 import type { Options } from './options.ts';

@@ -1,6 +1,6 @@
 /** Every node that asks should get into the critical section. */
 
-import { count, joined, listOf, timeText } from '../../base/words.ts';
+import { count, joined, listOf, timeText } from '../../core/base/words.ts';
 import {
   eventsOfKind,
   type Fault,
@@ -17,7 +17,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { damageCount, typeHitBy } from '../common/request-words.ts';
 
 import { coordinatorOf } from './central.ts';

@@ -1,8 +1,9 @@
 /** The clocks, with the error that each client allows for. */
-import type { ErrorBound } from '../../scene/clocks/clock-track.ts';
-import { clocksScene } from '../../scene/clocks/scene.ts';
-import { type FoundStep, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
-import type { Scene } from '../../sim/protocol/scene.ts';
+
+import { type FoundStep, type RunSoFar, stateOf, type World } from '../../core/sim/define.ts';
+import type { Scene } from '../../core/sim/protocol/scene.ts';
+import type { ErrorBound } from '../../draw/scene/clocks/clock-track.ts';
+import { clocksScene } from '../../draw/scene/clocks/scene.ts';
 import { ntpProcess } from './machine.ts';
 import { type Correction, stepsIn } from './messages.ts';
 import type { NtpOptions } from './options.ts';

@@ -1,7 +1,6 @@
 /** Holds a client’s corrections against true time, which only the lab knows. */
 
-import { roundedLength } from '../../base/words.ts';
-import { amount } from '../../scene/clocks/clock-track.ts';
+import { roundedLength } from '../../core/base/words.ts';
 import {
   type EventId,
   eventsOfKind,
@@ -10,7 +9,8 @@ import {
   type Trace,
   type TrueTime,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { amount } from '../../draw/scene/clocks/clock-track.ts';
 import { readExchange } from './exchange-reading.ts';
 import { ntpProcess } from './machine.ts';
 import { type Correction, stepsIn } from './messages.ts';

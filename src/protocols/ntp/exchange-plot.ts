@@ -1,9 +1,9 @@
 /** A client's latest round. With one server: two messages and four timestamps. With several: where their answers agree. */
-import { inMs } from '../../base/words.ts';
-import { amount, signed } from '../../scene/clocks/clock-track.ts';
-import { courseOf, pointAt } from '../../scene/clocks/course.ts';
-import { messageMarks, type Plot, type PlotMark, type Scene, tiles, timeAxis } from '../../scene/plot/parts.ts';
-import { type EventId, type ProcessId, type RunSoFar, stateIn, type Trace, type World } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import { type EventId, type ProcessId, type RunSoFar, stateIn, type Trace, type World } from '../../core/sim/define.ts';
+import { amount, signed } from '../../draw/scene/clocks/clock-track.ts';
+import { courseOf, pointAt } from '../../draw/scene/clocks/course.ts';
+import { messageMarks, type Plot, type PlotMark, type Scene, tiles, timeAxis } from '../../draw/scene/plot/parts.ts';
 import { agreementOf, intervalOf } from './agreement.ts';
 import { latestClient, latestRequest, readExchange } from './exchange-reading.ts';
 import { ntpProcess } from './machine.ts';

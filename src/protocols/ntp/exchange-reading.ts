@@ -1,6 +1,6 @@
 /** The exchange under way at the playhead, read off a trace: its four timestamps, as far as they have been taken. */
-import { present } from '../../base/assert.ts';
-import type { EventId, ProcessId, Trace, TrueTime } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import type { EventId, ProcessId, Trace, TrueTime } from '../../core/sim/define.ts';
 import { payloadAt, stepAt } from './messages.ts';
 
 export interface Timestamp {

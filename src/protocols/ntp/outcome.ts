@@ -1,9 +1,9 @@
 /** How far the worst client’s clock is off at the end, and why. */
 
-import { joined, timeText } from '../../base/words.ts';
-import { amount } from '../../scene/clocks/clock-track.ts';
-import { type OutcomeTelling, type RunSoFar, stateIn, tellObstacles, type World } from '../../sim/define.ts';
-import type { ProcessState } from '../../sim/world.ts';
+import { joined, timeText } from '../../core/base/words.ts';
+import { type OutcomeTelling, type RunSoFar, stateIn, tellObstacles, type World } from '../../core/sim/define.ts';
+import type { ProcessState } from '../../core/sim/world.ts';
+import { amount } from '../../draw/scene/clocks/clock-track.ts';
 import {
   causeOf,
   correctionsIn,

@@ -1,7 +1,7 @@
 /** What one process knows: a server its requests, a client the replies and how it corrects its clock. */
-import { Queue } from '../../base/queue.ts';
-import type { ProcessId, ProcessInput, Reaction, WithReading } from '../../sim/define.ts';
-import { cancelTimer, slewClock, startTimer, stepClock } from '../../sim/define.ts';
+import { Queue } from '../../core/base/queue.ts';
+import type { ProcessId, ProcessInput, Reaction, WithReading } from '../../core/sim/define.ts';
+import { cancelTimer, slewClock, startTimer, stepClock } from '../../core/sim/define.ts';
 import { type Agreement, agreementOf } from './agreement.ts';
 import { type Correction, delayOf, type Exchange, type Of, offsetOf, ROUNDS_A_LIFE, send, step } from './messages.ts';
 import type { NtpOptions } from './options.ts';

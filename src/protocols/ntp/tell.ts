@@ -1,6 +1,6 @@
 /** Tells what a client computes from its timestamps, and what it does to its clock. */
-import { inMs, joined, listOf } from '../../base/words.ts';
-import type { Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
+import { inMs, joined, listOf } from '../../core/base/words.ts';
+import type { Scenario, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
 import {
   causeOf,
   correctionsIn,

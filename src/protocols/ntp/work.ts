@@ -1,7 +1,6 @@
 /** NTP is there to correct the clients’ clocks, again and again. */
 
-import { count, listOf, timeText } from '../../base/words.ts';
-import { amount } from '../../scene/clocks/clock-track.ts';
+import { count, listOf, timeText } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Fault,
@@ -12,7 +11,8 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { amount } from '../../draw/scene/clocks/clock-track.ts';
 import { countMeasure, retriedJobs, runningWork } from '../common/upkeep.ts';
 import { correctionsIn, NOTICEABLE, serversIn, whyUndecided } from './corrections.ts';
 import { ntpProcess } from './machine.ts';

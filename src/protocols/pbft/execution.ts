@@ -1,5 +1,5 @@
 /** Executing committed requests in the order of their numbers (§4.2), and checkpoints (§4.3). */
-import { andThen, type Effect, type ProcessId } from '../../sim/define.ts';
+import { andThen, type Effect, type ProcessId } from '../../core/sim/define.ts';
 import { applyEntry, type Command } from '../smr/state-machine.ts';
 import { type Entry, type Of, send, step } from './messages.ts';
 import { type Next, type Replica, slotOf, toOthers, withItem, withSlot } from './state.ts';

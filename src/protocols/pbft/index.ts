@@ -1,6 +1,6 @@
 /** Practical Byzantine Fault Tolerance: a replicated state machine of 3f + 1 replicas, of which f may lie. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { stateText } from '../smr/state-machine.ts';
 import { client } from './client.ts';
 import { behaviours, lie } from './lies.ts';

@@ -3,7 +3,7 @@
  * Signatures and digests are assumed, not computed: a vote carries the request itself, a certificate is written as the
  * proposal that it proves, and no liar forges either (lies.ts).
  */
-import { type EventsOf, message, operationText, type ProcessId, vocabularyOf } from '../../sim/define.ts';
+import { type EventsOf, message, operationText, type ProcessId, vocabularyOf } from '../../core/sim/define.ts';
 import type { Command } from '../smr/state-machine.ts';
 
 /** A null command is the null request, a no-op. */

@@ -1,7 +1,7 @@
 /** What PBFT promises while at most f replicas lie, and the moments that show why. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { count } from '../../base/words.ts';
-import { linearizabilityMonitor } from '../../check/monitor.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { count } from '../../core/base/words.ts';
+import { linearizabilityMonitor } from '../../core/check/monitor.ts';
 import {
   broken,
   type Claim,
@@ -12,7 +12,7 @@ import {
   type Step,
   situationAt,
   undecided,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { commandText, type Entry, isSameCommand, stepOf, steps } from './messages.ts';
 import { SOURCE } from './options.ts';
 import { toleratedLiars } from './quorums.ts';

@@ -1,5 +1,12 @@
 /** The options and flaws of PBFT. */
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
+import {
+  CLIENT_OPTIONS,
+  defineFlaws,
+  defineOptions,
+  MS,
+  type OptionsOf,
+  type ProcessInput,
+} from '../../core/sim/define.ts';
 
 export const SOURCE = 'Castro, Liskov 1999';
 

@@ -1,7 +1,7 @@
 /** How a run ends for the clients. */
 
-import { count } from '../../base/words.ts';
-import { type Measure, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../sim/define.ts';
+import { count } from '../../core/base/words.ts';
+import { type Measure, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../core/sim/define.ts';
 import { hasWipe } from '../common/has-wipe.ts';
 import { isExecuted } from './execution.ts';
 import { FAKE, liarsAt } from './lies.ts';

@@ -1,6 +1,7 @@
 /** The paper's figure 1, drawn from the run: a band for each phase, and the votes that a replica has counted. */
-import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../scene/parts.ts';
-import { type RunSoFar, type Scenario, statesIn, type TraceEvent, type World } from '../../sim/define.ts';
+
+import { type RunSoFar, type Scenario, statesIn, type TraceEvent, type World } from '../../core/sim/define.ts';
+import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../draw/scene/parts.ts';
 import { FAKE, liarsAt } from './lies.ts';
 import { commandText, isSameProposal, messageOf, stepOf } from './messages.ts';
 import { primaryOf, quorumOf, replyQuorumOf } from './quorums.ts';

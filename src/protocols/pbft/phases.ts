@@ -1,5 +1,5 @@
 /** The normal case (§4.2): pre-prepare, prepare, commit. */
-import { andThen } from '../../sim/define.ts';
+import { andThen } from '../../core/sim/define.ts';
 import type { Command } from '../smr/state-machine.ts';
 import { commit, isExecuted } from './execution.ts';
 import { isSameProposal, type Of, type Proposal, send, step } from './messages.ts';

@@ -1,5 +1,5 @@
 /** The arithmetic of PBFT: how many may lie, how many must agree, and who is the primary. */
-import type { ProcessId } from '../../sim/define.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 
 /** The paper's f. */
 export function toleratedLiars(replicas: number): number {

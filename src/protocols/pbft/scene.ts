@@ -1,6 +1,7 @@
 /** Each replica's order of requests and its votes for the next one; the client's replies. Only we see who lies. */
-import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateOf, statesIn, type Trace, type World } from '../../sim/define.ts';
+
+import { type ProcessState, type RunSoFar, stateOf, statesIn, type Trace, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { type Client, repliesNeeded, repliesOf } from './client.ts';
 import { FAKE, liarsAt } from './lies.ts';
 import { type Entry, entryText, isSameCommand } from './messages.ts';

@@ -1,6 +1,6 @@
 /** What a replica holds. */
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Effect, ProcessId, Reaction } from '../../sim/define.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { Effect, ProcessId, Reaction } from '../../core/sim/define.ts';
 import { type Command, EMPTY, type State } from '../smr/state-machine.ts';
 import type { Entry, Proposal, ViewChange } from './messages.ts';
 import type { Input } from './options.ts';

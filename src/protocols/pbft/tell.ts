@@ -1,7 +1,6 @@
 /** The sentence of the moment: the three phases, and each stage of a view change. */
 
-import { count } from '../../base/words.ts';
-import { isInForce } from '../../scene/partitions.ts';
+import { count } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type Scenario,
@@ -11,7 +10,8 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { isInForce } from '../../draw/scene/partitions.ts';
 import { tellRetry } from '../common/retries.ts';
 import { FAKE, liarsAt } from './lies.ts';
 import {

@@ -1,6 +1,6 @@
 /** What the replicas are for, what they and their clients wait for, and why PBFT survives a fault. */
 
-import { count, joined, listOf } from '../../base/words.ts';
+import { count, joined, listOf } from '../../core/base/words.ts';
 import {
   type Fault,
   inReach,
@@ -13,7 +13,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { takesAway } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';
 import { currentOperation, missedType, whyRetried } from '../common/retries.ts';

@@ -1,5 +1,5 @@
 /** Rules that can be left out, to see which claim falls. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 export const flaws = defineFlaws([
   {

@@ -1,10 +1,10 @@
 /** What an accrual detector promises: its level is the published formula, and silence without end crosses any threshold. */
-import { present } from '../../base/assert.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { completeness } from '../../check/detection/completeness.ts';
-import { trustedAgain } from '../../check/detection/trusted-again.ts';
-import type { Claim, Finding, LiveWorld, Micros, ProcessId, TraceEvent } from '../../sim/define.ts';
-import { broken, stateOf } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { completeness } from '../../core/check/detection/completeness.ts';
+import { trustedAgain } from '../../core/check/detection/trusted-again.ts';
+import type { Claim, Finding, LiveWorld, Micros, ProcessId, TraceEvent } from '../../core/sim/define.ts';
+import { broken, stateOf } from '../../core/sim/define.ts';
 import { detector } from './detector.ts';
 import { distributionOf, firstGuess, phi } from './formula.ts';
 import { type Heartbeat, isNewer, messageOf } from './messages.ts';

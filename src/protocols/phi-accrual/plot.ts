@@ -1,5 +1,6 @@
 /** φ climbs with silence and falls with each heartbeat. Beside it: how long the silence usually is. */
-import { inMs } from '../../base/words.ts';
+import { inMs } from '../../core/base/words.ts';
+import { type Micros, type ProcessId, type RunSoFar, stateIn, type World } from '../../core/sim/define.ts';
 import {
   heightAt,
   outageSpans,
@@ -12,8 +13,7 @@ import {
   seriesColor,
   tiles,
   timeAxis,
-} from '../../scene/plot/parts.ts';
-import { type Micros, type ProcessId, type RunSoFar, stateIn, type World } from '../../sim/define.ts';
+} from '../../draw/scene/plot/parts.ts';
 import { type Course, levelText, scanCourses, subjectAt } from './courses.ts';
 import { type Accrual, detector, learntOf } from './detector.ts';
 import { chanceOf, phi } from './formula.ts';

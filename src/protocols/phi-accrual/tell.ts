@@ -1,7 +1,6 @@
 /** Tells how long the silence is, how long it usually is, and what φ makes of it. */
 
-import { count, inMs, listOf } from '../../base/words.ts';
-import { isDown } from '../../scene/plot/parts.ts';
+import { count, inMs, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type OutcomeTelling,
@@ -11,7 +10,8 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { isDown } from '../../draw/scene/plot/parts.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../common/detection.ts';
 import { hasDrifted } from '../common/odd-timeout.ts';
 import { hasJustResumed } from '../common/past-events.ts';

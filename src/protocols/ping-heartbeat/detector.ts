@@ -2,8 +2,8 @@
  * A failure detector: silence for one timeout is taken for a crash, and taken back when the silence ends
  * (Chandra & Toueg 1996, §1 and figure 10). Heartbeats are pushed, pings pull an answer.
  */
-import type { Effect, Micros, ProcessId, Reaction } from '../../sim/define.ts';
-import { cancelTimer, drawWithin, reducer, startTimer } from '../../sim/define.ts';
+import type { Effect, Micros, ProcessId, Reaction } from '../../core/sim/define.ts';
+import { cancelTimer, drawWithin, reducer, startTimer } from '../../core/sim/define.ts';
 import { type DetectorEvent, type Of, send, step } from './messages.ts';
 import type { DetectorInput } from './options.ts';
 

@@ -1,6 +1,6 @@
 /** The two costs of a timeout in the whole run: false suspicions, and the time until a crash is noticed. */
-import { inMs } from '../../base/words.ts';
-import { type EndedRun, type OutcomeTelling, stateIn, type World, withStatus } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import { type EndedRun, type OutcomeTelling, stateIn, type World, withStatus } from '../../core/sim/define.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../common/detection.ts';
 import { detector } from './detector.ts';
 import * as strings from './strings.ts';

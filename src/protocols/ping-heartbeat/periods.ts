@@ -1,6 +1,6 @@
 /** On the timeline: what each node believes, wherever that is a suspicion or a mistake. */
-import { inMs } from '../../base/words.ts';
-import type { LanePeriod, Scan, Scenario } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import type { LanePeriod, Scan, Scenario } from '../../core/sim/define.ts';
 import { type SubjectSpans, scanBeliefs } from '../common/belief-spans.ts';
 import * as strings from './strings.ts';
 

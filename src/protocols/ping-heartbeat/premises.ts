@@ -2,9 +2,9 @@
  * Whether the world has kept its side: a timeout can only be right where delays and pauses have a bound.
  * Read from the trace, not from the scenario, so that a run counts by what happened in it.
  */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Address, EventId, Micros, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { Address, EventId, Micros, ProcessId, TraceEvent, TrueTime } from '../../core/sim/define.ts';
 
 /** One way between two processes, as addresses name it: `S1-S2`. */
 type Link = string;

@@ -1,7 +1,14 @@
 /** Everybody watches everybody: how long each peer has been silent, and who is suspected for it. */
-import { lengthText } from '../../base/words.ts';
-import { type Card, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type Trace, type World } from '../../sim/define.ts';
+import { lengthText } from '../../core/base/words.ts';
+import {
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../core/sim/define.ts';
+import { type Card, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { type Detector, detector, suspectsOf } from './detector.ts';
 import { payloadAt } from './messages.ts';
 import * as strings from './strings.ts';

@@ -1,5 +1,5 @@
 /** What the detectors say about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 
 export const heartbeat = 'heartbeat';
 export const suspected = 'suspects';

@@ -1,6 +1,6 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
 
-import { joined, msText } from '../../base/words.ts';
+import { joined, msText } from '../../core/base/words.ts';
 import {
   type Scenario,
   stateIn,
@@ -9,7 +9,7 @@ import {
   type TraceEvent,
   tellObstacles,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { detector, suspectsOf } from './detector.ts';
 import { stepOf } from './messages.ts';

@@ -1,6 +1,6 @@
 /** Primary-backup replication: one server takes the writes and ships its log, and a monitor replaces it when it fails. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './client.ts';
 import { monitor, monitorStorage } from './failover.ts';
 import { messages, steps } from './messages.ts';

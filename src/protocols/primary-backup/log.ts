@@ -1,7 +1,7 @@
 /** A server's log. Each slot also holds the data as of its entry, so a rollback only has to shorten the log. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { PersistentVector } from '../../base/persistent-vector.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import type { Entry, Write } from './messages.ts';
 
 interface Data {

@@ -1,6 +1,6 @@
 /** What clients, servers and the monitor say to each other. Log indexes count from 1. */
-import { count, listOf } from '../../base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../sim/define.ts';
+import { count, listOf } from '../../core/base/words.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../core/sim/define.ts';
 
 type Epoch = { readonly epoch: number };
 type Pair = { readonly key: string; readonly value: string };

@@ -1,10 +1,10 @@
 /** What each setting promises. Where it promises nothing, a situation marks the lost write or the stale read. */
-import { present } from '../../base/assert.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { linearizabilityMonitor } from '../../check/monitor.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../sim/define.ts';
-import { broken, situationAt, stateOf, undecided } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { linearizabilityMonitor } from '../../core/check/monitor.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../core/sim/define.ts';
+import { broken, situationAt, stateOf, undecided } from '../../core/sim/define.ts';
 import { contains } from './log.ts';
 import { misses, pairText, stepOf, steps } from './messages.ts';
 import { isMonitor, VIEW_CHANGE } from './options.ts';

@@ -1,6 +1,6 @@
 /** What a scenario can choose: options, rules to leave out, and which process is the monitor. */
-import type { OptionsOf, ProcessId, ProcessInput } from '../../sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput } from '../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../core/sim/define.ts';
 
 export const options = defineOptions({
   ack: {

@@ -1,6 +1,6 @@
 /** What the clients are left with: lost writes, stale reads, or neither. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type EventId,
@@ -12,7 +12,7 @@ import {
   type Trace,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { damageCount } from '../common/request-words.ts';
 import { countStaleReads, serviceWork } from '../common/store-work.ts';
 import { monitor } from './failover.ts';

@@ -1,7 +1,15 @@
 /** Each server's log, who is the primary, and what a failover has lost. */
-import { count } from '../../base/words.ts';
-import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateOf, statesIn, type Trace, type World } from '../../sim/define.ts';
+import { count } from '../../core/base/words.ts';
+import { type ProcessState, type RunSoFar, stateOf, statesIn, type Trace, type World } from '../../core/sim/define.ts';
+import {
+  type Card,
+  type Cell,
+  cardsOf,
+  clientCard,
+  firstInMiddle,
+  type Row,
+  type Scene,
+} from '../../draw/scene/parts.ts';
 import { type Monitor, monitor } from './failover.ts';
 import { contains, entriesAfter, entryAt } from './log.ts';
 import { copiesOf } from './members.ts';

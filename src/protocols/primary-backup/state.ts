@@ -1,6 +1,6 @@
 /** What a server holds, as primary or as backup. */
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import type { Log } from './log.ts';
 import type { Entry, Read } from './messages.ts';
 import { type Input, isMonitor, type Settings, serversOf } from './options.ts';

@@ -1,6 +1,6 @@
 /** The sentence of the moment: what becomes of a write, and each step of a failover. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   inReach,
   type Scenario,
@@ -11,7 +11,7 @@ import {
   type TraceEvent,
   tellObstacles,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isForced } from '../common/store-work.ts';
 import { type Monitor, monitor } from './failover.ts';
 import { entryAt } from './log.ts';

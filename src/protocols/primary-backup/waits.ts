@@ -1,6 +1,6 @@
 /** What a write or a failover waits for, and why some faults stop neither. */
 
-import { count, joined, roundedLength } from '../../base/words.ts';
+import { count, joined, roundedLength } from '../../core/base/words.ts';
 import {
   type Fault,
   inReach,
@@ -11,7 +11,7 @@ import {
   tellObstacles,
   type Wait,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { typeHitBy } from '../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
 import { isUp, type Outage, stoppedBy } from '../common/store-work.ts';

@@ -1,6 +1,15 @@
 /** The count in memory and on disk over time. A crash cuts a hole into the first, and leaves the second. */
-import { outageSpans, type Pair, type PlotMark, pageAt, type Scene, tiles, timeAxis } from '../../scene/plot/parts.ts';
-import type { RunSoFar, World } from '../../sim/define.ts';
+
+import type { RunSoFar, World } from '../../core/sim/define.ts';
+import {
+  outageSpans,
+  type Pair,
+  type PlotMark,
+  pageAt,
+  type Scene,
+  tiles,
+  timeAxis,
+} from '../../draw/scene/plot/parts.ts';
 import { stepAt, stepsIn } from './messages.ts';
 import * as strings from './strings.ts';
 import { lostAt } from './tell.ts';

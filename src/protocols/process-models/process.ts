@@ -1,6 +1,6 @@
 /** A counter that one process keeps for another: what is acknowledged must be there after a crash. */
-import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
-import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../core/sim/define.ts';
+import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../core/sim/define.ts';
 import { type CounterEvent, type Of, send, step } from './messages.ts';
 import * as strings from './strings.ts';
 

@@ -1,6 +1,7 @@
 /** The server with its count in memory and on disk, and the client with what it was told. */
-import { type Card, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import type { EventId, ProcessState, RunSoFar, World } from '../../sim/define.ts';
+
+import type { EventId, ProcessState, RunSoFar, World } from '../../core/sim/define.ts';
+import { type Card, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { payloadAt, stepsIn } from './messages.ts';
 import type { Counter } from './process.ts';
 import * as strings from './strings.ts';

@@ -1,5 +1,5 @@
 /** What the process models say about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
-import { count as counted } from '../../base/words.ts';
+import { count as counted } from '../../core/base/words.ts';
 
 export const addOne = 'add 1';
 export const countIs = (count: number) => `count is ${count}`;

@@ -1,6 +1,6 @@
 /** The moments of the counter: what the server has in memory and on disk, and what the client was told. */
-import type { EventId, Fault, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { stateOf } from '../../sim/define.ts';
+import type { EventId, Fault, Scenario, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
+import { stateOf } from '../../core/sim/define.ts';
 import { payloadAt, stepOf, stepsIn } from './messages.ts';
 import { counterProcess } from './process.ts';
 import * as strings from './strings.ts';

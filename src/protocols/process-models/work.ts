@@ -1,6 +1,6 @@
 /** What the counter is for: the client keeps getting true answers, and no acknowledged addition is lost. */
 
-import { timeText } from '../../base/words.ts';
+import { timeText } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -16,7 +16,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { stepsIn } from './messages.ts';
 import * as strings from './strings.ts';
 import { counters, lastRequest, lostAt, truthBehind } from './tell.ts';

@@ -1,5 +1,5 @@
 /** Rules that can be left out. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 export const SOURCE =
   'Kleppmann: Designing Data-Intensive Applications, chapter 8, “The truth is defined by the majority”';

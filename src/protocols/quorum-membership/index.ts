@@ -1,6 +1,6 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
 
-import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../sim/define.ts';
+import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { flaws, SOURCE } from './flaws.ts';
 import { member } from './machine.ts';
 import { type Member, messages, steps } from './messages.ts';

@@ -1,11 +1,11 @@
 /** What the word of a majority is worth. */
 
-import { own } from '../../base/own.ts';
-import { timeText } from '../../base/words.ts';
-import { lagsTooFar } from '../../check/clock-premise.ts';
-import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, situationAt, undecided, upheld } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import { timeText } from '../../core/base/words.ts';
+import { lagsTooFar } from '../../core/check/clock-premise.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, TrueTime } from '../../core/sim/define.ts';
+import { broken, connectedBothWays, situationAt, undecided, upheld } from '../../core/sim/define.ts';
 import { SOURCE } from './flaws.ts';
 import { detailOf, steps } from './messages.ts';
 

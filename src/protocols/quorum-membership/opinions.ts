@@ -1,5 +1,5 @@
 /** What each process thinks of itself, and what the others have voted about it. */
-import { type ProcessId, stateOf, type World } from '../../sim/define.ts';
+import { type ProcessId, stateOf, type World } from '../../core/sim/define.ts';
 import { member } from './machine.ts';
 import { includes } from './messages.ts';
 import type { MemberState } from './state.ts';

@@ -1,6 +1,6 @@
 /** Who was declared dead, whether they obeyed, and who works at the end. */
-import { count, listOf } from '../../base/words.ts';
-import type { FoundStep, OutcomeTelling, RunSoFar, Trace, World } from '../../sim/define.ts';
+import { count, listOf } from '../../core/base/words.ts';
+import type { FoundStep, OutcomeTelling, RunSoFar, Trace, World } from '../../core/sim/define.ts';
 import { stepsIn } from './messages.ts';
 import { statusesOf } from './opinions.ts';
 

@@ -1,6 +1,7 @@
 /** Whom each process hears and is heard by, whom it votes dead, and what the votes against it decide. */
-import { type Card, type Cell, cardsOf, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type ProcessState, stateOf, type World } from '../../sim/define.ts';
+
+import { type ProcessId, type ProcessState, stateOf, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Scene } from '../../draw/scene/parts.ts';
 import { member } from './machine.ts';
 import { type MemberStatus, statusesOf } from './opinions.ts';
 import { supporters } from './state.ts';

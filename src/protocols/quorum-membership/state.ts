@@ -1,6 +1,6 @@
 /** What one process knows of the group, and the rules: heartbeat, acknowledge, vote, count, obey. */
-import { own } from '../../base/own.ts';
-import { type Effect, type ProcessId, type Reaction, startTimer, type WithReading } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import { type Effect, type ProcessId, type Reaction, startTimer, type WithReading } from '../../core/sim/define.ts';
 import { includes, type Member, type Of, send, step } from './messages.ts';
 import type { MemberInput } from './options.ts';
 

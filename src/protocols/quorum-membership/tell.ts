@@ -1,6 +1,6 @@
 /** The sentence of the moment: who is silent, who votes, and what the accused may still do. */
 
-import { count, inMs } from '../../base/words.ts';
+import { count, inMs } from '../../core/base/words.ts';
 import {
   type FocusSpec,
   type MessageQuery,
@@ -12,7 +12,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { receivedSince } from '../common/past-events.ts';
 
 import { member } from './machine.ts';

@@ -1,6 +1,6 @@
 /** The group should keep working. It is made to go on without a minority. */
 
-import { listOf, roundedLength, timeText } from '../../base/words.ts';
+import { listOf, roundedLength, timeText } from '../../core/base/words.ts';
 import {
   type Fault,
   inReach,
@@ -14,7 +14,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { damageCount } from '../common/request-words.ts';
 
 import { member } from './machine.ts';

@@ -2,11 +2,11 @@
  * The client runs the algorithm: it asks all N replicas and goes on when a quorum has answered. A read is a round of
  * `Read`, and with write-back a round of `Write`. A write is a round of `Read` for the version, then one of `Write`.
  */
-import { present } from '../../base/assert.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { Queue } from '../../base/queue.ts';
-import type { Effect, OperationInput, ProcessId, Reaction } from '../../sim/define.ts';
-import { step as anyStep, chart, invoke, respond } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { Queue } from '../../core/base/queue.ts';
+import type { Effect, OperationInput, ProcessId, Reaction } from '../../core/sim/define.ts';
+import { step as anyStep, chart, invoke, respond } from '../../core/sim/define.ts';
 import { type Entry, isNewer, newestOf } from './entry.ts';
 import { type Answer, type Of, type QuorumEvent, type Request, send, step } from './messages.ts';
 import { isStandIn, type QuorumInput, replicasOf, type Settings } from './options.ts';

@@ -1,5 +1,5 @@
 /** A value with its version, and the order of versions. */
-import type { ProcessId } from '../../sim/define.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { compareNames } from '../common/rank.ts';
 
 /** Two writers can choose the same version: the writer's id breaks the tie (Lynch, Shvartsman 1997). */

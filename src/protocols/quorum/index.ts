@@ -1,6 +1,6 @@
 /** Leaderless replication with read and write quorums: ABD's write-back, and the repairs of Amazon's Dynamo. */
 
-import { defineProtocol, kind, operationText, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
 import { client } from './client.ts';
 import { entryText } from './entry.ts';
 import { messages, steps } from './messages.ts';

@@ -1,9 +1,9 @@
 /** What quorums promise, and the anomalies that a weaker setting allows. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { linearizabilityMonitor } from '../../check/monitor.ts';
-import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent, TrueTime } from '../../sim/define.ts';
-import { allConnected, broken, stateOf, undecided, upheld } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { linearizabilityMonitor } from '../../core/check/monitor.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent, TrueTime } from '../../core/sim/define.ts';
+import { allConnected, broken, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { type Entry, entryText, isNewer } from './entry.ts';
 import { stepOf } from './messages.ts';
 import { replicasOf } from './options.ts';

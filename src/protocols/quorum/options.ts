@@ -1,6 +1,6 @@
 /** What a scenario can choose: the sizes of the quorums, the repairs, rules to leave out, and who is a stand-in. */
-import type { OptionsOf, ProcessId, ProcessInput } from '../../sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput } from '../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../core/sim/define.ts';
 
 const QUORUM_SIZE = { kind: 'integer', fallback: 2, min: 1, max: 16, dial: { from: 1, to: 5, step: 1 } } as const;
 

@@ -1,6 +1,6 @@
 /** How a run ended for its readers and writers. */
 
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Measure,
@@ -13,7 +13,7 @@ import {
   tellObstacles,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { hasWipe } from '../common/has-wipe.ts';
 import { damageCount } from '../common/request-words.ts';
 import { countStaleReads, isUp, type Outage, serviceWork } from '../common/store-work.ts';

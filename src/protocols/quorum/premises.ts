@@ -1,6 +1,6 @@
 /** What a setting promises: a claim is judged only where read and write quorums must overlap. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { type Claim, type Finding, type LiveWorld, type ProcessId, undecided } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { type Claim, type Finding, type LiveWorld, type ProcessId, undecided } from '../../core/sim/define.ts';
 import { isStandIn, replicasOf } from './options.ts';
 
 interface Memory<Inner> {

@@ -1,6 +1,6 @@
 /** A replica keeps the newest entry of each key. It never coordinates: clients count the quorums. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../core/sim/define.ts';
 import { type Entry, isNewer } from './entry.ts';
 import { childrenOf, EMPTY_TREE, hashAt, isLeaf, leafOf, ROOT, type Tree, withEntry } from './merkle.ts';
 import { type Of, type QuorumEvent, type Route, send, step } from './messages.ts';

@@ -1,6 +1,14 @@
 /** The replicas between their clients, with a frame around each quorum: where the frames overlap, a read meets a write. */
-import { type Card, type Cell, cardsOf, clientCard, type Group, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+
+import {
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  statesIn,
+  type World,
+} from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Group, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { type Client, client, type Round } from './client.ts';
 import { type Entry, isNewer, newestOf } from './entry.ts';
 import { childrenOf, hashAt, leafOf, ROOT } from './merkle.ts';

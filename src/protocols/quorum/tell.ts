@@ -1,6 +1,6 @@
 /** The sentence of the moment: who has answered, which value wins, and who is repaired. */
 
-import { joined, listOf } from '../../base/words.ts';
+import { joined, listOf } from '../../core/base/words.ts';
 import {
   type MessageQuery,
   type ProcessId,
@@ -12,7 +12,7 @@ import {
   type TraceEvent,
   tellObstacles,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { client } from './client.ts';
 import { type Entry, entryText, isNewer, newestOf } from './entry.ts';
 import { isLeaf, ROOT } from './merkle.ts';

@@ -1,6 +1,6 @@
 /** The answers that a client still needs, and why a quorum survives a fault. */
 
-import { count, listOf } from '../../base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type Fault,
   inReach,
@@ -11,7 +11,7 @@ import {
   tellObstacles,
   type Wait,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { typeHitBy } from '../common/request-words.ts';
 import { type Outage, stoppedBy } from '../common/store-work.ts';
 import { client } from './client.ts';

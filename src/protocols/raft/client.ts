@@ -1,9 +1,9 @@
 /** A client of the replicated state machine: it asks the leader, and reads may go to other servers (Raft §8). */
 
-import { present } from '../../base/assert.ts';
-import { type ClientState, nextServer, retryingClient } from '../../sim/define/retrying-client.ts';
-import type { OperationInput, ProcessId } from '../../sim/define.ts';
-import { drawWithin } from '../../sim/randomness.ts';
+import { present } from '../../core/base/assert.ts';
+import { type ClientState, nextServer, retryingClient } from '../../core/sim/define/retrying-client.ts';
+import type { OperationInput, ProcessId } from '../../core/sim/define.ts';
+import { drawWithin } from '../../core/sim/randomness.ts';
 import { type Command, type messages, send, step } from './messages.ts';
 
 interface Memory {

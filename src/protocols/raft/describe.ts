@@ -1,5 +1,5 @@
 /** A server as the figures and the inspector show it. */
-import type { ProcessDescription } from '../../sim/protocol/presentation.ts';
+import type { ProcessDescription } from '../../core/sim/protocol/presentation.ts';
 import { compactedIndex, lastIndex, termAt } from './log.ts';
 import { describeConfiguration } from './messages.ts';
 import { configurationOf, isVoter, missingFromMajority, previousConfiguration } from './quorum.ts';

@@ -1,11 +1,11 @@
 /** The open run under each way to read: how long reads take, how many are answered, whether time runs backwards. */
 import * as strings from '#strings/reads.ts';
-import type { Box } from '../../base/geometry.ts';
-import { inMs } from '../../base/words.ts';
-import { type Diagram, paragraph } from '../../scene/diagram/diagram.ts';
-import { type Entry, table } from '../../scene/diagram/table.ts';
-import { path, type Shape } from '../../scene/shapes.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { Box } from '../../core/base/geometry.ts';
+import { inMs } from '../../core/base/words.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { type Diagram, paragraph } from '../../draw/diagram/diagram.ts';
+import { type Entry, table } from '../../draw/diagram/table.ts';
+import { path, type Shape } from '../../draw/shapes.ts';
 import { runWith } from '../common/run-with.ts';
 import { type Latencies, quantile, readLatencies } from './latencies.ts';
 import { READ_POLICIES, type ReadPolicy } from './options.ts';

@@ -1,5 +1,5 @@
 /** Leader election (Raft §5.2) and its restriction (§5.4.1). */
-import { drawWithin } from '../../sim/randomness.ts';
+import { drawWithin } from '../../core/sim/randomness.ts';
 import { isUpToDate, lastIndex, termAt, truncate } from './log.ts';
 import { type Of, type RequestVote, send, step } from './messages.ts';
 import { configurationOf, isMajority, otherVoters } from './quorum.ts';

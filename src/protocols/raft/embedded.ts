@@ -5,9 +5,9 @@
  * the page loads first.
  */
 
-import { defaultsOf } from '../../sim/define/options.ts';
-import type { EventsOf, ProcessId, ProcessInput, Reaction, Snapshot, WithReading } from '../../sim/define.ts';
-import { type Effect, type ProcessEvent, start, transition } from '../../sim/statechart/actor.ts';
+import { defaultsOf } from '../../core/sim/define/options.ts';
+import type { EventsOf, ProcessId, ProcessInput, Reaction, Snapshot, WithReading } from '../../core/sim/define.ts';
+import { type Effect, type ProcessEvent, start, transition } from '../../core/sim/statechart/actor.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
 import { raftProcess } from './machine.ts';
 import { basicMessages, basicSteps, type Command, type Of } from './messages.ts';

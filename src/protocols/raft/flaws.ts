@@ -1,5 +1,5 @@
 /** Rules of Raft that can be left out, to see which claim breaks. */
-import { defineFlaws } from '../../sim/define/flaws.ts';
+import { defineFlaws } from '../../core/sim/define/flaws.ts';
 
 /** In the order of the paper; `breaks` is what the flaw's run breaks, all of it. */
 export const raftFlaws = defineFlaws([

@@ -1,9 +1,9 @@
 /** Raft (Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm”, extended version, 2014). */
 
-import { fail, ok } from '../../base/result.ts';
-import { defineProtocol } from '../../sim/define/define-protocol.ts';
-import { kind } from '../../sim/define/kind.ts';
-import { readRuns } from '../../sim/define/runs.ts';
+import { fail, ok } from '../../core/base/result.ts';
+import { defineProtocol } from '../../core/sim/define/define-protocol.ts';
+import { kind } from '../../core/sim/define/kind.ts';
+import { readRuns } from '../../core/sim/define/runs.ts';
 import { adminOffers, extensionsIn, ownOperations } from './admin.ts';
 import { raftClient } from './client.ts';
 import { describeServer, roleOf } from './describe.ts';

@@ -1,6 +1,6 @@
 /** Stable storage given by a scenario: `term`, `votedFor`, `log` as the terms of its entries (figure 7). */
-import { fail, ok, type Result } from '../../base/result.ts';
-import type { Json } from '../../sim/define.ts';
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import type { Json } from '../../core/sim/define.ts';
 import { append, EMPTY_LOG, type Log, lastIndex } from './log.ts';
 import type { Persistent } from './state.ts';
 

@@ -1,5 +1,5 @@
 /** The state machine that every replica runs: keys and values, and what each client was last answered. */
-import type { PersistentMap } from '../../base/persistent-map.ts';
+import type { PersistentMap } from '../../core/base/persistent-map.ts';
 import type { Command, Result, Session } from './messages.ts';
 
 export interface KeyValue {

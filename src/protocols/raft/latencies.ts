@@ -1,5 +1,5 @@
 /** How long reads took and how many were answered, read off a run. */
-import type { Micros, Operation } from '../../sim/define.ts';
+import type { Micros, Operation } from '../../core/sim/define.ts';
 
 export interface Latencies {
   /** Of those answered, in growing order. */

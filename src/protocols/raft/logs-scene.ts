@@ -1,7 +1,7 @@
 /** The ends of Raft's logs under one ruler, with what the leader believes about each follower. */
 import * as strings from '#strings/raft-logs.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../draw/scene/parts.ts';
 import { compactedIndex, entryAt, hasEntry, lastIndex } from './log.ts';
 import { raftProcess } from './machine.ts';
 import { type Configuration, describeCommand, type Entry } from './messages.ts';

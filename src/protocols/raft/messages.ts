@@ -1,9 +1,9 @@
 /** What Raft's processes say to each other (Raft, figure 2), and to clients (§8). */
 
-import { type EventsOf, message, senderOf, stepperOf } from '../../sim/define/messages.ts';
-import { tellGiveUp } from '../../sim/define/tell.ts';
-import type { OperationKind, ProcessId, WithReading } from '../../sim/define.ts';
-import { operationText } from '../../sim/trace/operation-text.ts';
+import { type EventsOf, message, senderOf, stepperOf } from '../../core/sim/define/messages.ts';
+import { tellGiveUp } from '../../core/sim/define/tell.ts';
+import type { OperationKind, ProcessId, WithReading } from '../../core/sim/define.ts';
+import { operationText } from '../../core/sim/trace/operation-text.ts';
 import * as strings from './strings.ts';
 
 /** What a client asks of the state machine; a type, not an interface, so that it is JSON to the compiler. */

@@ -1,10 +1,10 @@
 /** What clients were promised. */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { EventId, LiveWorld, Monitor } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { broken } from '../../core/sim/define/finding.ts';
+import type { EventId, LiveWorld, Monitor } from '../../core/sim/define.ts';
 import { describeCommand } from './messages.ts';
 import { contextOf, electionIn } from './monitors-finding.ts';
 import * as strings from './strings.ts';

@@ -1,10 +1,10 @@
 /** Claims about what is committed and applied (Raft §5.4, figure 3). */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { broken } from '../../core/sim/define/finding.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step } from '../../core/sim/define.ts';
 import { compactedIndex, hasEntry, termAt } from './log.ts';
 import type { steps } from './messages.ts';
 import { contextOf, electionIn, leads, numberOf } from './monitors-finding.ts';

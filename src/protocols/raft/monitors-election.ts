@@ -1,9 +1,9 @@
 /** Claims about elections: one leader a term, one vote a term. */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { EventId, Monitor, ProcessId, Step } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { broken } from '../../core/sim/define/finding.ts';
+import type { EventId, Monitor, ProcessId, Step } from '../../core/sim/define.ts';
 import type { steps } from './messages.ts';
 import { electionIn } from './monitors-finding.ts';
 import * as strings from './strings.ts';

@@ -1,5 +1,5 @@
 /** What the monitors share: how a step and a process are read. */
-import type { LiveWorld, ProcessId, TraceEvent } from '../../sim/define.ts';
+import type { LiveWorld, ProcessId, TraceEvent } from '../../core/sim/define.ts';
 import type { RaftContext } from './state.ts';
 
 /** The integer field `name` of a step. */

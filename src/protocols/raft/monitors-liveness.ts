@@ -1,9 +1,9 @@
 /** The claim that a leader comes at all. */
 
 import { bilingual } from '#language';
-import { timeText } from '../../base/words.ts';
-import { whileTimely } from '../../check/timely.ts';
-import { broken, undecided, upheld } from '../../sim/define/finding.ts';
+import { timeText } from '../../core/base/words.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import { broken, undecided, upheld } from '../../core/sim/define/finding.ts';
 import type {
   Claim,
   EventId,
@@ -14,7 +14,7 @@ import type {
   ProcessId,
   TraceEvent,
   TrueTime,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { contextOf, leads } from './monitors-finding.ts';
 import { configurationOf, isMajority, mayStand } from './quorum.ts';
 import * as strings from './strings.ts';

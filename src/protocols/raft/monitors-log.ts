@@ -1,11 +1,11 @@
 /** Claims about logs alone (Raft §5.3, figure 3). */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { broken } from '../../sim/define/finding.ts';
-import type { EventId, Monitor, ProcessId, Step } from '../../sim/define.ts';
-import { hash } from '../../sim/randomness.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { broken } from '../../core/sim/define/finding.ts';
+import type { EventId, Monitor, ProcessId, Step } from '../../core/sim/define.ts';
+import { hash } from '../../core/sim/randomness.ts';
 import { entryAt, type Log, lastIndex } from './log.ts';
 import { describeEntry, type steps } from './messages.ts';
 import { contextOf } from './monitors-finding.ts';

@@ -1,14 +1,14 @@
 /** What is promised of reads: it depends on how they are served. */
 
 import { bilingual } from '#language';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { lagsTooFar, rateOf, whileClocksAgree } from '../../check/clock-premise.ts';
-import { linearizabilityMonitor } from '../../check/monitor.ts';
-import { whileTimely } from '../../check/timely.ts';
-import { broken, undecided, upheld } from '../../sim/define/finding.ts';
-import { rangeOf } from '../../sim/define/options.ts';
-import { allConnected } from '../../sim/define/reach.ts';
-import type { Claim, EventId, Finding, LiveWorld, Monitor, Step } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { lagsTooFar, rateOf, whileClocksAgree } from '../../core/check/clock-premise.ts';
+import { linearizabilityMonitor } from '../../core/check/monitor.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import { broken, undecided, upheld } from '../../core/sim/define/finding.ts';
+import { rangeOf } from '../../core/sim/define/options.ts';
+import { allConnected } from '../../core/sim/define/reach.ts';
+import type { Claim, EventId, Finding, LiveWorld, Monitor, Step } from '../../core/sim/define.ts';
 import { lastIndex, termAt } from './log.ts';
 import type { steps } from './messages.ts';
 import { contextOf, leads } from './monitors-finding.ts';

@@ -1,5 +1,5 @@
 /** The claims of Raft, in the order in which one learns them. */
-import type { Monitor } from '../../sim/define.ts';
+import type { Monitor } from '../../core/sim/define.ts';
 import { acknowledgedSurvives } from './monitors-client.ts';
 import { committedOnMajority, leaderCompleteness, stateMachineSafety } from './monitors-commit.ts';
 import { electionSafety, oneVoteATerm } from './monitors-election.ts';

@@ -1,7 +1,7 @@
 /** How a run of Raft ended for its clients. */
 import { lastLeader, nobody, noLeader } from '#strings/cluster.ts';
-import type { EndedRun, Measure, OutcomeTelling, Trace, World } from '../../sim/define.ts';
-import type { Operation } from '../../sim/trace/trace-event.ts';
+import type { EndedRun, Measure, OutcomeTelling, Trace, World } from '../../core/sim/define.ts';
+import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import { hasWipe } from '../common/has-wipe.ts';
 import { workingLeader } from '../common/leader.ts';
 import { hasEntry } from './log.ts';

@@ -1,6 +1,6 @@
 /** Who votes, and what makes a majority, while the configuration changes (Ongaro's dissertation, §4.1 and §4.3). */
-import { present } from '../../base/assert.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 import { configuredAt } from './log.ts';
 import type { Configuration } from './messages.ts';
 import type { RaftContext } from './state.ts';

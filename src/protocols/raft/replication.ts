@@ -1,7 +1,7 @@
 /** Log replication (Raft §5.3), commitment (§5.4.2) and application to the state machine. */
-import { present } from '../../base/assert.ts';
-import { weigh } from '../../sim/define/effects.ts';
-import type { Effect } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { weigh } from '../../core/sim/define/effects.ts';
+import type { Effect } from '../../core/sim/define.ts';
 import { answered, applyCommand } from './key-value.ts';
 import {
   append,

@@ -1,7 +1,7 @@
 /** Each server's term, vote and latest entries. */
 import * as words from '#strings/scene.ts';
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../scene/parts.ts';
-import { type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+import { type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../draw/scene/parts.ts';
 import { votesOf } from './describe.ts';
 import { compactedIndex, entriesBetween, lastIndex } from './log.ts';
 import { raftProcess } from './machine.ts';

@@ -1,7 +1,7 @@
 /** Moments of a Raft run worth naming; none of them breaks a claim. */
-import { present } from '../../base/assert.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { EventId, Situation, Step } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { EventId, Situation, Step } from '../../core/sim/define.ts';
 import { termAt } from './log.ts';
 import type { steps } from './messages.ts';
 import { contextOf, electionIn, leads, numberOf } from './monitors-finding.ts';

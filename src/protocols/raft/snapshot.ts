@@ -1,8 +1,8 @@
 /** Taking and sending snapshots (Raft §7). `extensions/compaction.ts` has what a server does with them. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { startTimer, weigh } from '../../sim/define/effects.ts';
-import { MS } from '../../sim/define/options.ts';
-import type { Effect, ProcessId } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { startTimer, weigh } from '../../core/sim/define/effects.ts';
+import { MS } from '../../core/sim/define/options.ts';
+import type { Effect, ProcessId } from '../../core/sim/define.ts';
 import type { KeyValue } from './key-value.ts';
 import { configuredAt, type Log, termAt } from './log.ts';
 import { type InstallSnapshot, type Snapshot, send, step } from './messages.ts';

@@ -1,6 +1,6 @@
 /** What one Raft process knows (Raft, figure 2), and how it says so to the world. */
-import type { Writable } from '../../base/writable.ts';
-import type { Micros, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
+import type { Writable } from '../../core/base/writable.ts';
+import type { Micros, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../core/sim/define.ts';
 import type { KeyValue } from './key-value.ts';
 import { compactedIndex, EMPTY_LOG, type Log } from './log.ts';
 import type { Command, Configuration } from './messages.ts';

@@ -1,5 +1,5 @@
 /** What Raft says about a run (docs/translating.md). Titles, claims, options and flaws are in its definition. */
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 
 export const term = 'term';
 export const currentTerm = 'current term';

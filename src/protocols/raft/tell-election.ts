@@ -1,10 +1,10 @@
 /** The sentences about elections and leaders. */
-import { joined } from '../../base/words.ts';
-import { isInForce } from '../../scene/partitions.ts';
-import { stateOf, statesIn } from '../../sim/define/kind.ts';
-import { tellObstacles, withStatus } from '../../sim/define/obstacles.ts';
-import type { Fault, ProcessId, Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+import { joined } from '../../core/base/words.ts';
+import { stateOf, statesIn } from '../../core/sim/define/kind.ts';
+import { tellObstacles, withStatus } from '../../core/sim/define/obstacles.ts';
+import type { Fault, ProcessId, Scenario, Telling, TraceEvent, World } from '../../core/sim/define.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { isInForce } from '../../draw/scene/partitions.ts';
 import { lackOfMajority, roleIn } from '../common/leader.ts';
 import { votesOf } from './describe.ts';
 import { isLogGoodEnough } from './election.ts';

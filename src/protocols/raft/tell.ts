@@ -1,11 +1,11 @@
 /** The sentence of the moment: who does what now and why, with its numbers. */
 
-import { own } from '../../base/own.ts';
-import { joined } from '../../base/words.ts';
-import { isInForce } from '../../scene/partitions.ts';
-import type { StepSpecs } from '../../sim/define/messages.ts';
-import type { Scenario, Telling, TraceEvent, World } from '../../sim/define.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+import { own } from '../../core/base/own.ts';
+import { joined } from '../../core/base/words.ts';
+import type { StepSpecs } from '../../core/sim/define/messages.ts';
+import type { Scenario, Telling, TraceEvent, World } from '../../core/sim/define.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { isInForce } from '../../draw/scene/partitions.ts';
 import { tellRetry } from '../common/retries.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
 import { type AppendEntriesReply, steps } from './messages.ts';

@@ -1,6 +1,6 @@
 /** What a Raft cluster is for, what its processes wait for, and why it survives a fault. */
 import { waitsForAnswer } from '#strings/cluster.ts';
-import { present } from '../../base/assert.ts';
+import { present } from '../../core/base/assert.ts';
 import {
   type Fault,
   type OperationJob,
@@ -14,7 +14,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { type Cluster, clusterWait, type Groups, leaderWork, roleIn, whyMajority } from '../common/leader.ts';
 import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
 import { votesOf } from './describe.ts';

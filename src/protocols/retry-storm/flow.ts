@@ -1,6 +1,6 @@
 /** A run as flows: what came, was retried, dropped and answered, in equal slices of time. */
 
-import type { EventId, Micros, Scan, Trace, TrueTime } from '../../sim/define.ts';
+import type { EventId, Micros, Scan, Trace, TrueTime } from '../../core/sim/define.ts';
 import { stepAt } from './messages.ts';
 
 export interface Slice {

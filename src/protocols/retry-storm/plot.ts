@@ -1,5 +1,6 @@
 /** Load against useful replies, and below it the cause: a wait in the queue that is longer than the timeout. */
-import { lengthText } from '../../base/words.ts';
+import { lengthText } from '../../core/base/words.ts';
+import { type RunSoFar, statesIn, type World } from '../../core/sim/define.ts';
 import {
   outageSpans,
   type Pair,
@@ -9,8 +10,7 @@ import {
   scanSince,
   tiles,
   timeAxis,
-} from '../../scene/plot/parts.ts';
-import { type RunSoFar, statesIn, type World } from '../../sim/define.ts';
+} from '../../draw/scene/plot/parts.ts';
 import { type Slice, scanSlices } from './flow.ts';
 import { isPort } from './options.ts';
 import { port } from './port.ts';

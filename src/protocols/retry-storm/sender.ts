@@ -3,8 +3,8 @@
  * answered in time. Without back-off the retries come just when they do most harm; with it they make room.
  */
 
-import type { ClockReading, Effect, Micros, ProcessId, Reaction } from '../../sim/define.ts';
-import { cancelTimer, drawWithin, reducer, startTimer, statesIn, type World } from '../../sim/define.ts';
+import type { ClockReading, Effect, Micros, ProcessId, Reaction } from '../../core/sim/define.ts';
+import { cancelTimer, drawWithin, reducer, startTimer, statesIn, type World } from '../../core/sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import { isPort, type StormInput } from './options.ts';
 

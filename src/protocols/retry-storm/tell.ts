@@ -1,6 +1,5 @@
 /** Tells whether the server works on requests that somebody still waits for. */
-import { count, timeText } from '../../base/words.ts';
-import { scanSince } from '../../scene/plot/parts.ts';
+import { count, timeText } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type FoundStep,
@@ -15,7 +14,8 @@ import {
   tellObstacles,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { scanSince } from '../../draw/scene/plot/parts.ts';
 import { type Slice, scanSlices } from './flow.ts';
 import { detailOf, type Request, stepAt, stepsIn } from './messages.ts';
 import { port } from './port.ts';

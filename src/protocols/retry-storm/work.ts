@@ -1,6 +1,6 @@
 /** What the server is for: each sender keeps getting replies in time. */
 
-import { count } from '../../base/words.ts';
+import { count } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Fault,
@@ -12,7 +12,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { servedJobs } from '../common/served-jobs.ts';
 import { stepsIn } from './messages.ts';
 import { isPort } from './options.ts';

@@ -3,10 +3,10 @@
  * time. It delivers them in order, the next one only after the last was acknowledged; without an acknowledgement it
  * delivers the same one again.
  */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import type { Effect, Micros, ProcessId, Reaction } from '../../sim/define.ts';
-import { cancelTimer, reducer, startTimer } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import type { Effect, Micros, ProcessId, Reaction } from '../../core/sim/define.ts';
+import { cancelTimer, reducer, startTimer } from '../../core/sim/define.ts';
 import { serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';

@@ -1,6 +1,6 @@
 /** Who takes part: a server alone, or a broker `B1` before it. */
-import { present } from '../../base/assert.ts';
-import type { ProcessId } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import type { ProcessId } from '../../core/sim/define.ts';
 
 export function namedCast(count: number): readonly ProcessId[] {
   return count === 1 ? ['S1'] : ['B1', 'S1'];

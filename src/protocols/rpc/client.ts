@@ -2,10 +2,10 @@
  * The client sends each payment again until it has a reply. A retry carries the key of the first try: only that tells the
  * server that it is no new payment.
  */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { Queue } from '../../base/queue.ts';
-import type { Effect, Micros, OperationInput, ProcessId, Reaction } from '../../sim/define.ts';
-import { cancelTimer, invoke, reducer, startTimer } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { Queue } from '../../core/base/queue.ts';
+import type { Effect, Micros, OperationInput, ProcessId, Reaction } from '../../core/sim/define.ts';
+import { cancelTimer, invoke, reducer, startTimer } from '../../core/sim/define.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';

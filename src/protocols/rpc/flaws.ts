@@ -1,5 +1,5 @@
 /** Rules of a call that can be left out. */
-import type { Flaw } from '../../sim/define.ts';
+import type { Flaw } from '../../core/sim/define.ts';
 
 const KEYS = 'Vitillo 2022, §5.7 (idempotency)';
 const MESSAGING = 'Vitillo 2022, ch. 23 (messaging)';

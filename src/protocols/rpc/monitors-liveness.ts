@@ -1,11 +1,11 @@
 /** What is owed: an answer to every request, a booking for every message that a broker has taken. */
 
 import { bilingual } from '#language';
-import { present } from '../../base/assert.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, rangeOf, upheld } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../core/sim/define.ts';
+import { broken, connectedBothWays, rangeOf, upheld } from '../../core/sim/define.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { messageOf } from './messages.ts';
 import { paymentOf } from './monitors.ts';

@@ -1,5 +1,5 @@
 /** Clients with their payment and its key, the server with its ledger and the keys that it knows, and a broker between. */
-import { type Card, type Cell, cardsOf, colored, type Scene } from '../../scene/parts.ts';
+
 import {
   type EventId,
   type ProcessState,
@@ -8,7 +8,8 @@ import {
   statesIn,
   type Trace,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, colored, type Scene } from '../../draw/scene/parts.ts';
 import { type Broker, broker, brokerStorage } from './broker.ts';
 import { isBroker, serverOf } from './cast.ts';
 import { type Client, client, keyOf, openPayments } from './client.ts';

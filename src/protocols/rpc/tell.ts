@@ -1,4 +1,4 @@
-import { present } from '../../base/assert.ts';
+import { present } from '../../core/base/assert.ts';
 import { broker, heldBy } from './broker.ts';
 import { brokerOf } from './cast.ts';
 import { client as payer } from './client.ts';
@@ -19,7 +19,7 @@ import {
   type TraceEvent,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isCausedByTimer, wipedAt } from '../common/past-events.ts';
 
 const LATEST = 100;

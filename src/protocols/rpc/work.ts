@@ -14,7 +14,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
 import { typeHitBy } from '../common/request-words.ts';
 

@@ -1,6 +1,6 @@
 /** A saga: one order as a chain of local transactions in three services, undone backwards if one of them fails. */
 
-import { defineProtocol, type Fact, kind, readRuns, retryingClient } from '../../sim/define.ts';
+import { defineProtocol, type Fact, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
 import { messages, send, steps } from './messages.ts';
 import { allOrNothing, atMostOnce, compensation, everySagaEnds, halfDoneSeen, repeatedMessage } from './monitors.ts';
 import { flaws, ORDERS, options, ownOperations, PATTERNS, PAYMENTS, SAGAS, SERVICES } from './options.ts';

@@ -1,7 +1,7 @@
 /** What a saga promises, and the isolation that it does not promise. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { Claim, EventId, Situation, Step } from '../../sim/define.ts';
-import { broken, situationAt, stateOf, undecided, upheld } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { Claim, EventId, Situation, Step } from '../../core/sim/define.ts';
+import { broken, situationAt, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { type OrderStatus, steps } from './messages.ts';
 import { ORDERS, PATTERNS, SAGAS } from './options.ts';
 import { service } from './service.ts';

@@ -1,7 +1,7 @@
 /** The shop: its three services, what it sells, what clients ask, and rules to leave out. */
-import type { OptionsOf, ProcessInput } from '../../sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../sim/define.ts';
-import type { OwnOperation } from '../../sim/protocol/syntax.ts';
+import type { OptionsOf, ProcessInput } from '../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../core/sim/define.ts';
+import type { OwnOperation } from '../../core/sim/protocol/syntax.ts';
 
 export const SAGAS = 'Garcia-Molina, Salem 1987';
 export const PATTERNS = 'Richardson, Microservices Patterns, 2018';

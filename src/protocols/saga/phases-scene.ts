@@ -1,6 +1,7 @@
 /** An order goes down through the services, and its compensations come back up. Acks are left out. */
-import type { Badge, Phase, PhaseReader, Scene, Send } from '../../scene/parts.ts';
-import { type RunSoFar, stateIn, type TraceEvent, type World } from '../../sim/define.ts';
+
+import { type RunSoFar, stateIn, type TraceEvent, type World } from '../../core/sim/define.ts';
+import type { Badge, Phase, PhaseReader, Scene, Send } from '../../draw/scene/parts.ts';
 import { type EventType, messageOf, type OrderStatus, stepOf } from './messages.ts';
 import { ORDERS, PAYMENTS, PRICE, STOCK } from './options.ts';
 import { scene } from './scene.ts';

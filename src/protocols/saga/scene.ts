@@ -1,5 +1,6 @@
 /** The services in the order of their steps: what each has committed, what it has undone, and what is in its outbox. */
-import { abridged, count } from '../../base/words.ts';
+import { abridged, count } from '../../core/base/words.ts';
+import { type ProcessState, type RunSoFar, stateIn, stateOf, statesIn, type World } from '../../core/sim/define.ts';
 import {
   type Card,
   type Cell,
@@ -8,8 +9,7 @@ import {
   clientCard,
   type Row,
   type Scene,
-} from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateIn, stateOf, statesIn, type World } from '../../sim/define.ts';
+} from '../../draw/scene/parts.ts';
 import { messages, type OrderStatus, type steps, stepsIn } from './messages.ts';
 import { ORDERS, PAYMENTS, PRICE, SERVICES } from './options.ts';
 import { service } from './service.ts';

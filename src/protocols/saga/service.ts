@@ -1,7 +1,7 @@
 /** A service. An event starts a local transaction; the states are those of its relay, which empties the outbox. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { Queue } from '../../base/queue.ts';
-import { chart, type Reaction } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { Queue } from '../../core/base/queue.ts';
+import { chart, type Reaction } from '../../core/sim/define.ts';
 import { type EventType, type Of, type SagaEvent, send, step } from './messages.ts';
 import type { SagaInput } from './options.ts';
 import { charge, endOrder, outcomeOf, placeOrder, readBalance, refund, reserve, type Service } from './transactions.ts';

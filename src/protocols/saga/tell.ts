@@ -1,7 +1,7 @@
 /** The sentence of the moment: which step commits, fails or is undone, and what a crash does to the outbox. */
 
-import { present } from '../../base/assert.ts';
-import { abridged, count, joined, listOf } from '../../base/words.ts';
+import { present } from '../../core/base/assert.ts';
+import { abridged, count, joined, listOf } from '../../core/base/words.ts';
 import {
   type EventId,
   eventsOfKind,
@@ -16,7 +16,7 @@ import {
   tellObstacles,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isCausedByTimer, wipedAt } from '../common/past-events.ts';
 import { tellRetry } from '../common/retries.ts';
 import { type OrderStatus, stepOf, type steps, stepsIn } from './messages.ts';

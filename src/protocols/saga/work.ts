@@ -12,7 +12,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isDownAtEnd, triggerOf, wipedAt } from '../common/past-events.ts';
 import { damageCount, diskMeasure, shareOf, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
 

@@ -1,6 +1,6 @@
 /** The protocol one copies: each process pings the next one in a ring and counts the rounds. */
 
-import { defineFlaws, defineProtocol, kind, readRuns, wholeNumber } from '../../sim/define.ts';
+import { defineFlaws, defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
 import { pinger } from './machine.ts';
 import { messages, steps } from './messages.ts';
 import { roundsGrow, unanswered } from './monitors.ts';

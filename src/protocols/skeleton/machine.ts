@@ -3,7 +3,7 @@
  * Guards and targets stand here, arithmetic in `state.ts`. The statechart view draws this very machine, and the kernel
  * records each change of its state as a change of role.
  */
-import { chart } from '../../sim/define.ts';
+import { chart } from '../../core/sim/define.ts';
 import type { PingEvent } from './messages.ts';
 import { answer, createState, endsRound, type PingState, ping, rest } from './state.ts';
 

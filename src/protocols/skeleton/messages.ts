@@ -2,7 +2,7 @@
  * What the processes say to each other. Copy this file first: the messages of an algorithm are its grammar.
  * Payloads are types, not interfaces, so that the compiler knows them to be JSON.
  */
-import { type EventsOf, message, vocabularyOf } from '../../sim/define.ts';
+import { type EventsOf, message, vocabularyOf } from '../../core/sim/define.ts';
 
 type Ping = { readonly round: number };
 

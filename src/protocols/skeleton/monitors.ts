@@ -1,6 +1,6 @@
 /** What the algorithm promises, watched while the run grows, and moments worth a name that break no promise. */
 
-import { broken, type Claim, type EventId, type ProcessId, type Situation } from '../../sim/define.ts';
+import { broken, type Claim, type EventId, type ProcessId, type Situation } from '../../core/sim/define.ts';
 
 /** By process: the last round it began, and the event that began it. */
 type LastRounds = Readonly<Record<ProcessId, { readonly round: number; readonly event: EventId }>>;

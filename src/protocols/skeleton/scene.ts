@@ -1,6 +1,7 @@
 /** The figure as data: who holds what. The renderer adds messages, faults, timers and controls (docs/scenes.md). */
-import { cardsOf, type Scene } from '../../scene/parts.ts';
-import { stateOf, type World } from '../../sim/define.ts';
+
+import { stateOf, type World } from '../../core/sim/define.ts';
+import { cardsOf, type Scene } from '../../draw/scene/parts.ts';
 import { pinger } from './machine.ts';
 
 export function scene(world: World): Scene {

@@ -1,6 +1,6 @@
 /** What one process knows, and its rules as plain functions: state in, state and effects out. */
-import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
-import { defineOptions, MS } from '../../sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../core/sim/define.ts';
+import { defineOptions, MS } from '../../core/sim/define.ts';
 import { type PingEvent, send } from './messages.ts';
 
 export const options = defineOptions({

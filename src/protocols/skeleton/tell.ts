@@ -1,6 +1,6 @@
 /** The sentences above the figure, and how the run ended. The player finds the messages to draw (docs/moments.md). */
-import { count } from '../../base/words.ts';
-import type { EndedRun, OutcomeTelling, Telling, TraceEvent, World } from '../../sim/define.ts';
+import { count } from '../../core/base/words.ts';
+import type { EndedRun, OutcomeTelling, Telling, TraceEvent, World } from '../../core/sim/define.ts';
 import { messageOf } from './messages.ts';
 import { pongsIn } from './work.ts';
 

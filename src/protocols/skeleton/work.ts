@@ -1,6 +1,6 @@
 /** What the system is for. The lab computes the outcome’s colour and each fault’s effect from it. */
 
-import { count, timeText } from '../../base/words.ts';
+import { count, timeText } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type EventId,
@@ -14,7 +14,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { pinger } from './machine.ts';
 
 export function pongsIn(trace: Trace): readonly EventId[] {

@@ -1,6 +1,6 @@
 /** One replica: it keeps the log on disk and the state in memory, and applies entries in the order of the log. */
-import { PersistentVector } from '../../base/persistent-vector.ts';
-import { chart, type Effect, type ProcessId, type Reaction, weigh } from '../../sim/define.ts';
+import { PersistentVector } from '../../core/base/persistent-vector.ts';
+import { chart, type Effect, type ProcessId, type Reaction, weigh } from '../../core/sim/define.ts';
 import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEvent, send, step } from './messages.ts';
 import type { ReplicaInput } from './options.ts';
 import { applyEntry, digestAfter, digestOf, EMPTY, extended, type State } from './state-machine.ts';

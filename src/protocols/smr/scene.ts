@@ -1,6 +1,5 @@
 /** The logs of the replicas under each other, and the state that each has computed from its log. */
-import { timeText } from '../../base/words.ts';
-import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Row, type Scene } from '../../scene/parts.ts';
+import { timeText } from '../../core/base/words.ts';
 import {
   operationText,
   type ProcessState,
@@ -9,7 +8,16 @@ import {
   statesIn,
   type Trace,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import {
+  type Card,
+  type Cell,
+  cardsOf,
+  clientCard,
+  firstInMiddle,
+  type Row,
+  type Scene,
+} from '../../draw/scene/parts.ts';
 import { commandText, nameOf, stepsIn } from './messages.ts';
 import { type Replica, replica } from './replica.ts';
 import * as strings from './strings.ts';

@@ -1,5 +1,5 @@
 /** What state machine replication says about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
-import { count as counted, listOf } from '../../base/words.ts';
+import { count as counted, listOf } from '../../core/base/words.ts';
 
 export const done = 'done';
 export const resultIs = (result: string) => `is ${result}`;

@@ -1,8 +1,8 @@
 /** Which place a command gets, and what the replicas make of the log. */
 
-import { abridged } from '../../base/words.ts';
-import type { Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { stateIn, stateOf, statesIn } from '../../sim/define.ts';
+import { abridged } from '../../core/base/words.ts';
+import type { Scenario, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
+import { stateIn, stateOf, statesIn } from '../../core/sim/define.ts';
 import { tellRetry } from '../common/retries.ts';
 import { type Applied, type Command, commandText, nameOf, stepOf, stepsIn } from './messages.ts';
 import { type Replica, replica } from './replica.ts';

@@ -1,7 +1,7 @@
 /** What the replicas are for, how a run ends, and what its processes wait for. */
 
 import { waitsForAnswer } from '#strings/cluster.ts';
-import { joined } from '../../base/words.ts';
+import { joined } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type Fault,
@@ -20,7 +20,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { hasWipe } from '../common/has-wipe.ts';
 import { takesAway } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';

@@ -1,6 +1,6 @@
 /** An account that pays others, and follows the two marker rules of Chandy and Lamport (1985, §3.2). */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { drawWithin, type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { drawWithin, type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../core/sim/define.ts';
 import { type Of, type Received, send, step } from './messages.ts';
 import { type AccountInput, MARKER_LAG, PACE } from './options.ts';
 import { type Neighbours, neighboursOf } from './topology.ts';

@@ -1,6 +1,6 @@
 /** The premise of the algorithm, watched in the run: each channel delivers every message once and in order. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { type Claim, type ProcessId, type TraceEvent, undecided } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { type Claim, type ProcessId, type TraceEvent, undecided } from '../../core/sim/define.ts';
 import { messageOf } from './messages.ts';
 
 interface Memory<Inner> {

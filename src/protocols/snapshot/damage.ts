@@ -1,5 +1,5 @@
 /** What the channels of a run did against the algorithm’s premise. */
-import { type EventId, eventsOfKind, type Trace } from '../../sim/define.ts';
+import { type EventId, eventsOfKind, type Trace } from '../../core/sim/define.ts';
 import { payloadAt } from './messages.ts';
 
 export interface Damage {

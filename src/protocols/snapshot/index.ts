@@ -1,7 +1,7 @@
 /** The snapshot algorithm of Chandy and Lamport, over accounts that pay each other. */
 
-import { fail, ok } from '../../base/result.ts';
-import { defineProtocol, kind, type ProcessId, type Prompt, readRuns } from '../../sim/define.ts';
+import { fail, ok } from '../../core/base/result.ts';
+import { defineProtocol, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
 import { account } from './account.ts';
 import { dollars, type InTransit, messages, type Recorded, steps, type Unaffordable } from './messages.ts';

@@ -1,7 +1,7 @@
 /** What a snapshot promises: it has all the money, its cut is consistent, and it ends. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, Situation } from '../../sim/define.ts';
-import { broken, situationAt, stateOf, undecided, upheld } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { Claim, EventId, LiveWorld, Situation } from '../../core/sim/define.ts';
+import { broken, situationAt, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { type Account, account, openingTotal, partOf } from './account.ts';
 import { keyOf, whileChannelsAreFifo } from './channels.ts';
 import { dollars, messageOf, stepOf, steps } from './messages.ts';

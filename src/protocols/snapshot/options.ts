@@ -1,5 +1,5 @@
 /** What a scenario can choose: the money, payments at random, the channels, and rules to leave out. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
+import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../core/sim/define.ts';
 import { parseChannels } from './topology.ts';
 
 export const SOURCE = 'Chandy, Lamport 1985';

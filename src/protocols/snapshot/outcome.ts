@@ -1,7 +1,7 @@
 /** Whether the snapshots of a run add up. */
 
-import { joined } from '../../base/words.ts';
-import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../sim/define.ts';
+import { joined } from '../../core/base/words.ts';
+import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../core/sim/define.ts';
 import { account, partOf } from './account.ts';
 import { damageIn } from './damage.ts';
 import { dollars, stepsIn } from './messages.ts';

@@ -1,6 +1,7 @@
 /** Each account with its balance and its part of the latest snapshot, in a frame that adds the parts up. */
-import { type Card, cardsOf, type Group, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
+
+import { type ProcessId, type RunSoFar, stateOf, type World } from '../../core/sim/define.ts';
+import { type Card, cardsOf, type Group, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { type Account, account, inTransit, type Part, partOf } from './account.ts';
 import { dollars } from './messages.ts';
 import { type Totals, totalsIn } from './totals.ts';

@@ -1,6 +1,6 @@
 /** The sentence of the moment: who pays, who records what, and what the snapshot adds up to. */
 
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   type FocusSpec,
   type ProcessId,
@@ -9,7 +9,7 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { account } from './account.ts';
 import { damageIn } from './damage.ts';
 import { dollars, messageOf, payloadAt, stepAt, stepOf, steps } from './messages.ts';

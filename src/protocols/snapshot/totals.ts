@@ -1,5 +1,5 @@
 /** The latest snapshot as an observer adds it up. The accounts themselves never collect their parts. */
-import { statesIn, type World } from '../../sim/define.ts';
+import { statesIn, type World } from '../../core/sim/define.ts';
 import { account, inTransit, openingTotal, partOf } from './account.ts';
 import { dollars } from './messages.ts';
 

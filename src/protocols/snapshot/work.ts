@@ -1,6 +1,6 @@
 /** Each snapshot that is asked for should be finished by every account. */
 
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -16,8 +16,8 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
-import { findSend } from '../../sim/trace/find-send.ts';
+} from '../../core/sim/define.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
 import { harmMeasure, runningWork } from '../common/upkeep.ts';
 import { account } from './account.ts';
 import { damageIn } from './damage.ts';

@@ -1,6 +1,6 @@
 /** SWIM: group membership by random probes, with suspicions that a node can refute. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { entryOf, hasLeft, othersWith } from './list.ts';
 import { member, memberStorage } from './member.ts';
 import { messages, steps } from './messages.ts';

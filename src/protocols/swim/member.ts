@@ -1,5 +1,5 @@
 /** SWIM's failure detector (Das, Gupta, Motivala 2002): one probe in each period, first direct and then through helpers. */
-import { cancelTimer, type ProcessId, reducer, startTimer } from '../../sim/define.ts';
+import { cancelTimer, type ProcessId, reducer, startTimer } from '../../core/sim/define.ts';
 import { shuffled } from '../common/shuffled.ts';
 import { apply, entryOf, forEach, hasLeft, type Member, type Next, othersWith, piggyback } from './list.ts';
 import { type Of, type SwimEvent, step, type Update } from './messages.ts';

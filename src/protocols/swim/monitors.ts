@@ -1,8 +1,8 @@
 /** What SWIM promises. Its accuracy is only probable, so no claim says that a running node is never removed. */
-import { present } from '../../base/assert.ts';
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, ProcessId } from '../../sim/define.ts';
-import { broken, connectedBothWays, situationAt, stateOf, undecided, upheld } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { Claim, EventId, LiveWorld, ProcessId } from '../../core/sim/define.ts';
+import { broken, connectedBothWays, situationAt, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { entryOf, hasLeft, type Member, othersWith } from './list.ts';
 import { member } from './member.ts';
 import { type Change, stepOf, steps } from './messages.ts';

@@ -1,5 +1,5 @@
 /** What a scenario can choose: the timing of a probe, its helpers, how long a suspicion lasts, and rules to leave out. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../sim/define.ts';
+import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../core/sim/define.ts';
 
 export const options = defineOptions({
   period: {

@@ -1,6 +1,6 @@
 /** Whether the lists are right at the end of a run. */
 
-import { joined, listOf } from '../../base/words.ts';
+import { joined, listOf } from '../../core/base/words.ts';
 import {
   eventsOfKind,
   type OutcomeTelling,
@@ -9,7 +9,7 @@ import {
   tellObstacles,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { entryOf, othersWith } from './list.ts';
 import { presentMembers } from './scene.ts';
 

@@ -1,6 +1,7 @@
 /** What each node's list says about the nodes in doubt, beside the truth. */
-import { type Card, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProcessId, stateOf, statesIn, type World } from '../../sim/define.ts';
+
+import { type ProcessId, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Card, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { entryOf, hasLeft, type Member } from './list.ts';
 import { member } from './member.ts';
 import type { Status, Update } from './messages.ts';

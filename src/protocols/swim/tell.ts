@@ -1,5 +1,5 @@
 /** The sentence of the moment: who suspects whom, why, and what becomes of it. */
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type Scenario,
@@ -8,9 +8,9 @@ import {
   tellObstacles,
   type World,
   withStatus,
-} from '../../sim/define.ts';
-import type { FocusSpec, MessageQuery } from '../../sim/protocol/telling.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+} from '../../core/sim/define.ts';
+import type { FocusSpec, MessageQuery } from '../../core/sim/protocol/telling.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
 import { type Change, type Probe, payloadAt, stepOf } from './messages.ts';
 import { presentMembers } from './scene.ts';
 

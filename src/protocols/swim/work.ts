@@ -1,6 +1,6 @@
 /** SWIM is there to take each crashed node off every list, and no other node. */
 
-import { joined, listOf } from '../../base/words.ts';
+import { joined, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -14,7 +14,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { countMeasure, harmMeasure, isNetworkFault, runningWork } from '../common/upkeep.ts';
 import { entryOf, hasLeft, othersWith } from './list.ts';
 import { member } from './member.ts';

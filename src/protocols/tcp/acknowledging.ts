@@ -1,5 +1,5 @@
 /** What an acknowledgement tells the sender: what has arrived, what there is room for, and what seems to be lost. */
-import type { ClockReading } from '../../sim/define.ts';
+import type { ClockReading } from '../../core/sim/define.ts';
 import { deflate, endRecovery, grow, inflate, startRecovery, THREE } from './congestion.ts';
 import { lengthOf, type Segment } from './segment.ts';
 import { sendAgain } from './sending.ts';

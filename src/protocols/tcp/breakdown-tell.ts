@@ -1,5 +1,5 @@
 /** The sentences for a connection that breaks down, which all four protocols share. */
-import { eventsOfKind, type Telling, type Trace, type TraceEvent } from '../../sim/define.ts';
+import { eventsOfKind, type Telling, type Trace, type TraceEvent } from '../../core/sim/define.ts';
 import { stepOf } from './messages.ts';
 
 const focus = { chain: 1 };

@@ -1,5 +1,6 @@
 /** The saw-tooth: the congestion window grows until a segment is lost, and is halved. */
-import { lengthText } from '../../base/words.ts';
+import { lengthText } from '../../core/base/words.ts';
+import { type RunSoFar, statesIn, type Trace, type World } from '../../core/sim/define.ts';
 import {
   heightAt,
   type Pair,
@@ -8,8 +9,7 @@ import {
   seriesColor,
   tiles,
   timeAxis,
-} from '../../scene/plot/parts.ts';
-import { type RunSoFar, statesIn, type Trace, type World } from '../../sim/define.ts';
+} from '../../draw/scene/plot/parts.ts';
 import { tcpProcess } from './machine.ts';
 import type { TcpContext } from './state.ts';
 import { windowHistory } from './window-history.ts';

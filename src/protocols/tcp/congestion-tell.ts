@@ -1,8 +1,8 @@
 /** Tells how the congestion window grows and why it is cut. */
 
-import { count, inMs } from '../../base/words.ts';
-import type { OutcomeTelling, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { eventsOfKind } from '../../sim/define.ts';
+import { count, inMs } from '../../core/base/words.ts';
+import type { OutcomeTelling, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
+import { eventsOfKind } from '../../core/sim/define.ts';
 import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { tellBreakdown, tellReopening } from './breakdown-tell.ts';
 import { coursesOf } from './congestion-plot.ts';

@@ -1,6 +1,7 @@
 /** A band for each kind of segment, with its numbers, and the states of RFC 9293 on the lanes. */
-import type { Badge, Phase, PhaseReader, Scene, Send } from '../../scene/parts.ts';
-import type { RunSoFar, Scenario, Trace, TraceEvent, World } from '../../sim/define.ts';
+
+import type { RunSoFar, Scenario, Trace, TraceEvent, World } from '../../core/sim/define.ts';
+import type { Badge, Phase, PhaseReader, Scene, Send } from '../../draw/scene/parts.ts';
 import { messageOf, stepOf } from './messages.ts';
 import { connectionScene } from './scene.ts';
 import { has } from './segment.ts';

@@ -1,6 +1,6 @@
 /** The sentences of opening and closing a connection, and how the run ends. */
 
-import { count, inMs } from '../../base/words.ts';
+import { count, inMs } from '../../core/base/words.ts';
 import type {
   EndedRun,
   OutcomeTelling,
@@ -11,8 +11,8 @@ import type {
   Trace,
   TraceEvent,
   World,
-} from '../../sim/define.ts';
-import { eventsOfKind } from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { eventsOfKind } from '../../core/sim/define.ts';
 import { tellBreakdown } from './breakdown-tell.ts';
 import { bytes, stepOf, stepsIn } from './messages.ts';
 import { bytesRead, tellProgress } from './work.ts';

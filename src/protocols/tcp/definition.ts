@@ -1,8 +1,8 @@
 /** What the four protocols on this connection have in common: the same ends, watched for different claims. */
 
-import { inMs } from '../../base/words.ts';
-import type { HonestMessage, Json, ProtocolDefinition, ProtocolSpec } from '../../sim/define.ts';
-import { defineProtocol, draw, kind } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import type { HonestMessage, Json, ProtocolDefinition, ProtocolSpec } from '../../core/sim/define.ts';
+import { defineProtocol, draw, kind } from '../../core/sim/define.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, messageOf, messages, steps } from './messages.ts';
 import { options } from './options.ts';

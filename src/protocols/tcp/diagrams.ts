@@ -1,14 +1,14 @@
 /** Both ends on the picture of RFC 9293, figure 5: where they are, and which way they came. */
 
-import { boxAt, clamp, type Point, padded } from '../../base/geometry.ts';
-import { nameOf } from '../../model/names.ts';
-import { FAULT_WORDS } from '../../scene/content.ts';
-import { type Block, type Diagram, type DiagramView, paragraph } from '../../scene/diagram/diagram.ts';
-import { drawArrow } from '../../scene/draw/arrow.ts';
-import { rect, type Shape, text } from '../../scene/shapes.ts';
-import { FONTS, fitted } from '../../scene/text.ts';
-import type { ProcessId, Trace } from '../../sim/define.ts';
-import { statechartOf } from '../../sim/statechart/statechart.ts';
+import { boxAt, clamp, type Point, padded } from '../../core/base/geometry.ts';
+import type { ProcessId, Trace } from '../../core/sim/define.ts';
+import { statechartOf } from '../../core/sim/statechart/statechart.ts';
+import { type Block, type Diagram, type DiagramView, paragraph } from '../../draw/diagram/diagram.ts';
+import { FAULT_WORDS } from '../../draw/scene/content.ts';
+import { drawArrow } from '../../draw/scene/marks/arrow.ts';
+import { rect, type Shape, text } from '../../draw/shapes.ts';
+import { FONTS, fitted } from '../../draw/text.ts';
+import { nameOf } from '../../story/names.ts';
 import { tcpProcess } from './machine.ts';
 import { stepsNamed, wordsOf } from './messages.ts';
 import { STATES, type StateName } from './state.ts';

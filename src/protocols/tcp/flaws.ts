@@ -1,5 +1,5 @@
 /** Rules left out, each in one place. */
-import { defineFlaw } from '../../sim/define.ts';
+import { defineFlaw } from '../../core/sim/define.ts';
 
 export const noChecksum = defineFlaw({
   id: 'no-checksum',

@@ -1,5 +1,5 @@
 /** A segment arrives: the rules of RFC 9293 §3.10.7, in its order. Where it leads is the chart's. */
-import type { Effect } from '../../sim/define.ts';
+import type { Effect } from '../../core/sim/define.ts';
 import { acknowledgeData } from './acknowledging.ts';
 import { passBottleneck } from './bottleneck.ts';
 import { announceConnection, askToClose } from './lifecycle.ts';

@@ -1,6 +1,6 @@
 /** What the application does to a connection, and how one ends. */
 
-import { type ClockReading, cancelTimer, startTimer, type WithReading } from '../../sim/define.ts';
+import { type ClockReading, cancelTimer, startTimer, type WithReading } from '../../core/sim/define.ts';
 import { collapse } from './congestion.ts';
 import { step } from './messages.ts';
 import { readRest } from './receiving.ts';

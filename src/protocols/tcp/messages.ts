@@ -1,7 +1,7 @@
 /** Segments, told apart by what they are for, and the steps that the ends record. */
-import { inMs } from '../../base/words.ts';
-import type { EventsOf, ProcessId, StepsOf, Tone, Trace, WithReading } from '../../sim/define.ts';
-import { message, vocabularyOf } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import type { EventsOf, ProcessId, StepsOf, Tone, Trace, WithReading } from '../../core/sim/define.ts';
+import { message, vocabularyOf } from '../../core/sim/define.ts';
 import type { Segment } from './segment.ts';
 
 /** All have the same header. */

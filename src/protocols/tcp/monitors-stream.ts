@@ -1,7 +1,7 @@
 /** What the stream promises: nothing wrong is delivered, nothing of an older connection, and in the end all of it. */
 
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../sim/define.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../core/sim/define.ts';
+import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../core/sim/define.ts';
 import { tcpProcess } from './machine.ts';
 import { stepOf } from './messages.ts';
 import { FOLLOWED, follow, NO_ORIGINS, type Origins, peerOf } from './segment-origins.ts';

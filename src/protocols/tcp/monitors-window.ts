@@ -1,5 +1,5 @@
 /** What the receive window promises: the sender never has more under way than the other end has room for. */
-import { broken, type Claim, type ProcessId, stateOf } from '../../sim/define.ts';
+import { broken, type Claim, type ProcessId, stateOf } from '../../core/sim/define.ts';
 import { tcpProcess } from './machine.ts';
 import { messageOf, stepOf, type TcpStep } from './messages.ts';
 import { has, isIntact, type Segment } from './segment.ts';

@@ -1,5 +1,5 @@
 /** What comes in: kept in order, held where something is missing before it, and read by the application. */
-import { startTimer } from '../../sim/define.ts';
+import { startTimer } from '../../core/sim/define.ts';
 import { step } from './messages.ts';
 import { has, lengthOf, type Segment } from './segment.ts';
 import { acknowledge, promisedEdge } from './sending.ts';

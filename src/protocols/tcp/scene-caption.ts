@@ -1,5 +1,5 @@
 /** Segments in the numbers of the cards: bytes count from 1, not from the connection's random initial number. */
-import type { EventId, RunSoFar, Trace } from '../../sim/define.ts';
+import type { EventId, RunSoFar, Trace } from '../../core/sim/define.ts';
 import { messageAt, stepsIn } from './messages.ts';
 import { options } from './options.ts';
 import { distance } from './sequence.ts';

@@ -1,10 +1,10 @@
 /** The stream as segments at both ends, under each other, with a frame for the window that slides along them. */
-import { clamp } from '../../base/geometry.ts';
-import { count } from '../../base/words.ts';
-import { MOST_CELLS } from '../../scene/limits.ts';
-import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../scene/parts.ts';
-import { type ProtocolSpec, type RunSoFar, stateIn, stateOf, type Trace, type World } from '../../sim/define.ts';
-import type { Span } from '../../sim/protocol/scene.ts';
+import { clamp } from '../../core/base/geometry.ts';
+import { count } from '../../core/base/words.ts';
+import { type ProtocolSpec, type RunSoFar, stateIn, stateOf, type Trace, type World } from '../../core/sim/define.ts';
+import type { Span } from '../../core/sim/protocol/scene.ts';
+import { MOST_CELLS } from '../../draw/scene/limits.ts';
+import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, stepsIn } from './messages.ts';
 import { relativeCaption } from './scene-caption.ts';

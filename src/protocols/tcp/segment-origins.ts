@@ -1,6 +1,6 @@
 /** Which connection each segment and each end belongs to, kept from the outside: no end can know it for sure. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { EventId, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { EventId, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../core/sim/define.ts';
 import { stepOf } from './messages.ts';
 
 /** A connection as its sender numbers it, and when the segment left. */

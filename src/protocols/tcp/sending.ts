@@ -1,5 +1,5 @@
 /** What leaves an end: as much of the stream as both windows allow, sent again where it was lost, and probes of a closed window. */
-import { type ClockReading, cancelTimer, type Effect, type Micros, startTimer } from '../../sim/define.ts';
+import { type ClockReading, cancelTimer, type Effect, type Micros, startTimer } from '../../core/sim/define.ts';
 import { send as sendSegment, step } from './messages.ts';
 import type { Settings } from './options.ts';
 import { checksumOf, kindOf, type Segment } from './segment.ts';

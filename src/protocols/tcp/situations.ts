@@ -1,5 +1,5 @@
 /** Moments worth a name. */
-import { situationAt } from '../../sim/define.ts';
+import { situationAt } from '../../core/sim/define.ts';
 import { steps } from './messages.ts';
 
 export const refusedByChecksum = situationAt(steps, 'discard', {

@@ -1,7 +1,16 @@
 /** The moments of reliability and flow control: what an end has just learnt, and what it does about it. */
 
-import type { EventId, FocusSpec, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../sim/define.ts';
-import { stateIn, withStatus } from '../../sim/define.ts';
+import type {
+  EventId,
+  FocusSpec,
+  RunSoFar,
+  Scenario,
+  Telling,
+  Trace,
+  TraceEvent,
+  World,
+} from '../../core/sim/define.ts';
+import { stateIn, withStatus } from '../../core/sim/define.ts';
 import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { hasJustResumed } from '../common/past-events.ts';
 import { tellBreakdown, tellReopening } from './breakdown-tell.ts';

@@ -1,5 +1,5 @@
 /** The retransmission timeout: round trips measured, smoothed and doubled in whole microseconds (RFC 6298). */
-import type { Micros } from '../../sim/define.ts';
+import type { Micros } from '../../core/sim/define.ts';
 import { step } from './messages.ts';
 import type { Next, TcpContext, Timing } from './state.ts';
 

@@ -1,6 +1,6 @@
 /** What an end of a connection waits for. */
 
-import { joined } from '../../base/words.ts';
+import { joined } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type RunSoFar,
@@ -9,7 +9,7 @@ import {
   type Wait,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { opensAgain } from './lifecycle.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, stepsIn } from './messages.ts';

@@ -1,5 +1,5 @@
 /** The congestion window of one sender over a run: how it grows, and where a loss cuts it. */
-import type { ProcessId, Trace, TrueTime } from '../../sim/define.ts';
+import type { ProcessId, Trace, TrueTime } from '../../core/sim/define.ts';
 import { stepsNamed } from './messages.ts';
 
 export interface WindowAt {

@@ -1,6 +1,6 @@
 /** What a connection is for: every stream is read to its end, and both ends close. */
 
-import { count, inMs, listOf, roundedLength } from '../../base/words.ts';
+import { count, inMs, listOf, roundedLength } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -16,7 +16,7 @@ import {
   type TrueTime,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, stepsIn } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /** The coordinator: it collects the votes, tells everybody that all were yes, and commits only after their acks. */
 
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { chart, type ProcessId, type Reaction } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { chart, type ProcessId, type Reaction } from '../../core/sim/define.ts';
 import { NO_REQUESTS } from '../common/request-queue.ts';
 import type { Resolution } from '../two-phase-commit/shared.ts';
 import { allYes, countVote, enqueue, isCounted, isNo, prepare, type Voting } from '../two-phase-commit/shared.ts';

@@ -1,7 +1,7 @@
 /** Three-phase commit: two-phase commit with one more round, so that the participants can finish on their own. */
 
-import { ok } from '../../base/result.ts';
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { ok } from '../../core/base/result.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { cast, client, commitNeedsAll, measures, names } from '../two-phase-commit/shared.ts';
 import { coordinator } from './coordinator.ts';
 import { messages, steps } from './messages.ts';

@@ -1,6 +1,6 @@
 /** A participant: between its yes and the commit it precommits, so the others can finish without the coordinator. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { chart, type Reaction } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { chart, type Reaction } from '../../core/sim/define.ts';
 import {
   answerInquiry,
   canPrepare,

@@ -1,6 +1,7 @@
 /** The bands of two-phase commit, with the precommit phase between them, and the takeover by a database. */
-import type { Badge, Phase, PhaseReader, Scene, Send } from '../../scene/parts.ts';
-import type { RunSoFar, Scenario, TraceEvent, World } from '../../sim/define.ts';
+
+import type { RunSoFar, Scenario, TraceEvent, World } from '../../core/sim/define.ts';
+import type { Badge, Phase, PhaseReader, Scene, Send } from '../../draw/scene/parts.ts';
 import { commitBands, isCoordinator } from '../two-phase-commit/shared.ts';
 import { messageOf, stepOf } from './messages.ts';
 import { scene } from './scene.ts';

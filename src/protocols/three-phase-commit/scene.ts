@@ -1,6 +1,7 @@
 /** The coordinator above its databases: how far each has come, who leads now, and who has decided what. */
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../scene/parts.ts';
-import { type ProcessState, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
+
+import { type ProcessState, type RunSoFar, stateOf, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../draw/scene/parts.ts';
 import type { Resolution } from '../two-phase-commit/shared.ts';
 import { isCoordinator, latestTransaction, outcomeCells, type Transaction } from '../two-phase-commit/shared.ts';
 import { type Coordinator, coordinator } from './coordinator.ts';

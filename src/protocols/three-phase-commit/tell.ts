@@ -10,7 +10,7 @@ import {
   type TraceEvent,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { triggerOf } from '../common/past-events.ts';
 
 import { tellRetry } from '../common/retries.ts';

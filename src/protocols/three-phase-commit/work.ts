@@ -10,7 +10,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { typeHitBy } from '../common/request-words.ts';
 
 import {

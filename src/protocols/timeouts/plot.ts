@@ -1,8 +1,8 @@
 /** For each possible timeout: how many replies so far would have come too late, and how late a crash would be noticed. */
-import { inMs } from '../../base/words.ts';
-import { answeredAfter, scanRoundTrips, timeoutChoices } from '../../check/detection/round-trips.ts';
-import { type Plot, type Scene, scanSince, tiles } from '../../scene/plot/parts.ts';
-import { MS, type RunSoFar, statesIn, type World } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import { answeredAfter, scanRoundTrips, timeoutChoices } from '../../core/check/detection/round-trips.ts';
+import { MS, type RunSoFar, statesIn, type World } from '../../core/sim/define.ts';
+import { type Plot, type Scene, scanSince, tiles } from '../../draw/scene/plot/parts.ts';
 import { client } from './client.ts';
 import * as strings from './strings.ts';
 

@@ -1,7 +1,14 @@
 /** Each client above its server: all that the client knows, and what really happened to its request. */
-import { msText } from '../../base/words.ts';
-import { type Card, cardsOf, clientCard, type Scene } from '../../scene/parts.ts';
-import { type EventId, type ProcessState, type RunSoFar, stateOf, type Trace, type World } from '../../sim/define.ts';
+import { msText } from '../../core/base/words.ts';
+import {
+  type EventId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../core/sim/define.ts';
+import { type Card, cardsOf, clientCard, type Scene } from '../../draw/scene/parts.ts';
 import { client } from './client.ts';
 import { stepsIn } from './messages.ts';
 import { server } from './server.ts';

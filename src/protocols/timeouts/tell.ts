@@ -1,6 +1,6 @@
 /** Tells what a client knows after its timeout, and what the server has done. */
 
-import { msText } from '../../base/words.ts';
+import { msText } from '../../core/base/words.ts';
 import {
   type FocusSpec,
   type Scenario,
@@ -10,7 +10,7 @@ import {
   type TraceEvent,
   type TrueTime,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { client } from './client.ts';
 import { stepOf, stepsIn } from './messages.ts';

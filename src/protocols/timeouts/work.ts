@@ -1,6 +1,6 @@
 /** The requests of a run: which were answered, which timed out, and what had really happened to those. */
 
-import { joined } from '../../base/words.ts';
+import { joined } from '../../core/base/words.ts';
 import {
   type EndedRun,
   type EventId,
@@ -19,7 +19,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { client } from './client.ts';
 import { payloadAt, stepsIn } from './messages.ts';
 import * as strings from './strings.ts';

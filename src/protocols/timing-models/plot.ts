@@ -1,5 +1,6 @@
 /** Each request as a stem that grows until its reply comes, against the timeout 2d + r. */
-import { inMs, lengthText } from '../../base/words.ts';
+import { inMs, lengthText } from '../../core/base/words.ts';
+import { type RunSoFar, stateIn, type World } from '../../core/sim/define.ts';
 import {
   outageSpans,
   type Pair,
@@ -9,8 +10,7 @@ import {
   scanSince,
   tiles,
   timeAxis,
-} from '../../scene/plot/parts.ts';
-import { type RunSoFar, stateIn, type World } from '../../sim/define.ts';
+} from '../../draw/scene/plot/parts.ts';
 import { timingProcess } from './process.ts';
 import { type RoundTrip, scanRoundTrips } from './round-trips.ts';
 

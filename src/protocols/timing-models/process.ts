@@ -1,7 +1,7 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
-import { msText } from '../../base/words.ts';
-import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../sim/define.ts';
-import { chart, defineOptions, kind, MS } from '../../sim/define.ts';
+import { msText } from '../../core/base/words.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../core/sim/define.ts';
+import { chart, defineOptions, kind, MS } from '../../core/sim/define.ts';
 import { send, step, type TimingEvent } from './messages.ts';
 
 export const options = defineOptions({

@@ -1,6 +1,7 @@
 /** Each request with what became of it: its round trip, and whether S1 suspected a process that was up. */
-import { isDown } from '../../scene/plot/parts.ts';
-import type { EventId, Scan, Trace, TrueTime } from '../../sim/define.ts';
+
+import type { EventId, Scan, Trace, TrueTime } from '../../core/sim/define.ts';
+import { isDown } from '../../draw/scene/plot/parts.ts';
 import { payloadAt, stepAt } from './messages.ts';
 
 export interface RoundTrip {

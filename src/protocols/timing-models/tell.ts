@@ -1,6 +1,6 @@
 /** Tells how long the client waits, when it suspects the server, and whether it is right. */
 
-import { count, inMs } from '../../base/words.ts';
+import { count, inMs } from '../../core/base/words.ts';
 import {
   type OutcomeTelling,
   type ProcessId,
@@ -13,7 +13,7 @@ import {
   type Wait,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { falseSuspicions, opinionsOf, unnoticedOutcome, waitForSuspects } from '../common/detection.ts';
 import { tellOddTimeout } from '../common/odd-timeout.ts';
 import { stepOf } from './messages.ts';

@@ -1,5 +1,5 @@
 /** A server is ready, or it waits for a timestamp to pass. */
-import { chart, startTimer, type WithReading } from '../../sim/define.ts';
+import { chart, startTimer, type WithReading } from '../../core/sim/define.ts';
 import type { ServerEvent } from './messages.ts';
 import {
   commit,

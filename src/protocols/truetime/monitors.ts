@@ -1,7 +1,7 @@
 /** External consistency, and the condition on clocks that it rests on. */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, Situation, Step, TraceEvent } from '../../sim/define.ts';
-import { broken } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { Claim, EventId, LiveWorld, Situation, Step, TraceEvent } from '../../core/sim/define.ts';
+import { broken } from '../../core/sim/define.ts';
 import { detailOf, type Interval, type Stamped, type steps } from './messages.ts';
 
 interface Commit {

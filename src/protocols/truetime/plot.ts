@@ -1,7 +1,8 @@
 /** Two writes on an axis of true time: what the server's clock said, the timestamp, and the wait until it has passed. */
-import { signed } from '../../scene/clocks/clock-track.ts';
-import { type PlotMark, type Scene, tiles, timeAxis } from '../../scene/plot/parts.ts';
-import type { RunSoFar, TrueTime, World } from '../../sim/define.ts';
+
+import type { RunSoFar, TrueTime, World } from '../../core/sim/define.ts';
+import { signed } from '../../draw/scene/clocks/clock-track.ts';
+import { type PlotMark, type Scene, tiles, timeAxis } from '../../draw/scene/plot/parts.ts';
 import { ownerOf } from './messages.ts';
 import { latestWrites, type Write, wholeMs } from './writes.ts';
 

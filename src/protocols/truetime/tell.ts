@@ -1,6 +1,5 @@
 /** Tells which timestamp a write gets, how long it waits, and whether timestamps have the order of the writes. */
 
-import { scanSince } from '../../scene/plot/parts.ts';
 import {
   type OutcomeTelling,
   type RunSoFar,
@@ -10,7 +9,8 @@ import {
   type Trace,
   type TraceEvent,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { scanSince } from '../../draw/scene/plot/parts.ts';
 import { wipedAt } from '../common/past-events.ts';
 import { truetimeServer } from './machine.ts';
 import { detailOf, payloadAt, stepsIn } from './messages.ts';

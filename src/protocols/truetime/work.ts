@@ -1,8 +1,7 @@
 /** What a fault changes for the clients’ writes, and what they wait for. */
 
-import { roundedLength } from '../../base/words.ts';
-import { scanSince } from '../../scene/plot/parts.ts';
-import type { ClientState } from '../../sim/define/retrying-client.ts';
+import { roundedLength } from '../../core/base/words.ts';
+import type { ClientState } from '../../core/sim/define/retrying-client.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -14,7 +13,8 @@ import {
   stateIn,
   type Wait,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
+import { scanSince } from '../../draw/scene/plot/parts.ts';
 import { diskMeasure } from '../common/request-words.ts';
 import { countMeasure, harmMeasure } from '../common/upkeep.ts';
 import { truetimeServer } from './machine.ts';

@@ -1,6 +1,7 @@
 /** The writes of a run with their timestamps, read off its trace. */
-import { scanSince } from '../../scene/plot/parts.ts';
-import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
+
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../core/sim/define.ts';
+import { scanSince } from '../../draw/scene/plot/parts.ts';
 import { messageAt, type Stamped, stepAt, stepsIn } from './messages.ts';
 
 export interface Write extends Stamped {

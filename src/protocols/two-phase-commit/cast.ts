@@ -1,6 +1,6 @@
 /** Who takes part: one coordinator, its databases, and clients. Three-phase commit has the same. */
-import { present } from '../../base/assert.ts';
-import { type Cast, retryingClient } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { type Cast, retryingClient } from '../../core/sim/define.ts';
 import { type messages, send } from './messages.ts';
 import { isCoordinator } from './options.ts';
 

@@ -1,6 +1,6 @@
 /** The work, the measures and the outcome that two- and three-phase commit share. */
 
-import { count, listOf, timeText } from '../../base/words.ts';
+import { count, listOf, timeText } from '../../core/base/words.ts';
 import {
   type EventId,
   type Fault,
@@ -15,7 +15,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isDownAtEnd, triggerOf, wipedAt } from '../common/past-events.ts';
 import { damageCount, tellAnswers, tellResent, typeHitBy, waitingClient } from '../common/request-words.ts';
 

@@ -3,7 +3,7 @@
  * Only a commit is written to stable storage. What it knows nothing of was aborted: presumed abort.
  */
 
-import { cancelTimer, chart, type ProcessId, type Reaction, startTimer } from '../../sim/define.ts';
+import { cancelTimer, chart, type ProcessId, type Reaction, startTimer } from '../../core/sim/define.ts';
 import { NO_REQUESTS } from '../common/request-queue.ts';
 import type { CommitEvent, Of, Resolution } from './messages.ts';
 import { send, step } from './messages.ts';

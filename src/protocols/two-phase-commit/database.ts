@@ -1,6 +1,6 @@
 /** What a participant stores, and its rules for voting and ending. Three-phase commit shares them. */
-import type { PersistentMap } from '../../base/persistent-map.ts';
-import type { ProcessId, Reaction } from '../../sim/define.ts';
+import type { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { ProcessId, Reaction } from '../../core/sim/define.ts';
 import { type Of, type Resolution, send, step, type Write } from './messages.ts';
 
 /** On stable storage, all three: its data, the transaction that it has voted yes on, and how others ended. */

@@ -1,6 +1,6 @@
 /** What the trace shows of one transaction. Three-phase commit shares it. */
 
-import type { FoundStep, ProcessId, RunSoFar, Scenario, Trace, TrueTime } from '../../sim/define.ts';
+import type { FoundStep, ProcessId, RunSoFar, Scenario, Trace, TrueTime } from '../../core/sim/define.ts';
 import { receivedSince } from '../common/past-events.ts';
 
 import { payloadAt, stepsIn } from './messages.ts';

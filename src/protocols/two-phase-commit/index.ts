@@ -1,6 +1,6 @@
 /** Two-phase commit with presumed abort: several databases change together, or not at all. */
 
-import { defineProtocol, kind, readRuns } from '../../sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { cast, client, names } from './cast.ts';
 import { measures } from './commit-work.ts';
 import { coordinator, coordinatorStorage } from './coordinator.ts';

@@ -1,8 +1,8 @@
 /** What atomic commitment promises (Bernstein, Hadzilacos, Goodman 1987, §7.3: AC1 to AC5), and moments worth a name. */
 
-import { PersistentMap } from '../../base/persistent-map.ts';
-import type { Claim, EventId, Situation, Step } from '../../sim/define.ts';
-import { allConnected, broken, stateOf, upheld } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import type { Claim, EventId, Situation, Step } from '../../core/sim/define.ts';
+import { allConnected, broken, stateOf, upheld } from '../../core/sim/define.ts';
 import type { Resolution, steps } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { participant } from './participant.ts';

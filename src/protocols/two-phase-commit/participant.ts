@@ -2,8 +2,8 @@
  * A participant: once it has voted yes it may neither commit nor abort by itself. It is in doubt, and its data stay
  * locked, until somebody who knows tells it how the transaction ended.
  */
-import { PersistentMap } from '../../base/persistent-map.ts';
-import { chart, type ProcessId, type Reaction } from '../../sim/define.ts';
+import { PersistentMap } from '../../core/base/persistent-map.ts';
+import { chart, type ProcessId, type Reaction } from '../../core/sim/define.ts';
 import { answerInquiry, canPrepare, type Database, end, voteAgain, voteNo, voteYes } from './database.ts';
 import { type CommitEvent, type Of, send } from './messages.ts';
 import { type CommitInput, isCoordinator, type Settings } from './options.ts';

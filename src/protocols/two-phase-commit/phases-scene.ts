@@ -1,6 +1,7 @@
 /** The vote and the decision as bands, with the coordinator's tally. Three-phase commit adds its own to these. */
-import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../scene/parts.ts';
-import type { RunSoFar, Scenario, TraceEvent, World } from '../../sim/define.ts';
+
+import type { RunSoFar, Scenario, TraceEvent, World } from '../../core/sim/define.ts';
+import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../draw/scene/parts.ts';
 import { messageOf, stepOf } from './messages.ts';
 import { isCoordinator } from './options.ts';
 import { scene } from './scene.ts';

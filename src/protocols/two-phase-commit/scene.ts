@@ -1,6 +1,7 @@
 /** The coordinator above its databases: the votes, the decision, and who is blocked without it. */
-import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../scene/parts.ts';
-import { type FoundStep, type ProcessState, type RunSoFar, stateOf, type World } from '../../sim/define.ts';
+
+import { type FoundStep, type ProcessState, type RunSoFar, stateOf, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../draw/scene/parts.ts';
 import { coordinator } from './coordinator.ts';
 import { type Resolution, stepsIn } from './messages.ts';
 import { isCoordinator } from './options.ts';

@@ -1,6 +1,6 @@
 /** The sentences that two- and three-phase commit share. */
 
-import { count, joined, listOf } from '../../base/words.ts';
+import { count, joined, listOf } from '../../core/base/words.ts';
 import {
   type MessageQuery,
   type ProcessId,
@@ -9,7 +9,7 @@ import {
   type TraceEvent,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { triggerOf } from '../common/past-events.ts';
 
 import type { Database } from './database.ts';

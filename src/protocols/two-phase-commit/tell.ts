@@ -1,6 +1,6 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
 
-import { listOf } from '../../base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 import {
   inReach,
   type ProcessId,
@@ -12,7 +12,7 @@ import {
   type TraceEvent,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { isCausedByTimer, triggerOf } from '../common/past-events.ts';
 
 import { tellRetry } from '../common/retries.ts';

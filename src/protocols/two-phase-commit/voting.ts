@@ -1,6 +1,6 @@
 /** The coordinator's first phase: it takes requests in turn, and collects the votes. Three-phase commit shares it. */
 
-import type { ProcessId, Reaction } from '../../sim/define.ts';
+import type { ProcessId, Reaction } from '../../core/sim/define.ts';
 import { type RequestQueue, withoutFirstRequest, withRequest } from '../common/request-queue.ts';
 import { type Of, type Reply, type Request, send, step, type Write } from './messages.ts';
 

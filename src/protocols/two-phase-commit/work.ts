@@ -9,7 +9,7 @@ import {
   type Wait,
   type Work,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { outcomeWith, waitForVotes, waitOfClient, whyHarmlessWith, workWith } from './commit-work.ts';
 import { coordinator } from './coordinator.ts';
 import type { NamedDatabase } from './database.ts';

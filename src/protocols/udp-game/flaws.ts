@@ -1,5 +1,5 @@
 /** Rules that can be left out. */
-import { defineFlaws } from '../../sim/define.ts';
+import { defineFlaws } from '../../core/sim/define.ts';
 
 export const SOURCE = 'Vitillo 2022, §2.5 (custom protocols)';
 

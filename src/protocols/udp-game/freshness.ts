@@ -1,6 +1,6 @@
 /** How old the picture on a screen is, from moment to moment: read from the trace. */
 
-import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../sim/define.ts';
+import type { EventId, ProcessId, Scan, Trace, TrueTime } from '../../core/sim/define.ts';
 import { messageAt, stepAt } from './messages.ts';
 
 export interface Screen {

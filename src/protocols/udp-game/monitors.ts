@@ -1,10 +1,10 @@
 /** What a screen may not do: go back. And what it should not do for ever: stand still. */
-import { present } from '../../base/assert.ts';
-import { own } from '../../base/own.ts';
-import { inMs } from '../../base/words.ts';
-import { whileTimely } from '../../check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../sim/define.ts';
-import { broken, connectedBothWays, situationAt, upheld } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { own } from '../../core/base/own.ts';
+import { inMs } from '../../core/base/words.ts';
+import { whileTimely } from '../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../core/sim/define.ts';
+import { broken, connectedBothWays, situationAt, upheld } from '../../core/sim/define.ts';
 import { SOURCE } from './flaws.ts';
 import { detailOf, isPlayer, steps } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /** A player: it shows the newest snapshot it has, and tells the server where to go. A snapshot that comes late is of no use. */
-import { present } from '../../base/assert.ts';
-import { own } from '../../base/own.ts';
-import { draw, type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
+import { present } from '../../core/base/assert.ts';
+import { own } from '../../core/base/own.ts';
+import { draw, type ProcessId, type Reaction, reducer, startTimer } from '../../core/sim/define.ts';
 import { type GameEvent, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
 import { LENGTH } from './server.ts';

@@ -1,6 +1,14 @@
 /** The snapshots on their way to one player, the one on its screen, and how old that picture is. */
-import { present } from '../../base/assert.ts';
-import { inMs } from '../../base/words.ts';
+import { present } from '../../core/base/assert.ts';
+import { inMs } from '../../core/base/words.ts';
+import {
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type TrueTime,
+  type World,
+} from '../../core/sim/define.ts';
 import {
   messageMarks,
   outageSpans,
@@ -9,8 +17,7 @@ import {
   scanSince,
   tiles,
   timeAxis,
-} from '../../scene/plot/parts.ts';
-import { type ProcessId, type RunSoFar, statesIn, type Trace, type TrueTime, type World } from '../../sim/define.ts';
+} from '../../draw/scene/plot/parts.ts';
 import { ageLine, type Screen, scanScreens } from './freshness.ts';
 import { isPlayer, messageAt } from './messages.ts';
 import { server } from './server.ts';

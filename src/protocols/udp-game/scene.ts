@@ -1,8 +1,8 @@
 /** The server with the true game, and each player with the snapshots that it got and the one on its screen. */
-import { own } from '../../base/own.ts';
-import { count, listOf } from '../../base/words.ts';
-import { type Card, type Cell, cardsOf, type Scene } from '../../scene/parts.ts';
-import { type RunSoFar, stateOf, statesIn, type World } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import { count, listOf } from '../../core/base/words.ts';
+import { type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Scene } from '../../draw/scene/parts.ts';
 import { type Delivery, deliveries } from '../common/deliveries.ts';
 import { isPlayer } from './messages.ts';
 import { type Player, player } from './player.ts';

@@ -1,7 +1,15 @@
 /** Where each screen shows the players and where they really are, and below it how old each picture was. */
-import { inMs } from '../../base/words.ts';
-import { type PlotMark, pageAt, type Scene, scanSince, seriesColor, tiles, timeAxis } from '../../scene/plot/parts.ts';
-import { type RunSoFar, statesIn, type World } from '../../sim/define.ts';
+import { inMs } from '../../core/base/words.ts';
+import { type RunSoFar, statesIn, type World } from '../../core/sim/define.ts';
+import {
+  type PlotMark,
+  pageAt,
+  type Scene,
+  scanSince,
+  seriesColor,
+  tiles,
+  timeAxis,
+} from '../../draw/scene/plot/parts.ts';
 import { ageLine, scanScreens } from './freshness.ts';
 import { player } from './player.ts';
 import { LENGTH, server } from './server.ts';

@@ -1,6 +1,6 @@
 /** The server: it alone moves the game, tick by tick, and sends every player the whole of it each time. */
-import { own } from '../../base/own.ts';
-import { type ProcessId, type Reaction, reducer, startTimer } from '../../sim/define.ts';
+import { own } from '../../core/base/own.ts';
+import { type ProcessId, type Reaction, reducer, startTimer } from '../../core/sim/define.ts';
 import { type GameEvent, type Input, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
 

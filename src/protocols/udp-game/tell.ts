@@ -1,6 +1,6 @@
 /** Tells which snapshot was lost or late, and how old the picture is because of it. */
 
-import { count, inMs, joined } from '../../base/words.ts';
+import { count, inMs, joined } from '../../core/base/words.ts';
 import {
   type ProcessId,
   type Scenario,
@@ -11,7 +11,7 @@ import {
   type TraceEvent,
   tellObstacles,
   type World,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { hasJustResumed } from '../common/past-events.ts';
 import { detailOf, messageAt, stepsIn } from './messages.ts';
 import { player as playerProcess } from './player.ts';

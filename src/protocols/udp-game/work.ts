@@ -1,6 +1,6 @@
 /** What the game is for: each player keeps seeing a fresh picture. */
 
-import { count, inMs, joined, roundedLength } from '../../base/words.ts';
+import { count, inMs, joined, roundedLength } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
@@ -19,7 +19,7 @@ import {
   type Work,
   type World,
   withStatus,
-} from '../../sim/define.ts';
+} from '../../core/sim/define.ts';
 import { servedJobs } from '../common/served-jobs.ts';
 import { isPlayer, stepsIn } from './messages.ts';
 import { player } from './player.ts';

@@ -1,13 +1,13 @@
 import { range, scaleBand, scaleLinear } from 'd3';
-import { centreOf } from '../../base/geometry.ts';
-import { thousands } from '../../base/words.ts';
-import { nameOf } from '../../model/names.ts';
-import { type Block, type Diagram, type DiagramView, paragraph } from '../../scene/diagram/diagram.ts';
-import { table } from '../../scene/diagram/table.ts';
-import { path, rect, text } from '../../scene/shapes.ts';
-import { FONTS } from '../../scene/text.ts';
-import { compare } from '../../sim/trace/causality.ts';
-import { clockText } from '../../sim/trace/logical-clock.ts';
+import { centreOf } from '../../core/base/geometry.ts';
+import { thousands } from '../../core/base/words.ts';
+import { compare } from '../../core/sim/trace/causality.ts';
+import { clockText } from '../../core/sim/trace/logical-clock.ts';
+import { type Block, type Diagram, type DiagramView, paragraph } from '../../draw/diagram/diagram.ts';
+import { table } from '../../draw/diagram/table.ts';
+import { path, rect, text } from '../../draw/shapes.ts';
+import { FONTS } from '../../draw/text.ts';
+import { nameOf } from '../../story/names.ts';
 import { chosenStamps, type StampedEvent, stampAt, stampedEvents } from '../common/stamped-events.ts';
 import { isLess, type Vector } from './clock.ts';
 

@@ -1,7 +1,7 @@
 /** First values of vector clocks: `initial S1 vector=2,0,0`. */
-import { fail, ok, type Problem, type Result } from '../../base/result.ts';
-import { readFields, wholeNumber } from '../../sim/define/initial.ts';
-import type { Json, Scenario } from '../../sim/scenario.ts';
+import { fail, ok, type Problem, type Result } from '../../core/base/result.ts';
+import { readFields, wholeNumber } from '../../core/sim/define/initial.ts';
+import type { Json, Scenario } from '../../core/sim/scenario.ts';
 
 export const VECTOR_HELP = 'whole numbers from 0 to 1000000, one for each process, as in 2,0,0';
 

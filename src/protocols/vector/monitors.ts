@@ -3,7 +3,7 @@
  * Each new event is held against two events of each process: along a process stamps only grow, so that the events
  * below a stamp are the first ones, those above it the last ones, and borders tell of all the others.
  */
-import { broken, type Claim, type Finding, type LiveWorld, type Situation } from '../../sim/define.ts';
+import { broken, type Claim, type Finding, type LiveWorld, type Situation } from '../../core/sim/define.ts';
 import {
   knownOf,
   noStamps,

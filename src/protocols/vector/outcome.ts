@@ -1,6 +1,6 @@
 /** What the vectors at the end of a run say about their events. */
-import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../sim/define.ts';
-import { clockText } from '../../sim/trace/logical-clock.ts';
+import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../core/sim/define.ts';
+import { clockText } from '../../core/sim/trace/logical-clock.ts';
 import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt } from '../common/recent-stamps.ts';
 import { clockIn, wrongOrder } from '../common/stamped-faults.ts';
 import { areConcurrent, type Stamp } from './tell.ts';

@@ -1,7 +1,8 @@
 /** The moments of vector clocks: how each vector comes about. */
-import { partitionedLinks } from '../../scene/partitions.ts';
-import type { Scenario, Telling, Trace, TraceEvent } from '../../sim/define.ts';
-import { clockText } from '../../sim/trace/logical-clock.ts';
+
+import type { Scenario, Telling, Trace, TraceEvent } from '../../core/sim/define.ts';
+import { clockText } from '../../core/sim/trace/logical-clock.ts';
+import { partitionedLinks } from '../../draw/scene/partitions.ts';
 import { leadsTo, recentStamps, type Stamped } from '../common/recent-stamps.ts';
 
 export type Stamp = Stamped<readonly number[]>;

@@ -1,6 +1,6 @@
 /** Code under `verify`: states are compared as text, random picks are enumerated, and there is no time. */
-import { type CodeInAnyOrder, NotVerifiable } from '../../sim/protocol/any-order.ts';
-import type { Snapshot } from '../../sim/statechart/machine.ts';
+import { type CodeInAnyOrder, NotVerifiable } from '../../core/sim/protocol/any-order.ts';
+import type { Snapshot } from '../../core/sim/statechart/machine.ts';
 import type { ProcessContext } from './process.ts';
 import type { Sandbox } from './sandbox.ts';
 

@@ -1,5 +1,5 @@
 /** Turns an encoded state (`shared/tags.ts`) into a tree for display. */
-import type { DataTree } from '../../base/data-tree.ts';
+import type { DataTree } from '../../core/base/data-tree.ts';
 import { TAG } from '../shared/tags.ts';
 
 /** Deeper levels are shown as an ellipsis. */

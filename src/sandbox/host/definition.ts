@@ -1,11 +1,11 @@
 /** A module as an ordinary protocol: kernel, store and views need not know that it is code. */
-import { fail, ok, type Result } from '../../base/result.ts';
-import { CUSTOM } from '../../scenario/code.ts';
-import { unknownWord } from '../../scenario/sentences.ts';
-import type { OptionDefinition } from '../../sim/protocol/options.ts';
-import type { MessageKind } from '../../sim/protocol/presentation.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Json, OptionValue, ProcessId } from '../../sim/scenario.ts';
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import { CUSTOM } from '../../core/scenario/code.ts';
+import { unknownWord } from '../../core/scenario/sentences.ts';
+import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
+import type { MessageKind } from '../../core/sim/protocol/presentation.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Json, OptionValue, ProcessId } from '../../core/sim/scenario.ts';
 import { TAG } from '../shared/tags.ts';
 import { codeInAnyOrder } from './any-order.ts';
 import { codeClient, storedByClient } from './client.ts';

@@ -1,6 +1,6 @@
 /** How errors and warnings of code are reported. */
-import { type LiveWorld, type Monitor, NO_REASON } from '../../sim/protocol/claims.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import { type LiveWorld, type Monitor, NO_REASON } from '../../core/sim/protocol/claims.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { ClaimResult, Failure } from '../shared/calls.ts';
 import type { ProcessContext } from './process.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the budget of a task: how many timeouts and faults one run may have. */
-import { unknownWord } from '../../scenario/sentences.ts';
-import type { Json } from '../../sim/scenario.ts';
+import { unknownWord } from '../../core/scenario/sentences.ts';
+import type { Json } from '../../core/sim/scenario.ts';
 
 const BUDGET_KEYS = ['timeouts', 'crashes', 'losses', 'duplicates'] as const;
 /** No search gets through more. */

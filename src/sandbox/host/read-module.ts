@@ -3,8 +3,8 @@
  * Only `state` may remember anything, so nothing at the top level may be assignable.
  */
 import { type AnyNode, type Pattern, type Program, type Property, parse } from 'acorn';
-import { own } from '../../base/own.ts';
-import type { Problem } from '../../base/result.ts';
+import { own } from '../../core/base/own.ts';
+import type { Problem } from '../../core/base/result.ts';
 import type { Failure } from '../shared/calls.ts';
 import type { ModuleSource } from './interpreter.ts';
 import { childrenOf, RESERVED, withMeter } from './meter.ts';

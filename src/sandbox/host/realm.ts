@@ -15,7 +15,7 @@ import {
   type QuickJSRuntime,
   type QuickJSWASMModule,
 } from 'quickjs-emscripten-core';
-import { present } from '../../base/assert.ts';
+import { present } from '../../core/base/assert.ts';
 import type { Host } from '../shared/calls.ts';
 import { MAILBOX_CELLS, STATUS } from '../shared/mailbox-layout.ts';
 import { Mailbox } from './mailbox.ts';

@@ -1,11 +1,11 @@
 /** The figure of a module: what its `scene` returns, and for the rest what its states hold. */
-import { own } from '../../base/own.ts';
-import { checkScene } from '../../scene/check-scene.ts';
-import { sceneOfFacts } from '../../scene/default-scene.ts';
-import type { ProtocolPresentation, RunSoFar } from '../../sim/protocol/presentation.ts';
-import type { Card, Scene } from '../../sim/protocol/scene.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { ProcessState, World } from '../../sim/world.ts';
+import { own } from '../../core/base/own.ts';
+import type { ProtocolPresentation, RunSoFar } from '../../core/sim/protocol/presentation.ts';
+import type { Card, Scene } from '../../core/sim/protocol/scene.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { ProcessState, World } from '../../core/sim/world.ts';
+import { checkScene } from '../../draw/scene/check-scene.ts';
+import { sceneOfFacts } from '../../draw/scene/default-scene.ts';
 import type { Failure, SceneRequest } from '../shared/calls.ts';
 import { describe } from './description.ts';
 import { withLine } from './errors.ts';

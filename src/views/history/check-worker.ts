@@ -1,11 +1,11 @@
 /** Checks the history of a long run in a worker, and keeps the verdict, so that the page can ask for one part at a time. */
 import { expose } from 'comlink';
-import { present } from '../../base/assert.ts';
-import { checkHistory } from '../../check/check-history.ts';
-import type { HistoryVerdict } from '../../check/verdict.ts';
-import type { Operation } from '../../sim/trace/trace-event.ts';
-import { type CheckedPage, checkedPage, LONG } from './checked-page.ts';
-import { type Excerpt, excerptOf } from './history-part.ts';
+import { present } from '../../core/base/assert.ts';
+import { checkHistory } from '../../core/check/check-history.ts';
+import type { HistoryVerdict } from '../../core/check/verdict.ts';
+import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import { type CheckedPage, checkedPage, LONG } from '../../draw/history/checked-page.ts';
+import { type Excerpt, excerptOf } from '../../draw/history/history-part.ts';
 
 let checked: { readonly verdict: HistoryVerdict; readonly isPaged: boolean } | undefined;
 

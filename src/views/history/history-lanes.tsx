@@ -2,15 +2,15 @@
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/history.ts';
-import type { HistoryOperation } from '../../check/recorded-history.ts';
-import type { HistoryVerdict } from '../../check/verdict.ts';
-import { drawn } from '../scene/shapes.tsx';
+import type { HistoryOperation } from '../../core/check/recorded-history.ts';
+import type { HistoryVerdict } from '../../core/check/verdict.ts';
+import { arrangeHistory, drawHistory, historyScale, OPERATION_WIDTH } from '../../draw/history/draw-history.ts';
+import type { PartVerdict } from '../../draw/history/history-part.ts';
+import type { HistoryLayout } from '../../draw/history/layout.ts';
+import { drawn } from '../shapes.tsx';
 import controls from '../ui/controls.module.css';
 import { useSize } from '../ui/use-size.ts';
-import { arrangeHistory, drawHistory, historyScale, OPERATION_WIDTH } from './draw-history.ts';
 import styles from './history-lanes.module.css';
-import type { PartVerdict } from './history-part.ts';
-import type { HistoryLayout } from './layout.ts';
 
 const WIDEST = 2_000_000;
 

@@ -1,9 +1,9 @@
 /** Shows a history's lanes. A large history with a violation starts on an excerpt of the relevant operations. */
 import { useState } from 'react';
 import * as strings from '#strings/history.ts';
+import type { Excerpt } from '../../draw/history/history-part.ts';
 import controls from '../ui/controls.module.css';
 import { HistoryLanes, type HistoryLanesProps } from './history-lanes.tsx';
-import type { Excerpt } from './history-part.ts';
 
 interface HistoryPictureProps extends Omit<HistoryLanesProps, 'extent' | 'onSwitch'> {
   readonly excerpt: Excerpt | undefined;

@@ -2,11 +2,11 @@
 
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/history.ts';
-import type { HistoryOperation } from '../../check/recorded-history.ts';
+import type { HistoryOperation } from '../../core/check/recorded-history.ts';
+import { orderOf, type PartVerdict } from '../../draw/history/history-part.ts';
+import { wordsFor } from '../../draw/history/operation-words.ts';
 import { Table } from '../ui/table.tsx';
-import { orderOf, type PartVerdict } from './history-part.ts';
 import styles from './operation-table.module.css';
-import { wordsFor } from './operation-words.ts';
 
 /** The maximum number of rows rendered. */
 const MOST_ROWS = 500;

@@ -2,16 +2,16 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/history.ts';
-import { type NamedRun, nameOf, withNames } from '../../model/names.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { World } from '../../sim/world.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { World } from '../../core/sim/world.ts';
+import { LONG, PAGE } from '../../draw/history/checked-page.ts';
+import { seconds } from '../../draw/history/operation-words.ts';
+import { useTask } from '../../scheduling/use-task.ts';
+import { type NamedRun, nameOf, withNames } from '../../story/names.ts';
 import controls from '../ui/controls.module.css';
-import { LONG, PAGE } from './checked-page.ts';
 import { HistoryPicture } from './history-picture.tsx';
 import { OperationTable } from './operation-table.tsx';
-import { seconds } from './operation-words.ts';
 import styles from './run-history.module.css';
 import { useCheckedPage } from './use-checked-page.ts';
 

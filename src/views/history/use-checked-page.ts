@@ -2,14 +2,14 @@
 
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/history.ts';
-import type { Pieces } from '../../base/pieces.ts';
-import type { HistoryVerdict } from '../../check/verdict.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import { connectWorker } from '../../runtime/worker.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import type { Operation } from '../../sim/trace/trace-event.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { HistoryVerdict } from '../../core/check/verdict.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import { type CheckedPage, isHeavy, pageAround, quickCheck } from '../../draw/history/checked-page.ts';
+import { useTask } from '../../scheduling/use-task.ts';
+import { connectWorker } from '../../scheduling/worker.ts';
 import type { CheckApi } from './check-worker.ts';
-import { type CheckedPage, isHeavy, pageAround, quickCheck } from './checked-page.ts';
 
 /** The debounce delay for a history that is still growing or being edited, in real ms. */
 const SETTLED_MS = 300;

@@ -1,11 +1,11 @@
 /** Lists the events that broke a claim, as buttons that select them. */
 
 import * as strings from '#strings/events.ts';
-import { timeText } from '../../base/words.ts';
-import { type NamedRun, withNames } from '../../model/names.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { type NamedRun, withNames } from '../../story/names.ts';
 import controls from '../ui/controls.module.css';
 import styles from './claims-panel.module.css';
 import { eventSentence } from './event-sentence.ts';

@@ -2,15 +2,15 @@
 
 import { type ReactNode, useState } from 'react';
 import * as strings from '#strings/claims.ts';
-import { timeText } from '../../base/words.ts';
-import type { Findings } from '../../model/findings.ts';
-import { type NamedRun, withNames } from '../../model/names.ts';
-import type { ShownClaim, Standing } from '../../model/standing.ts';
-import type { Verdict } from '../../sim/protocol/claims.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { Verdict } from '../../core/sim/protocol/claims.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Findings } from '../../story/findings.ts';
+import { type NamedRun, withNames } from '../../story/names.ts';
+import type { ShownClaim, Standing } from '../../story/standing.ts';
 import controls from '../ui/controls.module.css';
 import { English, langOf } from '../ui/english-only.tsx';
 import { ClaimEvents } from './claim-events.tsx';

@@ -1,9 +1,9 @@
 /** Describes and explains the causal order of two events. */
 import * as strings from '#strings/event-details.ts';
-import { compare, type Order, ticks } from '../../sim/trace/causality.ts';
-import { eventsKnown, stampOf } from '../../sim/trace/logical-clock.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import { compare, type Order, ticks } from '../../core/sim/trace/causality.ts';
+import { eventsKnown, stampOf } from '../../core/sim/trace/logical-clock.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
 
 export interface Comparison {
   readonly order: Order;

@@ -1,7 +1,7 @@
 /** A one-line value that expands into a tree. Changed parts are highlighted. */
 import { useState } from 'react';
 import * as strings from '#strings/event-details.ts';
-import { type DataTree, isSameData, lineOf, partsOf } from '../../base/data-tree.ts';
+import { type DataTree, isSameData, lineOf, partsOf } from '../../core/base/data-tree.ts';
 import styles from './data-value.module.css';
 
 /** A longer list would hide everything below it. */

@@ -2,15 +2,15 @@
 
 import { useMemo } from 'react';
 import * as strings from '#strings/event-details.ts';
-import { abridged, timeText } from '../../base/words.ts';
-import { namedRun, withNames } from '../../model/names.ts';
-import type { Json, Scenario } from '../../sim/scenario.ts';
-import { causalPath } from '../../sim/trace/causal-path.ts';
-import { type ClockKind, clockText, eventsKnown, readClock } from '../../sim/trace/logical-clock.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import { abridged, timeText } from '../../core/base/words.ts';
+import type { Json, Scenario } from '../../core/sim/scenario.ts';
+import { causalPath } from '../../core/sim/trace/causal-path.ts';
+import { type ClockKind, clockText, eventsKnown, readClock } from '../../core/sim/trace/logical-clock.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { placeText } from '../../draw/timeline/scale.ts';
+import { namedRun, withNames } from '../../story/names.ts';
 import controls from '../ui/controls.module.css';
-import { placeText } from '../ui/scale.ts';
 import { Table } from '../ui/table.tsx';
 import { compareEvents, countedAs, eventName } from './compare-words.ts';
 import styles from './event-detail.module.css';

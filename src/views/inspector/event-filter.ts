@@ -1,11 +1,11 @@
 /** Filters the event list by process and kind. */
 
 import * as strings from '#strings/event-details.ts';
-import { countWhile } from '../../base/count-while.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
-import type { Scan } from '../../sim/trace/scan.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId, EventKind } from '../../sim/trace/trace-event.ts';
+import { countWhile } from '../../core/base/count-while.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { Scan } from '../../core/sim/trace/scan.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
 import { useScan } from '../ui/use-scan.ts';
 
 export type KindGroup = 'messages' | 'steps' | 'timers' | 'clients' | 'faults';

@@ -10,11 +10,11 @@ import {
   useState,
 } from 'react';
 import * as strings from '#strings/event-details.ts';
-import type { Selection } from '../../model/selection.ts';
-import type { Scenario, TrueTime } from '../../sim/scenario.ts';
-import { lightCone, placeIn, ticks } from '../../sim/trace/causality.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import { lightCone, placeIn, ticks } from '../../core/sim/trace/causality.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Selection } from '../../story/view/selection.ts';
 import controls from '../ui/controls.module.css';
 import { useSize } from '../ui/use-size.ts';
 import { EVERYTHING, type EventFilter, type Shown, useShownEvents } from './event-filter.ts';

@@ -1,12 +1,12 @@
 /** One event of the list. */
 import { type MouseEvent, memo } from 'react';
 import * as strings from '#strings/event-details.ts';
-import type { Tone } from '../../marks/tone.ts';
-import type { Scenario, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { placeText } from '../../draw/timeline/scale.ts';
 import controls from '../ui/controls.module.css';
-import { placeText } from '../ui/scale.ts';
+import type { Tone } from '../ui/tone.ts';
 import styles from './event-list.module.css';
 import { eventSentence, type Narrator, promptedBy } from './event-sentence.ts';
 import { KindGlyph } from './kind-glyph.tsx';

@@ -1,16 +1,16 @@
 /** Describes an event in a sentence: the protocol's own if it has one, otherwise a generic one. */
 
 import * as strings from '#strings/events.ts';
-import { unreachable } from '../../base/assert.ts';
-import { abridged, lengthText, signed } from '../../base/words.ts';
-import { namedRun, withNames } from '../../model/names.ts';
-import { isTransportStep } from '../../sim/network/transport/steps.ts';
-import { promptNamed } from '../../sim/protocol/runtime.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { operationText } from '../../sim/trace/operation-text.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId, LossReason, TraceEvent } from '../../sim/trace/trace-event.ts';
+import { unreachable } from '../../core/base/assert.ts';
+import { abridged, lengthText, signed } from '../../core/base/words.ts';
+import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
+import { promptNamed } from '../../core/sim/protocol/runtime.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { operationText } from '../../core/sim/trace/operation-text.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId, LossReason, TraceEvent } from '../../core/sim/trace/trace-event.ts';
+import { namedRun, withNames } from '../../story/names.ts';
 import { transportSentence } from './transport-sentence.ts';
 
 export type Speaker = Pick<

@@ -1,6 +1,7 @@
 /** The inspector's icon for each kind of event. */
-import { type Tone, toneClass } from '../../marks/tone.ts';
-import type { EventKind } from '../../sim/trace/trace-event.ts';
+
+import type { EventKind } from '../../core/sim/trace/trace-event.ts';
+import { type Tone, toneClass } from '../ui/tone.ts';
 import styles from './kind-glyph.module.css';
 
 /** Paths in a box of 12 by 12 around 0, 0. */

@@ -2,18 +2,18 @@
 
 import { memo, useMemo, useState } from 'react';
 import * as strings from '#strings/event-details.ts';
-import { isSameData } from '../../base/data-tree.ts';
-import { abridged, inMs, lengthText, signed, timeText } from '../../base/words.ts';
-import { epochClass } from '../../marks/epoch-colour.ts';
-import { toneClass } from '../../marks/tone.ts';
-import { descriptionOf } from '../../model/description.ts';
-import { nameOf } from '../../model/names.ts';
-import type { Selection } from '../../model/selection.ts';
-import type { Fact, ProcessDescription } from '../../sim/protocol/presentation.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import type { ProcessState, World } from '../../sim/world.ts';
+import { isSameData } from '../../core/base/data-tree.ts';
+import { abridged, inMs, lengthText, signed, timeText } from '../../core/base/words.ts';
+import type { Fact, ProcessDescription } from '../../core/sim/protocol/presentation.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import type { ProcessState, World } from '../../core/sim/world.ts';
+import { descriptionOf } from '../../story/description.ts';
+import { nameOf } from '../../story/names.ts';
+import type { Selection } from '../../story/view/selection.ts';
 import controls from '../ui/controls.module.css';
+import { epochClass } from '../ui/epoch-colour.ts';
+import { toneClass } from '../ui/tone.ts';
 import { DataValue, MOST_SHOWN } from './data-value.tsx';
 import styles from './state-panel.module.css';
 

@@ -1,5 +1,5 @@
 /** A scene of any form. */
-import { formOf } from '../../scene/forms.ts';
+import { formOf } from '../../draw/scene/forms.ts';
 import { SceneView, type SceneViewProps } from './scene-view.tsx';
 
 export function AnySceneView(props: SceneViewProps) {

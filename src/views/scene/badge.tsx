@@ -1,5 +1,5 @@
 /** A short label in an SVG pill, such as a clock's skew or a link's loss rate. */
-import { FONTS, textWidth } from '../../scene/text.ts';
+import { FONTS, textWidth } from '../../draw/text.ts';
 import styles from './badge.module.css';
 
 export interface BadgeProps {

@@ -1,9 +1,9 @@
 /** Buttons on the cards of a scene. Each gets a row of its own, so that the layout makes room for it. */
 
-import type { CardContent } from '../../scene/content.ts';
-import type { Picture } from '../../scene/picture.ts';
-import type { Still } from '../../scene/still.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { CardContent } from '../../draw/scene/content.ts';
+import type { Picture } from '../../draw/scene/picture.ts';
+import type { Still } from '../../draw/scene/still.ts';
 import styles from './scene.module.css';
 
 export interface CardButton {

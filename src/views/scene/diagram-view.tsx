@@ -1,15 +1,15 @@
 /** A diagram on the page. It grows with its room, and scrolls where that is too small. */
 import { type MouseEvent, useMemo, useRef } from 'react';
 import * as strings from '#strings/workbench.ts';
-import { clamp } from '../../base/geometry.ts';
-import type { Target } from '../../model/selection.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import { type Diagram, diagramDrawer } from '../../scene/diagram/diagram.ts';
+import { clamp } from '../../core/base/geometry.ts';
+import { type Diagram, diagramDrawer } from '../../draw/diagram/diagram.ts';
+import { useTask } from '../../scheduling/use-task.ts';
+import type { Target } from '../../story/view/selection.ts';
 import type { FigureProps } from '../figure.ts';
+import { drawnLayer } from '../shapes.tsx';
 import controls from '../ui/controls.module.css';
 import { useSize } from '../ui/use-size.ts';
 import styles from './diagram-view.module.css';
-import { drawnLayer } from './shapes.tsx';
 
 /** Room beyond this enlarges the diagram, px. */
 const ENOUGH = { width: 780, height: 370 };

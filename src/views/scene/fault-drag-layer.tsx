@@ -1,11 +1,11 @@
 /** While a fault's mark is dragged: the places where it can go, and the time at which it would begin. */
-import { clamp, type Size } from '../../base/geometry.ts';
-import { timeText } from '../../base/words.ts';
-import { drawCross } from '../../scene/draw/arrow.ts';
-import { circle } from '../../scene/shapes.ts';
+import { clamp, type Size } from '../../core/base/geometry.ts';
+import { timeText } from '../../core/base/words.ts';
+import { drawCross } from '../../draw/scene/marks/arrow.ts';
+import { circle } from '../../draw/shapes.ts';
+import { drawn } from '../shapes.tsx';
 import { Badge, badgeWidth } from './badge.tsx';
 import styles from './scene.module.css';
-import { drawn } from './shapes.tsx';
 import type { FaultDrag } from './use-stage-pointer.ts';
 
 export function FaultDragLayer({ stops, stop, y, size }: FaultDrag & { readonly size: Size }) {

@@ -1,21 +1,21 @@
 /** A scene's interactive elements: cards, links and messages. Animation updates the DOM directly, without React. */
 
-import { type Box, boxAt, padded } from '../../base/geometry.ts';
-import type { Content } from '../../scene/content.ts';
-import { type CardMark, type TimerMark, timerPath } from '../../scene/draw/card.ts';
-import type { FocusMark } from '../../scene/draw/focus.ts';
-import type { LinkMark } from '../../scene/draw/links.ts';
-import { arrowAt, DOT, type FlightMark, positionOf } from '../../scene/draw/travelling.ts';
-import { progressAt } from '../../scene/flights.ts';
-import { pointOn, trackThrough } from '../../scene/layout/track.ts';
-import { namesRow } from '../../scene/names-row.ts';
-import { pathThrough } from '../../scene/shapes.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
+import { type Box, boxAt, padded } from '../../core/base/geometry.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Content } from '../../draw/scene/content.ts';
+import { progressAt } from '../../draw/scene/flights.ts';
+import { type CardMark, type TimerMark, timerPath } from '../../draw/scene/marks/card.ts';
+import type { FocusMark } from '../../draw/scene/marks/focus.ts';
+import type { LinkMark } from '../../draw/scene/marks/links.ts';
+import { arrowAt, DOT, type FlightMark, positionOf } from '../../draw/scene/marks/travelling.ts';
+import { namesRow } from '../../draw/scene/names-row.ts';
+import { cardName, linkName, messageName } from '../../draw/scene/spoken.ts';
+import { pathThrough } from '../../draw/shapes.ts';
+import { pointOn, trackThrough } from '../../draw/track.ts';
+import { drawn, PAGE_THEME } from '../shapes.tsx';
 import { type Playhead, useMotion, useStepwiseMotion } from '../ui/motion.ts';
 import { Item } from './item.tsx';
 import styles from './scene.module.css';
-import { drawn, PAGE_THEME } from './shapes.tsx';
-import { cardName, linkName, messageName } from './spoken.ts';
 import { linkTarget, messageTarget } from './surface.ts';
 import { keyOf } from './use-stage-pointer.ts';
 

@@ -1,12 +1,12 @@
 /** A plot outside a scene. A press on it moves the playhead. */
 import { type PointerEvent, useRef } from 'react';
-import { clamp } from '../../base/geometry.ts';
-import { drawPanel } from '../../scene/plot/panel.ts';
-import { FONTS } from '../../scene/text.ts';
-import type { Pair, Plot } from '../../sim/protocol/scene-plot.ts';
+import { clamp } from '../../core/base/geometry.ts';
+import type { Pair, Plot } from '../../core/sim/protocol/scene-plot.ts';
+import { drawPanel } from '../../draw/scene/plot/panel.ts';
+import { FONTS } from '../../draw/text.ts';
+import { drawn } from '../shapes.tsx';
 import { pointIn } from '../ui/on-screen.ts';
 import { useSize } from '../ui/use-size.ts';
-import { drawn } from './shapes.tsx';
 
 interface PlotViewProps {
   /** The plot as a sentence, for a screen reader. */

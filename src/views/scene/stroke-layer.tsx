@@ -1,8 +1,8 @@
 /** Shows the stroke that the user is drawing, and the partition that it would create. */
 import { curveCatmullRom, line } from 'd3';
 import * as strings from '#strings/faults.ts';
-import type { Point, Size } from '../../base/geometry.ts';
-import type { ProcessId } from '../../sim/scenario.ts';
+import type { Point, Size } from '../../core/base/geometry.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
 import { Badge, badgeWidth } from './badge.tsx';
 import styles from './scene.module.css';
 

@@ -1,13 +1,13 @@
 /** Hit testing for a scene. The priority is: faults, message labels, processes, message dots, links. */
-import { type Box, boxAt, centreOf, distance, distanceToBox, type Point, type Size } from '../../base/geometry.ts';
-import type { Target } from '../../model/selection.ts';
-import type { LinkMark } from '../../scene/draw/links.ts';
-import { positionOf } from '../../scene/draw/travelling.ts';
-import { DOT_RADIUS } from '../../scene/layout/arrangement.ts';
-import { distanceToTrack, trackThrough } from '../../scene/layout/track.ts';
-import type { Message } from '../../scene/messages.ts';
-import type { Picture } from '../../scene/picture.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
+import { type Box, boxAt, centreOf, distance, distanceToBox, type Point, type Size } from '../../core/base/geometry.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { DOT_RADIUS } from '../../draw/scene/layout/arrangement.ts';
+import type { LinkMark } from '../../draw/scene/marks/links.ts';
+import { positionOf } from '../../draw/scene/marks/travelling.ts';
+import type { Message } from '../../draw/scene/messages.ts';
+import type { Picture } from '../../draw/scene/picture.ts';
+import { distanceToTrack, trackThrough } from '../../draw/track.ts';
+import type { Target } from '../../story/view/selection.ts';
 import type { Surface } from './use-stage-pointer.ts';
 
 /** In pixels. Every target is at least 24 px wide. */

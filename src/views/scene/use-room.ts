@@ -1,14 +1,14 @@
 /** Computes a scene's space requirements (`Room`) in the background, once per scenario. */
 
 import { useMemo, useRef } from 'react';
-import type { Pieces } from '../../base/pieces.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import type { FormOf } from '../../scene/picture.ts';
-import { mergeRooms, type Room } from '../../scene/room.ts';
-import { grownRoom, roomFor } from '../../scene/room-for.ts';
-import type { Still } from '../../scene/still.ts';
-import { surveyWith } from '../../scene/survey.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { FormOf } from '../../draw/scene/picture.ts';
+import { mergeRooms, type Room } from '../../draw/scene/room.ts';
+import { grownRoom, roomFor } from '../../draw/scene/room-for.ts';
+import type { Still } from '../../draw/scene/still.ts';
+import { surveyWith } from '../../draw/scene/survey.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 
 /**
  * Returns undefined until the survey finishes. Edits only grow the room, so that a new fault moves few cards. During a

@@ -3,7 +3,7 @@
  * them.
  */
 import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { Target } from '../../model/selection.ts';
+import type { Target } from '../../story/view/selection.ts';
 import type { Anchor } from '../intents.ts';
 import { anchorOf } from '../ui/on-screen.ts';
 import { keyOf } from './use-stage-pointer.ts';

@@ -4,11 +4,11 @@
  */
 
 import { type MouseEvent, type PointerEvent, type RefObject, useState } from 'react';
-import { type Box, distance, type Point } from '../../base/geometry.ts';
-import type { Selection, Target } from '../../model/selection.ts';
-import type { FaultStop } from '../../scene/picture.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+import { type Box, distance, type Point } from '../../core/base/geometry.ts';
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { FaultStop } from '../../draw/scene/picture.ts';
+import type { Selection, Target } from '../../story/view/selection.ts';
 import type { Anchor } from '../intents.ts';
 import { pointIn, screenScale } from '../ui/on-screen.ts';
 import { useDrag } from '../ui/use-drag.ts';

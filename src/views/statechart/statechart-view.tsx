@@ -1,17 +1,17 @@
 /** A statechart on the page. It scrolls to the current state, and hovering gives the words that had no room. */
 import { useEffect, useMemo, useRef } from 'react';
 import * as strings from '#strings/statechart.ts';
-import { present } from '../../base/assert.ts';
-import { boxAt } from '../../base/geometry.ts';
-import type { ProtocolDefinition } from '../../sim/protocol.ts';
-import type { ProcessId, Scenario } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { World } from '../../sim/world.ts';
-import { drawn } from '../scene/shapes.tsx';
+import { present } from '../../core/base/assert.ts';
+import { boxAt } from '../../core/base/geometry.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { ProcessId, Scenario } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { World } from '../../core/sim/world.ts';
+import type { StateBox } from '../../draw/statechart/chart-layout.ts';
+import { arrangeChart } from '../../draw/statechart/draw-statechart.ts';
+import { drawn } from '../shapes.tsx';
 import { whenLaidOut } from '../ui/laid-out.ts';
 import { RadioButtons } from '../ui/tabs.tsx';
-import type { StateBox } from './chart-layout.ts';
-import { arrangeChart } from './draw-statechart.ts';
 import styles from './statechart.module.css';
 
 export interface StatechartViewProps {

@@ -1,13 +1,13 @@
 /** The time axis: press or drag to seek. */
 
 import { memo, type PointerEvent } from 'react';
-import { timeText } from '../../base/words.ts';
-import type { Match, Situation } from '../../sim/protocol/claims.ts';
-import type { Micros, TrueTime } from '../../sim/scenario.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { Match, Situation } from '../../core/sim/protocol/claims.ts';
+import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import { middleOf, type Tick, type TimeScale, timeAt, xOf } from '../../draw/timeline/scale.ts';
 import { classes } from '../ui/classes.ts';
 import { type Playhead, useMotion } from '../ui/motion.ts';
 import { pointIn } from '../ui/on-screen.ts';
-import { middleOf, type Tick, type TimeScale, timeAt, xOf } from '../ui/scale.ts';
 import { useDrag } from '../ui/use-drag.ts';
 import styles from './axis.module.css';
 import { ticksUnderFlag } from './flag.ts';

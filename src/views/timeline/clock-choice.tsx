@@ -1,6 +1,6 @@
 /** The dropdown that selects the logical clock shown at events. */
 import * as strings from '#strings/timeline-marks.ts';
-import type { ClockKind } from '../../sim/trace/logical-clock.ts';
+import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import styles from './clock-choice.module.css';
 
 interface ClockChoiceProps {

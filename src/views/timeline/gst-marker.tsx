@@ -2,10 +2,10 @@
 
 import type { KeyboardEvent } from 'react';
 import * as strings from '#strings/timeline-marks.ts';
-import { timeText } from '../../base/words.ts';
-import type { Micros, TrueTime } from '../../sim/scenario.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import { type TimeScale, timeAt, xOf } from '../../draw/timeline/scale.ts';
 import type { Intents } from '../intents.ts';
-import { type TimeScale, timeAt, xOf } from '../ui/scale.ts';
 import { useDrag } from '../ui/use-drag.ts';
 import styles from './gst-marker.module.css';
 import frame from './timeline.module.css';

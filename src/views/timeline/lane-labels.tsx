@@ -1,17 +1,17 @@
 /** The labels beside the lanes: each process's name, and its role at the playhead. */
 import { memo } from 'react';
-import type { Tone } from '../../sim/protocol/presentation.ts';
-import type { ProcessId, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+import type { Tone } from '../../core/sim/protocol/presentation.ts';
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { epochOf, type LaneSpans, spanAt } from '../../draw/timeline/lane-spans.ts';
+import type { Row, Rows } from '../../draw/timeline/rows.ts';
+import toneStyles from '../../draw/timeline/tones.module.css';
+import type { Tones } from '../../draw/timeline/tones.ts';
 import type { Intents } from '../intents.ts';
 import { classes } from '../ui/classes.ts';
 import { afterLongPress } from '../ui/long-press.ts';
 import { anchorOf } from '../ui/on-screen.ts';
-import toneStyles from '../ui/tones.module.css';
-import type { Tones } from '../ui/tones.ts';
-import { epochOf, type LaneSpans, spanAt } from './lane-spans.ts';
 import styles from './lanes.module.css';
-import type { Row, Rows } from './rows.ts';
 
 interface LaneLabelsProps {
   readonly trace: Trace;

@@ -2,11 +2,11 @@
 
 import type { KeyboardEvent } from 'react';
 import * as strings from '#strings/timeline.ts';
-import { timeText } from '../../base/words.ts';
-import type { Micros, TrueTime } from '../../sim/scenario.ts';
+import { timeText } from '../../core/base/words.ts';
+import type { Micros, TrueTime } from '../../core/sim/scenario.ts';
+import { type TimeScale, timeAt, xOf } from '../../draw/timeline/scale.ts';
 import { classes } from '../ui/classes.ts';
 import { type Playhead as Motion, useMotion, useStepwiseMotion, write } from '../ui/motion.ts';
-import { type TimeScale, timeAt, xOf } from '../ui/scale.ts';
 import { useDrag } from '../ui/use-drag.ts';
 import styles from './axis.module.css';
 import { flagAt } from './flag.ts';

@@ -2,24 +2,24 @@
 
 import { memo, type RefObject } from 'react';
 import * as strings from '#strings/timeline.ts';
-import type { Selection } from '../../model/selection.ts';
-import type { Verdict } from '../../sim/protocol/claims.ts';
-import type { Fault, Micros, TrueTime } from '../../sim/scenario.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
-import type { Tick, TimeScale } from '../ui/scale.ts';
-import type { Tones } from '../ui/tones.ts';
-import { Backdrop } from './backdrop.tsx';
-import type { Change } from './change.ts';
-import { ChangeLayer } from './change-layer.tsx';
-import { DrawnLine } from './drawn-line.tsx';
-import type { LaneSpans } from './lane-spans.ts';
-import { OperationLayer } from './operation-layer.tsx';
-import { Overlay } from './overlay.tsx';
-import { PictureLayer } from './picture-layer.tsx';
-import type { Rows } from './rows.ts';
+import type { Verdict } from '../../core/sim/protocol/claims.ts';
+import type { Fault, Micros, TrueTime } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Change } from '../../draw/timeline/change.ts';
+import type { LaneSpans } from '../../draw/timeline/lane-spans.ts';
+import type { Rows } from '../../draw/timeline/rows.ts';
+import type { Tick, TimeScale } from '../../draw/timeline/scale.ts';
+import type { Tones } from '../../draw/timeline/tones.ts';
+import type { Selection } from '../../story/view/selection.ts';
+import { Backdrop } from './layers/backdrop.tsx';
+import { ChangeLayer } from './layers/change-layer.tsx';
+import { OperationLayer } from './layers/operation-layer.tsx';
+import { Overlay } from './layers/overlay.tsx';
+import { PictureLayer } from './layers/picture-layer.tsx';
+import { DrawnLine } from './sheet/drawn-line.tsx';
+import type { DrawnMessage } from './sheet/use-drawing.ts';
 import styles from './timeline.module.css';
-import type { DrawnMessage } from './use-drawing.ts';
 
 interface PlotProps {
   readonly ref: RefObject<HTMLDivElement | null>;

@@ -1,8 +1,8 @@
 /** A one-sentence summary of the timeline for screen readers. */
 import * as strings from '#strings/timeline.ts';
-import type { TimeSpan } from '../../model/time-span.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import { placeText } from '../ui/scale.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { placeText } from '../../draw/timeline/scale.ts';
+import type { TimeSpan } from '../../story/view/time-span.ts';
 
 export function summaryOf(trace: Trace, window: TimeSpan, faults: number): string {
   return strings.summary(

@@ -2,28 +2,28 @@
 
 import { memo, useMemo } from 'react';
 import * as strings from '#strings/timeline.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { isAction } from '../../draw/timeline/fault-label.ts';
+import { type TimeScale, xOf } from '../../draw/timeline/scale.ts';
 import { classes } from '../ui/classes.ts';
 import { fixedPlayhead, type Playhead as Motion, useMotion } from '../ui/motion.ts';
-import { type TimeScale, xOf } from '../ui/scale.ts';
-import { AnnotationLayer } from './annotation-layer.tsx';
 import { Axis } from './axis.tsx';
-import { DivergenceMarker } from './change-layer.tsx';
 import { ClockChoice } from './clock-choice.tsx';
-import { isAction } from './fault-label.ts';
-import { FaultTrack } from './fault-track.tsx';
+import { FaultTrack } from './fault-track/fault-track.tsx';
+import { TrackLabel } from './fault-track/track-label.tsx';
 import { GstMarker } from './gst-marker.tsx';
 import { LaneLabels } from './lane-labels.tsx';
+import { AnnotationLayer } from './layers/annotation-layer.tsx';
+import { DivergenceMarker } from './layers/change-layer.tsx';
 import { Playhead } from './playhead.tsx';
 import { Plot } from './plot.tsx';
-import { selectedStroke } from './selected-stroke.ts';
-import { SheetBar } from './sheet-bar.tsx';
-import { isDeleteKey, SheetHandles } from './sheet-handles.tsx';
+import { selectedStroke } from './sheet/selected-stroke.ts';
+import { SheetBar } from './sheet/sheet-bar.tsx';
+import { isDeleteKey, SheetHandles } from './sheet/sheet-handles.tsx';
 import { SpacingSwitch } from './spacing-switch.tsx';
 import { summaryOf } from './summary.ts';
 import styles from './timeline.module.css';
 import { Tip } from './tip.tsx';
-import { TrackLabel } from './track-label.tsx';
 import { AXIS, type Diagram, type TimelineProps, useDiagram } from './use-diagram.ts';
 
 export const Timeline = memo(function Timeline(props: TimelineProps) {

@@ -1,14 +1,14 @@
 /** The tooltip for the hovered event. */
 import * as strings from '#strings/timeline-marks.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { type ClockKind, type ClockValue, clockText, readClock } from '../../sim/trace/logical-clock.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
-import type { EventId } from '../../sim/trace/trace-event.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { type ClockKind, type ClockValue, clockText, readClock } from '../../core/sim/trace/logical-clock.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { timedEvent } from '../../draw/timeline/endings.ts';
+import type { Rows } from '../../draw/timeline/rows.ts';
+import { placeText, type TimeScale, xOf } from '../../draw/timeline/scale.ts';
 import { eventSentence, type Speaker } from '../inspector/event-sentence.ts';
 import { classes } from '../ui/classes.ts';
-import { placeText, type TimeScale, xOf } from '../ui/scale.ts';
-import { timedEvent } from './endings.ts';
-import type { Rows } from './rows.ts';
 import styles from './tip.module.css';
 
 interface TipProps {

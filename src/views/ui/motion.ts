@@ -3,8 +3,8 @@
  */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { throttleToFrames } from '../../runtime/frame-loop.ts';
-import type { TrueTime } from '../../sim/scenario.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { throttleToFrames } from '../../scheduling/frame-loop.ts';
 
 export interface Playhead {
   readonly now: () => TrueTime;

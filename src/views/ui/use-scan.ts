@@ -1,9 +1,9 @@
 /** Reads a figure's data off the trace, incrementally, as a task of the scheduler. */
 import { useMemo } from 'react';
-import { timeLeft } from '../../runtime/scheduler.ts';
-import { useTask } from '../../runtime/use-task.ts';
-import { followScan, type Scan } from '../../sim/trace/scan.ts';
-import type { Trace } from '../../sim/trace/trace.ts';
+import { followScan, type Scan } from '../../core/sim/trace/scan.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { timeLeft } from '../../scheduling/scheduler.ts';
+import { useTask } from '../../scheduling/use-task.ts';
 
 /**
  * The result of `begin(...settings)` for the first `events`; until the scan has caught up, that of another moment of

@@ -1,6 +1,6 @@
 /** The size of an element as it is laid out. */
 import { createContext, type RefObject, useContext, useEffect, useState } from 'react';
-import type { Size } from '../../base/geometry.ts';
+import type { Size } from '../../core/base/geometry.ts';
 import { whenLaidOut } from './laid-out.ts';
 
 /** The size to assume where nothing is laid out, as when a view is rendered to text. */

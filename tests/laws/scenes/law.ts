@@ -3,11 +3,11 @@
  * runs on one core, and this is the slowest law, so four files each take a share of the protocols.
  */
 import { describe, expect, it } from 'vitest';
+import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
+import { checkScene } from '../../../src/draw/scene/check-scene.ts';
+import { contentOf } from '../../../src/draw/scene/content.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
 import { figureTitles, isScene } from '../../../src/protocols/figure-titles.ts';
-import { checkScene } from '../../../src/scene/check-scene.ts';
-import { contentOf } from '../../../src/scene/content.ts';
-import { passingWorld } from '../../../src/sim/engine/simulation.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
 import { isTested } from '../../support/tested-protocols.ts';

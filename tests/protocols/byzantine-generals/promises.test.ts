@@ -1,8 +1,8 @@
 /** The theorems, over arbitrary traitors, behaviours and seeds: whoever is loyal agrees, and obeys a loyal commander. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { behaviours } from '../../../src/protocols/byzantine-generals/lies.ts';
-import { runToEnd } from '../../../src/sim/engine/simulation.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 function decided(text: string): Map<string, string> {

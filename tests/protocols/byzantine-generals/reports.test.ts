@@ -1,8 +1,8 @@
 /** What the figure tells of each report, and no general can see. */
 import { expect, it } from 'vitest';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { byzantineGenerals } from '../../../src/protocols/byzantine-generals/index.ts';
 import { reportsOf } from '../../../src/protocols/byzantine-generals/reports.ts';
-import { runToEnd } from '../../../src/sim/engine/simulation.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 function reportsIn(path: string, behaviour?: string): string[] {

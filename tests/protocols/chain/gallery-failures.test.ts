@@ -1,6 +1,6 @@
 /** What the sentences of the gallery's runs on the chain and its failures say, read off the trace. */
 import { describe, expect, it } from 'vitest';
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { brokenClaims, s, sends, steps } from '../../support/run-queries.ts';
 import { answered, chains, edited, galleryRun, historyAt } from './chain-run.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToEnd } from '../../../src/sim/engine/simulation.ts';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims, events } from '../../support/run-queries.ts';
 import { definition } from './chain-run.ts';

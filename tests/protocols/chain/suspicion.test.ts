@@ -1,8 +1,8 @@
 /** A control plane that is made to suspect a server which is up. */
 import { describe, expect, it } from 'vitest';
+import { parseText } from '../../../src/core/scenario/text.ts';
+import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
-import { parseText } from '../../../src/scenario/text.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/engine/simulation.ts';
 import { chains, definition } from './chain-run.ts';
 
 function run(...lines: readonly string[]): Simulation {

@@ -1,12 +1,12 @@
 /** The claims in random storms, and the numbers of the paper. To hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { describe, expect, it } from 'vitest';
+import { stateIn } from '../../../src/core/sim/define.ts';
+import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
+import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { ownerOf } from '../../../src/protocols/chord/identifiers.ts';
 import { node } from '../../../src/protocols/chord/node.ts';
 import { membersAmong, ringDefect } from '../../../src/protocols/chord/ring.ts';
-import { stateIn } from '../../../src/sim/define.ts';
-import { worldAt } from '../../../src/sim/engine/simulation.ts';
-import { drawWithin } from '../../../src/sim/randomness.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, stepsBy } from '../../support/run-queries.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import type { Acceptor } from '../../../src/protocols/consensus/acceptor.ts';
 import { type Ballot, ballotText } from '../../../src/protocols/consensus/ballot.ts';
 import { consensus } from '../../../src/protocols/consensus/index.ts';
-import { type Simulation, worldAt } from '../../../src/sim/engine/simulation.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, steps, stepsBy } from '../../support/run-queries.ts';
 

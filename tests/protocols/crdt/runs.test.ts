@@ -1,13 +1,13 @@
 /** The claims in random storms, and what the gallery's runs say. To hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { expect, it } from 'vitest';
+import { parseText } from '../../../src/core/scenario/text.ts';
+import { statesIn } from '../../../src/core/sim/define.ts';
+import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
+import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { replica } from '../../../src/protocols/crdt/replica.ts';
 import { valuesOf } from '../../../src/protocols/crdt/words.ts';
-import { parseText } from '../../../src/scenario/text.ts';
-import { statesIn } from '../../../src/sim/define.ts';
-import { worldAt } from '../../../src/sim/engine/simulation.ts';
-import { drawWithin } from '../../../src/sim/randomness.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims } from '../../support/run-queries.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, steps, stepsBy } from '../../support/run-queries.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { PersistentMap } from '../../../src/base/persistent-map.ts';
+import { PersistentMap } from '../../../src/core/base/persistent-map.ts';
 import { falseOf, type History } from '../../../src/protocols/dvv/history.ts';
 
 /** By write: the earlier ones that its writer had read, the newest first. */

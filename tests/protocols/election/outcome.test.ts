@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { outcomeOf } from '../../../src/model/outcome.ts';
+import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 
 it.each([

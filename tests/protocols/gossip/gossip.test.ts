@@ -1,10 +1,10 @@
 /** Gossip against its Markov chain, in storms, and in the gallery. To hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { describe, expect, it } from 'vitest';
+import { advance, begin, passingWorld } from '../../../src/core/sim/engine/simulation.ts';
+import { drawWithin } from '../../../src/core/sim/randomness.ts';
+import { contentOf } from '../../../src/draw/scene/content.ts';
 import { spreadByMode } from '../../../src/protocols/gossip/modes.ts';
-import { contentOf } from '../../../src/scene/content.ts';
-import { advance, begin, passingWorld } from '../../../src/sim/engine/simulation.ts';
-import { drawWithin } from '../../../src/sim/randomness.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';

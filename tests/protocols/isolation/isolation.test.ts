@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { atOnce } from '../../../src/base/at-once.ts';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { parseText } from '../../../src/core/scenario/text.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { levelRun, summaryAt } from '../../../src/protocols/isolation/level-summary.ts';
 import { LEVELS } from '../../../src/protocols/isolation/options.ts';
-import { parseText } from '../../../src/scenario/text.ts';
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, steps } from '../../support/run-queries.ts';
 import { anomalyIn, answersOf, runScript } from './script.ts';

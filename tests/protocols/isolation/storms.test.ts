@@ -1,12 +1,12 @@
 /** Random transactions under random faults. To hunt: `LIGHTCONE_RUNS=1000 npx vitest run tests/protocols/isolation/storms`. */
 
 import { describe, expect, it } from 'vitest';
+import { draw, statesIn } from '../../../src/core/sim/define.ts';
+import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { anomalyAmong } from '../../../src/protocols/isolation/anomalies.ts';
 import { LEVELS } from '../../../src/protocols/isolation/options.ts';
 import type { Committed } from '../../../src/protocols/isolation/state.ts';
 import { database } from '../../../src/protocols/isolation/store.ts';
-import { draw, statesIn } from '../../../src/sim/define.ts';
-import { type Simulation, worldAt } from '../../../src/sim/engine/simulation.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, steps } from '../../support/run-queries.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { PersistentVector } from '../../../src/base/persistent-vector.ts';
+import { PersistentVector } from '../../../src/core/base/persistent-vector.ts';
+import { parseNewScenario } from '../../../src/core/scenario/text-or-json.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { kafka } from '../../../src/protocols/kafka/index.ts';
 import { endOfEpoch } from '../../../src/protocols/kafka/log.ts';
-import { parseNewScenario } from '../../../src/scenario/text-or-json.ts';
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, sends, steps } from '../../support/run-queries.ts';
 import { logsOf } from './logs.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
+import { compare } from '../../../src/core/sim/trace/causality.ts';
 import { lamport } from '../../../src/protocols/lamport/index.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/engine/simulation.ts';
-import { compare } from '../../../src/sim/trace/causality.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, events, matches, steps } from '../../support/run-queries.ts';
 

@@ -1,5 +1,5 @@
 /** What the tests of leases ask a run: grants, beliefs and writes, as short texts. */
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { steps } from '../../support/run-queries.ts';
 
 /** `S2 34`: who was granted which token. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { moments } from '../../../src/model/moments.ts';
+import { moments } from '../../../src/story/moments/moments.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 
 it('the write that was accepted last has the lowest timestamp, and every replica discards it', () => {

@@ -1,8 +1,9 @@
 /** What the tests of Multi-Paxos read from a run. */
+
+import { statesIn } from '../../../src/core/sim/define.ts';
+import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { commandText } from '../../../src/protocols/multi-paxos/messages.ts';
 import { server } from '../../../src/protocols/multi-paxos/server.ts';
-import { statesIn } from '../../../src/sim/define.ts';
-import { type Simulation, worldAt } from '../../../src/sim/engine/simulation.ts';
 
 export function serversAtEnd(run: Simulation) {
   return statesIn(server, worldAt(run, run.scenario.duration));

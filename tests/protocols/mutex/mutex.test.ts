@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { Search } from '../../../src/analysis/verify/search.ts';
 import { galleryTries } from '../../../src/app/guide/tries.ts';
+import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
+import { draw } from '../../../src/core/sim/randomness.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/engine/simulation.ts';
-import { draw } from '../../../src/sim/randomness.ts';
-import { Search } from '../../../src/verify/search.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';

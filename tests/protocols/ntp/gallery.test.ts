@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
-import { worldAt } from '../../../src/sim/engine/simulation.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
+import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, events, matches, s, steps, stepsBy } from '../../support/run-queries.ts';
 

@@ -1,8 +1,8 @@
 /** Random faults and up to f liars, then a calm network. A few runs here; to hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { expect, it } from 'vitest';
+import { draw } from '../../../src/core/sim/randomness.ts';
 import { behaviours } from '../../../src/protocols/pbft/lies.ts';
-import { draw } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { IS_LONG, runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';

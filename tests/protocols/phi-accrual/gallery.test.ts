@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { phiAccrual } from '../../../src/protocols/phi-accrual/index.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/engine/simulation.ts';
 import { whole } from '../../laws/run.ts';
 import { measure } from '../../support/detector-measures.ts';
 import { galleryOf } from '../../support/gallery-run.ts';

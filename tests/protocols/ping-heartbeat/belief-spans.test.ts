@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { scanBeliefs } from '../../../src/protocols/common/belief-spans.ts';
-import { scanned } from '../../../src/sim/trace/scan.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 function beliefsAbout(subject: string, fault: string): readonly string[] | undefined {

@@ -1,5 +1,5 @@
 /** What the tests of failure detectors ask a run. */
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 
 export interface Opinion {
   readonly who: string;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { pingHeartbeat } from '../../../src/protocols/ping-heartbeat/index.ts';
-import { runToEnd } from '../../../src/sim/engine/simulation.ts';
 import { measure } from '../../support/detector-measures.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';

@@ -1,7 +1,7 @@
 /** The claims in random storms, and the published numbers. To hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { expect, it } from 'vitest';
-import { drawWithin } from '../../../src/sim/randomness.ts';
+import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims } from '../../support/run-queries.ts';

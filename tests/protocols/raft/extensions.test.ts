@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { parseText } from '../../../src/core/scenario/text.ts';
+import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
+import { statechartOf } from '../../../src/core/sim/statechart/statechart.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
 import { raftProcess } from '../../../src/protocols/raft/machine.ts';
 import { configurationOf } from '../../../src/protocols/raft/quorum.ts';
-import { parseText } from '../../../src/scenario/text.ts';
-import { worldAt } from '../../../src/sim/engine/simulation.ts';
-import { statechartOf } from '../../../src/sim/statechart/statechart.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, sends, steps, stepsBy } from '../../support/run-queries.ts';
 import { became, galleryRun, stateAt } from './raft-run.ts';

@@ -1,6 +1,6 @@
 /** The section on consistency: what each way to read shows, and when it keeps silent. */
 import { describe, expect, it } from 'vitest';
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, sends, steps } from '../../support/run-queries.ts';
 import { answeredIn, edited, galleryRun, textOf } from './raft-run.ts';

@@ -1,7 +1,7 @@
 import '../../../src/protocols/catalog.ts'; // completes the gallery
 import { describe, expect, it } from 'vitest';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
-import { runToEnd } from '../../../src/sim/engine/simulation.ts';
 import { brokenClaims, events } from '../../support/run-queries.ts';
 import { galleryRun } from './raft-run.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import { expect, it } from 'vitest';
-import { drawWithin } from '../../../src/sim/randomness.ts';
+import { drawWithin } from '../../../src/core/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { s } from '../../support/run-queries.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { atOnce } from '../../../src/base/at-once.ts';
-import { momentAt } from '../../../src/model/moment.ts';
-import { keyMoment } from '../../../src/model/moments.ts';
-import { outcomeOf } from '../../../src/model/outcome.ts';
+import { atOnce } from '../../../src/core/base/at-once.ts';
 import { missedWrite } from '../../../src/protocols/raft/outcome.ts';
+import { momentAt } from '../../../src/story/moments/moment.ts';
+import { keyMoment } from '../../../src/story/moments/moments.ts';
+import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { galleryRun } from '../../support/gallery-run.ts';
 import { s } from '../../support/run-queries.ts';
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
+import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { type Slice, scanSlices } from '../../../src/protocols/retry-storm/flow.ts';
 import { retryStorm } from '../../../src/protocols/retry-storm/index.ts';
-import { runToEnd, type Simulation } from '../../../src/sim/engine/simulation.ts';
-import { scanned } from '../../../src/sim/trace/scan.ts';
 import { whole } from '../../laws/run.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';

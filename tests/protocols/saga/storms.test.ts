@@ -1,9 +1,9 @@
 /** Random faults, then a calm end. A few runs here; to hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { expect, it } from 'vitest';
+import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
+import { draw } from '../../../src/core/sim/randomness.ts';
 import { PRICE, SERVICES } from '../../../src/protocols/saga/options.ts';
-import { worldAt } from '../../../src/sim/engine/simulation.ts';
-import { draw } from '../../../src/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, steps } from '../../support/run-queries.ts';

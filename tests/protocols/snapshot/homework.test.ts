@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { parseText } from '../../../src/core/scenario/text.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
 import { topicFiles } from '../../../src/protocols/topics.ts';
-import { parseText } from '../../../src/scenario/text.ts';
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { brokenClaims, sends, stepsBy } from '../../support/run-queries.ts';
 

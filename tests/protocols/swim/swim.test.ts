@@ -1,9 +1,9 @@
 /** SWIM against the paper's numbers and bounds, in storms, and in the gallery. To hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { describe, expect, it } from 'vitest';
-import { contentOf } from '../../../src/scene/content.ts';
-import { advance, begin, passingWorld } from '../../../src/sim/engine/simulation.ts';
-import { drawWithin } from '../../../src/sim/randomness.ts';
+import { advance, begin, passingWorld } from '../../../src/core/sim/engine/simulation.ts';
+import { drawWithin } from '../../../src/core/sim/randomness.ts';
+import { contentOf } from '../../../src/draw/scene/content.ts';
 import { scenarioOf } from '../../laws/run.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { protocols } from '../../../src/protocols/catalog.ts';
-import { runToEnd } from '../../../src/sim/engine/simulation.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims, events } from '../../support/run-queries.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';

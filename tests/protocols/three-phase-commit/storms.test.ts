@@ -1,7 +1,7 @@
 /** Random faults, then a calm end. A few runs here; to hunt: `LIGHTCONE_RUNS=3000`. */
 
 import { expect, it } from 'vitest';
-import { draw } from '../../../src/sim/randomness.ts';
+import { draw } from '../../../src/core/sim/randomness.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, steps } from '../../support/run-queries.ts';

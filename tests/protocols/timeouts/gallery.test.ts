@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { scanRoundTrips, timeoutChoices } from '../../../src/check/detection/round-trips.ts';
+import { scanRoundTrips, timeoutChoices } from '../../../src/core/check/detection/round-trips.ts';
+import { runToEnd, type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
+import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { timeouts } from '../../../src/protocols/timeouts/index.ts';
 import { stepsIn } from '../../../src/protocols/timeouts/messages.ts';
 import { scene } from '../../../src/protocols/timeouts/scene.ts';
-import { runToEnd, type Simulation, worldAt } from '../../../src/sim/engine/simulation.ts';
-import { scanned } from '../../../src/sim/trace/scan.ts';
 import { whole } from '../../laws/run.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';

@@ -1,6 +1,6 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { describe, expect, it } from 'vitest';
-import type { Simulation } from '../../../src/sim/engine/simulation.ts';
+import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 

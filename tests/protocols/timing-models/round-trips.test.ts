@@ -1,10 +1,10 @@
 /** What the panel tells of requests agrees with what each model of time promises. */
 
 import { expect, it } from 'vitest';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
+import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { timingModels } from '../../../src/protocols/timing-models/index.ts';
 import { type RoundTrip, scanRoundTrips } from '../../../src/protocols/timing-models/round-trips.ts';
-import { runToEnd } from '../../../src/sim/engine/simulation.ts';
-import { scanned } from '../../../src/sim/trace/scan.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 function tripsOf(path: string): readonly RoundTrip[] {

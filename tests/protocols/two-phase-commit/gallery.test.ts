@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { momentAt } from '../../../src/model/moment.ts';
 import { twoPhaseCommit } from '../../../src/protocols/two-phase-commit/index.ts';
+import { momentAt } from '../../../src/story/moments/moment.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims, s, steps, stepsBy } from '../../support/run-queries.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { parseText } from '../../../src/core/scenario/text.ts';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
+import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
-import { parseText } from '../../../src/scenario/text.ts';
-import { runToEnd } from '../../../src/sim/engine/simulation.ts';
-import { scanned } from '../../../src/sim/trace/scan.ts';
 import { compareEvents, eventName } from '../../../src/views/inspector/compare-words.ts';
 import { allEvents, scanPassing } from '../../../src/views/inspector/event-filter.ts';
 import { eventSentence } from '../../../src/views/inspector/event-sentence.ts';

@@ -1,8 +1,8 @@
 /** What a page could not lay out in time is shown in part, and says so. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import { abridged } from '../../../src/base/words.ts';
-import { worldAt } from '../../../src/sim/engine/simulation.ts';
+import { abridged } from '../../../src/core/base/words.ts';
+import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { eventSentence, wholeSentence } from '../../../src/views/inspector/event-sentence.ts';
 import { StatePanel } from '../../../src/views/inspector/state-panel.tsx';
 import { runText } from '../../support/gallery-run.ts';

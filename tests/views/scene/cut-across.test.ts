@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Point } from '../../../src/base/geometry.ts';
+import type { Point } from '../../../src/core/base/geometry.ts';
 import { cutAcross } from '../../../src/views/scene/cut-across.ts';
 
 const processes = ['S1', 'S2', 'S3', 'S4', 'S5'];

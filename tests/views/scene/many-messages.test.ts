@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToEnd, worldAt } from '../../../src/sim/engine/simulation.ts';
+import { runToEnd, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 const { scenario, protocol } = scenarioOf('raft processes=16 duration=4s\nnetwork delay=1..5s');

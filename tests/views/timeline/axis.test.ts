@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { timeScale } from '../../../src/draw/timeline/scale.ts';
 import { visibleMatches } from '../../../src/views/timeline/axis.tsx';
-import { timeScale } from '../../../src/views/ui/scale.ts';
 
 const scale = timeScale({ from: 0, to: 1_000_000 }, 1200);
 const matchesAt = (times: readonly number[]) => times.map((at, event) => ({ situation: 'split', at, events: [event] }));

@@ -2,12 +2,12 @@
 
 import * as v from 'valibot';
 import * as strings from '#strings/lessons.ts';
-import { csvOf } from '../../../base/csv.ts';
-import { readJson } from '../../../base/read-json.ts';
-import { choiceWithId, keyOfStep } from '../../../lesson/ids.ts';
-import type { Lesson, Question } from '../../../lesson/lesson.ts';
-import { packCode, unpackCode } from '../../../scenario/packing.ts';
-import { unescapeHtml } from '../../../scenario/unwrap.ts';
+import { csvOf } from '../../../core/base/csv.ts';
+import { readJson } from '../../../core/base/read-json.ts';
+import { packCode, unpackCode } from '../../../core/scenario/packing.ts';
+import { unescapeHtml } from '../../../core/scenario/unwrap.ts';
+import { choiceWithId, keyOfStep } from '../../../teach/lesson/ids.ts';
+import type { Lesson, Question } from '../../../teach/lesson/lesson.ts';
 import type { Progress } from '../lesson-progress.ts';
 
 /** Limits on untrusted input. */

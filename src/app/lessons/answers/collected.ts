@@ -2,9 +2,9 @@
 
 import { create } from 'zustand';
 import * as strings from '#strings/lessons.ts';
-import { fail } from '../../../base/result.ts';
-import { MAX_LIST_BYTES } from '../../../grade/class-list.ts';
+import { fail } from '../../../core/base/result.ts';
 import { readFile } from '../../../store/read-file.ts';
+import { MAX_LIST_BYTES } from '../../../teach/grade/class-list.ts';
 import { type AnswerSheet, readSheets } from './answer-sheet.ts';
 
 interface Collected {

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import * as strings from '#strings/lessons.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { save } from '../../dialogs/download.ts';
-import { copyText } from '../../shell/clipboard.ts';
-import { pageAddress } from '../../shell/page-address.ts';
+import { copyText } from '../../browser/clipboard.ts';
+import { save } from '../../files/download.ts';
+import { pageAddress } from '../../routing/page-address.ts';
 import type { OpenLesson } from '../open-lesson.ts';
 import { sheetAddress, sheetOf } from './answer-sheet.ts';
 

@@ -1,9 +1,9 @@
 /** Reports the learner's progress to the host, a course page or an LMS, and resumes from the host's record. */
 
 import { create } from 'zustand';
-import { idOfStep } from '../../../lesson/step-ids.ts';
-import { isRecord } from '../../../scenario/json-values.ts';
-import { session } from '../../shell/session.ts';
+import { isRecord } from '../../../core/scenario/json-values.ts';
+import { idOfStep } from '../../../teach/lesson/step-ids.ts';
+import { session } from '../../state/session.ts';
 import { mergeProgress, NO_PROGRESS, type Progress, parseProgress } from '../lesson-progress.ts';
 import { openLesson } from '../lessons.ts';
 import { useLesson } from '../open-lesson.ts';

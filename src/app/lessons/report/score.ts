@@ -1,6 +1,6 @@
 /** A learner's score in a lesson. */
-import { keyOfStep } from '../../../lesson/ids.ts';
-import type { Lesson } from '../../../lesson/lesson.ts';
+import { keyOfStep } from '../../../teach/lesson/ids.ts';
+import type { Lesson } from '../../../teach/lesson/lesson.ts';
 import type { Progress } from '../lesson-progress.ts';
 
 /** From 0 to 1: right answers and solved tasks out of all. A lesson that has none counts once it is finished. */

@@ -1,9 +1,9 @@
 /** Chooses the views of a lesson step: one figure, and optionally a panel or the timeline below it. */
 
-import type { Lesson, Part, Task } from '../../../lesson/lesson.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
-import type { Simulation } from '../../../sim/engine/simulation.ts';
-import type { Pane } from '../../shell/ui.ts';
+import type { Lesson, Part, Task } from '../../../teach/lesson/lesson.ts';
+import type { Pane } from '../../state/ui.ts';
 
 const PANELS = ['claims', 'state', 'events', 'scenario'] as const;
 export type Panel = 'code' | (typeof PANELS)[number];

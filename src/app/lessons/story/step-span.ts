@@ -1,6 +1,7 @@
 /** Limits how much of its run a step shows, so that it does not give away a later answer. */
-import { questionTimeOf } from '../../../lesson/step-times.ts';
-import type { TimeSpan } from '../../../model/time-span.ts';
+
+import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { questionTimeOf } from '../../../teach/lesson/step-times.ts';
 import type { OpenLesson } from '../open-lesson.ts';
 import { laterQuestion, whatIfChoice } from '../spotlight.ts';
 

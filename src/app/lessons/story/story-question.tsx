@@ -5,10 +5,10 @@
 
 import { useEffect, useId, useRef } from 'react';
 import * as strings from '#strings/lessons.ts';
-import { choiceId, letterOf } from '../../../lesson/ids.ts';
-import type { Choice, ChoiceQuestion, PickQuestion, Question } from '../../../lesson/lesson.ts';
-import { session } from '../../shell/session.ts';
-import { useNames } from '../../shell/use-names.ts';
+import { choiceId, letterOf } from '../../../teach/lesson/ids.ts';
+import type { Choice, ChoiceQuestion, PickQuestion, Question } from '../../../teach/lesson/lesson.ts';
+import { session } from '../../state/session.ts';
+import { useNames } from '../../state/use-names.ts';
 import { answerText } from '../answer-text.ts';
 import type { Answering } from '../open-lesson.ts';
 import { PICK_PROMPTS } from '../picked-answer.ts';

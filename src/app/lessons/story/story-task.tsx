@@ -1,13 +1,13 @@
 /** The task of a step: whether the run solves it, and the controls for what may be changed. */
 import { type ReactNode, useEffect, useMemo } from 'react';
 import * as strings from '#strings/lessons.ts';
-import { keyOfStep } from '../../../lesson/ids.ts';
-import type { Part, Task } from '../../../lesson/lesson.ts';
-import { isSolved } from '../../../lesson/truth.ts';
+import { keyOfStep } from '../../../teach/lesson/ids.ts';
+import type { Part, Task } from '../../../teach/lesson/lesson.ts';
+import { isSolved } from '../../../teach/lesson/truth.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { lazy } from '../../../views/ui/lazy.tsx';
-import { useSession } from '../../shell/session.ts';
-import { useNames } from '../../shell/use-names.ts';
+import { useSession } from '../../state/session.ts';
+import { useNames } from '../../state/use-names.ts';
 import { ModelMenu } from '../../workbench/model-menu.tsx';
 import { Seed } from '../../workbench/run-settings.tsx';
 import { showSolution, taskDone } from '../lessons.ts';

@@ -1,5 +1,5 @@
 import { loaded } from '../../../protocols/loading.ts';
-import { topicAddress, useTrail } from '../../shell/trail.ts';
+import { topicAddress, useTrail } from '../../routing/trail.ts';
 
 /** The page that the learner came from, such as a course, and the topic of one of our lessons. */
 export function useWaysBack(lesson: string): readonly { readonly title: string; readonly address: string }[] {

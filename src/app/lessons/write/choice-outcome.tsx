@@ -1,8 +1,8 @@
 /** Edits the feedback for a choice: its explanation and, for a wrong choice, an optional what-if run. */
 import * as strings from '#strings/lesson-editor.ts';
-import type { Choice } from '../../../lesson/lesson.ts';
+import type { Choice } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { session } from '../../shell/session.ts';
+import { session } from '../../state/session.ts';
 import { currentStep } from './draft.ts';
 import styles from './lesson-editor.module.css';
 import { Line } from './lines.tsx';

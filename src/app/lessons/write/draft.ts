@@ -1,10 +1,10 @@
 /** The lesson editor's state: the lesson with each step's run in full, the selected step, and the undo history. */
 import { create } from 'zustand';
-import { withFreeIds } from '../../../lesson/ids.ts';
-import type { Lesson, LessonStep } from '../../../lesson/lesson.ts';
-import { printLesson } from '../../../lesson/print-lesson.ts';
-import { withShortRuns } from '../../../lesson/whole-runs.ts';
 import { loaded } from '../../../protocols/loading.ts';
+import { withFreeIds } from '../../../teach/lesson/ids.ts';
+import type { Lesson, LessonStep } from '../../../teach/lesson/lesson.ts';
+import { printLesson } from '../../../teach/lesson/print-lesson.ts';
+import { withShortRuns } from '../../../teach/lesson/whole-runs.ts';
 
 export interface Draft {
   /** Its id among the saved runs. */

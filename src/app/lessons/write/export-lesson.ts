@@ -3,12 +3,12 @@
  */
 
 import * as strings from '#strings/lesson-editor.ts';
-import type { Lesson } from '../../../lesson/lesson.ts';
-import { schedule } from '../../../runtime/scheduler.ts';
-import { MAX_CODE_BYTES } from '../../../scenario/limits.ts';
-import { isLongerThan } from '../../../scenario/utf8.ts';
-import { Fnv64 } from '../../../sim/trace/fnv.ts';
-import { save } from '../../dialogs/download.ts';
+import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
+import { isLongerThan } from '../../../core/scenario/utf8.ts';
+import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
+import { schedule } from '../../../scheduling/scheduler.ts';
+import type { Lesson } from '../../../teach/lesson/lesson.ts';
+import { save } from '../../files/download.ts';
 import { packedName } from '../find-lesson.ts';
 import { addressOf } from '../lessons.ts';
 import { textOf } from './draft.ts';

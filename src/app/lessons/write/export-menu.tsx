@@ -1,7 +1,7 @@
 /** The lesson editor's Export menu. */
 import { DropdownMenu } from 'radix-ui';
 import * as strings from '#strings/lesson-editor.ts';
-import type { Lesson } from '../../../lesson/lesson.ts';
+import type { Lesson } from '../../../teach/lesson/lesson.ts';
 import styles from '../../controls/menu.module.css';
 import { Menu } from '../../controls/menu.tsx';
 import type { MenuProps } from '../../controls/menu-button.tsx';

@@ -1,12 +1,12 @@
 /** Autosaves the lesson draft to the database of saved runs. */
 
 import { create } from 'zustand';
-import { VERSION } from '../../../scenario/json-schema.ts';
-import { MAX_TITLE_LENGTH } from '../../../scenario/limits.ts';
-import { keepRun } from '../../runs/runs-database.ts';
-import { replaceAddress } from '../../shell/replace-address.ts';
-import { keep, UNSAVED_PREFIX } from '../../shell/storage.ts';
-import { LESSON_EDITOR_ADDRESS, rememberDraft } from '../../shell/writing.ts';
+import { VERSION } from '../../../core/scenario/json-schema.ts';
+import { MAX_TITLE_LENGTH } from '../../../core/scenario/limits.ts';
+import { keep, UNSAVED_PREFIX } from '../../browser/storage.ts';
+import { replaceAddress } from '../../routing/replace-address.ts';
+import { LESSON_EDITOR_ADDRESS, rememberDraft } from '../../state/writing.ts';
+import { keepRun } from '../../your-runs/runs-database.ts';
 import { currentDraft, type Draft, textOf, useDraft } from './draft.ts';
 
 const DEBOUNCE_MS = 400;

@@ -1,7 +1,7 @@
 /** Single-line inputs for plain text and for lesson queries. */
 import { useId } from 'react';
-import { MAX_LINE_LENGTH } from '../../../lesson/limits.ts';
-import { readCondition, readEvent, readValue } from '../../../lesson/read-query.ts';
+import { MAX_LINE_LENGTH } from '../../../teach/lesson/limits.ts';
+import { readCondition, readEvent, readValue } from '../../../teach/lesson/read-query.ts';
 import controls from '../../../views/ui/controls.module.css';
 import styles from './lesson-editor.module.css';
 

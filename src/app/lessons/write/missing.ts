@@ -1,7 +1,7 @@
 /** Validates a lesson draft. */
 import * as strings from '#strings/lesson-editor.ts';
-import type { Lesson, LessonStep, Question, Task } from '../../../lesson/lesson.ts';
-import { readLesson } from '../../../lesson/parse-lesson.ts';
+import type { Lesson, LessonStep, Question, Task } from '../../../teach/lesson/lesson.ts';
+import { readLesson } from '../../../teach/lesson/parse-lesson.ts';
 import { textOf } from './draft.ts';
 
 /** The first reason why the lesson cannot be tried or shared, if any. */

@@ -1,17 +1,17 @@
 /** Captures the workbench's state as a lesson step, and restores a step to the workbench. */
 import * as strings from '#strings/lesson-editor.ts';
-import { timeText } from '../../../base/words.ts';
-import type { Lesson, LessonStep, Look } from '../../../lesson/lesson.ts';
-import { nameEvent } from '../../../lesson/name-event.ts';
-import { questionTimeOf, startOf } from '../../../lesson/step-times.ts';
+import { timeText } from '../../../core/base/words.ts';
+import { printText } from '../../../core/scenario/print.ts';
+import { parseText } from '../../../core/scenario/text.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
 import { figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
-import { printText } from '../../../scenario/print.ts';
-import { parseText } from '../../../scenario/text.ts';
-import type { ProtocolDefinition } from '../../../sim/protocol.ts';
-import type { Scenario } from '../../../sim/scenario.ts';
-import { session } from '../../shell/session.ts';
-import { isTab, showView, useUi } from '../../shell/ui.ts';
+import type { Lesson, LessonStep, Look } from '../../../teach/lesson/lesson.ts';
+import { nameEvent } from '../../../teach/lesson/name-event.ts';
+import { questionTimeOf, startOf } from '../../../teach/lesson/step-times.ts';
+import { session } from '../../state/session.ts';
+import { isTab, showView, useUi } from '../../state/ui.ts';
 import { pointTo } from '../point-to.ts';
 import { changeStep, currentDraft, currentStep, rearrange, useDraft } from './draft.ts';
 

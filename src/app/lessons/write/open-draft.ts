@@ -2,12 +2,12 @@
  * Opens the lesson editor. `#/write` starts a new lesson, `#/write/yours/…` edits a saved one, and an address such as
  * `#/write/raft/electing-a-leader` edits a copy.
  */
-import { readLesson } from '../../../lesson/parse-lesson.ts';
-import { withWholeRuns } from '../../../lesson/whole-runs.ts';
-import { findRun } from '../../runs/runs-database.ts';
-import { newId } from '../../shell/new-id.ts';
-import { useUi } from '../../shell/ui.ts';
-import { LESSON_EDITOR_ADDRESS, rememberDraft, rememberedDraft } from '../../shell/writing.ts';
+import { readLesson } from '../../../teach/lesson/parse-lesson.ts';
+import { withWholeRuns } from '../../../teach/lesson/whole-runs.ts';
+import { newId } from '../../browser/new-id.ts';
+import { useUi } from '../../state/ui.ts';
+import { LESSON_EDITOR_ADDRESS, rememberDraft, rememberedDraft } from '../../state/writing.ts';
+import { findRun } from '../../your-runs/runs-database.ts';
 import type { Opening } from '../find-lesson.ts';
 import { lessonText, loadRunsOf } from '../find-lesson.ts';
 import { galleryText } from '../gallery-text.ts';

@@ -2,11 +2,11 @@
 import { Plus, X } from 'lucide-react';
 import { useId } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
-import type { Choice, ChoiceQuestion, PickQuestion, Question } from '../../../lesson/lesson.ts';
-import { MAX_CHOICES } from '../../../lesson/limits.ts';
-import { nameEvent } from '../../../lesson/name-event.ts';
+import type { Choice, ChoiceQuestion, PickQuestion, Question } from '../../../teach/lesson/lesson.ts';
+import { MAX_CHOICES } from '../../../teach/lesson/limits.ts';
+import { nameEvent } from '../../../teach/lesson/name-event.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { session, useSession } from '../../shell/session.ts';
+import { session, useSession } from '../../state/session.ts';
 import { answerFrom } from '../picked-answer.ts';
 import { ChoiceOutcome } from './choice-outcome.tsx';
 import styles from './lesson-editor.module.css';

@@ -1,6 +1,6 @@
 /** A SCORM 1.2 package: a page and the manifest that tells an LMS about it, as a zip. */
 import { strToU8, Zip, ZipDeflate } from 'fflate';
-import { escapeXml } from '../../../base/xml.ts';
+import { escapeXml } from '../../../core/base/xml.ts';
 
 /** Bytes that are compressed between two yields: a few milliseconds of work. */
 const CHUNK_BYTES = 128 * 1024;

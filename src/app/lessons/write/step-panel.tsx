@@ -1,6 +1,6 @@
 /** The Step tab: edits the selected step's text, question and task. */
 import * as strings from '#strings/lesson-editor.ts';
-import type { LessonStep, Look, Question, Task } from '../../../lesson/lesson.ts';
+import type { LessonStep, Look, Question, Task } from '../../../teach/lesson/lesson.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { changeLesson, changeStep, useDraft } from './draft.ts';
 import styles from './lesson-editor.module.css';

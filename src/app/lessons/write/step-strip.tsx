@@ -2,8 +2,8 @@
 import { Camera, ChevronLeft, ChevronRight, CircleHelp, CopyPlus, Play, Plus, Trash2 } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
-import type { LessonStep } from '../../../lesson/lesson.ts';
-import { plainText } from '../../../lesson/markup.ts';
+import type { LessonStep } from '../../../teach/lesson/lesson.ts';
+import { plainText } from '../../../teach/lesson/markup.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { moveStep, rearrange } from './draft.ts';
 import styles from './lesson-editor.module.css';

@@ -1,11 +1,11 @@
 /** Edits a step's task: its goal, the condition that solves it, and a sample solution. */
 import { useId, useMemo } from 'react';
 import * as strings from '#strings/lesson-editor.ts';
-import type { Task } from '../../../lesson/lesson.ts';
-import { readCondition } from '../../../lesson/read-query.ts';
-import { isSolved } from '../../../lesson/truth.ts';
+import type { Task } from '../../../teach/lesson/lesson.ts';
+import { readCondition } from '../../../teach/lesson/read-query.ts';
+import { isSolved } from '../../../teach/lesson/truth.ts';
 import controls from '../../../views/ui/controls.module.css';
-import { useSession } from '../../shell/session.ts';
+import { useSession } from '../../state/session.ts';
 import styles from './lesson-editor.module.css';
 import { Line, QueryLine } from './lines.tsx';
 import { scenarioText } from './moments.ts';

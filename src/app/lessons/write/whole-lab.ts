@@ -1,5 +1,5 @@
 /** Gets the single-file build (`npm run build:single`), and sets the address that it opens by default. */
-import { fail, ok, type Result } from '../../../base/result.ts';
+import { fail, ok, type Result } from '../../../core/base/result.ts';
 
 const FILE = 'lightcone.html';
 /** The tag with the default address. `scripts/single-file.ts` writes it. */

@@ -1,10 +1,10 @@
 /** The processes and clients that can be added or removed. */
 import * as strings from '#strings/popover.ts';
-import { nameOf } from '../../../model/names.ts';
-import type { Cast } from '../../../scenario/cast.ts';
-import { normalEdit } from '../../../scenario/normal.ts';
-import type { ProcessId } from '../../../sim/scenario.ts';
+import type { Cast } from '../../../core/scenario/cast.ts';
+import { normalEdit } from '../../../core/scenario/normal.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
 import { resizingsOf, setCast } from '../../../store/cast-edits.ts';
+import { nameOf } from '../../../story/names.ts';
 import type { EditPoint, Offer } from './offer.ts';
 
 type Run = Pick<EditPoint, 'protocol' | 'scenario'>;

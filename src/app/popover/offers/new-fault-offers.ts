@@ -1,9 +1,9 @@
 /** The targets that "Add a fault" offers for each kind of fault. */
 import * as strings from '#strings/popover.ts';
-import { withNames } from '../../../model/names.ts';
-import { wrongLink } from '../../../scenario/cast.ts';
-import { FAULT_SHAPES } from '../../../scenario/shapes.ts';
-import type { Fault, Micros, ProcessId, Scenario } from '../../../sim/scenario.ts';
+import { wrongLink } from '../../../core/scenario/cast.ts';
+import { FAULT_SHAPES } from '../../../core/scenario/shapes.ts';
+import type { Fault, Micros, ProcessId, Scenario } from '../../../core/sim/scenario.ts';
+import { withNames } from '../../../story/names.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';
 
 export const NEW_FAULTS = [

@@ -1,14 +1,14 @@
 /** An offer is a button as data: the edit that it makes, or the reason why it cannot. */
 import * as strings from '#strings/popover.ts';
-import { lengthText } from '../../../base/words.ts';
-import { fittedToModel, whyExcluded } from '../../../model/excluded-fault.ts';
-import { withNames } from '../../../model/names.ts';
-import { MAX_FAULTS } from '../../../scenario/limits.ts';
-import { endOf } from '../../../sim/engine/script.ts';
-import type { ProtocolDefinition } from '../../../sim/protocol.ts';
-import type { Fault, Scenario, TrueTime } from '../../../sim/scenario.ts';
-import type { World } from '../../../sim/world.ts';
+import { lengthText } from '../../../core/base/words.ts';
+import { MAX_FAULTS } from '../../../core/scenario/limits.ts';
+import { endOf } from '../../../core/sim/engine/script.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Fault, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import type { World } from '../../../core/sim/world.ts';
 import { addFault, type Edit } from '../../../store/edits.ts';
+import { fittedToModel, whyExcluded } from '../../../story/excluded-fault.ts';
+import { withNames } from '../../../story/names.ts';
 import { titleOf } from '../fault-title.ts';
 
 /** A run, and the time at which an edit would take effect. */

@@ -1,11 +1,11 @@
 /** The operations that a client can be asked to start. */
 import * as strings from '#strings/popover.ts';
-import { withNames } from '../../../model/names.ts';
-import { countOperations } from '../../../scenario/check-workload.ts';
-import { printOperation, printText } from '../../../scenario/print.ts';
-import { parseScenario } from '../../../scenario/text-or-json.ts';
-import type { ProcessId, Scenario } from '../../../sim/scenario.ts';
+import { countOperations } from '../../../core/scenario/check-workload.ts';
+import { printOperation, printText } from '../../../core/scenario/print.ts';
+import { parseScenario } from '../../../core/scenario/text-or-json.ts';
+import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
 import { addRequest } from '../../../store/setting-edits.ts';
+import { withNames } from '../../../story/names.ts';
 import type { EditPoint, Offer } from './offer.ts';
 
 /** Each operation as the workload first uses it. Operations on a server are among that server's controls instead. */

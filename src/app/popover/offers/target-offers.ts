@@ -1,14 +1,14 @@
 /** The faults that a process or a link offers. */
 import * as faults from '#strings/faults.ts';
 import * as strings from '#strings/popover.ts';
-import { lengthText } from '../../../base/words.ts';
-import { withNames } from '../../../model/names.ts';
-import { endOf } from '../../../sim/engine/script.ts';
-import { machineFor, promptsOf } from '../../../sim/protocol/runtime.ts';
-import type { Fault, ProcessId } from '../../../sim/scenario.ts';
-import { delaysOf } from '../../../sim/statechart/chart-nodes.ts';
-import type { ProcessState } from '../../../sim/world.ts';
+import { lengthText } from '../../../core/base/words.ts';
+import { endOf } from '../../../core/sim/engine/script.ts';
+import { machineFor, promptsOf } from '../../../core/sim/protocol/runtime.ts';
+import type { Fault, ProcessId } from '../../../core/sim/scenario.ts';
+import { delaysOf } from '../../../core/sim/statechart/chart-nodes.ts';
+import type { ProcessState } from '../../../core/sim/world.ts';
 import { changeFault, removeFault } from '../../../store/edits.ts';
+import { withNames } from '../../../story/names.ts';
 import { titleOf } from '../fault-title.ts';
 import { type EditPoint, faultOffer, type Offer } from './offer.ts';
 

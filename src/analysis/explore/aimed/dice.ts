@@ -1,0 +1,46 @@
+/** The random choices of one try. */
+import { present } from '../../../core/base/assert.ts';
+import { draw } from '../../../core/sim/randomness.ts';
+
+/** A stream of draws that depends only on the number of the try. Each call changes it. */
+export class Dice {
+  private readonly seed: number;
+  private drawn = 0;
+
+  constructor(seed: number) {
+    this.seed = seed;
+  }
+
+  chance(probability: number): boolean {
+    return this.next() < probability;
+  }
+
+  /** An integer, both ends included. */
+  within(low: number, high: number): number {
+    return low + Math.floor(this.next() * (high - low + 1));
+  }
+
+  /** An integer from `low` (at least 1) to `high`, with every order of magnitude about equally likely. */
+  anyScale(low: number, high: number): number {
+    const scales = [low];
+    for (let scale = 2 * low; scale < high; scale *= 2) scales.push(scale);
+    const scale = this.oneOf(scales);
+    return this.within(scale, Math.max(scale, Math.min(2 * scale, high)));
+  }
+
+  oneOf<Item>(items: readonly Item[]): Item {
+    return present(items[this.within(0, items.length - 1)], 'item to choose');
+  }
+
+  /** `count` of the items, or all if there are fewer, in their order. */
+  someOf<Item>(items: readonly Item[], count: number): readonly Item[] {
+    const left = [...items];
+    while (left.length > count) left.splice(this.within(0, left.length - 1), 1);
+    return left;
+  }
+
+  private next(): number {
+    this.drawn += 1;
+    return draw(this.seed, 'explore/', String(this.drawn));
+  }
+}

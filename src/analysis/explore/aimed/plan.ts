@@ -1,0 +1,102 @@
+/** The choices that hold for a whole try. */
+import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { Request, Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import { delayOf, isAllowed, type Space } from '../space.ts';
+import type { Target } from '../target.ts';
+import type { Dice } from './dice.ts';
+import type { AimedKind } from './faults.ts';
+import {
+  requestsFor,
+  smaller,
+  type Trigger,
+  timesIn,
+  traitorIn,
+  triggersFor,
+  withOtherDuration,
+  withRequests,
+} from './setting.ts';
+
+/** What `scripts/explore-table.ts` switches off to measure what each is worth. */
+export const TACTICS = ['rare events', 'repeats', 'crash loops', 'more requests', 'fewer processes'] as const;
+
+export interface Aiming {
+  readonly base: Scenario;
+  readonly protocol: ProtocolDefinition;
+  readonly targets: readonly Target[];
+  readonly space: Space;
+  readonly without?: readonly (typeof TACTICS)[number][];
+}
+
+export interface Plan {
+  readonly scenario: Scenario;
+  /** What may be aimed. A kind that is listed twice is twice as likely. */
+  readonly kinds: readonly AimedKind[];
+  /** The work that may come with a fault. */
+  readonly requests: readonly Request[];
+  readonly triggers: readonly Trigger[];
+  /** The most faults to aim, repeats aside. */
+  readonly wanted: number;
+  /** How closely they follow each other: about this many fit into a run like the scenario's own. */
+  readonly pace: number;
+  /** Whether later faults prefer the process that the first one hit. */
+  readonly hasVictim: boolean;
+  /** Whether that process then restarts again and again. */
+  readonly hasCrashLoop: boolean;
+  /** The chance that a fault is repeated after later events of the same type. */
+  readonly repeats: number;
+  /** No fault lasts beyond this time. */
+  readonly end: TrueTime;
+}
+
+/** How often each kind is chosen, relative to the others. */
+const WEIGHTS: Readonly<Record<AimedKind, number>> = {
+  ...{ crash: 7, partition: 5, delay: 4, drop: 3, cut: 2, degrade: 1, pause: 2 },
+  ...{ isolate: 1, duplicate: 1, skew: 2, drift: 1 },
+};
+/** A synchronous model excludes these altogether. */
+const UNTIMELY: readonly AimedKind[] = ['partition', 'delay', 'drop', 'cut', 'degrade', 'isolate'];
+const MAX_TRIGGERS = 8;
+
+export function planner({ base, protocol, targets, space, without }: Aiming): (dice: Dice) => Plan {
+  const monitors = protocol.monitors.filter(({ id }) => targets.some((target) => target.id === id));
+  // A liveness claim needs time to recover, and a claim in code may count on the workload as it is written.
+  const isLiveness = monitors.some(({ type }) => type === 'liveness');
+  const keepsWork =
+    isLiveness || monitors.some(({ untimed }) => untimed !== undefined) || without?.includes('more requests');
+  const possible = keepsWork ? [] : requestsFor(base, protocol);
+  const allRequests = possible.filter((request) => isAllowed({ ...base, workload: [request] }, protocol));
+  const small = base.code !== undefined || without?.includes('fewer processes') ? base : smaller(base, protocol);
+  const kinds = weightedKinds(base, space);
+  return (dice) => {
+    const seed = dice.within(1, 9999);
+    const network = space.delays ? { ...base.network, delay: delayOf(seed) } : base.network;
+    const sized: Scenario = { ...(dice.chance(0.5) ? small : base), seed, network };
+    const requests = dice.chance(0.6) ? allRequests : [];
+    const scenario = withRequests(isLiveness ? sized : withOtherDuration(sized, dice), requests, dice);
+    const end = isLiveness ? Math.floor(scenario.duration / 2) : scenario.duration;
+    const triggers = space.kinds.includes('trigger') && dice.chance(0.6) ? triggersFor(scenario, protocol, dice) : [];
+    const times = triggers.length === 0 ? [] : timesIn(scenario, end, dice.within(1, MAX_TRIGGERS), dice);
+    const first = [
+      ...(space.kinds.includes('corrupt') ? traitorIn(scenario, protocol, dice) : []),
+      ...times.map((at) => ({ ...dice.oneOf(triggers), at })),
+    ];
+    const hasCrashLoop = dice.chance(0.35) && kinds.includes('crash') && !without?.includes('crash loops');
+    return {
+      // Half of the faults allowed are kept for aiming.
+      scenario: { ...scenario, faults: [...scenario.faults, ...first.slice(0, Math.ceil(space.faults / 2))] },
+      ...{ kinds, requests, triggers, end, hasCrashLoop },
+      wanted: hasCrashLoop ? 1 : dice.anyScale(2, 10),
+      pace: dice.anyScale(2, 8),
+      hasVictim: dice.chance(0.5),
+      repeats: without?.includes('repeats') || hasCrashLoop ? 0 : dice.oneOf([0, 0.5, 1]),
+    };
+  };
+}
+
+function weightedKinds({ model }: Scenario, { kinds }: Space): readonly AimedKind[] {
+  return kinds.flatMap((kind) => {
+    if (kind === 'trigger' || kind === 'corrupt' || (boundedFrom(model) === 0 && UNTIMELY.includes(kind))) return [];
+    return Array<AimedKind>(WEIGHTS[kind]).fill(kind);
+  });
+}

@@ -1,0 +1,64 @@
+/** Tries that watch their own run and aim faults at its events (docs/adr/search.md). */
+import { advance, begin, rewind } from '../../../core/sim/engine/simulation.ts';
+import type { Scenario } from '../../../core/sim/scenario.ts';
+import { isAllowed } from '../space.ts';
+import { firstHitIn, MOST_EVENTS } from '../target.ts';
+import { Cues } from './cues.ts';
+import { Dice } from './dice.ts';
+import { Nemesis } from './nemesis.ts';
+import { type Aiming, planner } from './plan.ts';
+
+/** Work between two looks at the run, and between keyframes. A fault takes the run back by about this much. */
+const SLICE = 64;
+/** A scenario in which little happens by itself counts as having this many cues. */
+const MIN_CUES = 8;
+
+/** For the number of a try, its scenario if that shows a target. Try 0 is the scenario as it is. */
+export function aimedTries(aiming: Aiming): (number: number) => Scenario | undefined {
+  const planOf = planner(aiming);
+  const cues = Math.max(weightOfCues(aiming), MIN_CUES);
+  return (number) => {
+    if (number === 0) return play(aiming, aiming.base, undefined);
+    const dice = new Dice(number);
+    const plan = planOf(dice);
+    const scenario = play(aiming, plan.scenario, new Nemesis(aiming, plan, plan.pace / cues, dice));
+    return scenario !== undefined && isAllowed(scenario, aiming.protocol) ? scenario : undefined;
+  };
+}
+
+/** The cues of the scenario's own run, each counted by its rarity. */
+function weightOfCues({ base, protocol, without }: Aiming): number {
+  let run = begin(base, protocol);
+  while (run.status === 'running' && run.trace.length < MOST_EVENTS) run = advance(run, base.duration, SLICE);
+  const cues = new Cues();
+  let weight = 0;
+  for (let id = 0; id < Math.min(run.trace.length, MOST_EVENTS); id += 1) {
+    const cue = cues.read(run.trace, id);
+    if (cue !== undefined) weight += without?.includes('rare events') ? 1 : cues.rarity(cue);
+  }
+  return weight;
+}
+
+/**
+ * Runs the scenario while the nemesis adds to it, until it shows a target. Where a slice ends must not matter, since the
+ * work that code costs depends on what ran before. So a hit counts only when every event before it has had its chance.
+ */
+function play({ protocol, targets }: Aiming, scenario: Scenario, nemesis: Nemesis | undefined): Scenario | undefined {
+  let run = begin(scenario, protocol, SLICE);
+  let watched = -1;
+  for (;;) {
+    run = advance(run, scenario.duration, SLICE);
+    const { trace } = run;
+    const hitAt = firstHitIn(run, targets)?.at ?? Number.POSITIVE_INFINITY;
+    const until = Math.min(run.reached, hitAt - 1);
+    let changed: Scenario | undefined;
+    for (let id = trace.countAt(watched), end = trace.countAt(until); id < end && !changed; id += 1) {
+      if (id >= MOST_EVENTS) return undefined;
+      changed = nemesis?.after(run, id);
+      watched = trace.at(id);
+    }
+    if (changed !== undefined) [run] = rewind(run, changed);
+    else if (Number.isFinite(hitAt)) return run.scenario;
+    else if (run.status !== 'running') return undefined;
+  }
+}

@@ -1,0 +1,230 @@
+/**
+ * Shrinks a failing scenario by delta debugging (Zeller and Hildebrandt, 2002): fewer faults, requests and processes, a
+ * shorter run, rounder numbers. It applies each strategy in turn until none makes progress. The same claim must still
+ * fail, and a code claim must fail in the same way.
+ */
+
+import { namesOf } from '../../core/scenario/cast.ts';
+import { withFittingOptions } from '../../core/scenario/option-fit.ts';
+import { printText } from '../../core/scenario/print.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Fault, Request, Scenario } from '../../core/sim/scenario.ts';
+import type { Found } from './search.ts';
+import { isAllowed } from './space.ts';
+import { type Hit, hitIn, type Target } from './target.ts';
+
+const MS = 1_000;
+/** Times are rounded to these grids, coarsest first, µs. */
+const GRIDS = [1_000 * MS, 100 * MS, 10 * MS, MS] as const;
+/** How long a shortened run continues after the hit, µs. */
+const TAIL = 200 * MS;
+
+/** Progress, reported after each attempt. */
+export interface Attempt {
+  readonly attempts: number;
+  readonly smallest: Found;
+}
+
+/** Makes one attempt per `next()`, and returns the smallest scenario found. */
+export function* shrink(found: Found, protocol: ProtocolDefinition, target: Target): Generator<Attempt, Found> {
+  let smallest = found;
+  let attempts = 0;
+  const monitor = target.kind === 'claim' ? protocol.monitors.find(({ id }) => id === target.id) : undefined;
+  // An `atEnd` claim in user code also fails if the run is too short or has no work, so those must not shrink.
+  const strategies = monitor?.type === 'liveness' && monitor.untimed !== undefined ? LIVENESS_STRATEGIES : STRATEGIES;
+  const isSame = ({ message, at }: Hit) =>
+    monitor?.failureOf === undefined ||
+    (monitor.failureOf(message) === monitor.failureOf(found.hit.message) && (at === 0) === (found.hit.at === 0));
+  for (let progress = true; progress; ) {
+    progress = false;
+    for (const strategy of strategies) {
+      // After a success, the same strategy starts again on the smaller scenario.
+      for (let again = true; again; ) {
+        again = false;
+        for (const scenario of strategy(smallest, protocol)) {
+          if (compareSize(scenario, smallest.scenario, protocol) >= 0 || !isAllowed(scenario, protocol)) continue;
+          const candidate = hitIn(scenario, protocol, target);
+          const hit = candidate !== undefined && isSame(candidate) ? candidate : undefined;
+          attempts += 1;
+          if (hit !== undefined) smallest = { scenario, hit };
+          yield { attempts, smallest };
+          if (hit === undefined) continue;
+          progress = true;
+          again = true;
+          break;
+        }
+      }
+    }
+  }
+  return smallest;
+}
+
+/** Negative if `a` is smaller. Compares faults first, then processes, requests, seconds, digits and text length. */
+export function compareSize(a: Scenario, b: Scenario, protocol: ProtocolDefinition): number {
+  const [one, other] = [measure(a, protocol), measure(b, protocol)];
+  const first = one.findIndex((value, index) => value !== other[index]);
+  return first < 0 ? 0 : (one[first] ?? 0) - (other[first] ?? 0);
+}
+
+/** Most significant first. */
+export function measure(scenario: Scenario, protocol: ProtocolDefinition): readonly number[] {
+  const { faults, processes, clients, workload, duration } = scenario;
+  return [
+    faults.length,
+    processes.length + clients.length,
+    workload.length,
+    Math.ceil(duration / GRIDS[0]),
+    digits(scenario),
+    duration,
+    printText(scenario, protocol).length,
+  ];
+}
+
+/** The significant digits of all times in a scenario: 1 s is simpler than 1.237 s. */
+function digits({ faults, workload, duration }: Scenario): number {
+  const times = [
+    duration,
+    ...faults.flatMap((fault) => [fault.at, 'until' in fault ? (fault.until ?? 0) : 0]),
+    ...workload.flatMap(({ when }) => ('at' in when ? [when.at] : [when.from, when.until, when.every])),
+  ];
+  return times.reduce((sum, time) => sum + String(time / MS).replace(/0+$/, '').length, 0);
+}
+
+type Strategy = (found: Found, protocol: ProtocolDefinition) => Iterable<Scenario>;
+
+/** Yields the list with a block removed, for ever smaller blocks: everything, halves, and finally single items. */
+export function* without<Item>(items: readonly Item[]): Generator<readonly Item[]> {
+  for (let size = items.length; size >= 1; size = Math.floor(size / 2)) {
+    for (let from = 0; from < items.length; from += size) yield [...items.slice(0, from), ...items.slice(from + size)];
+  }
+}
+
+const fewerFaults: Strategy = function* ({ scenario }) {
+  for (const faults of without(scenario.faults)) yield { ...scenario, faults };
+};
+
+const fewerRequests: Strategy = function* ({ scenario }) {
+  for (const workload of without(scenario.workload)) yield { ...scenario, workload };
+  // A single request may be enough in place of a repeating one.
+  for (const [index, request] of scenario.workload.entries()) {
+    if ('at' in request.when) continue;
+    const { from, until, every } = request.when;
+    for (let at = from; at <= Math.min(until, from + 20 * every); at += every) {
+      const once: Request = { ...request, when: { at } };
+      yield { ...scenario, workload: scenario.workload.with(index, once) };
+    }
+  }
+};
+
+const fewerProcesses: Strategy = function* ({ scenario }, protocol) {
+  const { processes, clients } = scenario;
+  const [least] = protocol.limits.processes;
+  const usual = namesOf(processes.length, protocol);
+  if (processes.length > least && processes.every((id, index) => id === usual[index]))
+    yield withFittingOptions({ ...scenario, processes: namesOf(processes.length - 1, protocol) }, protocol);
+  if (clients.length > 0) yield { ...scenario, clients: clients.slice(0, -1) };
+};
+
+const shorter: Strategy = function* ({ scenario, hit }) {
+  for (const grid of GRIDS.slice(0, 2)) {
+    const duration = Math.max(Math.ceil((hit.at + TAIL) / grid) * grid, grid);
+    if (duration < scenario.duration) yield { ...scenario, duration };
+  }
+};
+
+/** Removes idle time at the start by shifting all times earlier. */
+const earlier: Strategy = function* ({ scenario }) {
+  const begins = [
+    ...scenario.faults.map(({ at }) => at),
+    ...scenario.workload.map(({ when }) => ('at' in when ? when.at : when.from)),
+  ];
+  const least = Math.min(...begins);
+  if (!Number.isFinite(least)) return;
+  for (const by of [least, least / 2, least / 4].map((time) => Math.floor(time / GRIDS[1]) * GRIDS[1])) {
+    if (by <= 0) continue;
+    yield {
+      ...scenario,
+      duration: scenario.duration - by,
+      faults: scenario.faults.map((fault) => shifted(fault, by)),
+      workload: scenario.workload.map((request) => {
+        const { when } = request;
+        const moved = 'at' in when ? { at: when.at - by } : { ...when, from: when.from - by, until: when.until - by };
+        return { ...request, when: moved };
+      }),
+    };
+  }
+};
+
+function shifted(fault: Fault, by: number): Fault {
+  const until = 'until' in fault && fault.until !== undefined ? { until: fault.until - by } : {};
+  return { ...fault, at: fault.at - by, ...until } as Fault; // the fields still match the kind
+}
+
+/** Removes fault ends that come after the hit. */
+const withoutEnds: Strategy = function* ({ scenario, hit }) {
+  for (const [index, fault] of scenario.faults.entries()) {
+    if (!('until' in fault) || fault.until === undefined || fault.until < hit.at) continue;
+    const { until: _, ...open } = fault;
+    yield { ...scenario, faults: scenario.faults.with(index, open as Fault) };
+  }
+};
+
+const simplerTimes: Strategy = function* ({ scenario }) {
+  for (const grid of GRIDS) {
+    for (const [index, fault] of scenario.faults.entries()) {
+      const at = nearest(fault.at, grid);
+      const until = 'until' in fault && fault.until !== undefined ? nearest(fault.until, grid) : undefined;
+      yield { ...scenario, faults: scenario.faults.with(index, { ...fault, at } as Fault) };
+      if (until === undefined) continue;
+      yield { ...scenario, faults: scenario.faults.with(index, { ...fault, until } as Fault) };
+      yield { ...scenario, faults: scenario.faults.with(index, { ...fault, at, until } as Fault) };
+    }
+    for (const [index, request] of scenario.workload.entries()) {
+      if (!('at' in request.when)) continue;
+      const when = { at: nearest(request.when.at, grid) };
+      yield { ...scenario, workload: scenario.workload.with(index, { ...request, when }) };
+    }
+  }
+};
+
+const simplerSettings: Strategy = function* ({ scenario }) {
+  yield { ...scenario, title: '', notes: '' };
+  for (const id of Object.keys(scenario.options)) {
+    const { [id]: _, ...options } = scenario.options;
+    yield { ...scenario, options };
+  }
+  for (const process of Object.keys(scenario.processOptions)) {
+    const { [process]: _, ...processOptions } = scenario.processOptions;
+    yield { ...scenario, processOptions };
+  }
+  for (const process of Object.keys(scenario.initial)) {
+    const { [process]: _, ...initial } = scenario.initial;
+    yield { ...scenario, initial };
+  }
+  for (const flaw of scenario.flaws) yield { ...scenario, flaws: scenario.flaws.filter((other) => other !== flaw) };
+  for (let seed = 1; seed < Math.min(scenario.seed, 10); seed += 1) yield { ...scenario, seed };
+};
+
+const STRATEGIES: readonly Strategy[] = [
+  fewerFaults,
+  fewerRequests,
+  shorter,
+  fewerProcesses,
+  earlier,
+  withoutEnds,
+  simplerTimes,
+  simplerSettings,
+];
+
+/** Keeps `trigger` lines, because they are part of the run's work, like requests. */
+const fewerFaultsKeepingTriggers: Strategy = function* (found, protocol) {
+  const triggers = ({ faults }: Scenario) => faults.filter(({ kind }) => kind === 'trigger').length;
+  for (const scenario of fewerFaults(found, protocol))
+    if (triggers(scenario) === triggers(found.scenario)) yield scenario;
+};
+
+const LIVENESS_STRATEGIES: readonly Strategy[] = [fewerFaultsKeepingTriggers, withoutEnds];
+
+function nearest(time: number, grid: number): number {
+  return Math.round(time / grid) * grid;
+}

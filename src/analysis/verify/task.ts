@@ -1,0 +1,37 @@
+/** The input of a search. */
+import { ok, type Result } from '../../core/base/result.ts';
+import { DEFAULTS } from '../../core/scenario/defaults.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { checkVerifiable } from './needs-time.ts';
+import type { Limits } from './search.ts';
+
+export interface Task {
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolDefinition;
+  /** undefined selects all safety claims. */
+  readonly claim: string | undefined;
+  readonly limits: Limits;
+}
+
+export interface ReadyTask {
+  readonly task: Task;
+  /** Sentences on what the absence of time leaves unchecked. */
+  readonly withoutTime: readonly string[];
+}
+
+/**
+ * Checks that the task can be verified. Resets its timing model, which could forbid the delays that a counterexample
+ * needs.
+ */
+export function readyTask(task: Task): Result<ReadyTask, string> {
+  const { scenario, protocol, claim, limits } = task;
+  const verifiable = checkVerifiable(scenario, protocol, claim, limits.atEnd);
+  if (!verifiable.ok) return verifiable;
+  const { timing, gst, process } = scenario.model;
+  const isBounded = timing === 'synchronous' || gst !== undefined;
+  return ok({
+    task: { ...task, scenario: { ...scenario, model: { timing: DEFAULTS.model.timing, process } } },
+    withoutTime: [verifiable.value, isBounded ? 'The bound on delays is left aside: any message may be late.' : ''],
+  });
+}

@@ -1,0 +1,44 @@
+/** All commands, for menus and the palette: those of `commands.ts`, and those that have no key. */
+import * as strings from '#strings/commands.ts';
+import { fitsInLink } from '../../core/scenario/link.ts';
+import { copyText } from '../browser/clipboard.ts';
+import { backToWork } from '../routing/address.ts';
+import { pageAddress } from '../routing/page-address.ts';
+import { linkToShare } from '../state/current-run.ts';
+import { session } from '../state/session.ts';
+import { openDialog, openShare, setLetterKeys, useUi } from '../state/ui.ts';
+import { type Command, commands } from './commands.ts';
+import { newAlgorithm } from './new-algorithm.ts';
+
+const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
+  { id: 'new-algorithm', group: 'tools', run: newAlgorithm },
+  { id: 'write-lesson', group: 'tools', run: () => location.assign('#/write') },
+  { id: 'export', group: 'tools', run: () => openShare('more') },
+  { id: 'import', group: 'tools', run: () => openDialog('import') },
+  { id: 'yours', group: 'tools', run: () => location.assign('#/yours') },
+  { id: 'history', group: 'tools', run: () => location.assign('#/history') },
+  { id: 'keep-new', group: 'edit', run: () => session.keepNew() },
+  { id: 'back-to-old', group: 'edit', run: () => session.backToOld() },
+  { id: 'export-shiviz', group: 'edit', run: saveShiviz },
+  { id: 'copy-link', group: 'edit', run: copyLink },
+  { id: 'gallery', group: 'view', run: () => location.assign('#/topics') },
+  { id: 'manual', group: 'view', run: () => location.assign('#/manual') },
+  { id: 'work', group: 'view', run: backToWork },
+  { id: 'letters', group: 'view', run: () => setLetterKeys(!useUi.getState().letterKeys) },
+];
+
+export const allCommands: readonly Command[] = [...commands, ...IN_MENUS.map((command) => ({ ...command, keys: [] }))];
+
+function saveShiviz(): void {
+  import('../share/shiviz-export.ts').then(
+    ({ saveShivizLog }) => saveShivizLog(),
+    () => session.tell(strings.exportNotLoaded),
+  );
+}
+
+async function copyLink(): Promise<void> {
+  const link = linkToShare();
+  // The Share dialog offers a file for a run that is too long for a link.
+  if (fitsInLink(link) && (await copyText(pageAddress(link)))) session.tell(strings.linkCopied);
+  else openShare();
+}

@@ -1,0 +1,85 @@
+/** The header of a compared run: a run selector, a summary of its claims, and a link to the workbench. */
+import { ExternalLink } from 'lucide-react';
+import { type MouseEvent, useMemo, useRef, useState } from 'react';
+import * as strings from '#strings/compare.ts';
+import { encodeLink, fitsInLink } from '../../core/scenario/link.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import { loadFor } from '../../protocols/loading.ts';
+import type { SideBySideStore, SideName, Subject } from '../../store/side-by-side.ts';
+import { countOf, shownClaims } from '../../story/standing.ts';
+import { runTitle } from '../../story/title.ts';
+import controls from '../../views/ui/controls.module.css';
+import { useGrown } from '../../views/ui/use-grown.ts';
+import { addressOpened } from '../routing/address.ts';
+import { openGalleryRun } from '../state/gallery-runs.ts';
+import { session } from '../state/session.ts';
+import { RUN_NAMES, setComparedRun, useSides } from './compare.ts';
+import styles from './compare-page.module.css';
+import { RunChoice } from './run-choice.tsx';
+
+export function RunPicker({ store, side }: { readonly store: SideBySideStore; readonly side: SideName }) {
+  const scenario = useSides(store, (state) => state[side].scenario);
+  const protocol = useSides(store, (state) => state[side].protocol);
+  const verdicts = useSides(store, (state) => state[side].verdicts);
+  const link = useMemo(() => encodeLink(scenario, protocol), [scenario, protocol]);
+  const address = useMemo(() => addressOf(link, scenario.title, protocol), [link, scenario.title, protocol]);
+  // Keep the edited run in the list after the user switches to a gallery run.
+  const edited = useGrown<Subject | undefined>((before) => (address === undefined ? { scenario, protocol } : before));
+  const { choose, missing } = useChoice(store, side, edited);
+  const holding = useSides(store, (state) => countOf(shownClaims(state[side]), 'holds', 'warning'));
+  const broken = verdicts.filter(({ holds }) => holds === false).length;
+  const openLong = (event: MouseEvent) => {
+    if (fitsInLink(link)) return;
+    event.preventDefault();
+    session.open(scenario, protocol);
+    addressOpened();
+  };
+  return (
+    <div className={styles.runHead}>
+      <span className={styles.mark} data-side={side} aria-hidden="true" />
+      <RunChoice
+        name={strings.theRunOf(RUN_NAMES[side])}
+        address={address}
+        editedTitle={edited && runTitle(edited.scenario, edited.protocol)}
+        onChoose={choose}
+      />
+      <span className={styles.claims} data-broken={broken > 0}>
+        {broken > 0 ? strings.broken(broken) : strings.hold(holding)}
+      </span>
+      <a className={`${controls.link} ${styles.open}`} href={link} onClick={openLong}>
+        {strings.openInTheWorkbench}
+        <ExternalLink size={13} aria-hidden="true" />
+      </a>
+      {missing !== undefined && <p role="alert">{missing}</p>}
+    </div>
+  );
+}
+
+/** Loads the chosen gallery run into this side. If choices overlap, the last one wins. */
+function useChoice(store: SideBySideStore, side: SideName, edited: Subject | undefined) {
+  const latest = useRef<string>(undefined);
+  const [missing, setMissing] = useState<string>();
+  const choose = async (address: string | undefined) => {
+    latest.current = address;
+    setMissing(undefined);
+    if (address === undefined) return edited && setComparedRun(store, side, edited);
+    const [problem] = await loadFor(address);
+    if (latest.current !== address) return;
+    setMissing(problem?.message);
+    const [id = '', path = ''] = address.split('/');
+    const run = openGalleryRun(id, path);
+    if (run !== undefined) setComparedRun(store, side, run);
+  };
+  return { choose, missing };
+}
+
+/** The address of the gallery run with this link, or undefined if the run was edited. */
+function addressOf(link: string, title: string, protocol: ProtocolDefinition): string | undefined {
+  const same = protocol.gallery.find(({ path, text }) => {
+    // Filter by title first: parsing every run would block the page.
+    if (!text.includes(`title ${JSON.stringify(title)}`)) return false;
+    const run = openGalleryRun(protocol.id, path);
+    return run !== undefined && encodeLink(run.scenario, protocol) === link;
+  });
+  return same && `${protocol.id}/${same.path}`;
+}

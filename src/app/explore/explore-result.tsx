@@ -1,0 +1,79 @@
+/** The result of a search: the failing scenario and the events that lead to the failure. */
+
+import type { ReactNode } from 'react';
+import * as strings from '#strings/explore.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { parseText } from '../../core/scenario/text.ts';
+import { amend, begin, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { loaded, protocolOf } from '../../protocols/loading.ts';
+import { useTask } from '../../scheduling/use-task.ts';
+import { toEnd } from '../../store/advance.ts';
+import { setTitle } from '../../store/edits.ts';
+import { eventSentence } from '../../views/inspector/event-sentence.ts';
+import controls from '../../views/ui/controls.module.css';
+import { English } from '../../views/ui/english-only.tsx';
+import { addressOpened } from '../routing/address.ts';
+import { goToEvent } from '../state/go-to-event.ts';
+import { session } from '../state/session.ts';
+import styles from './explore-dialog.module.css';
+import type { ExploreResult } from './explore-worker.ts';
+
+interface ExploreResultProps {
+  readonly result: ExploreResult;
+  /** Called when the run that was found has been opened. */
+  readonly onOpen: () => void;
+  /** A picture of the search, shown above the story. */
+  readonly children?: ReactNode;
+}
+
+function* runOf(text: string): Pieces<Simulation | undefined> {
+  const parsed = parseText(text, loaded);
+  const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
+  return parsed.ok && protocol !== undefined ? yield* toEnd(begin(parsed.value, protocol)) : undefined;
+}
+
+/** Each listed event opens the run at that event. The scenario comes last, because it may be long. */
+export function ExploreResultView({ result, onOpen, children }: ExploreResultProps) {
+  const computed = useTask(result.text, runOf);
+  const failingRun = computed?.input === result.text ? computed.value : undefined;
+  if (failingRun === undefined) return null;
+  const { scenario, protocol, trace } = failingRun;
+  const open = (event: EventId | undefined) => {
+    // Shrinking has removed the title.
+    session.show(amend(failingRun, setTitle(result.message.slice(0, 200))(scenario)), result.at);
+    addressOpened();
+    if (event !== undefined) goToEvent(event);
+    onOpen();
+  };
+  return (
+    <section className={styles.result} aria-label={strings.whatWasFound}>
+      <p>
+        <strong>{(result.at / 1_000_000).toFixed(3)} s:</strong> <English>{result.message}</English>
+      </p>
+      <div className={controls.row}>
+        <button
+          type="button"
+          className={`${controls.button} ${controls.primary}`}
+          onClick={() => open(result.events.at(-1))}
+        >
+          {strings.openIt}
+        </button>
+        <span className={controls.hint}>{strings.whatYouHaveOpenNow}</span>
+      </div>
+      {children}
+      <h3>{strings.howItComesAbout}</h3>
+      <ol className={styles.span}>
+        {result.span.map((event) => (
+          <li key={event}>
+            <button type="button" className={styles.event} onClick={() => open(event)}>
+              <span className={`${controls.label} ${controls.value}`}>{(trace.at(event) / 1_000_000).toFixed(3)}</span>
+              {eventSentence(trace, event, protocol, scenario)}
+            </button>
+          </li>
+        ))}
+      </ol>
+      <pre className={styles.text}>{result.text}</pre>
+    </section>
+  );
+}

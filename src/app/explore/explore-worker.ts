@@ -1,0 +1,81 @@
+/** The random search's worker: tries runs, and shrinks the failure that was found. */
+
+import { expose } from 'comlink';
+import * as strings from '#strings/explore.ts';
+import { firstHitOf, triesOf } from '../../analysis/explore/search.ts';
+import { shrink } from '../../analysis/explore/shrink.ts';
+import type { Space } from '../../analysis/explore/space.ts';
+import { storyOf } from '../../analysis/explore/story.ts';
+import { type Target, targetsOf } from '../../analysis/explore/target.ts';
+import { present } from '../../core/base/assert.ts';
+import { printText } from '../../core/scenario/print.ts';
+import { parseText } from '../../core/scenario/text.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { createProgressTimer, reportProgress } from '../../scheduling/worker.ts';
+
+export interface ExploreRequest {
+  /** The scenario to begin from, as text. */
+  readonly text: string;
+  readonly target: Pick<Target, 'kind' | 'id'>;
+  readonly space: Space;
+}
+
+export interface ExploreResult {
+  readonly text: string;
+  readonly at: TrueTime;
+  readonly message: string;
+  readonly events: readonly EventId[];
+  readonly span: readonly EventId[];
+}
+
+/** The progress of shrinking. */
+export interface ExploreProgress {
+  readonly attempts: number;
+  readonly result: ExploreResult;
+}
+
+const report = reportProgress<ExploreProgress>;
+const api = { firstHit, shrinkHit };
+export type ExploreApi = typeof api;
+expose(api);
+
+/** A worker serves one search. */
+let opened: ReturnType<typeof open> | undefined;
+
+async function open({ text, target: wanted, space }: ExploreRequest) {
+  const [missing] = await loadFor(text);
+  if (missing !== undefined) throw new Error(missing.message);
+  const parsed = parseText(text, loaded);
+  const protocol = parsed.ok ? protocolOf(parsed.value) : undefined;
+  const target = protocol && targetsOf(protocol).find(({ kind, id }) => kind === wanted.kind && id === wanted.id);
+  if (!parsed.ok || protocol === undefined || target === undefined) throw new Error(strings.whatWasAskedForDoes);
+  const shard = { index: 0, count: 1 };
+  return { protocol, tries: triesOf({ base: parsed.value, protocol, targets: [target], space, shard }) };
+}
+
+async function firstHit(request: ExploreRequest, first: number, end: number): Promise<number | undefined> {
+  opened ??= open(request);
+  return firstHitOf((await opened).tries, first, end);
+}
+
+/** `position` is the index of a run that reaches the target. */
+async function shrinkHit(request: ExploreRequest, position: number): Promise<ExploreResult> {
+  opened ??= open(request);
+  const { protocol, tries } = await opened;
+  const found = present(tries(position), 'hit of the try');
+  const isProgressDue = createProgressTimer();
+  let smallest = found;
+  const result = (): ExploreResult => {
+    const { at, message, events, simulation } = smallest.hit;
+    const span = storyOf(simulation.trace, smallest.scenario.faults, events);
+    return { text: printText(smallest.scenario, protocol), at, message, events, span };
+  };
+  report({ attempts: 0, result: result() });
+  for (const attempt of shrink(found, protocol, found.hit.target)) {
+    smallest = attempt.smallest;
+    if (isProgressDue()) report({ attempts: attempt.attempts, result: result() });
+  }
+  return result();
+}

@@ -1,0 +1,97 @@
+/** The player's sentence, scene and strip, without its other views, and with one main button. */
+
+import { ArrowRight, RotateCcw, Zap } from 'lucide-react';
+import { useLayoutEffect } from 'react';
+import * as strings from '#strings/front.ts';
+import { CROWD } from '../../draw/scene/crowd/crowd.ts';
+import { SceneView } from '../../views/scene/scene-view.tsx';
+import { classes } from '../../views/ui/classes.ts';
+import controls from '../../views/ui/controls.module.css';
+import { EditAnswer } from '../effects/edit-answer.tsx';
+import { PictureFooter } from '../player/picture-footer.tsx';
+import player from '../player/player.module.css';
+import { playOn, startRun } from '../player/playing.ts';
+import { Sentence } from '../player/sentence.tsx';
+import { useShownPlayer } from '../player/shown-player.ts';
+import { Strip } from '../player/strip.tsx';
+import { useAtPlayhead } from '../player/use-at-playhead.ts';
+import { usePlayingMoment } from '../player/use-moment.ts';
+import { currentPage, usePage } from '../routing/page.ts';
+import { FailureBoundary } from '../shell/failure-boundary.tsx';
+import { borrowSession, useBorrower } from '../state/borrowed-session.ts';
+import { currentLink } from '../state/current-run.ts';
+import { session, useSession } from '../state/session.ts';
+import styles from './front-player.module.css';
+import { crashLeader, frontRun } from './front-run.ts';
+
+export function FrontPlayer() {
+  useShownPlayer();
+  const page = usePage();
+  const isOpen = useBorrower(({ run }) => run !== undefined);
+  // Each navigation returns the session, even one that stays on this page.
+  useLayoutEffect(() => {
+    if (page === currentPage()) start();
+  }, [page]);
+  return (
+    <section className={classes(controls.card, styles.card)} aria-label={strings.runTitle}>
+      {isOpen && (
+        <FailureBoundary what={strings.runTitle}>
+          <div className={styles.head}>
+            <h2>{strings.runTitle}</h2>
+            <div className={player.words}>
+              <Sentence figure={undefined} />
+            </div>
+          </div>
+          <div className={player.picture} data-figure>
+            <Scene />
+          </div>
+          <EditAnswer />
+          <PictureFooter />
+          <Buttons />
+          <ChapterStrip />
+        </FailureBoundary>
+      )}
+    </section>
+  );
+}
+
+function start(): void {
+  const run = frontRun();
+  borrowSession(run);
+  // The scene needs the whole run before it can be drawn.
+  session.compute(run.scenario.duration, Number.POSITIVE_INFINITY);
+  startRun();
+}
+
+const crowdForm = () => CROWD;
+
+function Scene() {
+  return <SceneView {...useAtPlayhead()} formOf={crowdForm} moment={usePlayingMoment()} isMain />;
+}
+
+function Buttons() {
+  const plain = classes(controls.button, controls.plain);
+  const crash = () => (crashLeader(session) ? playOn() : session.tell(strings.noLeader));
+  return (
+    <div className={styles.buttons}>
+      <button type="button" className={classes(controls.button, controls.primary, styles.crash)} onClick={crash}>
+        <Zap size={18} aria-hidden="true" />
+        {strings.crashTheLeader}
+      </button>
+      <button type="button" className={classes(plain, styles.again)} onClick={start}>
+        <RotateCcw size={14} aria-hidden="true" />
+        {strings.startOver}
+      </button>
+      <button type="button" className={classes(plain, styles.open)} onClick={() => location.assign(currentLink())}>
+        {strings.openInTheWorkbench}
+        <ArrowRight size={14} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}
+
+/** Shows the run from the last crash on. */
+function ChapterStrip() {
+  const chapter = useSession((state) => state.chapter);
+  return <Strip span={chapter} onStep={false} />;
+}

@@ -1,0 +1,78 @@
+/** A class's answers to lessons, with one row per learner and one column per step. */
+
+import * as strings from '#strings/grade.ts';
+import { BYTE_ORDER_MARK } from '../../core/base/csv.ts';
+import controls from '../../views/ui/controls.module.css';
+import { Table } from '../../views/ui/table.tsx';
+import sheet from '../check-history/history-page.module.css';
+import { FilePicker } from '../controls/file-picker.tsx';
+import { save } from '../files/download.ts';
+import { type ClassTable, cellText, classTables, tablesToCsv } from '../lessons/answers/answer-sheet.ts';
+import { collect, collectFiles, useCollected } from '../lessons/answers/collected.ts';
+import { AnswersForm } from './answers-form.tsx';
+import styles from './grade-page.module.css';
+
+export function ClassAnswers() {
+  const { sheets, note } = useCollected();
+  const tables = classTables(sheets);
+  return (
+    <section className={`${controls.card} ${sheet.card}`} aria-label={strings.answersToLessons}>
+      <div className={sheet.head}>
+        <h2>{strings.lessonsWhoSolvedWhat}</h2>
+        <button
+          type="button"
+          className={controls.button}
+          disabled={tables.length === 0}
+          onClick={() => save('class.csv', BYTE_ORDER_MARK + tablesToCsv(tables), 'text/csv')}
+        >
+          {strings.saveAsCsv}
+        </button>
+      </div>
+      <p className={controls.hint}>{strings.atTheEnd}</p>
+      <AnswersForm
+        name={strings.linksOfAnswersToLessons}
+        placeholder="https://…#/lesson/answers/…"
+        add={strings.addTheseAnswers}
+        onAdd={collect}
+        remove={strings.removeTheseAnswers}
+        onRemove={tables.length > 0 ? () => useCollected.setState({ sheets: [], note: '' }) : undefined}
+        note={note}
+      >
+        <FilePicker multiple onFiles={collectFiles}>
+          {strings.openAnswerFiles}
+        </FilePicker>
+      </AnswersForm>
+      {tables.map((table) => (
+        <Lesson key={table.lesson} table={table} />
+      ))}
+    </section>
+  );
+}
+
+function Lesson({ table }: { readonly table: ClassTable }) {
+  const { lesson, steps, sheets } = table;
+  return (
+    <div className={styles.scroll}>
+      <Table
+        className={styles.table}
+        caption={lesson}
+        columns={[strings.learner, ...steps.map((step) => strings.step(step)), strings.solved]}
+      >
+        {sheets.map((one) => (
+          <tr key={one.learner}>
+            <th scope="row">{one.learner}</th>
+            {steps.map((step) => {
+              const text = cellText(one, step);
+              return (
+                <td key={step} data-solved={text === 'yes'}>
+                  {text === 'yes' ? '✓ yes' : text === '' ? '–' : `✗ ${text}`}
+                </td>
+              );
+            })}
+            <td>{strings.of(one.steps.filter(({ solved }) => solved).length, one.steps.length)}</td>
+          </tr>
+        ))}
+      </Table>
+    </div>
+  );
+}

@@ -1,0 +1,61 @@
+import * as strings from '#strings/shell.ts';
+import { lazy } from '../views/ui/lazy.tsx';
+import { leaveLesson, useLesson } from './lessons/open-lesson.ts';
+import { EMBEDDED } from './routing/embed.ts';
+import type { Page } from './routing/page.ts';
+import { FailureBoundary } from './shell/failure-boundary.tsx';
+import { CurrentInputNote } from './shell/input-note.tsx';
+import { NotKept } from './shell/not-kept.tsx';
+import { stopPresenting, usePresenting } from './state/presenting.ts';
+import { useUi } from './state/ui.ts';
+import { WorkbenchHeader } from './workbench/workbench-header.tsx';
+
+const Workbench = lazy(async () => (await import('./workbench/workbench.tsx')).Workbench);
+const Banner = lazy(async () => (await import('./shell/banner.tsx')).Banner);
+const Embedded = lazy(async () => (await import('./embed/embedded.tsx')).Embedded);
+const Story = lazy(async () => (await import('./lessons/story/story.tsx')).Story);
+const LabStrip = lazy(async () => (await import('./lessons/story/lab-strip.tsx')).LabStrip);
+const LessonEditor = lazy(async () => (await import('./lessons/write/lesson-editor.tsx')).LessonEditor);
+const Presenter = lazy(async () => (await import('./presenter/presenter.tsx')).Presenter);
+
+export function RunPage({ page }: { readonly page: Extract<Page, { kind: 'workbench' }> }) {
+  const notKept = useUi((state) => state.notKept);
+  const presenting = usePresenting((state) => state.on);
+  const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');
+  if (presenting && !EMBEDDED)
+    return (
+      <FailureBoundary what={strings.presentation} onFail={stopPresenting}>
+        <Presenter />
+      </FailureBoundary>
+    );
+  const run = isStory ? (
+    <FailureBoundary what={strings.lesson} onFail={leaveLesson}>
+      <Story />
+    </FailureBoundary>
+  ) : (
+    <>
+      <Lesson />
+      <Workbench note={!EMBEDDED && page.earlier && <Banner />} />
+    </>
+  );
+  if (EMBEDDED) return <Embedded>{run}</Embedded>;
+  return (
+    <>
+      {!isStory && <WorkbenchHeader />}
+      <CurrentInputNote />
+      {notKept !== undefined && <NotKept reason={notKept} />}
+      {run}
+    </>
+  );
+}
+
+function Lesson() {
+  const open = useLesson((state) => state.open !== undefined);
+  const writing = useUi((state) => state.writing);
+  if (!open && !writing) return null;
+  return (
+    <FailureBoundary key={String(open)} what={strings.lesson} onFail={leaveLesson}>
+      {open ? <LabStrip /> : <LessonEditor />}
+    </FailureBoundary>
+  );
+}

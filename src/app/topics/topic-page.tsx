@@ -1,0 +1,172 @@
+/** The page of one topic: its idea beside a run that plays, then its lessons, failures, exercises and runs. */
+
+import { Fragment, type ReactNode, useMemo } from 'react';
+import * as strings from '#strings/gallery.ts';
+import { sectionOf } from '../../protocols/sections.ts';
+import { contents, type LessonContents, type TopicContents } from '../../teach/contents.ts';
+import controls from '../../views/ui/controls.module.css';
+import { EnglishOnly, langOf } from '../../views/ui/english-only.tsx';
+import { SheetLink } from '../guide/sheet-link.tsx';
+import { addressOf } from '../lessons/lessons.ts';
+import { readProgress } from '../lessons/stored-progress.ts';
+import { useEditedLink } from '../player/page-player.tsx';
+import { openAddress } from '../routing/address.ts';
+import { currentPage } from '../routing/page.ts';
+import { TOPICS_ADDRESS, topicAddress, useTrail } from '../routing/trail.ts';
+import { SlidesAndEmbedButtons } from '../share/share-button.tsx';
+import { PageFrame } from '../shell/page-frame.tsx';
+import { present, stopPresenting } from '../state/presenting.ts';
+import { type AllProgress, lessonFacts, minutesOf } from './lesson-facts.ts';
+import { LiveRun } from './live-run.tsx';
+import { OwnExample } from './own-example.tsx';
+import styles from './topic-page.module.css';
+import { AllRuns, GoFurther, Lessons, Pitfalls, partId } from './topic-parts.tsx';
+
+const OVERVIEW = { title: strings.topics, address: TOPICS_ADDRESS };
+
+export function TopicPage({ id, part }: { readonly id: string; readonly part: string | undefined }) {
+  const origin = useTrail((state) => state.origin);
+  const progress = useMemo(() => new Map(Object.entries(readProgress())), []);
+  const topic = contents.topics.find((one) => one.id === id);
+  if (topic === undefined)
+    return (
+      <PageFrame title={strings.noSuchTopic} crumbs={[OVERVIEW]}>
+        <h1>{strings.noSuchTopic}</h1>
+        <p className={styles.idea}>
+          {strings.thereIsNoTopicCalled(id)} <a href={TOPICS_ADDRESS}>{strings.seeAllTopics}</a>
+        </p>
+      </PageFrame>
+    );
+  const lessons = contents.lessons.filter(({ protocol }) => protocol === id);
+  const runs = contents.protocols.find((one) => one.id === id)?.runs ?? [];
+  const crumbs = origin === undefined ? [OVERVIEW, { title: sectionOf(id, '') }] : [origin];
+  return (
+    <PageFrame key={id} title={topic.title} crumbs={crumbs} opensAt={part && partId(part)}>
+      <div className={styles.top}>
+        <div className={styles.words}>
+          <h1>{topic.title}</h1>
+          <p className={styles.idea} lang={langOf(`topic:${id}`)}>
+            {topic.idea} <EnglishOnly of={`topic:${id}`} />
+          </p>
+          <Actions run={`#/${id}/${topic.scene}`} lessons={lessons} progress={progress}>
+            <SheetLink protocol={id} runs={runs} className={controls.button} />
+          </Actions>
+        </div>
+        <LiveRun protocol={id} path={topic.scene} />
+        <Facts topic={topic}>
+          <Fact
+            name={strings.lesson}
+            items={lessons.length === 1 ? lessons.map((one) => lessonLine(one, progress)) : []}
+          />
+        </Facts>
+      </div>
+      {lessons.length > 1 && <Lessons lessons={lessons} progress={progress} />}
+      <Pitfalls topic={topic} runs={runs} />
+      <OwnExample topic={topic} />
+      <GoFurther topic={topic} />
+      <AllRuns id={id} runs={runs} />
+    </PageFrame>
+  );
+}
+
+interface ActionsProps {
+  /** The address of the run that plays on the page. */
+  readonly run: string;
+  readonly lessons: readonly LessonContents[];
+  readonly progress: AllProgress;
+  readonly children: ReactNode;
+}
+
+function Actions({ run: original, lessons, progress, children }: ActionsProps) {
+  const run = useEditedLink() ?? original;
+  const lesson = lessons.find(({ name }) => progress.get(name)?.finished !== true) ?? lessons[0];
+  return (
+    <div className={styles.actions}>
+      {lesson !== undefined && (
+        <a className={`${controls.button} ${controls.primary}`} href={addressOf(lesson.name)}>
+          {lessonAction(lesson, progress)}
+        </a>
+      )}
+      {children}
+      <a className={controls.button} href={run}>
+        {strings.openInTheWorkbench}
+      </a>
+      <button type="button" className={controls.button} onClick={() => presentRun(run)}>
+        {strings.present}
+      </button>
+      <SlidesAndEmbedButtons />
+    </div>
+  );
+}
+
+function lessonAction(lesson: LessonContents, progress: AllProgress): string {
+  const { step = 0, finished = false } = progress.get(lesson.name) ?? {};
+  if (finished) return strings.openTheLessonAgain;
+  return step > 0 ? strings.continueTheLesson : strings.takeTheLesson(minutesOf(lesson));
+}
+
+async function presentRun(address: string): Promise<void> {
+  history.pushState(null, '', address);
+  present();
+  await openAddress(false);
+  if (currentPage().kind !== 'workbench') stopPresenting();
+}
+
+function Facts({ topic, children }: { readonly topic: TopicContents; readonly children: ReactNode }) {
+  const { before, after, usedIn, read } = topic;
+  return (
+    <dl className={styles.facts}>
+      {children}
+      <Fact name={strings.beforeThis} items={before.map(linkTo)} />
+      <Fact name={strings.afterThis} items={after.map(linkTo)} />
+      <Fact
+        name={strings.usedIn}
+        items={
+          usedIn === undefined
+            ? []
+            : [
+                <span key={usedIn} lang={langOf(`topic:${topic.id}`)}>
+                  {usedIn}
+                </span>,
+              ]
+        }
+      />
+      <Fact
+        name={strings.read}
+        items={read.map((source) => (
+          <cite key={source} lang="en">
+            {source}
+          </cite>
+        ))}
+      />
+    </dl>
+  );
+}
+
+function Fact({ name, items }: { readonly name: string; readonly items: readonly ReactNode[] }) {
+  return items.length === 0 ? null : (
+    <>
+      <dt>{name}</dt>
+      <dd>{items}</dd>
+    </>
+  );
+}
+
+function lessonLine(lesson: LessonContents, progress: AllProgress): ReactNode {
+  return (
+    <Fragment key={lesson.name}>
+      <a href={addressOf(lesson.name)} lang={langOf(`lesson:${lesson.name}`)}>
+        {lesson.title}
+      </a>{' '}
+      <EnglishOnly of={`lesson:${lesson.name}`} /> {lessonFacts(lesson, progress)}
+    </Fragment>
+  );
+}
+
+function linkTo(id: string): ReactNode {
+  return (
+    <a key={id} href={topicAddress(id)}>
+      {contents.topics.find((one) => one.id === id)?.title}
+    </a>
+  );
+}

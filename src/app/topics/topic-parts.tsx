@@ -1,0 +1,135 @@
+/** The lists of a topic's page. An empty list is left out. */
+
+import * as strings from '#strings/gallery.ts';
+import * as puzzleStrings from '#strings/puzzles.ts';
+import { own } from '../../core/base/own.ts';
+import { contents, type LessonContents, type RunContents, type TopicContents } from '../../teach/contents.ts';
+import { EnglishOnly, langOf } from '../../views/ui/english-only.tsx';
+import { type BuiltInScenario, openBuiltIn } from '../code/open-text.ts';
+import { EXERCISES } from '../exercises/exercises.ts';
+import { addressOf } from '../lessons/lessons.ts';
+import { PUZZLES } from '../puzzles/our-puzzles.ts';
+import { PuzzleCard } from '../puzzles/puzzle-card.tsx';
+import { slugOf } from '../routing/trail.ts';
+import { session } from '../state/session.ts';
+import { TEMPLATES } from '../templates/templates.ts';
+import { Card, Cards } from './cards.tsx';
+import { type AllProgress, LEVEL_TITLES, lessonFacts } from './lesson-facts.ts';
+import styles from './topic-page.module.css';
+
+interface LessonsProps {
+  readonly lessons: readonly LessonContents[];
+  readonly progress: AllProgress;
+}
+
+export function Lessons({ lessons, progress }: LessonsProps) {
+  return (
+    <Cards title={strings.lessons}>
+      {lessons.map((lesson) => (
+        <Card
+          key={lesson.name}
+          of={`lesson:${lesson.name}`}
+          kind={LEVEL_TITLES[lesson.level]}
+          title={lesson.title}
+          text={lessonFacts(lesson, progress)}
+          opens={addressOf(lesson.name)}
+        />
+      ))}
+    </Cards>
+  );
+}
+
+export function Pitfalls({ topic, runs }: { readonly topic: TopicContents; readonly runs: readonly RunContents[] }) {
+  return (
+    <Cards title={strings.whatCanGoWrong}>
+      {topic.wrong.map(({ path, text }) => (
+        <Card
+          key={path}
+          of={`topic:${topic.id}`}
+          title={runs.find((run) => run.path === path)?.title ?? path}
+          text={text}
+          opens={`#/${topic.id}/${path}`}
+        />
+      ))}
+    </Cards>
+  );
+}
+
+export function GoFurther({ topic }: { readonly topic: TopicContents }) {
+  const cardsOf = (kind: string, ids: readonly string[], texts: Readonly<Record<string, BuiltInScenario>>) =>
+    ids
+      .flatMap((id) => own(texts, id) ?? [])
+      .map((one) => (
+        <Card
+          key={one.title}
+          of={`code:${one.title}`}
+          kind={kind}
+          title={one.title}
+          text={one.hint}
+          opens={() => openCode(one)}
+        />
+      ));
+  const failures = contents.failures
+    .filter((failure) => failure.topic === topic.id)
+    .map(({ id, title, summary }) => (
+      <Card
+        key={id}
+        of={`failure:${id}`}
+        kind={strings.famousFailure}
+        title={title}
+        text={summary}
+        opens={`#/failure/${id}`}
+      />
+    ));
+  return (
+    <Cards title={strings.goFurther}>
+      {[
+        ...PUZZLES.filter((one) => one.topic === topic.id).map((one) => (
+          <PuzzleCard key={one.address} puzzle={one} kind={puzzleStrings.puzzle} />
+        )),
+        ...failures,
+        ...cardsOf(strings.exercise, topic.exercises, EXERCISES),
+        ...cardsOf(strings.codeToChange, topic.templates, TEMPLATES),
+      ]}
+    </Cards>
+  );
+}
+
+function openCode(text: BuiltInScenario): void {
+  openBuiltIn(text).catch(() => session.tell(strings.runNotLoaded));
+}
+
+/** The id of the heading of a group of runs. */
+export function partId(part: string): string {
+  return `runs-${slugOf(part)}`;
+}
+
+export function AllRuns({ id, runs }: { readonly id: string; readonly runs: readonly RunContents[] }) {
+  const parts = [...new Set(runs.map(({ section }) => section))];
+  return (
+    <section className={styles.part}>
+      <h2>
+        {strings.allRuns} <EnglishOnly of={`protocol:${id}`} />
+      </h2>
+      <div className={styles.cards} lang={langOf(`protocol:${id}`)}>
+        {parts.map((part) => {
+          const group = runs.filter(({ section }) => section === part);
+          return (
+            <div key={part} className={styles.runs}>
+              <h3 id={partId(part)}>{group[0]?.heading ?? part}</h3>
+              <ul>
+                {group.map(({ path, title, look }) => (
+                  <li key={path}>
+                    <a href={`#/${id}/${path}`} title={look}>
+                      {title}
+                    </a>
+                  </li>
+                ))}
+              </ul>
+            </div>
+          );
+        })}
+      </div>
+    </section>
+  );
+}

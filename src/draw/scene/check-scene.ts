@@ -1,0 +1,247 @@
+/** Validates a scene returned by user code against the grammar, and reports the first error with its path. */
+
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import { abridged, listOf } from '../../core/base/words.ts';
+import { CELL_STYLES, LEGEND_MARKS, type Scene, TONES } from '../../core/sim/protocol/scene.ts';
+import { SIDES, UNITS } from '../../core/sim/protocol/scene-plot.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import * as limits from './limits.ts';
+
+/** Returns an error message, or undefined if the value is valid. */
+type Check = (value: unknown, path: string) => string | undefined;
+type Fields = Readonly<Record<string, Check>>;
+
+/** `value` is plain data, as JSON gives it. `processes`: the ids of the run, its clients included. */
+export function checkScene(value: unknown, processes: readonly ProcessId[]): Result<Scene, string> {
+  const id: Check = (one, path) =>
+    processes.some((process) => process === one)
+      ? undefined
+      : `${path}: ${shown(one)} is no process of this run (${processes.join(', ')})`;
+  const ids = list(id, processes.length);
+  const scene = object({
+    layout: layout(id, processes.length),
+    cards: record(id, card, processes.length),
+    logs: logs(ids),
+    crowd: crowd(ids),
+    groups: list(object({ of: ids, label: words, tone }, ['of']), limits.MOST_GROUPS),
+    pointers: list(object({ from: id, to: id, label: words }, ['from', 'to']), limits.MOST_POINTERS),
+    plots: list(plot(), limits.MOST_PLOTS),
+    caption: string(limits.LONGEST_CAPTION),
+    phases: object({ lanes: ids, roles: record(id, words, processes.length), bands }),
+  });
+  const error = scene(value, 'scene');
+  return error === undefined ? ok(value as Scene) : fail(error); // every part of it was checked
+}
+
+const words = string(limits.LONGEST_TEXT);
+const tone = oneOf(TONES);
+const flag: Check = (value, path) => (typeof value === 'boolean' ? undefined : expected(path, 'true or false', value));
+const number: Check = (value, path) => (Number.isFinite(value) ? undefined : expected(path, 'a number', value));
+const amount: Check = (value, path) =>
+  number(value, path) ?? (Number(value) < 0 ? expected(path, '0 or more', value) : undefined);
+const text: Check = (value, path) => {
+  if (typeof value === 'string') return words(value, path);
+  return typeof value === 'number' ? undefined : expected(path, 'a text or a number', value);
+};
+const cellObject = object({ text, subscript: text, color: text, style: oneOf(CELL_STYLES) });
+const cell: Check = (value, path) => (isObject(value) ? cellObject : text)(value, path);
+const span = object({ from: amount, to: amount, label: words }, ['from', 'to']);
+
+const LABEL = { label: words, stable: flag };
+/** Row validators, by the key that identifies the kind of row. */
+const ROWS: Fields = {
+  value: object({
+    ...LABEL,
+    value: (value, path) => (value === null || typeof value === 'boolean' ? undefined : text(value, path)),
+  }),
+  cells: object(
+    { ...LABEL, cells: list(cell, limits.MOST_CELLS), marks: record(words, amount, limits.MOST_MARKS), span },
+    ['cells'],
+  ),
+  count: object({ ...LABEL, count: amount, of: amount }, ['count', 'of']),
+  level: object({ ...LABEL, level: number, of: amount }, ['level', 'of']),
+};
+const row = byKey(ROWS, ROWS.value);
+const card = object({ name: words, role: words, tone, rows: list(row, limits.MOST_ROWS), note: words, idle: flag });
+const crowd = (ids: Check): Check =>
+  object({
+    order: ids,
+    badge: flag,
+    timers: list(words, limits.MOST_ROWS),
+    ring: flag,
+    legend: list(object({ label: words, mark: oneOf(LEGEND_MARKS), tone }, ['label']), limits.MOST_ROWS),
+    curve: object({ title: words, axis: words, values: list(amount, limits.MOST_CELLS), of: amount }, [
+      'title',
+      'axis',
+      'values',
+      'of',
+    ]),
+  });
+
+/** Only a built-in protocol can give a function: users' scenes arrive as JSON. */
+function bands(value: unknown, path: string): string | undefined {
+  const band = object({ title: words, says: words, needs: amount });
+  return typeof value === 'function' ? undefined : record(words, band, limits.MOST_BAND_TYPES)(value, path);
+}
+
+function layout(id: Check, processes: number): Check {
+  const lines = list(list(id, processes), processes);
+  const tiers: Check = (value, path) => {
+    const all = Array.isArray(value) ? value.flat() : [];
+    const error = lines(value, path);
+    const twice = error === undefined ? all.find((one, index) => all.indexOf(one) < index) : undefined;
+    return twice === undefined ? error : `${path}: ${shown(twice)} stands in it twice`;
+  };
+  const size: Check = (value, path) =>
+    number(value, path) ?? (Number(value) > 0 ? undefined : expected(path, 'more than 0', value));
+  const points = list(object({ at: number, text, color: text, marked: flag }, ['at']), limits.MOST_POINTS);
+  const arcs = list(object({ from: number, to: number, color: text }, ['from', 'to', 'color']), limits.MOST_ARCS);
+  const positions: Check = (value, path) =>
+    (Array.isArray(value) ? list(number, limits.MOST_POINTS) : number)(value, path);
+  const entries = list(object({ label: words, to: id, marked: flag }, ['label']), limits.MOST_ROWS);
+  const tables = list(object({ of: id, title: words, rows: entries }, ['of', 'title', 'rows']), limits.MOST_TABLES);
+  const drawn = byKey({
+    columns: object({ columns: tiers, fixed: flag }, ['columns']),
+    rows: object({ rows: tiers, fixed: flag }, ['rows']),
+    circle: object({ circle: record(id, positions, processes), size, points, arcs, rule: words, tables }, [
+      'circle',
+      'size',
+    ]),
+  });
+  return (value, path) => (typeof value === 'string' ? oneOf(['ring', 'stack']) : drawn)(value, path);
+}
+
+function logs(ids: Check): Check {
+  const position: Check = (value, path) =>
+    Number.isSafeInteger(value) ? undefined : expected(path, 'a whole number', value);
+  const fields = record(words, words, limits.MOST_POINTERS);
+  const line = object({ label: words, before: position, left: words, right: words }, ['label', 'before']);
+  const key = list(cellObject, limits.MOST_ROWS);
+  return object(
+    {
+      of: ids,
+      left: ids,
+      right: ids,
+      ruler: words,
+      first: position,
+      subscript: words,
+      line,
+      at: fields,
+      after: fields,
+      key,
+    },
+    ['of'],
+  );
+}
+
+function plot(): Check {
+  const two =
+    (item: Check): Check =>
+    (value, path) =>
+      list(item, 2)(value, path) ??
+      (Array.isArray(value) && value.length < 2 ? `${path} needs two entries` : undefined);
+  const pair = two(number);
+  const points = list(pair, limits.MOST_PLOT_POINTS);
+  const style = { color: text, label: words, side: oneOf(SIDES), strong: flag, dashed: flag };
+  const mark = byKey({
+    curve: object({ curve: points, filled: flag, ...style }, ['curve']),
+    dots: object({ dots: points, crosses: flag, stems: flag, ...style }, ['dots']),
+    bar: object({ bar: pair, y: number, ...style }, ['bar', 'y']),
+    arrow: object({ arrow: two(pair), both: flag, ...style }, ['arrow']),
+    rule: object({ rule: oneOf(['x', 'y']), at: number, ...style }, ['rule', 'at']),
+    span: object({ span: pair, ...style }, ['span']),
+    point: object({ point: pair, ...style }, ['point']),
+    area: object({ area: points, ...style }, ['area']),
+  });
+  const axis = object({ title: words, from: number, to: number, unit: oneOf(UNITS) });
+  const lanes = list(words, limits.MOST_LANES);
+  const marks = list(mark, limits.MOST_PLOT_MARKS);
+  return object({ x: axis, y: axis, lanes, marks, note: words, below: flag, minor: flag }, ['x', 'marks']);
+}
+
+/** Applies the validator for the first key of `checks` that the object has. */
+function byKey(checks: Fields, otherwise?: Check): Check {
+  return (value, path) => {
+    if (!isObject(value)) return expected(path, 'an object', value);
+    const check = Object.entries(checks).find(([key]) => Object.hasOwn(value, key))?.[1] ?? otherwise;
+    return check === undefined ? `${path} needs one of the keys ${listOf(Object.keys(checks))}` : check(value, path);
+  };
+}
+
+/** A key whose value is undefined counts as left out. */
+function object(fields: Fields, required: readonly string[] = []): Check {
+  const checks = new Map(Object.entries(fields));
+  return (value, path) => {
+    if (!isObject(value)) return expected(path, 'an object', value);
+    const error = firstError(Object.entries(value), ([key, inner]) => {
+      const check = checks.get(key);
+      if (check === undefined)
+        return `${path}: ${shown(key)} is no key here. The keys are ${listOf([...checks.keys()])}`;
+      return inner === undefined ? undefined : check(inner, `${path}.${key}`);
+    });
+    const missing = required.find((key) => value[key] === undefined);
+    return error ?? (missing && `${path} needs the key ${missing}`);
+  };
+}
+
+function record(key: Check, inner: Check, most: number): Check {
+  return (value, path) => {
+    if (!isObject(value)) return expected(path, 'an object', value);
+    const entries = Object.entries(value);
+    const error = firstError(
+      entries.slice(0, most + 1),
+      ([name, one]) => key(name, path) ?? inner(one, `${path}.${name}`),
+    );
+    return error ?? tooMany(entries.length, most, path);
+  };
+}
+
+function list(item: Check, most: number): Check {
+  return (value, path) => {
+    if (!Array.isArray(value)) return expected(path, 'a list', value);
+    return (
+      tooMany(value.length, most, path) ??
+      firstError([...value.entries()], ([index, one]) => item(one, `${path}[${index}]`))
+    );
+  };
+}
+
+function string(longest: number): Check {
+  return (value, path) => {
+    if (typeof value !== 'string') return expected(path, 'a text', value);
+    return value.length > longest
+      ? `${path} has ${value.length} characters. At most ${longest} are allowed`
+      : undefined;
+  };
+}
+
+function oneOf(choices: readonly string[]): Check {
+  return (value, path) =>
+    choices.some((one) => one === value) ? undefined : expected(path, `one of ${choices.join(', ')}`, value);
+}
+
+function firstError<Item>(items: readonly Item[], check: (item: Item) => string | undefined): string | undefined {
+  for (const item of items) {
+    const error = check(item);
+    if (error !== undefined) return error;
+  }
+  return undefined;
+}
+
+function tooMany(count: number, most: number, path: string): string | undefined {
+  return count > most ? `${path} has ${count} entries. At most ${most} are allowed` : undefined;
+}
+
+function expected(path: string, what: string, value: unknown): string {
+  return `${path} must be ${what}, not ${shown(value)}`;
+}
+
+function shown(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(abridged(value, 40));
+  if (Array.isArray(value)) return 'a list';
+  return isObject(value) ? 'an object' : String(value);
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

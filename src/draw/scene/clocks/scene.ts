@@ -1,0 +1,120 @@
+/** All clocks in one plot: how far each is from true time, and the error that a process allows for. */
+import * as strings from '#strings/figures.ts';
+import type { RunSoFar } from '../../../core/sim/protocol/presentation.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { ProcessState, World } from '../../../core/sim/world.ts';
+import {
+  outageSpans,
+  type Pair,
+  type PlotMark,
+  pageAt,
+  type Scene,
+  seriesColor,
+  tiles,
+  timeAxis,
+} from '../plot/parts.ts';
+import { amount, type BandPiece, bandOf, type ClockTrack, partOf, signed } from './clock-track.ts';
+import { courseOf, pointAt } from './course.ts';
+
+/** Returns a process's error bounds and clock events from `since` on. */
+type Describe = (
+  process: ProcessState,
+  since: TrueTime,
+  course: ClockTrack['course'],
+) => Partial<Pick<ClockTrack, 'certainty' | 'marks'>>;
+
+/** The longest visible time window, µs. */
+const SPAN = 60_000_000;
+/** With more clocks than this, the window shrinks and marks have no labels. */
+const FEW = 5;
+
+export function clocksScene(world: World, { scenario, trace }: RunSoFar, describe: Describe): Scene {
+  const { processes, duration } = scenario;
+  const { from, to } = pageAt(world.at, duration, SPAN / Math.ceil(processes.length / FEW));
+  const clocks = world.processes
+    .filter(({ client }) => !client)
+    .map((process, index) => {
+      const course = courseOf(trace, process.id, world.at, from);
+      const track = partOf(
+        { process: process.id, course, certainty: [], marks: [], ...describe(process, from, course) },
+        from,
+        world.at,
+      );
+      return {
+        ...track,
+        color: seriesColor(index),
+        error: track.course.at(-1)?.error ?? 0,
+        half: track.certainty.at(-1)?.half,
+      };
+    });
+  // Several bands would hide each other, so only the clock that is furthest off has one, and any that misses true time.
+  const [worst] = clocks.filter(({ half }) => half !== undefined).sort((a, b) => largestError(b) - largestError(a));
+  const banded = clocks.filter((clock) => clock === worst || Math.abs(clock.error) > (clock.half ?? Infinity));
+  const errors = clocks.map(({ error }) => error);
+  const low = Math.min(...errors);
+  const high = Math.max(...errors);
+  const marks: PlotMark[] = [
+    ...processes.flatMap((id) => outageSpans(trace, id, world.at)),
+    ...clocks.flatMap(({ process, course, marks: events, color, error }): PlotMark[] => [
+      {
+        curve: course.map((point) => [point.at, point.error]),
+        color,
+        label: `${process}: ${signed(error)}`,
+        side: 'right',
+      },
+      {
+        dots: events.map(({ at }) => [at, pointAt(course, at).error]),
+        color,
+        label: clocks.length > FEW ? undefined : events.at(-1)?.label,
+      },
+    ]),
+    ...banded.flatMap((clock) => bandMarks(clock, clock.color, strings.band(clock.process, amount(clock.half ?? 0)))),
+    { rule: 'y', at: 0, label: strings.trueTime },
+  ];
+  if (low < 0 && high > 0)
+    marks.push({
+      arrow: [
+        [world.at, low],
+        [world.at, high],
+      ],
+      both: true,
+      strong: true,
+      label: strings.apart(amount(high - low)),
+      side: 'left',
+    });
+  const roleOf = (id: string) => {
+    const half = clocks.find(({ process }) => process === id)?.half;
+    return half === undefined ? '' : strings.allowsFor(amount(half));
+  };
+  return {
+    cards: tiles(processes, roleOf),
+    plots: [{ x: timeAxis(from, to), y: { title: strings.clockError, unit: 'duration' }, marks }],
+  };
+}
+
+/** Rounded, so that the band does not flicker between two clocks with nearly equal errors. */
+function largestError({ course }: ClockTrack): number {
+  return Number(course.reduce((most, { error }) => Math.max(most, Math.abs(error)), 0).toPrecision(2));
+}
+
+/** Uses the fault colour where true time is outside the band. */
+function bandMarks(track: ClockTrack, color: string, label: string): readonly PlotMark[] {
+  const stretches: BandPiece[][] = [];
+  for (const piece of bandOf(track)) {
+    if (stretches.at(-1)?.[0]?.holds !== piece.holds) stretches.push([]);
+    stretches.at(-1)?.push(piece);
+  }
+  return stretches.map((pieces, index) => {
+    const edge = (side: 'low' | 'high') =>
+      pieces.flatMap((piece): Pair[] => [
+        [piece.from, piece[side][0]],
+        [piece.to, piece[side][1]],
+      ]);
+    return {
+      area: [...edge('low'), ...edge('high').reverse()],
+      color: pieces[0]?.holds ? color : 'fault',
+      label: index === stretches.length - 1 ? label : undefined,
+      side: 'below',
+    };
+  });
+}

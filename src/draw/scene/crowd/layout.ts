@@ -1,0 +1,117 @@
+/**
+ * Divides the box among ring, curve and legend, and chooses the scale and how much each process shows. A process is a
+ * disc with a plate: the block of text beside it.
+ */
+import { type Box, padded, type Size } from '../../../core/base/geometry.ts';
+import { leastScale } from '../layout/arrangement.ts';
+import { type CardRoom, largestIn, type Room } from '../room.ts';
+import { DISC_MARGIN } from './disc.ts';
+import { legendHeight } from './legend.ts';
+import { type Detail, plateSize } from './plate.ts';
+import { type Member, type Ring, seatRing } from './seats.ts';
+
+export interface CrowdLayout extends Ring {
+  readonly scale: number;
+  readonly detail: Detail;
+  readonly curve: Box | undefined;
+  readonly legend: Box;
+}
+
+/** Radii are in px at scale 1. */
+export type CrowdMeasures = {
+  readonly processRadius: number;
+  readonly clientRadius: number;
+  /** The number of steps on the curve's x axis. */
+  readonly curveSteps: number;
+};
+
+/** From most to least detailed. The first that fits is used. */
+const DETAILS: readonly Detail[] = [
+  { lines: Infinity, hasNotes: true, hasSmallDisc: false },
+  ...[Infinity, 4, 3, 2, 1].map((lines) => ({ lines, hasNotes: false, hasSmallDisc: false })),
+  ...[1, 0].map((lines) => ({ lines, hasNotes: false, hasSmallDisc: true })),
+];
+/** With more processes than this, individual links are hidden. */
+const MOST_WITH_LINKS = 7;
+const MARGIN = 8;
+/** Around the ring, for the frames of groups. */
+const GROUP_MARGIN = 24;
+/** The curve takes a share of a wide box's width, beside the ring, or else a share of the height, below it. */
+const CURVE = { besideFromRatio: 1.15, widthShare: 0.39, heightShare: 0.34, gap: 16 };
+const SMALL_DISC_RADIUS = 16;
+/** In px². A box with four times this area is drawn at scale 2 at most, so that text stays in proportion. */
+const AREA_AT_SCALE_1 = 320_000;
+
+export function layOutCrowd(room: Room, size: Size): CrowdLayout {
+  const minScale = leastScale(size);
+  const maxScale = Math.max(minScale, Math.sqrt((size.width * size.height) / AREA_AT_SCALE_1));
+  const scales = [...new Set([1, 0.75, 0.5, 0.25, 0].map((share) => minScale + share * (maxScale - minScale)))];
+  const { length } = ringMembers(room);
+  // In a small crowd, arrows between neighbours need space for their labels.
+  const preferredGap = length > 10 ? 14 : length > 6 ? 34 : 70;
+  for (const detail of DETAILS)
+    for (const scale of scales) {
+      const layout = layOut(room, size, scale, detail);
+      // At the smallest scale, accept a tight ring before dropping more detail.
+      if (
+        scale === minScale ? layout.gap >= preferredGap / 2 : layout.gap >= preferredGap && layout.crossedPlates === 0
+      )
+        return layout;
+    }
+  // Nothing fits with readable text, so shrink until the discs no longer overlap.
+  for (let scale = minScale; ; scale *= 0.85) {
+    const layout = layOut(room, size, scale, { lines: 0, hasNotes: false, hasSmallDisc: true });
+    if (layout.gap >= 0 || scale < 0.1) return layout;
+  }
+}
+
+export function hidesLinks(room: Room): boolean {
+  return room.scene.crowd?.ring === true || ringMembers(room).length > MOST_WITH_LINKS;
+}
+
+/** In the order of the ring, without idle clients. */
+function ringMembers({ scene, cards }: Room): readonly (readonly [id: string, card: CardRoom])[] {
+  const order = [...(scene.crowd?.order ?? []), ...cards.keys()];
+  return [...cards]
+    .filter(([, card]) => card.isRelevant || !card.isClient)
+    .sort(
+      ([a, one], [b, other]) => Number(one.isClient) - Number(other.isClient) || order.indexOf(a) - order.indexOf(b),
+    );
+}
+
+function layOut(room: Room, size: Size, scale: number, detail: Detail): CrowdLayout {
+  const inner = padded({ x: 0, y: 0, width: size.width / scale, height: size.height / scale }, -MARGIN);
+  const { ring, curve, legend } = divide(inner, room);
+  const largest = largestIn<CrowdMeasures>(room);
+  const members = ringMembers(room).map(([id, card]): Member => {
+    const radius = detail.hasSmallDisc ? SMALL_DISC_RADIUS : largest(card.isClient ? 'clientRadius' : 'processRadius');
+    const plate = plateSize(card, room.scene.crowd?.badge === true && !card.isClient, detail, size.width < size.height);
+    return { id, isClient: card.isClient, radius: radius + DISC_MARGIN, plate };
+  });
+  return {
+    ...seatRing(members, padded(ring, room.groupDepth > 0 ? -GROUP_MARGIN : 0), hidesLinks(room)),
+    scale,
+    detail,
+    curve,
+    legend,
+  };
+}
+
+function divide(box: Box, { scene }: Room): Pick<CrowdLayout, 'curve' | 'legend'> & { readonly ring: Box } {
+  const { curve, legend: entries = [] } = scene.crowd ?? {};
+  if (curve !== undefined && box.width > CURVE.besideFromRatio * box.height) {
+    const width = CURVE.widthShare * box.width;
+    const [chart, legend] = splitOff({ ...box, x: box.x + box.width - width, width }, legendHeight(entries, width));
+    return { ring: { ...box, width: box.width - width - CURVE.gap }, curve: chart, legend };
+  }
+  const [rest, legend] = splitOff(box, legendHeight(entries, box.width));
+  const [ring, chart] = splitOff(rest, curve === undefined ? 0 : CURVE.heightShare * rest.height);
+  return { ring, curve: curve && chart, legend };
+}
+
+function splitOff(box: Box, height: number): readonly [top: Box, bottom: Box] {
+  return [
+    { ...box, height: box.height - height },
+    { ...box, y: box.y + box.height - height, height },
+  ];
+}

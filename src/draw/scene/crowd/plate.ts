@@ -1,0 +1,149 @@
+/** Draws a plate: the text block beside a disc, with the process's role, rows and note. */
+import * as strings from '#strings/scene.ts';
+import { unreachable } from '../../../core/base/assert.ts';
+import { type Box, centreOf, clamp, type Size } from '../../../core/base/geometry.ts';
+import type { Color, Hue } from '../../colors.ts';
+import { circle, rect, type Shape, text } from '../../shapes.ts';
+import { FONTS, fitted, textWidth, wrapped } from '../../text.ts';
+import { type CardContent, FAULT_WORDS, NOTHING, type RowContent } from '../content.ts';
+import { type CardMark, hasChanged } from '../marks/card.ts';
+import { drawCells } from '../marks/cells.ts';
+import type { CardRoom } from '../room.ts';
+import { contentWidth, PIP, pipsOf } from '../row-size.ts';
+import type { Seat } from './seats.ts';
+
+export interface Detail {
+  /** The most lines on a plate, without its note. The role is the first. */
+  readonly lines: number;
+  readonly hasNotes: boolean;
+  /** The disc has only the number from its name, or its id. */
+  readonly hasSmallDisc: boolean;
+}
+
+export interface Plate {
+  readonly shapes: readonly Shape[];
+  readonly rows: CardMark['rows'];
+  /** One for each line. */
+  readonly boxes: readonly Box[];
+}
+
+interface Line {
+  readonly width: number;
+  readonly row?: number;
+  draw(box: Box): readonly Shape[];
+}
+
+const LINE = 22;
+const GAP = 6;
+const WIDEST = { row: 220, narrowCells: 136, note: 140 };
+const ALIGN = { left: 1, right: 0, above: 0.5, below: 0.5 };
+
+export function plateSize(card: CardRoom, hasBadge: boolean, { lines, hasNotes }: Detail, isNarrow: boolean): Size {
+  const rows = card.rows
+    .slice(hasBadge ? 1 : 0)
+    .map(({ together, cells }) => Math.min(isNarrow && cells > 1 ? WIDEST.narrowCells : WIDEST.row, together + GAP));
+  const widths = [card.role, ...rows].filter((width) => width > 0).slice(0, lines);
+  const notes = hasNotes ? card.notes.map(noteLines) : [];
+  return {
+    width: Math.max(
+      0,
+      ...(lines > 1 ? rows : []),
+      ...widths,
+      ...notes.flat().map((line) => textWidth(line, FONTS.strong)),
+    ),
+    height: LINE * (widths.length + Math.max(0, ...notes.map(({ length }) => length))),
+  };
+}
+
+/** A row without a value is left out. */
+export function drawPlate(
+  card: CardContent,
+  before: CardContent | undefined,
+  { plate, side }: Seat,
+  hasBadge: boolean,
+  detail: Detail,
+): Plate {
+  const { fault, hue } = card;
+  const rows = card.rows.map((row, index): Line | undefined => {
+    if (row.kind === 'value' && row.text === NOTHING) return undefined;
+    const old = before?.rows[index];
+    return { ...rowLine(row, hue, old !== undefined && hasChanged(old, row)), row: index };
+  });
+  const change = `${before?.role} → ${card.role}`;
+  const showsChange =
+    before?.role && card.role && before.role !== card.role && textWidth(change, FONTS.strong) <= plate.width;
+  const role =
+    fault === undefined ? wordsLine(showsChange ? change : card.role, hue) : wordsLine(FAULT_WORDS[fault], 'fault');
+  const notes = detail.hasNotes ? noteLines(card.note).map((words) => wordsLine(words, fault ? 'fault' : hue)) : [];
+  const isShown = (line: Line | undefined) => line !== undefined;
+  const kept = [role, ...rows.slice(hasBadge ? 1 : 0)].filter(isShown).slice(0, detail.lines);
+  const lines = [...kept, ...notes.filter(isShown)];
+  const top = plate.y + (plate.height - lines.length * LINE) * (side === 'above' ? 1 : side === 'below' ? 0 : 0.5);
+  const placed = lines.map((line, index) => {
+    const width = Math.min(line.width, plate.width);
+    return {
+      ...line,
+      box: { x: plate.x + (plate.width - width) * ALIGN[side], y: top + index * LINE, width, height: LINE },
+    };
+  });
+  return {
+    shapes: placed.flatMap(({ draw, box }) => draw(box)),
+    rows: placed.flatMap(({ row, box }) =>
+      row === undefined ? [] : [{ row, box: { ...box, x: box.x - 4, width: box.width + 8 } }],
+    ),
+    boxes: placed.map(({ box }) => box),
+  };
+}
+
+function noteLines(note: string): readonly string[] {
+  return wrapped(note, FONTS.strong, WIDEST.note);
+}
+
+function wordsLine(words: string, color: Color): Line | undefined {
+  if (words === '') return undefined;
+  return {
+    width: textWidth(words, FONTS.strong),
+    draw: (box) => [text(words, centreOf(box), FONTS.strong, color, 'middle')],
+  };
+}
+
+function rowLine(row: RowContent, hue: Hue, isNew: boolean): Line {
+  const label = fitted(row.label, FONTS.label, WIDEST.row * 0.7);
+  const indent = label === '' ? 0 : textWidth(label, FONTS.label) + GAP;
+  return {
+    width: indent + contentWidth(row),
+    draw: (box) => [
+      text(label, { x: box.x, y: centreOf(box).y }, FONTS.label, 'muted'),
+      ...drawValue(row, { ...box, x: box.x + indent, width: box.width - indent }, hue, isNew),
+    ],
+  };
+}
+
+function drawValue(row: RowContent, box: Box, hue: Hue, isNew: boolean): readonly Shape[] {
+  const { x, width } = box;
+  const { y } = centreOf(box);
+  switch (row.kind) {
+    case 'value':
+      return [text(fitted(row.text, FONTS.value, width), { x, y }, FONTS.value, isNew ? 'accent' : 'ink')];
+    case 'cells':
+      return drawCells({ ...row, marks: [], span: undefined }, box, x, undefined);
+    case 'count': {
+      const pips = Array.from({ length: pipsOf(row) }, (_, index) =>
+        circle({ x: x + PIP.radius + index * PIP.pitch, y }, PIP.radius - 0.5, {
+          fill: index < row.count ? hue : 'surface',
+          stroke: hue,
+        }),
+      );
+      return [...pips, text(strings.countOf(row.count, row.of), { x: x + width, y }, FONTS.strong, hue, 'end')];
+    }
+    case 'level': {
+      const bar = { x, y: y - 5, width, height: 10 };
+      return [
+        rect(bar, 3, { stroke: hue, strokeWidth: 1 }),
+        rect({ ...bar, width: width * clamp(row.share, 0, 1) }, 3, { fill: hue }),
+      ];
+    }
+    default:
+      return unreachable(row);
+  }
+}

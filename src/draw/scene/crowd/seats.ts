@@ -1,0 +1,129 @@
+/** Positions a crowd's discs on a ring. Each disc has a plate (its role and rows) outside the ring. */
+import { present } from '../../../core/base/assert.ts';
+import { sinCos } from '../../../core/base/elementary.ts';
+import {
+  type Box,
+  boundsOf,
+  boxAt,
+  centreOf,
+  clamp,
+  crosses,
+  distance,
+  overlaps,
+  type Point,
+  padded,
+  type Size,
+} from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+
+export interface Member {
+  readonly id: ProcessId;
+  readonly isClient: boolean;
+  /** Includes the timer's arc. */
+  readonly radius: number;
+  readonly plate: Size;
+}
+
+export interface Seat extends Member, Point {
+  readonly plate: Box;
+  readonly side: 'left' | 'right' | 'above' | 'below';
+}
+
+export interface Ring {
+  readonly seats: readonly Seat[];
+  /** The bounding box of the ellipse. */
+  readonly outline: Box;
+  /** The shortest distance between two discs; negative if anything overlaps. */
+  readonly gap: number;
+  /** The number of plates that a line between neighbours runs through. */
+  readonly crossedPlates: number;
+}
+
+const PLATE_GAP = 7;
+const MOST_UNTURNED = 5;
+/** Thresholds to try. A plate goes beside its disc if |sin(angle)| exceeds the threshold, else above or below. */
+const SIDE_LIMITS = [0.1, -1, 0.8, 2];
+/** The ellipse's maximum aspect ratio. With a visible outline it stays almost circular. */
+const WIDEST = { withLine: 1.2, withoutLine: 2.4 };
+
+/** Tries several rotations and plate positions, and returns the ring with the widest gaps. */
+export function seatRing(members: readonly Member[], area: Box, hasLine: boolean): Ring {
+  const clients = members.filter(({ isClient }) => isClient).length;
+  // Clients share one opening in the ring, at the left or at the bottom.
+  const squeeze = clients === 1 && members.length < 8 ? 0.2 : 0;
+  const step = 1 / (members.length - 2 * squeeze);
+  const opening = ((clients + 1) / 2 - squeeze) * step;
+  // A few discs have one rotation, so that they do not move when an edit makes a plate wider.
+  const free =
+    members.length <= MOST_UNTURNED ? [members.length % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
+  const starts = clients === 0 ? free : [0.75 + opening, 0.5 + opening];
+  const rings = starts.flatMap((start) => {
+    const turns = members.map(({ isClient }, index) => start + (index - (isClient ? squeeze : 0)) * step);
+    return SIDE_LIMITS.map((limit) => fitRing(members, turns, limit, area, hasLine));
+  });
+  const score = ({ gap, crossedPlates }: Ring) => (gap < 0 ? gap : gap / (1 + crossedPlates));
+  return rings.reduce((best, ring) => (score(ring) > score(best) + 0.15 * Math.abs(score(best)) ? ring : best));
+}
+
+export function discBox(seat: Seat): Box {
+  return boxAt(seat, { width: 2 * seat.radius, height: 2 * seat.radius });
+}
+
+export function seatBoxes(seat: Seat): readonly Box[] {
+  return seat.plate.height === 0 ? [discBox(seat)] : [discBox(seat), seat.plate];
+}
+
+function fitRing(
+  members: readonly Member[],
+  turns: readonly number[],
+  sideLimit: number,
+  area: Box,
+  hasLine: boolean,
+): Ring {
+  const spokes = members.map((member, index) => {
+    const [sin, cos] = sinCos(present(turns[index], 'angle'));
+    const side: Seat['side'] =
+      Math.abs(sin) > sideLimit ? (sin < -0.01 ? 'left' : 'right') : cos > 0 ? 'above' : 'below';
+    return { member, side, x: sin, y: -cos, bounds: boundsOf(seatBoxes(seatAt(member, { x: 0, y: 0 }, side))) };
+  });
+  const longest = (axis: 'x' | 'y', length: 'width' | 'height') => {
+    const limits = spokes.flatMap((a) =>
+      spokes
+        .filter((b) => b[axis] > a[axis] + 0.01)
+        .map((b) => (area[length] + a.bounds[axis] - b.bounds[axis] - b.bounds[length]) / (b[axis] - a[axis])),
+    );
+    return clamp(Math.min(...limits), 0, hasLine ? area[length] / 2 : area[length]);
+  };
+  const widest = hasLine ? WIDEST.withLine : WIDEST.withoutLine;
+  const radiusX = Math.min(longest('x', 'width'), widest * longest('y', 'height'));
+  const radiusY = Math.min(longest('y', 'height'), 1.3 * radiusX);
+  const around = (centre: Point) =>
+    spokes.map(({ member, side, x, y }) =>
+      seatAt(member, { x: centre.x + x * radiusX, y: centre.y + y * radiusY }, side),
+    );
+  const offset = centreOf(boundsOf(around({ x: 0, y: 0 }).flatMap(seatBoxes)));
+  const centre = { x: centreOf(area).x - offset.x, y: centreOf(area).y - offset.y };
+  const seats = around(centre);
+  const isCrossed = (seat: Seat, index: number) =>
+    seat.plate.height > 0 &&
+    [index - 1, index + 1].some((at) => crosses(padded(seat.plate, 6), seat, seats.at(at % seats.length) ?? seat));
+  const outline = boxAt(centre, { width: 2 * radiusX, height: 2 * radiusY });
+  return { seats, outline, gap: gapOf(seats), crossedPlates: seats.filter(isCrossed).length };
+}
+
+function seatAt(member: Member, at: Point, side: Seat['side']): Seat {
+  const { radius, plate } = member;
+  const x = at.x + (side === 'left' ? -1 : side === 'right' ? 1 : 0) * (radius + PLATE_GAP + plate.width / 2);
+  const y = at.y + (side === 'above' ? -1 : side === 'below' ? 1 : 0) * (radius + 2 + plate.height / 2);
+  return { ...member, ...at, side, plate: boxAt({ x, y }, plate) };
+}
+
+function gapOf(seats: readonly Seat[]): number {
+  let gap = Infinity;
+  for (const [index, a] of seats.entries())
+    for (const b of seats.slice(index + 1)) {
+      const collides = seatBoxes(a).some((one) => seatBoxes(b).some((other) => overlaps(one, other)));
+      gap = Math.min(gap, collides ? -1 : Infinity, distance(a, b) - a.radius - b.radius);
+    }
+  return gap;
+}

@@ -1,0 +1,34 @@
+/** All forms in which a scene can be drawn, and the steps of drawing a scene of any form. */
+import type { Size } from '../../core/base/geometry.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Scene } from '../../core/sim/protocol/scene.ts';
+import { CROWD } from './crowd/crowd.ts';
+import { LOGS } from './logs/form.ts';
+import { CARDS } from './marks/cards.ts';
+import { PHASES } from './phases/form.ts';
+import type { Form, Picture } from './picture.ts';
+import { PLOT } from './plot/form.ts';
+import type { Room } from './room.ts';
+import { grownRoom } from './room-for.ts';
+import { ROUTING } from './routing/form.ts';
+import type { Still } from './still.ts';
+import { surveyWith } from './survey.ts';
+
+const FORMS: readonly Form[] = [PLOT, CROWD, PHASES, LOGS, ROUTING];
+
+export function formOf(scene: Scene): Form {
+  return FORMS.find((form) => form.draws(scene)) ?? CARDS;
+}
+
+export function survey(simulation: Simulation, figure?: string): Pieces<Room> {
+  return surveyWith(formOf, simulation, figure);
+}
+
+export function withRoomFor(room: Room, still: Still): Room {
+  return grownRoom(formOf, room, still);
+}
+
+export function arrangeScene(room: Room, size: Size): (still: Still) => Picture {
+  return formOf(room.scene).arrange(room, size);
+}

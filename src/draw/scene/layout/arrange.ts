@@ -1,0 +1,114 @@
+/** Chooses the most readable arrangement of cards for a figure size. A pure function of `Room` and size. */
+import { present } from '../../../core/base/assert.ts';
+import { boxAt, centreOf, type Size } from '../../../core/base/geometry.ts';
+import { drawFocus } from '../marks/focus.ts';
+import { initialOccupied } from '../marks/labels.ts';
+import { alongRoutes, boardFor } from '../marks/lanes.ts';
+import type { Room } from '../room.ts';
+import {
+  type Arrangement,
+  extentOf,
+  innerSize,
+  LARGEST_SCALE,
+  leastScale,
+  type Placement,
+  scaleToFit,
+} from './arrangement.ts';
+import { type Candidate, candidatesOf } from './candidates.ts';
+import { detailLevelsOf, spacingsOf } from './detail-levels.ts';
+
+/** The score penalty if every line of every card wraps. */
+const WRAP_PENALTY = 0.35;
+/** Text larger than this multiple of the minimum size adds little to the score. */
+const LARGE_ENOUGH = 1.35;
+/** The number of candidates per spacing that are scored by drawing their focus arrows. */
+const TRIALS = 3;
+/** The score factor for each result of `spacingsOf`. */
+const SPACINGS = [1, 0.98, 0.85];
+const KEY = { height: 22, scale: 1 };
+/** A smaller figure has no key. */
+const WITH_KEY = { width: 800, height: 480 };
+
+export function arrange(room: Room, figure: Size): Arrangement {
+  const hasKey = room.marks.length > 0 && figure.width >= WITH_KEY.width && figure.height >= WITH_KEY.height;
+  const size = { width: figure.width, height: figure.height - (hasKey ? KEY.height : 0) };
+  const least = leastScale(figure);
+  let best: { readonly arrangement: Arrangement; readonly score: number } | undefined;
+  const canWin = (score: number) => best === undefined || score > best.score;
+  for (const { room: reduced, form, preference } of detailLevelsOf(room))
+    for (const [step, spaced] of spacingsOf(reduced).entries()) {
+      const spacing = SPACINGS[step] ?? 1;
+      if (!canWin(preference * spacing)) break;
+      const ranked = candidatesOf(spaced, form, size, least)
+        .map((candidate) => {
+          const placement = candidate.place();
+          const ofCards = scaleOf({ cards: placement.cards, routes: new Map() }, spaced, size);
+          const scale = ofCards < least && form !== 'name' ? 0 : scaleOf(placement, spaced, size);
+          const factor = preference * spacing * candidate.preference * (1 - WRAP_PENALTY * wrappedFraction(placement));
+          // If no candidate reaches the minimum text size, the largest text wins.
+          return {
+            candidate,
+            placement,
+            scale,
+            score: scale < least ? scale / 1e6 : factor * legibility(scale / least),
+          };
+        })
+        .sort((a, b) => b.score - a.score)
+        .filter(({ score }, index, all) => score !== all[index - 1]?.score);
+      for (const { candidate, placement, scale, score: upperBound } of ranked.slice(0, TRIALS)) {
+        if (scale === 0 || !canWin(upperBound)) break;
+        const arrangement = expandToFill(candidate, placement, spaced, size);
+        const score = scale < least ? upperBound : upperBound * clarity(arrangement);
+        if (canWin(score)) best = { arrangement, score };
+      }
+    }
+  const { arrangement } = present(best, 'an arrangement');
+  return hasKey ? { ...arrangement, key: KEY } : arrangement;
+}
+
+function scaleOf(placement: Placement, room: Room, size: Size): number {
+  return Math.min(LARGEST_SCALE, scaleToFit(extentOf(placement, room), size));
+}
+
+/** Widens the gaps to fill the remaining space. */
+function expandToFill({ place }: Candidate, tight: Placement, room: Room, size: Size): Arrangement {
+  const scale = scaleOf(tight, room, size);
+  const needed = extentOf(tight, room);
+  const available = innerSize(size, scale);
+  const width = Math.max(0, available.width - needed.width);
+  const height = Math.max(0, available.height - needed.height);
+  const grown = [1, 0.6].map((share) => place({ width: width * share, height: height * share }));
+  const placement = grown.find((one) => scaleOf(one, room, size) >= scale * 0.995) ?? tight;
+  const frame = boxAt(centreOf(extentOf(placement, room)), { width: size.width / scale, height: size.height / scale });
+  return { ...placement, room, scale, frame };
+}
+
+/** About 1 for text that is large enough. */
+function legibility(timesFloor: number): number {
+  return Math.min(timesFloor, LARGE_ENOUGH + (timesFloor - LARGE_ENOUGH) / 8) / LARGE_ENOUGH;
+}
+
+/** Scores the placement of focus labels over all moments; 1 is ideal. */
+function clarity(arrangement: Arrangement): number {
+  const boxes = new Map(
+    [...arrangement.cards].map(([id, { box, size }]) => [id, { ...box, height: box.height + size.noteHeight }]),
+  );
+  const marks = arrangement.room.focuses.flatMap((focus) =>
+    drawFocus(
+      alongRoutes(focus, boardFor(arrangement, boxes, focus)),
+      initialOccupied(arrangement.frame, [...boxes.values()]),
+    ),
+  );
+  const lacking = marks.filter(({ lacksWords, arrow }) => lacksWords || arrow.length === 0).length;
+  const costs = marks.filter(({ shapes, lacksWords }) => shapes.length > 0 && !lacksWords).map(({ cost = 0 }) => cost);
+  const mean = costs.reduce((sum, cost) => sum + cost, 0) / Math.max(1, costs.length);
+  return (lacking === 0 ? 1 : 0.5 - (0.2 * lacking) / marks.length) / (1 + mean / 25 + Math.max(0, ...costs) / 150);
+}
+
+function wrappedFraction({ cards }: Placement): number {
+  const lines = [...cards.values()].flatMap(({ size: { form, head, rows } }) => [
+    form !== 'wide' && head.lines > 1,
+    ...rows.map(({ label }) => label === 'above'),
+  ]);
+  return lines.filter(Boolean).length / lines.length;
+}

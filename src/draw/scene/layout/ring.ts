@@ -1,0 +1,131 @@
+/** Cards on an ellipse, the first at the top, with straight links where no card is in the way. */
+import { sinCos } from '../../../core/base/elementary.ts';
+import {
+  type Box,
+  between,
+  boundsOf,
+  boxAt,
+  centreOf,
+  crosses,
+  distance,
+  distanceToBox,
+  type Point,
+  padded,
+  type Size,
+} from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { CardSize } from '../card-size.ts';
+import { pairKey, type Room } from '../room.ts';
+import {
+  GROUP_LABEL,
+  groupPadding,
+  LANE,
+  PILL,
+  type PlacedCard,
+  type Placement,
+  type Route,
+  type Waypoint,
+  WIDEST_WORDS,
+  wholeSize,
+} from './arrangement.ts';
+
+/** A flatter ellipse no longer reads as a ring. */
+const MAX_ASPECT_RATIO = 2.6;
+
+/** Places a ring that fills `area`. Returns undefined if the cards would be too close together. */
+export function placeRing(sizes: ReadonlyMap<ProcessId, CardSize>, room: Room, area: Size): Placement | undefined {
+  const wholes = [...sizes.values()].map(wholeSize);
+  const frames = room.groupDepth === 0 ? 0 : 2 * groupPadding(room.groupDepth) + GROUP_LABEL;
+  const free = {
+    width: area.width - frames - Math.max(...wholes.map(({ width }) => width)),
+    height: area.height - frames - Math.max(...wholes.map(({ height }) => height)),
+  };
+  if (free.width <= 0 || free.height <= 0) return undefined;
+  const unit = wholes
+    .map((_, index) => sinCos(index / sizes.size))
+    .map(([sin, cos]) => ({ x: sin, y: -cos, width: 0, height: 0 }));
+  const bounds = boundsOf(unit);
+  const across = Math.min(free.width, free.height * MAX_ASPECT_RATIO) / bounds.width;
+  const down = Math.min(free.height, free.width * MAX_ASPECT_RATIO) / bounds.height;
+  const cards = new Map(
+    [...sizes].map(([id, size], index): [ProcessId, PlacedCard] => {
+      const { x = 0, y = 0 } = unit[index] ?? {};
+      const reserved = boxAt({ x: x * across, y: y * down }, wholeSize(size));
+      return [id, { size, reserved, box: { ...reserved, height: size.height } }];
+    }),
+  );
+  if (isCrowded(cards, room, frames)) return undefined;
+  const routes = new Map<string, Route>();
+  for (const [key, pair] of room.pairs) {
+    const a = cards.get(pair.a);
+    const b = cards.get(pair.b);
+    const waypoints = a && b && chord(a, b, [...cards.values()], pair.hasPointer);
+    if (waypoints === undefined) return undefined;
+    routes.set(key, { ...pair, waypoints, lanes: 1 });
+  }
+  return { cards, routes };
+}
+
+function isCrowded(cards: Placement['cards'], room: Room, frames: number): boolean {
+  const all = [...cards];
+  return all.some(([id, { reserved: a, size }], index) =>
+    all.slice(index + 1).some(([other, { reserved: b }]) => {
+      const pair = room.pairs.get(pairKey(id, other));
+      const talks = size.form !== 'name' && pair !== undefined;
+      const sideways = talks ? Math.min(pair.words, WIDEST_WORDS) + 2 * PILL.padding + 24 : LANE + frames / 2;
+      const upright = talks ? 2 * PILL.height + 4 : LANE + frames / 2;
+      return (
+        Math.max(a.x - b.x - b.width, b.x - a.x - a.width) < sideways &&
+        Math.max(a.y - b.y - b.height, b.y - a.y - a.height) < upright
+      );
+    }),
+  );
+}
+
+/** A route between two cards, bent towards the ring's centre just enough to avoid all other cards. */
+function chord(
+  a: PlacedCard,
+  b: PlacedCard,
+  all: readonly PlacedCard[],
+  hasPointer: boolean,
+): readonly Waypoint[] | undefined {
+  const start = centreOf(a.box);
+  const end = centreOf(b.box);
+  const wanted = a.size.form === 'name' ? LANE / 3 : hasPointer ? 1.4 * LANE : 0.6 * LANE;
+  const half = Math.min(wanted, a.box.height / 2 - 6, b.box.height / 2 - 6);
+  const others = all.filter((card) => card !== a && card !== b).map(({ reserved }) => padded(reserved, half + 3));
+  for (const pull of [0, 0.2, 0.4, 0.7, 1]) {
+    const bend = between(between(start, end, 0.5), { x: 0, y: 0 }, pull);
+    if (others.some((box) => distanceToBox(bend, box) === 0 || crosses(box, start, bend) || crosses(box, bend, end)))
+      continue;
+    const first = exitPoint(a, bend, half);
+    const last = exitPoint(b, bend, half);
+    const aside = asideOf(start, end, half);
+    return (pull === 0 ? [first, last] : [first, bend, last]).map((point) => ({ ...point, aside }));
+  }
+  return undefined;
+}
+
+export function asideOf(start: Point, end: Point, length: number): Point {
+  const share = length / (distance(start, end) || 1);
+  return { x: (end.y - start.y) * share, y: (start.x - end.x) * share };
+}
+
+/** The point at which a line from the card's centre leaves the card, with lanes `half` away on both sides. */
+function exitPoint({ box, reserved }: PlacedCard, towards: Point, half: number): Point {
+  const from = centreOf(box);
+  const { x, y } = asideOf(from, towards, half);
+  const outer: Box = {
+    x: reserved.x - Math.abs(x),
+    y: reserved.y - Math.abs(y),
+    width: reserved.width + 2 * Math.abs(x),
+    height: reserved.height + 2 * Math.abs(y),
+  };
+  const shareOf = (start: number, end: number, low: number, length: number) =>
+    end === start ? Infinity : ((end > start ? low + length : low) - start) / (end - start);
+  return between(
+    from,
+    towards,
+    Math.min(shareOf(from.x, towards.x, outer.x, outer.width), shareOf(from.y, towards.y, outer.y, outer.height)),
+  );
+}

@@ -1,0 +1,161 @@
+/** The logs form: rows of large cells under one ruler, with each message in the column of its entry. */
+
+import * as strings from '#strings/scene.ts';
+import { type Box, boundsOf, boxAt, centreOf, clamp, padded } from '../../../core/base/geometry.ts';
+import { own } from '../../../core/base/own.ts';
+import { rect, type Shape, text } from '../../shapes.ts';
+import { FONTS } from '../../text.ts';
+import type { CardContent, CellContent, Content } from '../content.ts';
+import type { CardMark } from '../marks/card.ts';
+import { drawDashKey } from '../marks/dash-key.ts';
+import { drawFocus } from '../marks/focus.ts';
+import { initialOccupied } from '../marks/labels.ts';
+import { drawFlights } from '../marks/travelling.ts';
+import type { Message } from '../messages.ts';
+import { emptyPicture, type Form, type Picture } from '../picture.ts';
+import type { Room } from '../room.ts';
+import { otherMessages, type Still } from '../still.ts';
+import { drawCell, drawMark, logOf } from './cell.ts';
+import { drawGroups, drawLegend, drawRuler, drawThreshold, markNames } from './guides.ts';
+import { columnX, type LogsLayout, layOutLogs } from './layout.ts';
+import { bodyLines, headLines, stacked } from './lines.ts';
+import { drawLinks } from './links.ts';
+import { CELL_GAP, measureLogs } from './measure.ts';
+import { routeAll, routeOf } from './routes.ts';
+
+export const LOGS: Form = {
+  draws: ({ logs }) => logs !== undefined,
+  measure: measureLogs,
+  arrange(room, size) {
+    const whole = layOutLogs(room, size);
+    return (still) => drawLogs(still, still.only ? layOutLogs(room, size, still.only) : whole, room);
+  },
+};
+
+const RADIUS = 10;
+
+function drawLogs(still: Still, layout: LogsLayout, room: Room): Picture {
+  const { content } = still;
+  const { frame, scale, boxes, columns } = layout;
+  const start = firstInView(still, layout);
+  const columnOf = (message: Message | undefined) => {
+    const position = positionOf(still, message);
+    return position === undefined
+      ? undefined
+      : clamp(position - start, -0.8, columns - (layout.tailWidth > 40 ? 0.1 : 0.8));
+  };
+  const arrows = still.focus
+    .map((arrow) => ({ ...arrow, column: columnOf(arrow.message) }))
+    .sort((a, b) => (a.message?.send ?? 0) - (b.message?.send ?? 0));
+  const groups = drawGroups(content, layout);
+  const labels = [
+    ...drawRuler(content, layout, start, arrows.find(({ weight }) => weight === 'key')?.column),
+    ...drawThreshold(still, layout, start),
+    ...groups.labels,
+    ...drawLegend(content, layout),
+  ];
+  const occupied = initialOccupied(frame, [...boxes.values()]);
+  occupied.labels.push(...labels.flatMap((shape) => (shape.kind === 'path' ? [] : [shape.box])));
+  const focus = drawFocus(routeAll(layout, arrows), occupied);
+  const links = drawLinks(still, layout, room, occupied);
+  labels.push(...drawDashKey(still, focus, occupied));
+  const wayOf = (message: Message) =>
+    routeOf(layout, { ...message, column: columnOf(message) }, message.isReply ? 0.5 : -0.5);
+  const isPausedBetween = still.upcoming === undefined && still.moment?.at !== still.world.at;
+  const flights = drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween);
+  const cards = content.cards.flatMap((card) => {
+    const box = boxes.get(card.id);
+    return box ? [drawProcess(still.hidesNotes ? { ...card, note: '' } : card, box, still, layout, start)] : [];
+  });
+  return { ...emptyPicture(frame), scale, ground: groups.ground, cards, links, labels, focus, flights };
+}
+
+function firstOf({ scene }: Content): number {
+  return scene.logs?.first ?? 1;
+}
+
+function positionOf({ run, content }: Still, message: Message | undefined): number | undefined {
+  if (message === undefined) return undefined;
+  const { at = {}, after = {} } = content.scene.logs ?? {};
+  const field = own(at, message.type) ?? own(after, message.type);
+  const value: unknown = field && Reflect.get(Object(run.trace.extra(message.send)), field);
+  return typeof value === 'number' ? value + (Object.hasOwn(at, message.type) ? 0 : 1) : undefined;
+}
+
+/** Long logs show their ends, unless the key message is about an earlier entry. */
+function firstInView(still: Still, { logs, columns }: LogsLayout): number {
+  const { content, focus } = still;
+  const first = firstOf(content);
+  const longest = Math.max(0, ...content.cards.map((card) => (logs.includes(card.id) ? logOf(card).cells.length : 0)));
+  const key = positionOf(still, focus.find(({ weight }) => weight === 'key')?.message) ?? Infinity;
+  return Math.max(first, Math.min(first + longest - columns, key - 1));
+}
+
+function drawProcess(content: CardContent, box: Box, still: Still, layout: LogsLayout, start: number): CardMark {
+  const { id, fault, hue } = content;
+  const { headWidth, tailWidth } = layout;
+  const before = still.before?.cards.find((card) => card.id === id);
+  const isLog = layout.logs.includes(id);
+  const lines = isLog
+    ? [
+        ...stacked(headLines(content), { ...box, width: headWidth }),
+        ...stacked(bodyLines(content, 1, before), {
+          ...box,
+          x: box.x + box.width - tailWidth + 4,
+          width: tailWidth - 8,
+        }),
+      ]
+    : stacked([...headLines(content), ...bodyLines(content, 0, before)], padded(box, -4));
+  const isAlarm = fault !== undefined || hue === 'fault';
+  const isStrong = isAlarm || hue === 'role-leading';
+  const shapes = [
+    rect(box, RADIUS, { fill: fault === 'crashed' || fault === 'paused' ? 'sunken' : 'surface' }),
+    rect(box, RADIUS, {
+      stroke: isAlarm ? 'fault' : isStrong ? 'ink' : 'muted',
+      strokeWidth: isStrong ? 1.5 : 1,
+      opacity: isStrong ? 0.85 : 0.5,
+      dash: fault === 'crashed' ? '7 5' : undefined,
+    }),
+    ...lines.flatMap((line) => line.draw(line.box)),
+    ...(isLog ? drawCells(content, box, still, layout, start) : []),
+  ];
+  const cells = { ...padded(box, -3), x: box.x + headWidth, width: box.width - headWidth - tailWidth };
+  const rows = content.rows.map((_, row) => ({
+    row,
+    box: isLog && row === 0 ? cells : boundsOf(lines.filter((line) => line.row === row).map((line) => line.box)),
+  }));
+  return { content, box, radius: RADIUS, shapes, timer: undefined, rows };
+}
+
+function drawCells(card: CardContent, row: Box, still: Still, layout: LogsLayout, start: number): readonly Shape[] {
+  const { content, before = content } = still;
+  const { cells, marks } = logOf(card);
+  const old = logOf(before.cards.find(({ id }) => id === card.id)).cells;
+  const size = { width: layout.pitch - CELL_GAP, height: layout.cellHeight };
+  const name = content.scene.logs?.subscript;
+  const prefix = name && layout.fitsSubscriptName ? `${name} ` : '';
+  const hidden = start - firstOf(content);
+  if (cells.length <= hidden && (cells.length > 0 || firstOf(content) > 1))
+    return [text(strings.endsEarlier, { x: columnX(layout, 0), y: centreOf(row).y }, FONTS.label, 'muted')];
+  const drawn = Array.from({ length: layout.columns }, (_, column) => {
+    const cell = cells[hidden + column];
+    const box = boxAt({ x: columnX(layout, column + 0.5), y: centreOf(row).y }, size);
+    const isNew = differs(cell, old[start + column - firstOf(before)]);
+    return drawCell(cell, box, { isNew, fontSize: layout.cellFont, prefix });
+  });
+  const pins = marks
+    .filter(([, after]) => after >= hidden && after <= hidden + layout.columns)
+    .map(([name, after]) => {
+      const kind = markNames(content).indexOf(name);
+      return drawMark(
+        { x: columnX(layout, after - hidden) - CELL_GAP, y: row.y + (kind % 2 === 0 ? row.height - 2 : 2) },
+        kind,
+      );
+    });
+  return [...drawn.flat(), ...pins];
+}
+
+function differs(cell: CellContent | undefined, old: CellContent | undefined): boolean {
+  const isReplaced = old?.subscript !== undefined && cell?.subscript !== old.subscript;
+  return isReplaced || cell?.text !== old?.text || cell?.style !== old?.style;
+}

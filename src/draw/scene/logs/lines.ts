@@ -1,0 +1,117 @@
+/** The rows and the note of a card as short lines: beside a log, or on a card without one. */
+import * as strings from '#strings/scene.ts';
+import { type Box, centreOf } from '../../../core/base/geometry.ts';
+import type { Color } from '../../colors.ts';
+import { type Shape, text } from '../../shapes.ts';
+import { balanced, FONTS, type Font, fitted, textWidth } from '../../text.ts';
+import { type CardContent, FAULT_WORDS, type RowContent } from '../content.ts';
+import { hasChanged } from '../marks/card.ts';
+import { drawCell, narrowestCell } from './cell.ts';
+
+export interface Line {
+  /** Its index among the card's rows. */
+  readonly row?: number;
+  readonly width: number;
+  readonly height: number;
+  draw(box: Box): readonly Shape[];
+}
+
+const HEIGHT = { text: 17, cells: 27 };
+/** Wider text wraps, and a wider row of cells shows only its end. */
+const USUAL_WIDTH = 104;
+const WIDEST = 220;
+const GAP = 5;
+const DOTS = '···';
+
+export function headLines({ name, role, fault, hue }: CardContent): readonly Line[] {
+  const words = fault === undefined ? role : FAULT_WORDS[fault];
+  const isPlain = fault === undefined && (hue === 'epoch-0' || hue === 'role-following');
+  const color = fault ? 'fault' : isPlain ? 'muted' : hue === 'role-leading' ? 'ink' : hue;
+  return [textLine(name, FONTS.name, 'ink'), ...wrappedLines(words, isPlain ? FONTS.label : FONTS.strong, color)];
+}
+
+/** The lines for the rows from index `first` on, and for the note. */
+export function bodyLines(card: CardContent, first: number, before?: CardContent): readonly Line[] {
+  const isAlarm = card.hue === 'fault' || card.hue === 'role-seeking';
+  return [
+    ...card.rows.flatMap((row, index) =>
+      index < first ? [] : rowLines(row, before?.rows[index]).map((line) => ({ ...line, row: index })),
+    ),
+    ...wrappedLines(card.note, isAlarm ? FONTS.strong : FONTS.label, isAlarm ? card.hue : 'muted'),
+  ];
+}
+
+export function heightOf(lines: readonly Line[]): number {
+  return lines.reduce((sum, { height }) => sum + height, 0);
+}
+
+export function widthOf(lines: readonly Line[]): number {
+  return Math.max(0, ...lines.map(({ width }) => width));
+}
+
+/** Stacks the lines and centres them vertically in the box. */
+export function stacked(lines: readonly Line[], box: Box): readonly (Line & { readonly box: Box })[] {
+  const top = centreOf(box).y - heightOf(lines) / 2;
+  return lines.map((line, index) => ({
+    ...line,
+    box: { ...box, y: top + heightOf(lines.slice(0, index)), height: line.height },
+  }));
+}
+
+function wrappedLines(words: string, font: Font, color: Color): readonly Line[] {
+  const longest = Math.max(...words.split(' ').map((word) => textWidth(word, font)));
+  const width = Math.max(USUAL_WIDTH, /\p{Script=Han}/u.test(words) ? 0 : longest);
+  return balanced(words, font, width).map((line) => textLine(line, font, color));
+}
+
+function textLine(words: string, font: Font, color: Color): Line {
+  const shown = fitted(words, font, WIDEST);
+  return {
+    width: textWidth(shown, font),
+    height: HEIGHT.text,
+    draw: (box) => [text(shown, centreOf(box), font, color, 'middle')],
+  };
+}
+
+function rowLines(row: RowContent, old: RowContent | undefined): readonly Line[] {
+  const label = textLine(row.label, FONTS.label, 'muted');
+  if (row.kind === 'cells') return [...(row.label === '' ? [] : [label]), cellsLine(row)];
+  const color = old && hasChanged(old, row) ? 'accent' : 'ink';
+  const value = textLine(valueText(row), FONTS.strong, color);
+  // A row with only a label is a button for playing by hand.
+  if (value.width === 0) return [{ ...label, height: HEIGHT.cells }];
+  if (label.width === 0) return [value];
+  return label.width + value.width > USUAL_WIDTH
+    ? [label, ...wrappedLines(valueText(row), FONTS.strong, color)]
+    : [sideBySide([label, value], GAP)];
+}
+
+function valueText(row: Exclude<RowContent, { kind: 'cells' }>): string {
+  if (row.kind === 'value') return row.text;
+  return row.kind === 'count' ? strings.countOf(row.count, row.of) : strings.percent(Math.round(row.share * 100));
+}
+
+function cellsLine({ cells }: RowContent & { kind: 'cells' }): Line {
+  const parts = cells.slice(-5).map(
+    (cell): Line => ({
+      width: narrowestCell(cell),
+      height: HEIGHT.cells,
+      draw: (box) => drawCell(cell, { ...box, y: box.y + 2, height: box.height - 4 }),
+    }),
+  );
+  while (parts.length > 1 && sideBySide(parts, 0).width > USUAL_WIDTH) parts.shift();
+  return sideBySide(parts.length < cells.length ? [textLine(DOTS, FONTS.label, 'muted'), ...parts] : parts, 2);
+}
+
+function sideBySide(parts: readonly Line[], gap: number): Line {
+  const widthBefore = (count: number) => parts.slice(0, count).reduce((sum, { width }) => sum + width + gap, 0);
+  const width = widthBefore(parts.length) - gap;
+  return {
+    width,
+    height: Math.max(0, ...parts.map(({ height }) => height)),
+    draw: (box) =>
+      parts.flatMap((part, index) =>
+        part.draw({ ...box, x: centreOf(box).x - width / 2 + widthBefore(index), width: part.width }),
+      ),
+  };
+}

@@ -1,0 +1,199 @@
+/** Draws a process as a card with its name, role, state rows and note. A small card shows only the name. */
+import { sinCos } from '../../../core/base/elementary.ts';
+import { type Box, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { TimerState } from '../../../core/sim/world.ts';
+import { type Color, type Hue, soft } from '../../colors.ts';
+import { circle, path, rect, rounded, type Shape, text } from '../../shapes.ts';
+import { balanced, FONTS, fitted, textWidth } from '../../text.ts';
+import { NOTE, PADDING, TIMER_WIDTH } from '../card-size.ts';
+import { type CardContent, FAULT_WORDS, type RowContent } from '../content.ts';
+import type { PlacedCard } from '../layout/arrangement.ts';
+import type { CellRange } from './cells.ts';
+import { drawRow, rowBox } from './rows.ts';
+
+export interface CardMark {
+  readonly content: CardContent;
+  /** Includes the current note. */
+  readonly box: Box;
+  readonly radius: number;
+  readonly shapes: readonly Shape[];
+  readonly timer: TimerMark | undefined;
+  /** The visible rows, each with its index in the content. */
+  readonly rows: readonly { readonly row: number; readonly box: Box }[];
+}
+
+export interface TimerMark extends TimerState, Point {
+  readonly hue: Hue;
+  /** Makes it an arc with this outer radius. */
+  readonly arc?: { readonly radius: number; readonly width: number };
+}
+
+export interface CardDrawing {
+  readonly content: CardContent;
+  /** The content before the last notable event. */
+  readonly before: CardContent | undefined;
+  readonly placed: PlacedCard;
+  readonly timer: TimerState | undefined;
+  /** The current moment is about this process. */
+  readonly isSubject?: boolean;
+  /** The card shows a timer at some time in the run. */
+  readonly hasTimers: boolean;
+  /** By row: the range of cells that all `wide` cards show. */
+  readonly cellRanges: readonly CellRange[];
+}
+
+const RADIUS = 9;
+const TIMER_RADIUS = 6.5;
+
+export function drawCard(drawing: CardDrawing): CardMark {
+  const { content, before, placed, cellRanges } = drawing;
+  const { size, box: body } = placed;
+  const isDown = content.fault === 'crashed' || content.fault === 'paused';
+  const hue = isDown ? 'fault' : content.hue;
+  const lines = size.noteHeight === 0 ? [] : balanced(content.note, FONTS.strong, body.width - 2 * PADDING);
+  const note = {
+    ...body,
+    y: body.y + body.height,
+    height: lines.length === 0 ? 0 : lines.length * NOTE.line + 2 * NOTE.padding,
+  };
+  const box = { ...body, height: body.height + note.height };
+  const rows = size.rows.flatMap((place) => {
+    const row = content.rows[place.row];
+    const old = before?.rows[place.row];
+    if (row === undefined) return [];
+    const changed = old !== undefined && hasChanged(old, row) ? old : undefined;
+    return drawRow({
+      row,
+      before: changed,
+      place,
+      size,
+      card: body,
+      hue: content.hue,
+      cellRange: cellRanges[place.row],
+    });
+  });
+  const [head, timer] = drawHead(drawing, hue, box);
+  const noteLine = (words: string, index: number) =>
+    text(
+      words,
+      { x: centreOf(note).x, y: note.y + NOTE.padding + (index + 0.5) * NOTE.line },
+      FONTS.strong,
+      isGrey(content.hue) ? 'ink' : content.hue,
+      'middle',
+    );
+  const shapes = [
+    rect(box, RADIUS, { fill: isDown ? 'fault-soft' : 'surface' }),
+    ...head,
+    ...rows,
+    ...(lines.length === 0 ? [] : [path(partOf(note, box), { fill: tintOf(content.hue) }), ...lines.map(noteLine)]),
+    rect(box, RADIUS, {
+      stroke: drawing.isSubject && isGrey(hue) ? 'ink' : hue,
+      strokeWidth: isDown || drawing.isSubject ? 1.8 : 1.1,
+      opacity: isDown || drawing.isSubject ? 1 : 0.6,
+      dash: content.fault === 'crashed' ? '7 5' : undefined,
+    }),
+  ];
+  return {
+    content,
+    box,
+    radius: RADIUS,
+    shapes,
+    timer,
+    rows: size.rows.map((place) => ({ row: place.row, box: rowBox(place, size, body) })),
+  };
+}
+
+function isGrey(hue: Hue): boolean {
+  return hue === 'epoch-0' || hue === 'role-following';
+}
+
+function tintOf(hue: Hue): Color {
+  return isGrey(hue) ? 'sunken' : soft(hue);
+}
+
+/** Whether to highlight a row as changed. Ignores levels, which change constantly, and recoloured text. */
+export function hasChanged(old: RowContent, row: RowContent): boolean {
+  const held = (one: RowContent) => {
+    const cells = one.kind === 'cells' && one.cells.map((cell) => ({ ...cell, hue: cell.text === '' && cell.hue }));
+    return JSON.stringify({ ...one, label: '', cells });
+  };
+  return row.kind !== 'level' && held(old) !== held(row);
+}
+
+function drawHead(
+  { content, placed, timer, hasTimers }: CardDrawing,
+  hue: Hue,
+  card: Box,
+): readonly [readonly Shape[], TimerMark | undefined] {
+  const { fault, name } = content;
+  const { width, height, lines } = placed.size.head;
+  const head = { x: card.x, y: card.y, width, height };
+  const { y } = centreOf(head);
+  const isSmall = placed.size.form === 'name';
+  const hasRole = !isSmall || textWidth(name, FONTS.name) + 2 * PADDING < width;
+  const role = !hasRole ? '' : fault === undefined ? content.role : FAULT_WORDS[fault];
+  const isFilled = fault === 'crashed';
+  const [nameColor, roleColor]: readonly [Color, Color] = isFilled
+    ? ['surface', 'surface']
+    : [isSmall && isGrey(hue) ? 'muted' : 'ink', fault ? 'fault' : hue];
+  const nameAt = { x: head.x + PADDING, y: lines === 1 || (role === '' && !hasTimers) ? y : y - 8 };
+  const roleAt = lines === 1 ? { x: head.x + width - PADDING, y } : { x: head.x + PADDING, y: y + 9 };
+  const within = (words: string, font: typeof FONTS.name | typeof FONTS.strong) =>
+    fitted(words, font, width - 2 * PADDING);
+  const shapes = [
+    path(partOf(head, card), { fill: isFilled ? hue : tintOf(hue) }),
+    text(within(name, FONTS.name), nameAt, FONTS.name, nameColor),
+    text(
+      within(role, FONTS.strong),
+      roleAt,
+      isGrey(hue) && !fault ? FONTS.label : FONTS.strong,
+      roleColor,
+      lines === 1 ? 'end' : 'start',
+    ),
+  ];
+  if (isSmall || timer === undefined || fault !== undefined) return [shapes, undefined];
+  const x =
+    lines === 1
+      ? roleAt.x - textWidth(role, FONTS.strong) - TIMER_WIDTH + TIMER_RADIUS + 1
+      : head.x + width - PADDING - TIMER_RADIUS;
+  const mark = { ...timer, x, y: lines === 1 ? y : roleAt.y + 2, hue };
+  return [[...shapes, ...drawStopwatch(mark, hue)], mark];
+}
+
+export function drawStopwatch(at: Point, hue: Hue): readonly Shape[] {
+  const crown = path(`M${at.x - 2} ${at.y - TIMER_RADIUS - 2.5}h4`, { stroke: hue });
+  return [circle(at, TIMER_RADIUS, { fill: 'surface', stroke: hue }), crown];
+}
+
+/** The SVG path of a timer's remaining time, as a pie slice or an arc. */
+export function timerPath(
+  { x, y, setAt, dueAt, arc }: Pick<TimerMark, 'arc' | 'x' | 'y' | 'setAt' | 'dueAt'>,
+  at: TrueTime,
+): string {
+  const left = clamp((dueAt - at) / Math.max(1, dueAt - setAt), 0, 0.99);
+  const [sin, cos] = sinCos(-left);
+  const radius = arc?.radius ?? TIMER_RADIUS - 1.8;
+  const end = `${rounded(x + radius * sin)} ${rounded(y - radius * cos)}`;
+  const large = left > 0.5 ? 1 : 0;
+  const inner = arc === undefined ? 0 : radius - arc.width;
+  const start = `${rounded(x)} ${rounded(y - inner)}`;
+  const back =
+    arc && `L${rounded(x + inner * sin)} ${rounded(y - inner * cos)}A${inner} ${inner} 0 ${large} 1 ${start}`;
+  return `M${start}v${inner - radius}A${radius} ${radius} 0 ${large} 0 ${end}${back ?? ''}z`;
+}
+
+/** The SVG path of a section of the card, rounded at the corners that it shares with the card. */
+function partOf(part: Box, card: Box): string {
+  const { x, y, width, height } = part;
+  const top = y <= card.y;
+  const bottom = y + height >= card.y + card.height - 0.5;
+  const right = x + width >= card.x + card.width - 0.5;
+  const [a = 0, b = 0, c = 0, d = 0] = [top, top && right, bottom && right, bottom].map((isCorner) =>
+    isCorner ? RADIUS : 0,
+  );
+  const corner = (radius: number, dx: number, dy: number) => `a${radius} ${radius} 0 0 1 ${dx * radius} ${dy * radius}`;
+  const across = (less: number) => rounded(width - less);
+  const down = (less: number) => rounded(height - less);
+  return `M${rounded(x)} ${rounded(y + a)}${corner(a, 1, -1)}h${across(a + b)}${corner(b, 1, 1)}v${down(b + c)}${corner(c, -1, 1)}h${-across(c + d)}${corner(d, -1, -1)}z`;
+}

@@ -1,0 +1,124 @@
+/** The usual form of a scene: a card for each process, with arrows between them. */
+
+import { type Box, boxAt } from '../../../core/base/geometry.ts';
+import { trackOf } from '../../track.ts';
+import type { CardContent } from '../content.ts';
+import { arrange } from '../layout/arrange.ts';
+import type { Arrangement } from '../layout/arrangement.ts';
+import type { Form, Picture } from '../picture.ts';
+import { pairKey } from '../room.ts';
+import { areEndsShown, otherMessages, type Still } from '../still.ts';
+import { fromCardToCard } from './arrow.ts';
+import { type CardMark, drawCard } from './card.ts';
+import { cellRangeOf } from './cells.ts';
+import { closeUp } from './close-up.ts';
+import { drawDashKey } from './dash-key.ts';
+import { drawFocus } from './focus.ts';
+import { drawGroups } from './groups.ts';
+import { drawHashRing, drawRule } from './hash-ring.ts';
+import { drawKey } from './key.ts';
+import { initialOccupied } from './labels.ts';
+import { alongRoutes, boardFor, type Ends } from './lanes.ts';
+import { drawLinks, drawPointers, underArrows } from './links.ts';
+import { drawFlights } from './travelling.ts';
+import { drawWalls } from './walls.ts';
+
+export const CARDS: Form = {
+  draws: () => true,
+  followsFocuses: true,
+  arrange(room, size) {
+    const arrangement = arrange(room, size);
+    return (still) => drawScene(still, arrangement);
+  },
+};
+
+/** The drawing order sets the priority of labels: each avoids those placed before it. */
+export function drawScene(still: Still, arrangement: Arrangement): Picture {
+  const { run, world, content } = still;
+  const isShown = (id: string) => still.only?.includes(id) !== false;
+  const isDrawn = (ends: Ends) => areEndsShown(still, ends);
+  const cards = drawCards(still, arrangement);
+  const arrows = [...still.focus, ...content.pointers].filter(isDrawn);
+  const board = boardFor(arrangement, new Map(cards.map((card) => [card.content.id, card.box])), arrows);
+  const { frame, scale } = closeUp(arrangement, boxesOf(arrangement, still.only ?? []));
+  const shown = cards.filter((card) => isShown(card.content.id));
+  const occupied = initialOccupied(
+    frame,
+    shown.map(({ box }) => box),
+  );
+  const ring = drawHashRing(content, board, occupied);
+  const groups = drawGroups(
+    content.groups.filter(({ of }) => of.every(isShown)),
+    board,
+    occupied,
+  );
+  const walls = drawWalls(run.scenario.faults, world.at, board, occupied);
+  const focus = drawFocus(alongRoutes(still.focus.filter(isDrawn), board), occupied);
+  const isDoubled = ({ from, to }: Ends) => focus.some((arrow) => arrow.from === from && arrow.to === to);
+  const lasting = content.pointers.filter((one) => isDrawn(one) && (one.label !== '' || !isDoubled(one)));
+  const pointers = drawPointers(lasting, board, occupied);
+  const links = drawLinks(run, world, board, occupied).filter(isDrawn);
+  const rule = drawRule(content, board, occupied);
+  const wayOf = ({ from, to }: Ends) => {
+    const route = board.routes.get(pairKey(from, to));
+    return route && fromCardToCard(trackOf(route, from, 1), from, to, board);
+  };
+  const isPausedBetween = still.upcoming === undefined && still.moment?.at !== world.at;
+  const flights = drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween);
+  return {
+    frame,
+    scale,
+    ground: [...groups.ground, ...ring.ground, ...walls.ground, ...drawDashKey(still, focus, occupied)],
+    links: underArrows(links, arrows),
+    pointers: pointers.arrows,
+    cards: shown,
+    dots: arrangement.circle?.dots ?? new Map(),
+    labels: [...[ring, groups, walls, pointers].flatMap(({ labels }) => labels), ...rule],
+    focus,
+    flights,
+    key: drawKey(arrangement, shown),
+  };
+}
+
+/** The shown cards, and the bends of the routes between them. */
+function boxesOf({ cards, routes }: Arrangement, only: readonly string[]): readonly Box[] {
+  const bends = [...routes.values()].flatMap(({ a, b, waypoints }) =>
+    only.includes(a) && only.includes(b) ? waypoints : [],
+  );
+  return [
+    ...only.flatMap((id) => cards.get(id)?.reserved ?? []),
+    ...bends.map((bend) => boxAt(bend, { width: 0, height: 0 })),
+  ];
+}
+
+function drawCards(
+  { world, content, before, moment, hidesNotes }: Still,
+  { cards, room }: Arrangement,
+): readonly CardMark[] {
+  const stacked = content.cards.filter(({ id }) => cards.get(id)?.size.form === 'wide');
+  return content.cards.flatMap((card, lane) => {
+    const placed = cards.get(card.id);
+    // A level shows the time that is left better than a stopwatch does.
+    const hasLevel = card.rows.some(({ kind }) => kind === 'level');
+    const timerNames = hasLevel ? [] : (room.cards.get(card.id)?.timers ?? []);
+    const [timer] = (world.processes[lane]?.timers ?? [])
+      .filter(({ name }) => timerNames.includes(name))
+      .sort((a, b) => a.dueAt - b.dueAt);
+    const partners = stacked.filter(({ id }) => id === card.id || room.pairs.has(pairKey(id, card.id)));
+    const rowsAt = (of: readonly CardContent[], index: number) => of.flatMap(({ rows }) => rows[index] ?? []);
+    const cellRanges = card.rows.map((_, index) => cellRangeOf(rowsAt(stacked, index), rowsAt(partners, index)));
+    return placed === undefined
+      ? []
+      : [
+          drawCard({
+            content: hidesNotes ? { ...card, note: '' } : card,
+            before: before?.cards[lane],
+            placed,
+            timer,
+            isSubject: moment?.process === card.id && moment.at > 0,
+            hasTimers: timerNames.length > 0,
+            cellRanges,
+          }),
+        ];
+  });
+}

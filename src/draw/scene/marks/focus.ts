@@ -1,0 +1,136 @@
+/** Draws the focus arrows along given paths, with a number and label for each step. All scene forms use this. */
+import * as strings from '#strings/scene.ts';
+import { type Box, boxAt, distance, type Point } from '../../../core/base/geometry.ts';
+import type { Color } from '../../colors.ts';
+import { line, type Shape } from '../../shapes.ts';
+import { FONTS } from '../../text.ts';
+import { pointOn, type Track, trackThrough, upTo } from '../../track.ts';
+import type { FocusArrow } from '../focus-arrows.ts';
+import { drawArrow, drawCross } from './arrow.ts';
+import { drawLabel, type Label, placeLabels } from './focus-labels.ts';
+import type { Occupied } from './labels.ts';
+
+export interface RoutedArrow extends FocusArrow {
+  /** From the sender's edge to the receiver's. */
+  readonly points: readonly Point[];
+  /** The points end where the message is lost, or will arrive. */
+  readonly endsAtFate?: boolean;
+  /** Defaults to a colour chosen by the arrow's fate, tone and weight. */
+  readonly color?: Color | undefined;
+}
+
+export interface FocusMark extends RoutedArrow {
+  /** The hit area: the label, or else the middle of the line. */
+  readonly box: Box;
+  /** The cross at which a lost message ends. */
+  readonly cross?: Box | undefined;
+  readonly arrow: readonly Shape[];
+  /** The label. Parallel arrows with the same text share one. */
+  readonly shapes: readonly Shape[];
+  /** The label's text did not fit anywhere. */
+  readonly lacksWords?: boolean;
+  /** The label's placement cost; 0 is ideal. */
+  readonly cost?: number;
+}
+
+/** Stroke widths at font size 14. */
+const WIDTHS = { key: 3.8, chain: 2.2, sibling: 1.2 };
+const SHARES = Array.from({ length: 21 }, (_, index) => 0.12 + index * 0.04);
+const CROSS = 6;
+
+/** Adds its arrows and labels to `occupied`. An arrow with empty words has no label. */
+export function drawFocus(
+  arrows: readonly RoutedArrow[],
+  occupied: Occupied,
+  fontSize: number = FONTS.strong.size,
+): readonly FocusMark[] {
+  const unit = fontSize / FONTS.strong.size;
+  const isNumbered = arrows.some(({ step = 1 }) => step > 1);
+  const routed = arrows.map((arrow) => {
+    const track = trackThrough(arrow.points);
+    const end = endOf(arrow, occupied);
+    const isLost = arrow.fate === 'lost' || arrow.fate === 'crashed';
+    const cross = isLost
+      ? boxAt(pointOn(track, end), { width: 2 * CROSS * unit, height: 2 * CROSS * unit })
+      : undefined;
+    return { arrow, track, end, cross };
+  });
+  const keys = arrows.filter(({ weight, words }) => weight === 'key' && words !== '');
+  const key = keys.find(({ fate }) => fate === 'missing') ?? keys.findLast(({ fate }) => fate !== 'lost') ?? keys[0];
+  const labels = new Map<string, Label>();
+  for (const { arrow, track, cross } of routed) {
+    occupied.arrows.push(track.points);
+    const { weight, step, words, fate } = arrow;
+    if (cross !== undefined) occupied.labels.push(cross);
+    const isDuplicateLabel =
+      weight === 'sibling' &&
+      fate !== 'lost' &&
+      arrows.some((other) => other.weight !== weight && other.words === words);
+    if (words === '' || isDuplicateLabel) continue;
+    const id = `${step} ${arrow.tone} ${wordsOfArrow(arrow)}`;
+    const known = labels.get(id) ?? {
+      words: wordsOfArrow(arrow),
+      step: isNumbered ? step : undefined,
+      color: colorOf(arrow),
+      isFilled: weight === 'key' && wordsOfArrow(arrow) === (key && wordsOfArrow(key)),
+      isOptional: weight === 'sibling',
+      fontSize,
+      tracks: [],
+    };
+    labels.set(id, { ...known, tracks: [...known.tracks, track] });
+  }
+  const placed = placeLabels([...labels.values()], occupied);
+  return routed.map(({ arrow, track, end, cross }) => {
+    const label = [...labels.values()].find(({ tracks }) => tracks.includes(track));
+    const place = label && placed.get(label);
+    const own = place?.track === track ? place : undefined;
+    return {
+      ...arrow,
+      cross,
+      color: colorOf(arrow),
+      box: own?.box ?? boxAt(pointOn(track, 0.5), { width: 14, height: 14 }),
+      arrow: drawLine(arrow, track, end, unit),
+      shapes: label && own ? drawLabel(label, own) : [],
+      lacksWords: label?.isOptional === false && !place?.lines.length,
+      cost: own?.cost ?? 0,
+    };
+  });
+}
+
+export function wordsOfArrow({ fate, words }: FocusArrow): string {
+  return fate === 'lost' ? strings.lostMessage(words) : fate === 'missing' ? strings.lateMessage(words) : words;
+}
+
+function colorOf({ color, fate, weight, tone }: RoutedArrow): Color {
+  if (fate === 'lost' || fate === 'missing' || fate === 'silent') return color ?? 'fault';
+  if (tone !== undefined) return color ?? (tone === 'settled' ? 'role-leading' : 'fault');
+  return color ?? (weight === 'sibling' ? 'muted' : 'accent');
+}
+
+/** The fraction of its path that the message travels. A lost message ends at the partition wall, if it meets one. */
+function endOf({ fate, points, endsAtFate }: RoutedArrow, { walls }: Occupied): number {
+  const track = trackThrough(points);
+  if (fate === 'crashed') return Math.max(0.5, 1 - (2 * CROSS) / track.length);
+  if (endsAtFate) return 1;
+  if (fate !== 'lost') return fate === 'missing' ? 0.7 : 1;
+  return SHARES.find((share) => walls.some((point) => distance(point, pointOn(track, share)) < 16)) ?? 0.7;
+}
+
+function drawLine(arrow: RoutedArrow, track: Track, end: number, unit: number): readonly Shape[] {
+  const { fate, weight } = arrow;
+  const color = colorOf(arrow);
+  const strokeWidth = WIDTHS[fate === 'silent' ? 'chain' : weight] * unit;
+  const paint = { strokeWidth, opacity: weight === 'sibling' ? 0.75 : 1 };
+  const way = upTo(track, end);
+  const rest =
+    end < 1 && (fate === 'lost' || fate === 'missing')
+      ? drawArrow(track.points, color, { strokeWidth: 1.2, dash: '1 4', opacity: 0.45 })
+      : [];
+  if (fate === 'lost' || fate === 'crashed')
+    return [...rest, line(way, { ...paint, stroke: color }), drawCross(pointOn(track, end), CROSS * unit)];
+  const gap = Math.round(strokeWidth + 3);
+  const dash = fate === 'arrived' ? undefined : `${fate === 'silent' ? 1 : gap + 2} ${gap}`;
+  // A message that was never sent has no arrowhead, to distinguish it from a real one.
+  if (fate === 'silent') return [line(way, { ...paint, stroke: color, dash })];
+  return [...rest, ...drawArrow(way, color, { ...paint, dash })];
+}

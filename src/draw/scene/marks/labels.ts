@@ -1,0 +1,61 @@
+/** Collision tests and candidate positions for labels. A label never moves once it is placed. */
+import { type Box, boxAt, contains, overlaps, type Point, padded, type Size } from '../../../core/base/geometry.ts';
+import { besideTrack } from '../../label-place.ts';
+import { passesThrough, pointOn, type Track } from '../../track.ts';
+
+/** The occupied areas of a picture. Drawing functions add to these arrays. */
+export interface Occupied {
+  readonly frame: Box;
+  readonly cards: readonly Box[];
+  readonly labels: Box[];
+  /** The areas that moving message pills pass through. */
+  readonly swept: Box[];
+  readonly arrows: (readonly Point[])[];
+  /** Points along the walls. */
+  readonly walls: Point[];
+}
+
+export function initialOccupied(frame: Box, cards: readonly Box[]): Occupied {
+  return {
+    frame,
+    cards,
+    labels: [],
+    swept: [],
+    arrows: [],
+    walls: [],
+  };
+}
+
+/** Whether the box is inside the frame, overlaps no label, and is at least `margin` from every card. */
+export function isClear(box: Box, { frame, cards, labels }: Occupied, margin = 2): boolean {
+  const forCards = padded(box, margin);
+  const forLabels = padded(box, 1);
+  return (
+    contains(frame, box) &&
+    !cards.some((card) => overlaps(card, forCards)) &&
+    !labels.some((label) => overlaps(label, forLabels))
+  );
+}
+
+/** Like `isClear`, but also avoids message pills and arrows. */
+export function isFree(box: Box, occupied: Occupied, margin?: number): boolean {
+  return (
+    isClear(box, occupied, margin) &&
+    !occupied.swept.some((other) => overlaps(other, box)) &&
+    !occupied.arrows.some((points) => passesThrough(points, box))
+  );
+}
+
+const FROM_THE_MIDDLE = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
+
+export function placesOn(track: Track, size: Size): readonly Box[] {
+  return FROM_THE_MIDDLE.map((share) => boxAt(pointOn(track, share), size));
+}
+
+/** Candidate boxes on both sides of the track, at a distance of `gap`. */
+export function placesBeside(track: Track, size: Size, gap: number): readonly Box[] {
+  return FROM_THE_MIDDLE.flatMap((share) => {
+    const { at, normal, far } = besideTrack(track, share, size, gap);
+    return [far, -far].map((by) => boxAt({ x: at.x + normal.x * by, y: at.y + normal.y * by }, size));
+  });
+}

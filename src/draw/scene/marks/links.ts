@@ -1,0 +1,146 @@
+/** Draws the persistent connections between processes: links, link faults and pointers. */
+import * as strings from '#strings/scene.ts';
+import { boxAt, centreOf } from '../../../core/base/geometry.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { LinkState, World } from '../../../core/sim/world.ts';
+import { line, rect, type Shape, text } from '../../shapes.ts';
+import { FONTS, textWidth } from '../../text.ts';
+import { linesCross, pointOn, type Track, trackOf, trackThrough } from '../../track.ts';
+import type { Content, Run } from '../content.ts';
+import type { Route } from '../layout/arrangement.ts';
+import { hasTooManyWalls, partitionedLinks } from '../partitions.ts';
+import { pairKey } from '../room.ts';
+import { type Board, drawArrow, drawCross, drawPill, fromCardToCard, pillSize } from './arrow.ts';
+import { isFree, type Occupied, placesBeside, placesOn } from './labels.ts';
+
+export interface LinkMark {
+  /** The endpoint that comes first in the scenario. */
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly track: Track;
+  /** The fault label, or empty for a healthy link. */
+  readonly fault: string;
+  /** False if nothing is drawn along the link, as for a healthy link routed around other cards. */
+  readonly isSeen: boolean;
+  readonly shapes: readonly Shape[];
+  readonly label: readonly Shape[];
+}
+
+type Link = Omit<LinkMark, 'isSeen'>;
+
+/** The cross before the arrowhead of a one-way cut. */
+const CROSS = { arm: 6, beforeEnd: 24 };
+const DOTTED = { strokeWidth: 2, dash: '1 6', opacity: 0.8 };
+
+export function drawLinks({ scenario, trace }: Run, world: World, board: Board, occupied: Occupied): readonly Link[] {
+  const walled = partitionedLinks(scenario, world.at);
+  const hasNoWalls = hasTooManyWalls(scenario.faults, world.at);
+  const hasFaults = scenario.faults.some(({ kind }) => kind === 'cut' || kind === 'degrade');
+  const changed = hasFaults ? world.links.filter(({ cut, degraded }) => cut || degraded) : [];
+  return [...board.routes.values()].map((route) => {
+    const [from = '', to = ''] = [route.a, route.b].sort((a, b) => trace.lanes.indexOf(a) - trace.lanes.indexOf(b));
+    const track = trackThrough(fromCardToCard(trackOf(route, from, 0), from, to, board));
+    const states = changed.filter((link) => pairKey(link.from, link.to) === pairKey(from, to));
+    if (walled.has(`${from}-${to}`)) {
+      const shapes = hasNoWalls ? [line(track.points, { ...DOTTED, stroke: 'fault' })] : [];
+      return { from, to, track, fault: strings.cut, shapes, label: [] };
+    }
+    const fault = faultOf(states, scenario.network);
+    if (fault === '') return { from, to, track, fault, shapes: plainLink(route, track, board, occupied), label: [] };
+    const isCut = fault === strings.cut;
+    const hue = 'fault';
+    const oneWay = isCut ? onlyCut(states) : undefined;
+    const words = oneWay === undefined ? fault : strings.cutOneWay;
+    const size = pillSize(words);
+    const cutWay = oneWay && (oneWay.from === from ? track : trackThrough(track.points.toReversed()));
+    const cross = cutWay && pointOn(cutWay, Math.max(0.5, 1 - CROSS.beforeEnd / cutWay.length));
+    if (cross !== undefined) occupied.labels.push(boxAt(cross, { width: 2 * CROSS.arm, height: 2 * CROSS.arm }));
+    const on = placesOn(track, size);
+    const beside = placesBeside(track, size, 8);
+    const place = [...on, ...beside, ...placesBeside(track, size, 26)].find((box) => isFree(box, occupied));
+    if (place !== undefined) occupied.labels.push(place);
+    const shapes =
+      cutWay === undefined || cross === undefined
+        ? [line(track.points, { ...DOTTED, stroke: hue })]
+        : [...drawArrow(cutWay.points, hue, DOTTED), drawCross(cross, CROSS.arm)];
+    return {
+      from,
+      to,
+      track,
+      fault,
+      shapes,
+      label: place === undefined ? [] : drawPill(words, centreOf(place), hue, true),
+    };
+  });
+}
+
+/** The direction that is cut, if the other one works. */
+function onlyCut(states: readonly LinkState[]): LinkState | undefined {
+  const cut = states.filter((link) => link.cut);
+  return cut.length === 1 ? cut[0] : undefined;
+}
+
+/** Draws a healthy link, unless it bends around cards, crosses an arrow or leads to an idle process. */
+function plainLink(
+  { waypoints, a, b }: Route,
+  { points }: Track,
+  { routes, room }: Board,
+  { arrows }: Occupied,
+): readonly Shape[] {
+  const isIdle = [a, b].some((id) => room.cards.get(id)?.isRelevant === false);
+  return isIdle || waypoints.length > 2 || arrows.some((arrow) => linesCross(points, arrow))
+    ? []
+    : [line(points, { stroke: 'muted', strokeWidth: 1, opacity: routes.size > 40 ? 0.1 : 0.18 })];
+}
+
+export function faultOf(states: readonly LinkState[], { loss, delay }: Run['scenario']['network']): string {
+  if (states.length === 0) return '';
+  if (states.some(({ cut }) => cut)) return strings.cut;
+  if (states.some((link) => link.loss > loss)) return strings.lossy;
+  return states.some((link) => link.delay[1] > delay[1]) ? strings.slow : strings.changed;
+}
+
+/** Hides a healthy link under an arrow, and a cut link under a lost message. */
+export function underArrows(
+  links: readonly Link[],
+  arrows: readonly (Pick<LinkMark, 'from' | 'to'> & { readonly fate?: string })[],
+): readonly LinkMark[] {
+  const busy = new Set(arrows.map(({ from, to }) => pairKey(from, to)));
+  const losing = new Set(arrows.filter(({ fate }) => fate === 'lost').map(({ from, to }) => pairKey(from, to)));
+  return links.map((link) => {
+    const isBusy = busy.has(pairKey(link.from, link.to));
+    const isLosing = link.fault === strings.cut && losing.has(pairKey(link.from, link.to));
+    return {
+      ...link,
+      label: isLosing ? [] : link.label,
+      shapes: (isBusy && link.fault === '') || isLosing ? [] : link.shapes,
+      isSeen: isBusy || link.shapes.length > 0,
+    };
+  });
+}
+
+export function drawPointers(pointers: Content['pointers'], board: Board, occupied: Occupied) {
+  const drawn = pointers.flatMap(({ from, to, label }) => {
+    const route = board.routes.get(pairKey(from, to));
+    if (route === undefined) return [];
+    const isMutual = pointers.some((other) => other.from === to && other.to === from);
+    const track = trackOf(route, from, isMutual ? 0.45 : 0);
+    return [{ label, track, points: fromCardToCard(track, from, to, board) }];
+  });
+  const labels = drawn.flatMap(({ label, track, points }) => {
+    const size = { width: textWidth(label, FONTS.label) + 8, height: 17 };
+    const others = {
+      ...occupied,
+      arrows: [...occupied.arrows, ...drawn.flatMap((other) => (other.points === points ? [] : [other.points]))],
+    };
+    const place =
+      label === ''
+        ? undefined
+        : [...placesOn(track, size), ...placesBeside(track, size, 3)].find((box) => isFree(box, others, 10));
+    if (place === undefined) return [];
+    occupied.labels.push(place);
+    return [rect(place, 4, { fill: 'surface' }), text(label, centreOf(place), FONTS.label, 'muted', 'middle')];
+  });
+  occupied.arrows.push(...drawn.map(({ points }) => points));
+  return { arrows: drawn.flatMap(({ points }) => drawArrow(points, 'muted', { strokeWidth: 1.8 })), labels };
+}

@@ -1,0 +1,100 @@
+/** The messages that a scene shows at one moment. */
+import { abridged, oneLine } from '../../core/base/words.ts';
+import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
+import type { Address, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import { payloadOf } from '../../core/sim/trace/payload.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Flight, World } from '../../core/sim/world.ts';
+import { type NamedRun, withNames } from '../../story/names.ts';
+import { type Hue, TONE_HUES } from '../colors.ts';
+import type { Run } from './content.ts';
+
+export interface Message {
+  readonly address: Address;
+  readonly copy: number;
+  readonly send: EventId;
+  /** Its number on its link, from 1. */
+  readonly number: number;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly type: string;
+  readonly words: string;
+  readonly hue: Hue;
+  readonly isReply: boolean;
+  readonly isRoutine: boolean;
+  readonly sentAt: TrueTime;
+  /** The time of its arrival or loss. */
+  readonly arrivesAt: TrueTime;
+  readonly waitsAt?: Flight['waitsAt'];
+  readonly fate: 'under way' | 'arrived' | 'lost';
+}
+
+const LONGEST_WORDS = 24;
+/** The maximum number of events to search backwards from the playhead. */
+const MAX_LOOKBACK = 600;
+
+export function isRoutine({ protocol, trace }: Run, event: EventId): boolean {
+  return protocol.isRoutine?.(trace.word(event), payloadOf(trace, event)) === true;
+}
+
+/** Whether the event is more than routine traffic and its timers. */
+export function isNotable(run: Run, id: EventId): boolean {
+  const kind = run.trace.kind(id);
+  if (kind === 'send' || kind === 'receive') return !isRoutine(run, id);
+  if (kind === 'step') return !isTransportStep(run.trace, id);
+  return kind !== 'timer' && kind !== 'lost' && kind !== 'astray' && kind !== 'moot';
+}
+
+export function wordsOfMessage({ protocol, scenario, trace }: Run, named: NamedRun, send: EventId): string {
+  const caption =
+    protocol.sceneCaption?.(send, { scenario, trace }) ?? protocol.caption(trace.word(send), payloadOf(trace, send));
+  return abridged(withNames(named, oneLine(abridged(caption))), LONGEST_WORDS);
+}
+
+export function messageUnderWay(
+  run: Run,
+  named: NamedRun,
+  { send, copy, sentAt, arrivesAt, waitsAt }: Flight,
+): Message {
+  const message = sent(run, named, send);
+  // During a hold, even a heartbeat is a selectable move.
+  const isRoutine = message.isRoutine && waitsAt !== 'link';
+  return { ...message, isRoutine, copy, sentAt, arrivesAt, waitsAt, fate: 'under way' };
+}
+
+/** `end`: its arrival or loss, if it has had one. */
+export function sentMessage(run: Run, named: NamedRun, send: EventId, end: EventId | undefined): Message {
+  const { trace } = run;
+  return {
+    ...sent(run, named, send),
+    copy: end === undefined ? 1 : Math.max(1, trace.copy(end)),
+    sentAt: trace.at(send),
+    arrivesAt: trace.at(end ?? send),
+    fate: end === undefined ? 'under way' : trace.kind(end) === 'lost' ? 'lost' : 'arrived',
+  };
+}
+
+function sent(run: Run, named: NamedRun, send: EventId) {
+  const { trace, protocol } = run;
+  const type = trace.word(send);
+  const kind = protocol.messages.find((one) => one.type === type);
+  return {
+    address: trace.address(send),
+    send,
+    number: trace.number(send),
+    from: trace.lanes[trace.from(send)] ?? '',
+    to: trace.lanes[trace.to(send)] ?? '',
+    type,
+    words: wordsOfMessage(run, named, send),
+    hue: TONE_HUES[kind?.tone ?? 'neutral'],
+    isReply: kind?.form === 'reply',
+    isRoutine: isRoutine(run, send),
+  };
+}
+
+/** The time just before the last notable event, or undefined if there is no recent one. */
+export function beforeLastChange(run: Run, world: World): TrueTime | undefined {
+  for (let id = world.events - 1; id >= Math.max(0, world.events - MAX_LOOKBACK); id -= 1)
+    if (isNotable(run, id)) return run.trace.at(id) > 0 ? run.trace.at(id) - 1 : undefined;
+  return undefined;
+}

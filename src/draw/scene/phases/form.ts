@@ -1,0 +1,103 @@
+/**
+ * Draws the phases form. It shows only past events, so that it does not reveal a lesson's answer.
+ */
+
+import type { Size } from '../../../core/base/geometry.ts';
+import { circle } from '../../shapes.ts';
+import { textFloor } from '../../text.ts';
+import { CARDS } from '../marks/cards.ts';
+import { drawDashKey } from '../marks/dash-key.ts';
+import { drawFocus } from '../marks/focus.ts';
+import { initialOccupied } from '../marks/labels.ts';
+import { emptyPicture, type Form, type Picture } from '../picture.ts';
+import { largestIn } from '../room.ts';
+import { drawProgress, routeArrows } from './arrows.ts';
+import { withLostMessages } from './fault-handles.ts';
+import { drawBands, drawHeadings } from './headings.ts';
+import { drawFooter, drawLane, drawNames, drawPartitions, namesWidth } from './lanes.ts';
+import { gridOf, headingsHeight, LANE } from './layout.ts';
+import { drawResults } from './results.ts';
+import { type Story, storyOf } from './story.ts';
+
+/** The width of the column of process names, in px at scale 1. */
+type PhasesMeasures = { readonly namesWidth: number };
+
+export const PHASES: Form = {
+  draws: ({ phases }) => phases !== undefined,
+  measure: (content): PhasesMeasures => ({ namesWidth: namesWidth(content) }),
+  arrange(room, size) {
+    const largest = largestIn<PhasesMeasures>(room);
+    let drawCards: ReturnType<Form['arrange']> | undefined;
+    return (still) => {
+      const { phases = {} } = still.content.scene;
+      if (!still.world.isHeld) return drawPhases(storyOf(still, phases), size, largest('namesWidth'));
+      // Playing by hand needs each waiting message with its words, and buttons. Only cards have room for those.
+      drawCards ??= CARDS.arrange(room, size);
+      return drawCards(still);
+    };
+  },
+};
+
+/** A narrower picture, such as a thumbnail, is scaled down, px. */
+const LEAST_WIDTH = 320;
+const FOOTER = 24;
+
+function drawPhases(story: Story, size: Size, names: number): Picture {
+  const { content, only } = story.still;
+  const others = content.cards.filter(({ id }) => !story.lanes.includes(id) && only?.includes(id) !== false);
+  const below = others.length > 0 ? FOOTER + 1 : 0;
+  const leastHeight = below + (headingsHeight(story) + LANE * story.lanes.length) * textFloor(size);
+  const picture = emptyPicture(size, Math.min(1, size.height / leastHeight, size.width / LEAST_WIDTH));
+  const frame = { ...picture.frame, height: picture.frame.height - below };
+  const footer = drawFooter(others, { ...frame, y: frame.height, height: FOOTER }, textFloor(size));
+  const grid = gridOf(story, frame, names);
+  const cards = drawNames(story, grid);
+  const results = grid.columns.flatMap((column) => drawResults(story, grid, column));
+  const occupied = initialOccupied(frame, [
+    { ...frame, height: grid.top },
+    ...[...cards, ...results].map(({ box }) => box),
+  ]);
+  const arrows = routeArrows(story, grid);
+  const focus = drawFocus(arrows, occupied, Math.min(grid.em, 14)).map((mark) => {
+    const dots = mark.points
+      .slice(0, 1)
+      .map((at) => circle(at, grid.em * (mark.weight === 'sibling' ? 0.16 : 0.27), { fill: mark.color }));
+    return { ...mark, arrow: [...mark.arrow, ...dots] };
+  });
+  const lines = [
+    ...story.lanes.map((id) => drawLane(story, grid, id, occupied)),
+    ...drawPartitions(story, grid, occupied),
+  ];
+  const withFooter = {
+    ...occupied,
+    frame: picture.frame,
+    cards: [
+      ...occupied.cards,
+      ...(below > 0
+        ? [
+            {
+              ...frame,
+              y: frame.height,
+              height: FOOTER,
+              width: Math.max(...footer.cards.map(({ box }) => box.x + box.width)),
+            },
+          ]
+        : []),
+    ],
+  };
+  return {
+    ...picture,
+    ground: [...drawBands(story, grid), ...lines.flatMap(({ ground }) => ground)],
+    cards: [...cards, ...footer.cards],
+    focus,
+    handles: lines.flatMap(({ handles = [] }) => handles).map((handle) => withLostMessages(handle, story, focus)),
+    labels: [
+      ...(story.still.isFilmed ? drawProgress(arrows, story.still.world.at) : []),
+      ...footer.labels,
+      ...drawDashKey(story.still, focus, withFooter, textFloor(size)),
+      ...drawHeadings(story, grid),
+      ...results.flatMap(({ shapes }) => shapes),
+      ...lines.flatMap(({ labels }) => labels),
+    ],
+  };
+}

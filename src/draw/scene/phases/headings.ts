@@ -1,0 +1,119 @@
+/** The bands and their headings. */
+import * as strings from '#strings/scene.ts';
+import { boundsOf, centreOf } from '../../../core/base/geometry.ts';
+import type { Color } from '../../colors.ts';
+import { circle, line, rect, type Shape, text } from '../../shapes.ts';
+import { balanced, fitted, textWidth } from '../../text.ts';
+import { drawArrow } from '../marks/arrow.ts';
+import { bold, type Column, type Grid, plain } from './layout.ts';
+import { mayShowBand, type Story } from './story.ts';
+
+export function drawBands({ current, bands }: Story, { columns }: Grid): readonly Shape[] {
+  return columns.map(({ index, box }) =>
+    rect(box, 10, { fill: index === current ? 'accent-soft' : 'sunken', opacity: index < bands.length ? 0.8 : 0.35 }),
+  );
+}
+
+export function drawHeadings(story: Story, grid: Grid): readonly Shape[] {
+  const { em, left, columns } = grid;
+  const y = 1.3 * em;
+  const time = text(strings.time, { x: 4, y }, plain(em), 'muted');
+  const earlier = story.first > 0 ? 0 : (story.whole[(columns[0]?.index ?? 0) - 1]?.number ?? 0);
+  return [
+    time,
+    ...drawArrow(
+      [
+        { x: time.box.width + 10, y },
+        { x: left - 6, y },
+      ],
+      'muted',
+      { strokeWidth: 1 },
+    ),
+    ...(earlier > 0
+      ? [text(fitted(strings.earlierCells(earlier), plain(em), left - 4), { x: 4, y: 2.9 * em }, plain(em), 'muted')]
+      : []),
+    ...drawParts(story, grid),
+    ...columns.filter(({ index }, place) => index > (columns[place - 1]?.index ?? index) + 1).map(drawGap),
+    ...columns.flatMap((column) => [...drawTitle(story, column, em), ...drawQuotes(story, column, em)]),
+  ];
+}
+
+/** A torn edge, where bands are left out. */
+function drawGap({ box }: Column): Shape {
+  const points = Array.from({ length: Math.floor(box.height / 8) }, (_, step) => ({
+    x: box.x - 5 + 6 * (step % 2),
+    y: box.y + 8 * step,
+  }));
+  return line(points, { stroke: 'muted', strokeWidth: 1.2 });
+}
+
+function drawParts(story: Story, { columns, em }: Grid): readonly Shape[] {
+  const given = columns.map(({ index }) => {
+    const band = story.whole[index];
+    return band && mayShowBand(story, band) ? band.arrows[0]?.part : undefined;
+  });
+  // A band without a part, such as a timeout, does not interrupt one.
+  const parts = given.map((_, place) => {
+    const before = given.slice(0, place + 1).findLast(Boolean);
+    return before === given.slice(place).find(Boolean) ? before : undefined;
+  });
+  return parts.flatMap((part, first) => {
+    if (part === undefined || parts[first - 1] === part) return [];
+    const end = parts.findIndex((other, place) => place > first && other !== part);
+    const members = columns.slice(first, end < 0 ? undefined : end);
+    const box = { ...boundsOf(members.map((column) => column.box)), y: 1, height: 1.7 * em };
+    const whole = story.say(part);
+    const [short = ''] = whole.split(':');
+    const words = [whole, short, short.split(' ').at(-1)].find(
+      (one = '') => one.length > 1 && textWidth(one, bold(em)) < box.width - 4,
+    );
+    if (words === undefined) return [];
+    const isCurrent = members.some(({ index }) => index === story.current);
+    return [
+      rect(box, 6, { fill: isCurrent ? 'accent' : 'line' }),
+      text(words, centreOf(box), bold(em), isCurrent ? 'surface' : 'ink', 'middle'),
+    ];
+  });
+}
+
+function drawTitle(story: Story, { index, box }: Column, em: number): readonly Shape[] {
+  const band = story.whole[index];
+  const isAhead = index >= story.bands.length;
+  if (band === undefined || !mayShowBand(story, band)) return [];
+  const disc = !story.hasParts && band.arrows.length > 0 && story.first === 0 && band.number < 100 ? 1.9 * em : 0;
+  const font = bold(1.1 * em);
+  const title = fitted(story.say(band.title), font, box.width - disc);
+  const x = centreOf(box).x - (textWidth(title, font) + disc) / 2;
+  const at = { x: x + 0.75 * em, y: box.y + 1.3 * em };
+  const color: Color = index === story.current ? 'accent' : 'muted';
+  const words = text(title, { ...at, x: x + disc }, font, isAhead || index === story.current ? color : 'ink');
+  if (disc === 0) return [words];
+  return [
+    circle(at, 0.78 * em, isAhead ? { stroke: color, strokeWidth: 1 } : { fill: color }),
+    text(String(band.number), at, bold(em), isAhead ? color : 'surface', 'middle'),
+    words,
+  ];
+}
+
+/** Quotes the band's messages under its title, in at most two lines. Refusals come last, in the fault colour. */
+function drawQuotes({ bands, current, say }: Story, { index, box }: Column, em: number): readonly Shape[] {
+  const arrows = (bands[index]?.arrows ?? []).filter(({ says }) => says !== '');
+  const quotes = [
+    ...new Map(arrows.map(({ says }) => [says, arrows.every((one) => one.says !== says || one.isBad)])),
+  ].sort((a, b) => Number(a[1]) - Number(b[1]));
+  const lines = quotes.flatMap(([says, isBad]) => {
+    const color: Color = isBad ? 'fault' : index === current ? 'accent' : 'muted';
+    return balanced(`“${say(says)}”`, plain(em), box.width - 3).map((words) => ({ words, color }));
+  });
+  const rest =
+    quotes.length > 1
+      ? strings.laterCells(quotes.length - 1)
+      : lines
+          .slice(1)
+          .map(({ words }) => words)
+          .join(' ');
+  return lines.slice(0, 2).map(({ words, color }, line) => {
+    const shown = fitted(line === 1 && lines.length > 2 ? rest : words, plain(em), box.width - 3);
+    return text(shown, { x: centreOf(box).x, y: box.y + (2.9 + 1.2 * line) * em }, plain(em), color, 'middle');
+  });
+}

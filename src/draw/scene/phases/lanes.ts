@@ -1,0 +1,178 @@
+/** The lanes with their names, and the faults that interrupt or separate them. */
+
+import * as strings from '#strings/scene.ts';
+import { type Box, boxAt, centreOf } from '../../../core/base/geometry.ts';
+import { own } from '../../../core/base/own.ts';
+import { abridged } from '../../../core/base/words.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { withNames } from '../../../story/names.ts';
+import { line, rect, type Shape, text } from '../../shapes.ts';
+import { fitted } from '../../text.ts';
+import { type CardContent, type Content, FAULT_WORDS } from '../content.ts';
+import { drawCross } from '../marks/arrow.ts';
+import type { CardMark } from '../marks/card.ts';
+import { isClear, isFree, type Occupied } from '../marks/labels.ts';
+import type { Picture } from '../picture.ts';
+import { STATUS_EVENTS } from './bands.ts';
+import { handlesOf } from './fault-handles.ts';
+import { bold, edgeAfter, ems, type Grid, plain } from './layout.ts';
+import type { Story } from './story.ts';
+
+/** In ems. */
+export function namesWidth(content: Content): number {
+  const widths = content.cards.flatMap((card) => [1.1 * ems(card.name), ems(roleOf(card, content))]);
+  return Math.max(ems(strings.crashed), ...widths) + 1;
+}
+
+function roleOf({ id, fault, role }: CardContent, { scene, named }: Content): string {
+  return fault ? FAULT_WORDS[fault] : withNames(named, abridged(own(scene.phases?.roles ?? {}, id) ?? role));
+}
+
+export function drawNames({ still, lanes, subject }: Story, { em, left, pitch, yOf }: Grid): readonly CardMark[] {
+  const cards = lanes.flatMap((id) => still.content.cards.filter((card) => card.id === id));
+  return cards.map((content) => {
+    const role = roleOf(content, still.content);
+    const y = yOf(content.id);
+    const box = boxAt({ x: left / 2 - 1, y }, { width: left - 4, height: Math.min(pitch - 1, 3.2 * em) });
+    const isBad = content.fault !== undefined || content.hue === 'fault';
+    const color = subject === content.id ? 'accent' : 'ink';
+    const font = bold(1.1 * em);
+    const shapes = [
+      text(fitted(content.name, font, left - 7), { x: 4, y: role === '' ? y : y - 0.6 * em }, font, color),
+      text(
+        fitted(role, bold(em), left - 7),
+        { x: 4, y: y + 0.65 * em },
+        (isBad ? bold : plain)(em),
+        isBad ? 'fault' : 'muted',
+      ),
+    ];
+    return { content, box, radius: 6, shapes, timer: undefined, rows: [] };
+  });
+}
+
+/** Processes without a lane are named in a row below the bands, so that they can still be pressed. */
+export function drawFooter(others: readonly CardContent[], row: Box, em: number): Pick<Picture, 'cards' | 'labels'> {
+  if (others.length === 0) return { cards: [], labels: [] };
+  const label = text(strings.notDrawn, { x: 4, y: centreOf(row).y }, plain(em), 'muted');
+  const left = label.box.width + 10;
+  const width = Math.min(
+    (row.width - left) / others.length,
+    (Math.max(...others.map(({ name }) => ems(name))) + 1.5) * em,
+  );
+  const cards = others.map((content, place) => {
+    const box = { ...row, x: left + place * width, width: width - 2 };
+    const name = text(
+      fitted(content.name, plain(em), box.width),
+      centreOf(box),
+      plain(em),
+      content.fault ? 'fault' : 'muted',
+      'middle',
+    );
+    return { content, box, radius: 6, shapes: [name], timer: undefined, rows: [] };
+  });
+  return { cards, labels: [label] };
+}
+
+export interface Drawn extends Pick<Picture, 'handles'> {
+  readonly ground: readonly Shape[];
+  readonly labels: readonly Shape[];
+}
+
+/** A lane is dashed while its process is down. */
+export function drawLane(story: Story, grid: Grid, process: ProcessId, occupied: Occupied): Drawn {
+  const { run, world } = story.still;
+  const { trace } = run;
+  const lane = trace.lanes.indexOf(process);
+  const y = grid.yOf(process);
+  const changes = trace
+    .landmarks(story.first, world.events)
+    .filter((id) => trace.lane(id) === lane && STATUS_EVENTS.includes(trace.kind(id)))
+    .map((id) => ({ id, kind: trace.kind(id), x: xOf(story, grid, id, process) }));
+  const isSubject = story.subject === process;
+  const up = { stroke: isSubject ? 'accent' : 'muted', strokeWidth: isSubject ? 2 : 1.2, opacity: 0.45 } as const;
+  const down = { stroke: 'fault', strokeWidth: 1.4, dash: '3 6', opacity: 0.7 } as const;
+  const ground = [{ x: grid.left }, ...changes].map(({ x }, index) => {
+    const next = changes[index];
+    const isDown = next ? next.kind === 'restart' || next.kind === 'resume' : world.processes[lane]?.status !== 'up';
+    return line(
+      [
+        { x, y },
+        { x: next?.x ?? grid.size.width - 4, y },
+      ],
+      isDown ? down : up,
+    );
+  });
+  const words = { crash: strings.crashed, pause: strings.paused, restart: strings.restarted };
+  const xBefore = (id: EventId) => xOf({ ...story, bands: story.whole }, grid, id, process);
+  const marks = changes
+    .filter(({ x }) => x >= grid.left)
+    .map(({ id, kind, x }) => {
+      const xs = [x, x + 2.5 * grid.em, x - 2.5 * grid.em];
+      const label = drawWords(own(words, kind), xs, [y - 1.4 * grid.em, y + 1.4 * grid.em], grid, occupied);
+      const mark = boxAt({ x, y }, { width: grid.em, height: grid.em });
+      const boxes = [mark, ...label.flatMap((shape) => ('box' in shape ? [shape.box] : []))];
+      return {
+        shapes: kind === 'crash' ? [drawCross({ x, y }, 0.55 * grid.em), ...label] : label,
+        handles: handlesOf(story, id, boxes, xBefore),
+      };
+    });
+  return { ground, labels: marks.flatMap(({ shapes }) => shapes), handles: marks.flatMap(({ handles }) => handles) };
+}
+
+/** A partition is a line between neighbouring lanes of different groups. */
+export function drawPartitions(story: Story, grid: Grid, occupied: Occupied): readonly Drawn[] {
+  const { run, world } = story.still;
+  const xAt = (at: number) => (at > world.at ? grid.size.width - 4 : xOf(story, grid, run.trace.countAt(at - 1)));
+  return run.scenario.faults.flatMap((fault) => {
+    if (fault.kind !== 'partition' || fault.at > world.at) return [];
+    const from = xAt(fault.at);
+    const to = xAt(fault.until ?? Number.POSITIVE_INFINITY);
+    const sideOf = (id: ProcessId | undefined) => fault.groups.findIndex((group) => group.some((one) => one === id));
+    const heights = story.lanes
+      .filter((id) => sideOf(id) >= 0)
+      .filter((id, index, all) => index > 0 && sideOf(id) !== sideOf(all[index - 1]))
+      .map((id) => grid.yOf(id) - grid.pitch / 2);
+    if (to <= from) return [];
+    const places = [0.1, 0.3, 0.5, 0.7, 0.9, 0.2, 0.4, 0.6, 0.8].map((share) => from + share * (to - from));
+    return {
+      ground: heights.map((y) =>
+        line(
+          [
+            { x: from, y },
+            { x: to, y },
+          ],
+          { stroke: 'fault', strokeWidth: 2, dash: '9 7' },
+        ),
+      ),
+      labels: drawWords(strings.partition, places, heights, grid, occupied),
+    };
+  });
+}
+
+/** An event's x: in the middle of the latest band if its messages are still in flight, otherwise after that band. */
+function xOf({ bands }: Story, grid: Grid, event: EventId, process?: ProcessId): number {
+  const { index = -1, arrows = [] } = bands.findLast(({ first }) => first < event) ?? {};
+  const column = grid.columns.find((one) => one.index === index);
+  const ended = arrows.filter(({ ends }) => ends.some((end) => end.event < event));
+  const isAmong = ended.length < arrows.length && !ended.some(({ to }) => to === process);
+  if (column && isAmong) return (column.start + column.end) / 2;
+  return edgeAfter(grid, index) + (index < 0 && grid.columns[0]?.index === 0 ? grid.em : 0);
+}
+
+function drawWords(
+  words: string | undefined,
+  xs: readonly number[],
+  ys: readonly number[],
+  { em }: Grid,
+  occupied: Occupied,
+): readonly Shape[] {
+  if (words === undefined) return [];
+  const places = ys.flatMap((y) =>
+    xs.map((x) => boxAt({ x, y }, { width: (ems(words) + 0.6) * em, height: 1.3 * em })),
+  );
+  const box = places.find((one) => isFree(one, occupied)) ?? places.find((one) => isClear(one, occupied));
+  if (box === undefined) return [];
+  occupied.labels.push(box);
+  return [rect(box, 5, { fill: 'fault-soft' }), text(words, centreOf(box), bold(em), 'fault', 'middle')];
+}

@@ -1,0 +1,160 @@
+/** Places lanes and bands. If not all bands fit, those around the current moment are shown. */
+import { type Box, clamp, type Size } from '../../../core/base/geometry.ts';
+import type { Badge } from '../../../core/sim/protocol/scene-phases.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import { type Font, textFloor, textWidth, wordsOf } from '../../text.ts';
+import type { Band } from './bands.ts';
+import { type LaneTally, mayShowBand, type Story, tallyIn } from './story.ts';
+
+export interface Grid {
+  readonly size: Size;
+  /** The base font size, px. All other lengths scale with it. */
+  readonly em: number;
+  /** The right edge of the names, and the bottom edge of the headings. */
+  readonly left: number;
+  readonly top: number;
+  readonly pitch: number;
+  readonly columns: readonly Column[];
+  yOf(process: ProcessId): number;
+}
+
+export interface Column {
+  readonly index: number;
+  readonly box: Box;
+  /** Where arrows start and end. Badges and the tally stand right of the end. */
+  readonly start: number;
+  readonly end: number;
+  readonly tally: LaneTally | undefined;
+}
+
+/** Widths in ems. */
+interface BandSize {
+  readonly index: number;
+  readonly width: number;
+  readonly results: number;
+}
+
+const LARGEST_TEXT = 19;
+const GAP = 4;
+/** The first bands of a long run are widened by no more than this, in ems. */
+const MOST_SPARE = 8;
+/** A run with more bands is never shown whole. */
+const MOST_BANDS = 10;
+/** The least height of a lane with a name and a role, and of the headings, in ems. */
+export const LANE = 2.6;
+const HEADINGS = 4.9;
+const PARTS = 2;
+
+export function headingsHeight({ hasParts }: Story): number {
+  return HEADINGS + (hasParts ? PARTS : 0);
+}
+
+export function plain(size: number): Font {
+  return { family: 'words', size, weight: 500 };
+}
+
+export function bold(size: number): Font {
+  return { family: 'words', size, weight: 650 };
+}
+
+export function ems(text: string, font: typeof bold = bold): number {
+  return textWidth(text, font(100)) / 100;
+}
+
+/** `names`: the width of the lanes' names, in ems. */
+export function gridOf(story: Story, size: Size, names: number): Grid {
+  const { lanes, whole } = story;
+  const floor = textFloor(size);
+  const largest = clamp(size.height / (headingsHeight(story) + 1.5 * LANE * lanes.length), floor, LARGEST_TEXT);
+  const least = clamp(size.width / 70, floor, largest);
+  const all = whole.slice(0, MOST_BANDS).map((band) => measureBand(story, band, tallyIn(story, whole, band.index)));
+  const fitting = size.width / (names + widthOf(all));
+  const showsAll = whole.length <= MOST_BANDS && fitting >= least;
+  const em = clamp(showsAll ? fitting : size.width / (lanes.length > 2 ? 64 : 54), least, largest);
+  const left = Math.min(names * em, 0.4 * size.width);
+  const room = (size.width - left) / em;
+  const tallyAt = (index: number) =>
+    showsAll || [...story.wanted, ...story.context].includes(index) ? shownTally(story, index) : undefined;
+  const needs = showsAll ? all : windowOf(story, room, (band) => measureBand(story, band, tallyAt(band.index)));
+  const spare = Math.min((room - widthOf(needs)) / needs.length, showsAll ? room : MOST_SPARE);
+  let x = left;
+  const y = story.hasParts ? PARTS * em : 0;
+  const columns = needs.map(({ index, width, results }): Column => {
+    const box = { x, y, width: (width + spare) * em - GAP, height: size.height - y };
+    x += box.width + GAP;
+    const start = box.x + 0.6 * em;
+    const end = box.x + box.width - Math.max(results, 0.6) * em;
+    const hasArrows = whole[index]?.arrows.length !== 0;
+    return { index, box, start, end: hasArrows ? Math.max(end, start + em) : box.x + 0.3 * em, tally: tallyAt(index) };
+  });
+  const top = headingsHeight(story) * em;
+  const pitch = (size.height - top) / Math.max(1, lanes.length);
+  return { size, em, left, top, pitch, columns, yOf: (id) => top + (lanes.indexOf(id) + 0.5) * pitch };
+}
+
+/** If a band has several receivers, only the acting process shows a tally, from its first message on. */
+function shownTally(story: Story, index: number): LaneTally | undefined {
+  const tally = story.still.hidesNotes ? undefined : tallyIn(story, story.bands, index);
+  const { arrows = [] } = story.bands[index] ?? {};
+  const own = arrows.filter(({ to }) => to === tally?.process);
+  const isCounting = tally?.process === story.subject && own.some(({ ends }) => ends.length > 0);
+  return own.length === arrows.length || isCounting ? tally : undefined;
+}
+
+function measureBand(
+  { say, hasParts }: Story,
+  { index, title, arrows, badges }: Band,
+  tally: LaneTally | undefined,
+): BandSize {
+  const results = Math.max(
+    0,
+    ...badges.map((badge) => badgeWidth(badge, say) + 0.3),
+    ...(tally ? [ems(tally.heading) + 1.5, ...tally.votes.map(({ text }) => ems(text, plain) + 2.7)] : []),
+  );
+  const says = [...new Set(arrows.map((arrow) => arrow.says))].map((text) => `“${say(text)}”`);
+  // A single quoted message may wrap onto two lines.
+  const words = Math.max(0, ...says.map((text) => (says.length > 1 ? ems(text, plain) : twoLinesWidth(text))));
+  const heading = Math.max(1.1 * ems(say(title)) + (arrows.length > 0 && !hasParts ? 2.8 : 1.2), words + 0.9);
+  const way = arrows.length === 0 ? 0.7 : arrows.length > 6 ? 5 : 3.8;
+  return { index, results, width: Math.max(heading, way + results) };
+}
+
+export function badgeWidth({ text, note = '' }: Badge, say: Story['say']): number {
+  return Math.max(ems(say(text)), ems(note)) + 1.2;
+}
+
+/** Chooses the bands that fit: first those of the focus, then earlier ones, then later ones. */
+function windowOf(story: Story, room: number, measure: (band: Band) => BandSize): readonly BandSize[] {
+  const { whole, wanted } = story;
+  const shown: BandSize[] = [];
+  const add = (index: number): boolean => {
+    if (shown.some((need) => need.index === index)) return true;
+    const band = whole[index];
+    const need = band && mayShowBand(story, band) ? measure(band) : undefined;
+    if (need === undefined || (shown.length > 0 && widthOf([...shown, need]) > room)) return false;
+    shown.push(need);
+    return true;
+  };
+  for (const index of wanted) add(index);
+  const last = Math.max(0, ...shown.map(({ index }) => index));
+  for (const direction of [-1, 1]) {
+    let index = last;
+    while (add(index)) index += direction;
+  }
+  return shown.sort((a, b) => a.index - b.index);
+}
+
+function twoLinesWidth(text: string): number {
+  const words = wordsOf(text);
+  const width = (from: number, to?: number) => ems(words.slice(from, to).join('').trim(), plain);
+  return Math.min(...words.map((_, cut) => Math.max(width(0, cut), width(cut))));
+}
+
+function widthOf(needs: readonly BandSize[]): number {
+  return needs.reduce((sum, { width }) => sum + width, 0);
+}
+
+/** The left edge of the first band that is shown after this one. */
+export function edgeAfter({ columns, size }: Grid, band: number): number {
+  return (columns.find(({ index }) => index > band)?.box.x ?? size.width - GAP) - GAP / 2;
+}

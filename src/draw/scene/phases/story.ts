@@ -1,0 +1,123 @@
+/** Computes the content of the phases form at one time, before layout. */
+import { abridged, oneLine } from '../../../core/base/words.ts';
+import type { PhaseReader, Phases, Tally } from '../../../core/sim/protocol/scene-phases.ts';
+import type { ProcessId } from '../../../core/sim/scenario.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { withNames } from '../../../story/names.ts';
+import type { Still } from '../still.ts';
+import { type Band, bandAt, readBands } from './bands.ts';
+import { readerOf } from './reader.ts';
+
+export interface Story {
+  readonly still: Still;
+  readonly lanes: readonly ProcessId[];
+  readonly reader: PhaseReader;
+  /** The first event that was read. */
+  readonly first: EventId;
+  /** All bands including future events, so that their widths stay stable. */
+  readonly whole: readonly Band[];
+  /** The bands up to the playhead. */
+  readonly bands: readonly Band[];
+  /** The band that the sentence is about; −1 before the first. */
+  readonly current: number;
+  /** The bands of the focus, the most important first. */
+  readonly wanted: readonly number[];
+  /** The bands of the focus's faint messages. They keep their tallies where they are shown. */
+  readonly context: readonly number[];
+  /** Bands are grouped under headings, which take the place of their numbers. */
+  readonly hasParts: boolean;
+  /** The process that acts, if the sentence names it. */
+  readonly subject: ProcessId | undefined;
+  /** Replaces ids with names and truncates the text. */
+  say(text: string): string;
+}
+
+export type LaneTally = Tally & { readonly process: ProcessId };
+
+/** A long run is read in overlapping windows that advance by this many events, to bound the cost of a picture. */
+const STRETCH = 800;
+const LONGEST_WORDS = 32;
+
+const cache = new WeakMap<Trace, { readonly key: string; readonly bands: readonly Band[] }>();
+
+export function storyOf(still: Still, phases: Phases): Story {
+  const { run, world, content, moment, focus, only } = still;
+  const { trace, scenario } = run;
+  const all = new Set(phases.lanes ?? [...scenario.clients, ...scenario.processes]);
+  const lanes = [...all].filter((id) => only?.includes(id) !== false);
+  const reader = readerOf(phases, run);
+  const first = Math.max(0, Math.floor(world.events / STRETCH) - 1) * STRETCH;
+  const key = JSON.stringify([first, lanes, phases.bands]);
+  const known = cache.get(trace);
+  const end = Math.min(trace.length, first + 2 * STRETCH);
+  const whole = known?.key === key ? known.bands : readBands(trace.prefix(end), first, reader, lanes);
+  cache.set(trace, { key, bands: whole });
+  const bands = whole.filter((band) => band.first < world.events).map((band) => bandAt(band, world.events));
+  const arrows = bands.flatMap((band) => band.arrows);
+  const bandsOf = (weight: string) =>
+    arrows
+      .filter(({ send }) => focus.some((one) => one.weight === weight && one.message?.send === send.id))
+      .flatMap(({ band, ends }) => [band, ends.at(-1)?.band ?? band])
+      .reverse();
+  const acting = bands.filter(({ badges }) => badges.some(({ event }) => event.id === moment?.event));
+  const focusBands = [...bandsOf('key'), ...acting.map(({ index }) => index), ...bandsOf('chain')];
+  const current = focusBands[0] ?? bands.length - 1;
+  const latest = moment?.at === world.at ? [] : [bands.length - 1];
+  const wanted = [...new Set([current, ...latest, ...focusBands])].filter((index) => index >= 0);
+  const say = (text: string) => abridged(withNames(content.named, oneLine(abridged(text))), LONGEST_WORDS);
+  const hasParts = whole.some((band) => band.arrows[0]?.part !== undefined);
+  const subject = moment?.text.split(/\W/).find((word) => word === moment.process);
+  return {
+    still,
+    lanes,
+    subject,
+    hasParts,
+    reader,
+    first,
+    whole,
+    bands,
+    current,
+    wanted,
+    context: bandsOf('sibling'),
+    say,
+  };
+}
+
+/** Whether the band may be shown: it has started, or a normal run has it here. Others would reveal the future. */
+export function mayShowBand({ bands, reader, still }: Story, { index, number, title }: Band): boolean {
+  return index < bands.length || (!still.hidesNotes && reader.usual[number - 1] === title);
+}
+
+/** The tally of the process that the sentence is about, or else of the band's first receiver that has one. */
+export function tallyIn(story: Story, bands: readonly Band[], index: number): LaneTally | undefined {
+  const { reader, say, subject = '' } = story;
+  const { arrows = [] } = bands[index] ?? {};
+  const earlier = bands.slice(0, index + 1);
+
+  for (const process of new Set([subject, ...arrows.map(({ to }) => to)])) {
+    const latest = arrows.findLast(({ to }) => to === process)?.send;
+    if (latest === undefined) continue;
+    const received = (band: Pick<Band, 'arrows'>) =>
+      band.arrows
+        .filter(({ to, ends }) => to === process && ends.some((end) => end.hasArrived && end.band <= index))
+        .map(({ send }) => send);
+    const done = earlier
+      .flatMap(({ badges }) => badges.map(({ event }) => event))
+      .filter((one) => one.process === process);
+    const tally = reader.tallyOf?.({
+      process,
+      latest,
+      heard: earlier.flatMap(received),
+      heardInBand: received({ arrows }),
+      done,
+    });
+    if (tally !== undefined)
+      return {
+        process,
+        heading: say(tally.heading),
+        votes: tally.votes.map((one) => ({ ...one, text: say(one.text) })),
+      };
+  }
+  return undefined;
+}

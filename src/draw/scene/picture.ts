@@ -1,0 +1,83 @@
+/** A `Picture` is a scene at one time, as shapes. Every form produces one, for both the page and the SVG export. */
+
+import type { Box, Point, Size } from '../../core/base/geometry.ts';
+import type { Scene } from '../../core/sim/protocol/scene.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Layer } from '../drawing.ts';
+import type { Shape } from '../shapes.ts';
+import type { Content } from './content.ts';
+import type { CardMark } from './marks/card.ts';
+import type { FocusMark } from './marks/focus.ts';
+import type { LinkMark } from './marks/links.ts';
+import type { FlightMark } from './marks/travelling.ts';
+import type { Room } from './room.ts';
+import type { Still } from './still.ts';
+
+/** Chooses a scene's form. It is a parameter, so that a page with one scene need not load all forms. */
+export type FormOf = (scene: Scene) => Form;
+
+/** One way to draw a scene. `forms.ts` lists them. */
+export interface Form {
+  draws(scene: Scene): boolean;
+  /** Its arrangement depends on `room.focuses`. */
+  readonly followsFocuses?: true;
+  /** Sizes that this content needs. `largestIn(room)` gives each one's maximum over the run. */
+  measure?(content: Content): Readonly<Record<string, number>>;
+  /** Computes the layout for the whole run, and returns a function that draws one point in time. */
+  arrange(room: Room, size: Size): (still: Still) => Picture;
+}
+
+/** From back to front: ground, links, pointers, arrows, cards, flights, labels, the words of the focus. */
+export interface Picture {
+  /** The visible area without the legend, in drawing units. */
+  readonly frame: Box;
+  /** Pixels for each unit. */
+  readonly scale: number;
+  /** Frames of groups, walls, a hash ring. */
+  readonly ground: readonly Shape[];
+  readonly links: readonly LinkMark[];
+  readonly pointers: readonly Shape[];
+  /** The processes, in any shape. */
+  readonly cards: readonly CardMark[];
+  /** On a hash ring: where each process can be pressed besides its card. */
+  readonly dots: ReadonlyMap<string, Point>;
+  /** Labels of groups, walls, pointers and points. */
+  readonly labels: readonly Shape[];
+  readonly focus: readonly FocusMark[];
+  readonly flights: readonly FlightMark[];
+  /** Areas in which a press moves the playhead, with the times at their left and right edges. */
+  readonly timeAxes?: readonly { readonly box: Box; readonly from: number; readonly to: number }[];
+  readonly handles?: readonly FaultHandle[];
+  /** The legend, placed in the figure's pixels. */
+  readonly key?: Layer | undefined;
+}
+
+/** A fault's mark, which can be dragged sideways to another time. */
+export interface FaultHandle {
+  /** The fault's index in the scenario. */
+  readonly index: number;
+  /** The mark on its lane, and then what else can be grabbed, such as its label. */
+  readonly boxes: readonly Box[];
+  stops(): readonly FaultStop[];
+}
+
+export interface FaultStop {
+  readonly x: number;
+  readonly at: TrueTime;
+}
+
+export function emptyPicture({ width, height }: Size, scale = 1): Picture {
+  const frame = { x: 0, y: 0, width: width / scale, height: height / scale };
+  return {
+    frame,
+    scale,
+    ground: [],
+    links: [],
+    pointers: [],
+    cards: [],
+    dots: new Map(),
+    labels: [],
+    focus: [],
+    flights: [],
+  };
+}

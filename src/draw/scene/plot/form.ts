@@ -1,0 +1,149 @@
+/** The plot form: charts side by side or below each other, under a row of the processes that have no lane. */
+
+import type { Box, Size } from '../../../core/base/geometry.ts';
+import { oneLine } from '../../../core/base/words.ts';
+import type { Plot } from '../../../core/sim/protocol/scene-plot.ts';
+import { withNames } from '../../../story/names.ts';
+import { text } from '../../shapes.ts';
+import { type Font, fitted, textFloor, textWidth } from '../../text.ts';
+import type { Content } from '../content.ts';
+import { emptyPicture, type Form, type Picture } from '../picture.ts';
+import { type Largest, largestIn } from '../room.ts';
+import type { Still } from '../still.ts';
+import { drawPanel, type Fonts, type Panel } from './panel.ts';
+import { extentsOf, type PlotMeasure, type PlotMeasures, rangeOf, ticksOf } from './scale.ts';
+import { detailOf, drawTile, drawTileRow, MARGIN, widthInEms } from './tiles.ts';
+
+export const PLOT: Form = {
+  draws: ({ plots }) => plots !== undefined,
+  measure,
+  arrange: (room, size) => (still) => draw(still, largestIn<PlotMeasures>(room), size),
+};
+
+/** Least sizes, px: of a plot beside another, of one with labels at its right, and of a box that shows minor plots. */
+const LEAST = { beside: 210, labelled: 600, minorWidth: 560, minorHeight: 340 };
+const MINOR_SHARE = 0.56;
+
+function measure({ scene: { plots = [] }, cards, named }: Content): Record<string, number> {
+  const ems = (words = '') => widthInEms(withNames(named, words));
+  return Object.fromEntries([
+    // With the widest digit, a tile keeps its size while a number in it changes.
+    ...cards.map((card): PlotMeasure => [`roleWidth ${card.id}`, widthInEms(detailOf(card).replace(/\d/g, '4'))]),
+    ...plots.flatMap((plot, index): PlotMeasure[] => [
+      ...extentsOf(plot, index),
+      [`noteWidth ${index}`, ems(plot.note)],
+      [
+        `rightLabelWidth ${index}`,
+        Math.max(
+          0,
+          ...plot.marks.map((mark) =>
+            ('curve' in mark || 'rule' in mark) && mark.side === 'right' ? ems(mark.label) : 0,
+          ),
+        ),
+      ],
+    ]),
+  ]);
+}
+
+function fontsFor(size: Size): Fonts {
+  const label =
+    textFloor(size) === 11 ? (size.width >= 640 ? (size.height >= 340 ? 15 : 13) : 12) : size.width >= 900 ? 18 : 15;
+  return {
+    label: { family: 'words', size: label, weight: 650 },
+    axis: { family: 'words', size: Math.round(0.9 * label), weight: 500 },
+  };
+}
+
+function draw({ content, only, hidesNotes }: Still, largest: Largest<PlotMeasures>, size: Size): Picture {
+  const { plots = [], cards: given = {} } = content.scene;
+  const fonts = fontsFor(size);
+  const nameFont: Font = { ...fonts.axis, weight: 650 };
+  const say = (words: string) => withNames(content.named, oneLine(words));
+  const order = [...Object.keys(given), ...content.cards.map(({ id }) => id)];
+  const laneless = content.cards
+    .filter(({ id }) => (only?.includes(id) ?? true) && !plots.some(({ lanes }) => lanes?.includes(id)))
+    .sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id));
+  const tileRow = drawTileRow(laneless, content, largest, size, nameFont);
+  const laneWidth = (lane: string) =>
+    Math.max(textWidth(say(lane), nameFont), largest(`roleWidth ${lane}`) * nameFont.size) +
+    (order.includes(lane) ? 20 : 9);
+  const box = {
+    x: MARGIN,
+    y: tileRow.bottom + 4,
+    width: size.width - 2 * MARGIN,
+    height: size.height - tileRow.bottom - 10,
+  };
+  const cards = [...tileRow.cards];
+  const labels = [...tileRow.arrows];
+  const panels = arrangePanels(plots, box, largest, fonts, laneWidth).map((panel) => {
+    const drawn = drawPanel(hidesNotes ? { ...panel, plot: { ...panel.plot, note: undefined } } : panel, fonts, say);
+    const width = panel.left - 7;
+    const height = Math.max(1, Math.min(3 * nameFont.size, drawn.laneHeight - 2));
+    const every = Math.ceil((fonts.axis.size + 0.1) / drawn.laneHeight);
+    for (const [index, lane] of (panel.plot.lanes ?? []).entries()) {
+      const { y } = drawn.place([0, index]);
+      const card = content.cards.find(({ id }) => id === lane && !cards.some((one) => one.content.id === id));
+      if (card) cards.push(drawTile(card, { x: panel.box.x, y: y - height / 2, width, height }, nameFont));
+      else if (index % every === 0)
+        labels.push(
+          text(fitted(say(lane), fonts.axis, width), { x: panel.box.x + width, y }, fonts.axis, 'muted', 'end'),
+        );
+    }
+    return { ...drawn, isTime: panel.plot.x.unit === 'time' };
+  });
+  return {
+    ...emptyPicture(size),
+    cards,
+    ground: panels.flatMap(({ ground }) => ground),
+    labels: [...labels, ...panels.flatMap((panel) => panel.labels)],
+    timeAxes: panels.filter(({ isTime }) => isTime).map(({ area, xRange: [from, to] }) => ({ box: area, from, to })),
+  };
+}
+
+function arrangePanels(
+  plots: readonly Plot[],
+  box: Box,
+  largest: Largest<PlotMeasures>,
+  fonts: Fonts,
+  laneWidth: (lane: string) => number,
+): readonly Panel[] {
+  const isStacked = plots.some(({ below }) => below) || box.width < plots.length * LEAST.beside;
+  const hasMinor = isStacked ? box.height >= LEAST.minorHeight : box.width >= LEAST.minorWidth;
+  const shown = plots
+    .map((plot, index) => {
+      const yRange = rangeOf(plot, index, 'y', largest);
+      const heads =
+        plot.lanes?.map(laneWidth) ??
+        ticksOf(yRange, 12, plot.y?.unit).map((tick) => textWidth(tick.text, fonts.axis) + 10);
+      const labelRoom = Math.min((largest(`rightLabelWidth ${index}`) + 1.8) * fonts.label.size, box.width / 5);
+      return {
+        plot,
+        xRange: rangeOf(plot, index, 'x', largest),
+        yRange,
+        left: Math.min(Math.max(4, ...heads), box.width / 3),
+        right: box.width >= LEAST.labelled && largest(`rightLabelWidth ${index}`) ? labelRoom : 6,
+        noteLength: largest(`noteWidth ${index}`),
+        share: plot.minor ? MINOR_SHARE : 1,
+      };
+    })
+    .filter(({ plot }, index) => index === 0 || hasMinor || !plot.minor);
+  const gap = isStacked ? 0.5 * fonts.label.size : 1.4 * fonts.label.size;
+  const unit =
+    ((isStacked ? box.height : box.width - shown.reduce((sum, { left }) => sum + left, 0)) - gap * (shown.length - 1)) /
+    shown.reduce((sum, { share }) => sum + share, 0);
+  let next = isStacked ? box.y : box.x;
+  return shown.map((panel, index): Panel => {
+    const start = next;
+    const length = unit * panel.share + (isStacked ? 0 : panel.left);
+    next += length + gap;
+    if (!isStacked) return { ...panel, box: { ...box, x: start, width: length }, hasXAxis: true };
+    const below = shown[index + 1];
+    return {
+      ...panel,
+      box: { ...box, y: start, height: length },
+      left: Math.max(...shown.map(({ left }) => left)),
+      right: Math.max(...shown.map(({ right }) => right)),
+      hasXAxis: JSON.stringify([below?.xRange, below?.plot.x]) !== JSON.stringify([panel.xRange, panel.plot.x]),
+    };
+  });
+}

@@ -1,0 +1,207 @@
+/** Draws each kind of plot mark, and reports the space that it occupies and the anchors for its label. */
+import { type Box, between, boxAt, centreOf, clamp, distance, type Point } from '../../../core/base/geometry.ts';
+import type {
+  Area,
+  Arrow,
+  Bar,
+  Curve,
+  Dots,
+  Pair,
+  PlotMark,
+  Rule,
+  Shade,
+  Side,
+} from '../../../core/sim/protocol/scene-plot.ts';
+import { type Hue, soft } from '../../colors.ts';
+import { line, path, pathThrough, rect, type Shape, type TextShape, text } from '../../shapes.ts';
+import { type Font, textWidth } from '../../text.ts';
+import { drawArrow, headRoom } from '../marks/arrow.ts';
+import { between as partOfCurve } from './curves.ts';
+import { outline } from './thinned.ts';
+
+export interface Canvas {
+  readonly area: Box;
+  readonly xRange: Pair;
+  readonly font: Font;
+  readonly barHeight: number;
+  place(values: Pair): Point;
+}
+
+export interface DrawnMark {
+  readonly shapes: readonly Shape[];
+  readonly lines?: readonly (readonly Point[])[];
+  readonly solids?: readonly Box[];
+  /** The label, if it fits inside the mark. */
+  readonly inside?: TextShape;
+  readonly anchors: readonly Point[];
+  readonly side?: Side;
+  readonly gap?: number;
+}
+
+const NOTHING: DrawnMark = { shapes: [], anchors: [] };
+const DASH = '7 7';
+
+export function drawMark(mark: PlotMark, hue: Hue, canvas: Canvas): DrawnMark {
+  if ('point' in mark) return { shapes: [], anchors: [canvas.place(mark.point)], gap: 0 };
+  if ('curve' in mark) return curve(mark, hue, canvas);
+  if ('dots' in mark) return dots(mark, hue, canvas);
+  if ('bar' in mark) return bar(mark, hue, canvas);
+  if ('arrow' in mark) return arrow(mark, hue, canvas);
+  if ('rule' in mark) return rule(mark, hue, canvas);
+  return 'span' in mark ? shade(mark, hue, canvas) : polygon(mark, hue, canvas);
+}
+
+function strokeOf({ strong, dashed }: PlotMark, { font }: Canvas) {
+  return { strokeWidth: Math.round(font.size * (strong ? 2.7 : 1.7)) / 10, dash: dashed ? DASH : undefined };
+}
+
+function isOutside([from, to]: Pair, { xRange }: Canvas): boolean {
+  return to < xRange[0] || from > xRange[1];
+}
+
+function curve(mark: Curve, hue: Hue, canvas: Canvas): DrawnMark {
+  const { area, xRange, place } = canvas;
+  const isWhole = mark.curve.every(([x]) => x >= xRange[0] && x <= xRange[1]);
+  const inView = isWhole
+    ? mark.curve
+    : partOfCurve(mark.curve, xRange[0], Math.min(xRange[1], mark.curve.at(-1)?.[0] ?? 0));
+  const points = outline(
+    inView.map(place),
+    ({ x }) => x,
+    ({ y }) => y,
+  );
+  const first = points[0];
+  const last = points.at(-1);
+  if (first === undefined || last === undefined) return NOTHING;
+  // Break the line where it is clamped to the top edge, which would show a wrong value.
+  const pieces: Point[][] = [[]];
+  for (const [index, point] of points.entries()) {
+    if (Math.max(point.y, points[index - 1]?.y ?? Infinity) < area.y + 0.01) pieces.push([]);
+    pieces.at(-1)?.push(point);
+  }
+  const lines = pieces.filter(({ length }) => length > 1);
+  const floor = [last, first].map(({ x }) => ({ x, y: place([0, 0]).y }));
+  return {
+    shapes: [
+      ...(mark.filled ? [line([...points, ...floor], { fill: hue, opacity: 0.14 })] : []),
+      path(lines.map(pathThrough).join(''), { stroke: hue, ...strokeOf(mark, canvas) }),
+    ],
+    lines,
+    anchors: (mark.side === 'right' ? [1] : [1, 0.85, 0.7, 0.5, 0.3]).flatMap(
+      (share) => points[Math.floor(share * (points.length - 1))] ?? [],
+    ),
+    side: 'right',
+  };
+}
+
+function dots(mark: Dots, hue: Hue, canvas: Canvas): DrawnMark {
+  const all = mark.dots.filter(([x]) => !isOutside([x, x], canvas)).map(canvas.place);
+  const points = [...new Map(all.map((point) => [`${point.x >> 2} ${point.y >> 2}`, point])).values()];
+  const radius = Math.round(canvas.font.size * (mark.strong ? 0.42 : mark.crosses ? 0.34 : 0.27));
+  const side = 2 * radius;
+  const sign = mark.crosses
+    ? `m${-radius} ${-radius}l${side} ${side}m0 ${-side}l${-side} ${side}`
+    : `m${-radius} 0a${radius} ${radius} 0 1 0 ${side} 0a${radius} ${radius} 0 1 0 ${-side} 0`;
+  const lines = mark.stems ? points.map((point) => [point, { x: point.x, y: canvas.place([0, 0]).y }]) : [];
+  const signs = points.map((point) => pathThrough([point]) + sign).join('');
+  const paint = mark.crosses || mark.dashed ? { stroke: hue, strokeWidth: radius / 2 } : { fill: hue };
+  return {
+    shapes: [
+      path(lines.map(pathThrough).join(''), { stroke: hue, strokeWidth: radius / 2, opacity: mark.strong ? 1 : 0.5 }),
+      path(signs, paint),
+    ],
+    lines,
+    solids: points.map((point) => boxAt(point, { width: side, height: side })),
+    anchors: [1, 0.75, 0.5, 0.25]
+      .slice(0, points.length)
+      .flatMap((share) => points[Math.floor(share * (points.length - 1))] ?? []),
+    gap: radius + 5,
+  };
+}
+
+function bar(mark: Bar, hue: Hue, canvas: Canvas): DrawnMark {
+  if (isOutside(mark.bar, canvas)) return NOTHING;
+  const { place, font, barHeight: height } = canvas;
+  const { label = '', strong, dashed } = mark;
+  const start = place([mark.bar[0], mark.y]);
+  const end = place([mark.bar[1], mark.y]);
+  const box = { x: start.x, y: start.y - height / 2, width: Math.max(4, end.x - start.x), height };
+  const fill = dashed ? 'surface' : strong ? hue : soft(hue);
+  const drawn = {
+    shapes: [rect(box, Math.min(4, height / 4), { fill, stroke: hue, dash: dashed ? '4 4' : undefined })],
+    solids: [box],
+  };
+  if (label !== '' && textWidth(label, font) + 6 < box.width && font.size <= height)
+    return {
+      ...drawn,
+      anchors: [],
+      inside: text(label, centreOf(box), font, fill === hue ? 'surface' : hue, 'middle'),
+    };
+  const { x } = centreOf(box);
+  // Without a side, a bar has its label only inside.
+  return { ...drawn, anchors: mark.side ? [{ x, y: box.y }, { x, y: box.y + height }, end, start] : [], gap: 5 };
+}
+
+function arrow(mark: Arrow, hue: Hue, canvas: Canvas): DrawnMark {
+  if (mark.arrow.some(([x]) => isOutside([x, x], canvas))) return NOTHING;
+  const from = canvas.place(mark.arrow[0]);
+  const to = canvas.place(mark.arrow[1]);
+  const stroke = strokeOf(mark, canvas);
+  const middle = between(from, to, 0.5);
+  const parts = mark.both
+    ? [
+        [middle, from],
+        [middle, to],
+      ]
+    : [[from, to]];
+  const hasHeads = distance(from, to) > parts.length * headRoom(stroke.strokeWidth);
+  return {
+    shapes: hasHeads
+      ? parts.flatMap((part) => drawArrow(part, hue, stroke))
+      : [line([from, to], { stroke: hue, ...stroke })],
+    lines: [[from, to]],
+    anchors: [0.5, 0.3, 0.7, ...(mark.both ? [0, 1] : [])].map((share) => between(from, to, share)),
+    gap: 10,
+  };
+}
+
+function rule(mark: Rule, hue: Hue, canvas: Canvas): DrawnMark {
+  const { area, place } = canvas;
+  const isVertical = mark.rule === 'x';
+  if (isVertical && isOutside([mark.at, mark.at], canvas)) return NOTHING;
+  const { x, y } = place([mark.at, mark.at]);
+  const from = isVertical ? { x, y: area.y } : { x: area.x, y };
+  const to = isVertical ? { x, y: area.y + area.height } : { x: area.x + area.width, y };
+  const shares = !isVertical && mark.side === 'right' ? [1, 0.8, 0.5, 0.1] : [0.04, 0.2, 0.4, 0.6, 0.8, 0.96];
+  return {
+    shapes: [line([from, to], { stroke: hue, strokeWidth: mark.strong ? 3 : 1.8, dash: DASH })],
+    lines: [[from, to]],
+    anchors: shares.map((share) => between(from, to, share)),
+    side: isVertical ? 'right' : 'above',
+    gap: 5,
+  };
+}
+
+function shade({ span }: Shade, hue: Hue, canvas: Canvas): DrawnMark {
+  if (isOutside(span, canvas)) return NOTHING;
+  const { area, place } = canvas;
+  const { x } = place([span[0], 0]);
+  const width = clamp(place([span[1], 0]).x - x, 2, area.width);
+  return {
+    shapes: [rect({ ...area, x, width }, 0, { fill: hue, opacity: width < 6 ? 0.22 : 0.1 })],
+    anchors: [0, 0.1, 0.3, 0.6, 0.85].map((share) => ({ x: x + width / 2, y: area.y + share * area.height })),
+    side: 'below',
+    gap: 3,
+  };
+}
+
+function polygon({ area }: Area, hue: Hue, { place }: Canvas): DrawnMark {
+  const points = area.map(place);
+  const [first] = points;
+  const far = points[Math.floor((points.length - 1) / 2)];
+  if (first === undefined || far === undefined) return NOTHING;
+  return {
+    shapes: [line(points, { fill: hue, opacity: 0.11 })],
+    anchors: [0.6, 0.8, 0.4].map((share) => between(first, far, share)),
+  };
+}

@@ -1,0 +1,131 @@
+/** One plot in its box: heading, axes, marks, labels and note. */
+import { type Box, overlaps } from '../../../core/base/geometry.ts';
+import type { Pair, Plot } from '../../../core/sim/protocol/scene-plot.ts';
+import { hueOf } from '../../colors.ts';
+import { line, type Shape, type TextShape, text } from '../../shapes.ts';
+import { balanced, type Font, fitted, textWidth } from '../../text.ts';
+import { type Label, placeLabels } from './labels.ts';
+import { type Canvas, drawMark } from './marks.ts';
+import { linear, ticksOf } from './scale.ts';
+
+export interface Panel {
+  readonly plot: Plot;
+  readonly box: Box;
+  readonly xRange: Pair;
+  readonly yRange: Pair;
+  /** Room beside the plot for the y axis and for the labels of curves, px. */
+  readonly left: number;
+  readonly right: number;
+  /** False: the plot below it has the same axis. */
+  readonly hasXAxis: boolean;
+  /** The length of its longest note, in ems. */
+  readonly noteLength: number;
+}
+
+export interface Fonts {
+  readonly label: Font;
+  readonly axis: Font;
+}
+
+export interface DrawnPanel extends Canvas {
+  readonly ground: readonly Shape[];
+  readonly labels: readonly Shape[];
+  readonly laneHeight: number;
+}
+
+/** `say` replaces ids with names. */
+export function drawPanel(panel: Panel, fonts: Fonts, say: (words: string) => string): DrawnPanel {
+  const { plot, box, xRange, yRange, left, right, hasXAxis, noteLength } = panel;
+  const { label: font, axis } = fonts;
+  const noteRows = Math.min(3, Math.ceil((1.04 * noteLength * axis.size) / Math.max(1, box.width)));
+  const noteTop = box.y + box.height - noteRows * 1.3 * axis.size;
+  const top = box.y + (plot.y?.title ? 1.9 : 0.4) * font.size;
+  const bottom = Math.max(top + 1, noteTop - ((hasXAxis ? 1.7 : 0.5) + (noteRows > 0 ? 0.5 : 0)) * axis.size);
+  const area = { x: box.x + left, y: top, width: Math.max(1, box.width - left - right), height: bottom - top };
+  const x = linear(xRange, [area.x, area.x + area.width]);
+  const y = linear(yRange, [bottom, top]);
+  const laneHeight = plot.lanes ? area.height / Math.max(1, yRange[0] - yRange[1]) : Infinity;
+  const barHeight = Math.min(1.6 * font.size, 0.7 * laneHeight);
+  const canvas: Canvas = { area, xRange, font, barHeight, place: (values) => ({ x: x(values[0]), y: y(values[1]) }) };
+  const axes = drawAxes(panel, canvas, axis);
+  const marks = drawMarks(plot, canvas, { ...area, x: area.x + 3, width: area.width + right - 3 }, say);
+  const heading = fitted(say(plot.y?.title ?? ''), font, box.width);
+  const note = balanced(say(plot.note ?? ''), axis, box.width).slice(0, noteRows);
+  return {
+    ...canvas,
+    laneHeight,
+    ground: [...axes.filter(({ kind }) => kind !== 'text'), ...marks.shapes],
+    labels: [
+      text(heading, { x: box.x, y: box.y + 0.7 * font.size }, font, 'ink'),
+      ...axes.filter(({ kind }) => kind === 'text'),
+      ...marks.labels,
+      ...note.map((row, index) => text(row, { x: box.x, y: noteTop + (index + 0.5) * 1.3 * axis.size }, axis, 'ink')),
+    ],
+  };
+}
+
+function drawMarks({ marks }: Plot, canvas: Canvas, bounds: Box, say: (words: string) => string) {
+  const labels: Label[] = [];
+  const inside: TextShape[] = [];
+  const drawn = marks.map((mark) => {
+    const words = mark.label ? say(mark.label).trim() : '';
+    const hue = hueOf(mark.color ?? 'neutral');
+    const one = drawMark({ ...mark, label: words }, hue, canvas);
+    const { anchors, side = 'above', gap = 8, inside: own } = one;
+    if (own && !inside.some(({ box }) => overlaps(box, own.box))) inside.push(own);
+    if (words !== '')
+      labels.push({ words, hue, anchors, gap, side: mark.side ?? side, isStrong: mark.strong === true });
+    return one;
+  });
+  const obstacles = {
+    bounds,
+    lines: drawn.flatMap(({ lines = [] }) => lines),
+    solids: drawn.flatMap(({ solids = [] }) => solids),
+    texts: inside.map(({ box }) => box),
+  };
+  return {
+    shapes: drawn.flatMap(({ shapes }) => shapes),
+    labels: [...inside, ...placeLabels(labels, obstacles, canvas.font)],
+  };
+}
+
+function drawAxes(
+  { plot, box, xRange, yRange, hasXAxis }: Panel,
+  { area, place }: Canvas,
+  font: Font,
+): readonly Shape[] {
+  const bottom = area.y + area.height;
+  const across = (y: number) => [area.x, area.x + area.width].map((x) => ({ x, y }));
+  const levels =
+    plot.lanes?.map((_, value) => ({ value, text: '' })) ??
+    ticksOf(yRange, area.height / (2.6 * font.size), plot.y?.unit);
+  const shapes = levels.flatMap((tick) => {
+    const { y } = place([0, tick.value]);
+    return [
+      line(across(y), { stroke: 'line', strokeWidth: 1 }),
+      text(tick.text, { x: area.x - 7, y }, font, 'muted', 'end'),
+    ];
+  });
+  shapes.push(line(across(bottom), { stroke: 'muted', strokeWidth: 1.2 }));
+  if (!hasXAxis) return shapes;
+  const y = bottom + 1.15 * font.size;
+  const title = text(fitted(plot.x.title ?? '', font, area.width), { x: box.x + box.width, y }, font, 'ink', 'end');
+  let free = box.x;
+  for (const tick of ticksOf(xRange, area.width / (3.8 * font.size), plot.x.unit)) {
+    const { x } = place([tick.value, 0]);
+    const half = textWidth(tick.text, font) / 2;
+    if (x - half < free || x + half + 8 > title.box.x) continue;
+    free = x + half + 6;
+    shapes.push(
+      line(
+        [
+          { x, y: bottom },
+          { x, y: bottom + 4 },
+        ],
+        { stroke: 'muted' },
+      ),
+      text(tick.text, { x, y }, font, 'muted', 'middle'),
+    );
+  }
+  return [...shapes, title];
+}

@@ -1,0 +1,146 @@
+/** A hash ring with routing tables instead of cards (docs/scenes.md). */
+import { type Box, between, boxAt, type Point } from '../../../core/base/geometry.ts';
+import type { RoutingTable, Scene } from '../../../core/sim/protocol/scene.ts';
+import { soft } from '../../colors.ts';
+import { circle, type Shape, text } from '../../shapes.ts';
+import { FONTS, textWidth } from '../../text.ts';
+import { trackOf } from '../../track.ts';
+import { type CardContent, FAULT_WORDS } from '../content.ts';
+import { DOT_RADIUS } from '../layout/arrangement.ts';
+import { chord } from '../layout/circle.ts';
+import { drawArrow } from '../marks/arrow.ts';
+import { type CardMark, drawCard } from '../marks/card.ts';
+import { CARDS } from '../marks/cards.ts';
+import { drawFocus } from '../marks/focus.ts';
+import { drawHashRing, drawRule, isCircle } from '../marks/hash-ring.ts';
+import { initialOccupied, isClear, type Occupied } from '../marks/labels.ts';
+import { alongRoutes, type Ends } from '../marks/lanes.ts';
+import { drawLinks, drawPointers, underArrows } from '../marks/links.ts';
+import { drawFlights } from '../marks/travelling.ts';
+import { drawWalls } from '../marks/walls.ts';
+import type { Form, Picture } from '../picture.ts';
+import { areEndsShown, otherMessages, type Still } from '../still.ts';
+import { layOutRouting, type RoutingBoard, type RoutingMeasures } from './layout.ts';
+import { drawTable, tableSize } from './table.ts';
+
+export const ROUTING: Form = {
+  draws: (scene) => tablesOf(scene) !== undefined,
+  measure(content): RoutingMeasures {
+    const sizes = (tablesOf(content.scene) ?? []).map((table) => tableSize(table, content));
+    return {
+      tableWidth: Math.max(0, ...sizes.map(({ width }) => width)),
+      tableHeight: Math.max(0, ...sizes.map(({ height }) => height)),
+    };
+  },
+  arrange(room, size) {
+    const board = isCircle(room.layout) ? layOutRouting(room, room.layout, size) : undefined;
+    let drawCards: ((still: Still) => Picture) | undefined;
+    return (still) => {
+      // Moves by hand are made on cards.
+      if (board !== undefined && !still.world.isHeld) return drawRouting(still, board);
+      drawCards ??= CARDS.arrange(room, size);
+      return drawCards(still);
+    };
+  },
+};
+
+function tablesOf({ layout = 'ring' }: Scene): readonly RoutingTable[] | undefined {
+  return isCircle(layout) ? layout.tables : undefined;
+}
+
+function drawRouting(still: Still, board: RoutingBoard): Picture {
+  const { run, world, content, only } = still;
+  const { dots, ports } = board.circle;
+  const isDrawn = (ends: Ends) => areEndsShown(still, ends);
+  const tables = placeTables(still, board);
+  const cards = content.cards
+    .filter(({ id }) => only?.includes(id) !== false)
+    .flatMap((card) => drawProcess(card, board, tables.find(({ of }) => of === card.id)?.box) ?? []);
+  const occupied = initialOccupied(
+    board.frame,
+    [...cards, ...tables].map(({ box }) => box),
+  );
+  const roles = cards.flatMap((card) => drawRole(card.content, dots.get(card.content.id), occupied));
+  const ring = drawHashRing({ ...content, cards: [] }, board, occupied);
+  const reserved = new Map(cards.map((card) => [card.content.id, { reserved: card.box }]));
+  const walls = drawWalls(run.scenario.faults, world.at, { ...board, cards: reserved }, occupied);
+  const focus = drawFocus(alongRoutes(still.focus.filter(isDrawn), board), occupied);
+  const isExtra = (ends: Ends) => isDrawn(ends) && !focus.some(({ from, to }) => from === ends.from && to === ends.to);
+  const pointers = drawPointers(content.pointers.filter(isExtra), board, occupied);
+  const wayOf = ({ from, to }: Ends) =>
+    trackOf(chord(dots, ports, { a: from, b: to, words: 0, hasPointer: false }), from, 0).points;
+  const entries = tables
+    .flatMap(({ of, rows }) => [...new Set(rows.flatMap(({ to }) => to ?? []))].map((to) => ({ from: of, to })))
+    .filter((ends) => ends.from !== ends.to && isExtra(ends))
+    .flatMap((ends) => drawArrow(wayOf(ends), 'muted', { strokeWidth: 1, opacity: 0.55 }));
+  const links = drawLinks(run, world, board, occupied)
+    .filter(isDrawn)
+    .map((link) => (link.fault === '' ? { ...link, shapes: [] } : link));
+  const rule = drawRule(content, board, occupied);
+  const isPausedBetween = still.upcoming === undefined && still.moment?.at !== world.at;
+  return {
+    frame: board.frame,
+    scale: board.scale,
+    ground: [...ring.ground, ...walls.ground, ...entries, ...tables.flatMap((one) => drawTable(one, one.box, content))],
+    links: underArrows(links, [...focus, ...content.pointers]),
+    pointers: pointers.arrows,
+    cards,
+    dots: new Map(),
+    labels: [...roles, ...ring.labels, ...walls.labels, ...pointers.labels, ...rule],
+    focus,
+    flights: drawFlights(otherMessages(still), wayOf, occupied, isPausedBetween),
+  };
+}
+
+/** A single table goes on its process's side of the ring. Two tables are ordered by their processes' x. */
+function placeTables({ content, only }: Still, board: RoutingBoard): readonly (RoutingTable & { readonly box: Box })[] {
+  const xOf = ({ of }: RoutingTable) => board.circle.dots.get(of)?.x ?? 0;
+  return (tablesOf(content.scene) ?? [])
+    .filter(({ of }) => only?.includes(of) !== false)
+    .sort((a, b) => xOf(a) - xOf(b))
+    .flatMap((table, index, { length }) => {
+      const box = board.slots[length === 1 && xOf(table) > 0 ? 1 : index];
+      return box === undefined ? [] : [{ ...table, box }];
+    });
+}
+
+/** A table counts as the first row of its process, so that a lesson can highlight it. */
+function drawProcess(content: CardContent, board: RoutingBoard, table: Box | undefined): CardMark | undefined {
+  const placed = board.cards.get(content.id);
+  const at = board.circle.dots.get(content.id);
+  if (at === undefined)
+    return (
+      placed && drawCard({ content, placed, before: undefined, timer: undefined, hasTimers: false, cellRanges: [] })
+    );
+  const hue = content.fault === undefined ? content.hue : 'fault';
+  const isSolid = content.fault === undefined && content.role !== '';
+  const dash = content.fault === 'crashed' ? '4 4' : undefined;
+  return {
+    content,
+    box: boxAt(at, { width: 2 * DOT_RADIUS, height: 2 * DOT_RADIUS }),
+    radius: DOT_RADIUS,
+    shapes: [
+      circle(at, DOT_RADIUS, { fill: isSolid ? hue : soft(hue), stroke: hue, strokeWidth: 1, dash }),
+      text(content.name, at, FONTS.strong, isSolid ? 'surface' : 'ink', 'middle'),
+    ],
+    timer: undefined,
+    rows: table === undefined || content.rows.length === 0 ? [] : [{ row: 0, box: table }],
+  };
+}
+
+/** Outside the ring if there is room, and else inside. */
+function drawRole(
+  { role, note, fault, hue }: CardContent,
+  at: Point | undefined,
+  occupied: Occupied,
+): readonly Shape[] {
+  const words = fault === undefined ? role || note : FAULT_WORDS[fault];
+  if (at === undefined || words === '') return [];
+  const aside = (at.x < 0 ? -1 : 1) * (DOT_RADIUS + 5 + textWidth(words, FONTS.strong) / 2);
+  const label = [{ x: at.x + aside, y: at.y + 6 }, { x: at.x - aside, y: at.y }, between(at, { x: 0, y: 0 }, 0.25)]
+    .map((place) => text(words, place, FONTS.strong, fault === undefined ? hue : 'fault', 'middle'))
+    .find(({ box }) => isClear(box, occupied));
+  if (label === undefined) return [];
+  occupied.labels.push(label.box);
+  return [label];
+}

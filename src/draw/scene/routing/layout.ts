@@ -1,0 +1,74 @@
+/** A large ring with a routing table on each side, or both below it in a narrow box. */
+import { type Box, distance, type Size } from '../../../core/base/geometry.ts';
+import type { Circle } from '../../../core/sim/protocol/scene.ts';
+import { sizeCards } from '../card-size.ts';
+import { DOT_RADIUS, leastScale, type PlacedCircle } from '../layout/arrangement.ts';
+import { chords, dotsOf } from '../layout/circle.ts';
+import type { Board } from '../marks/arrow.ts';
+import { largestIn, type Room } from '../room.ts';
+
+export interface RoutingBoard extends Board {
+  readonly circle: PlacedCircle;
+  /** For the tables: the left one and the right one. */
+  readonly slots: readonly Box[];
+}
+
+/** In px at scale 1. */
+export type RoutingMeasures = { readonly tableWidth: number; readonly tableHeight: number };
+
+const EDGE = 8;
+/** Around the ring, for discs and the words beside them. */
+const MARGIN = { x: 74, y: DOT_RADIUS + 10 };
+const RADIUS = { usual: 170, least: 110 };
+/** Processes that are not on the ring. Each gets a corner at the top. */
+const MOST_OUTSIDE = 2;
+
+/** undefined if the box is too small, or discs would touch or could not hold their names. */
+export function layOutRouting(room: Room, layout: Circle, size: Size): RoutingBoard | undefined {
+  const largest = largestIn<RoutingMeasures>(room);
+  const table = { width: largest('tableWidth'), height: largest('tableHeight') };
+  const isWide = size.width > 1.5 * size.height;
+  const beside = 2 * (MARGIN.x + (isWide ? table.width + EDGE : 0));
+  const below = isWide ? 0 : table.height + EDGE;
+  const scale = Math.max(
+    leastScale(size),
+    Math.min(size.width / (2 * RADIUS.usual + beside), size.height / (2 * (RADIUS.usual + MARGIN.y) + below)),
+  );
+  const width = size.width / scale;
+  const height = size.height / scale;
+  const radius = Math.min(width - beside, height - below - 2 * MARGIN.y) / 2;
+  const frame = { x: -width / 2, y: -(height - below) / 2, width, height };
+  const dots = dotsOf(layout, [...room.cards.keys()], radius);
+  const outside = [...sizeCards(room, { form: 'name', widest: () => Infinity })].filter(([id]) => !dots.has(id));
+  const isCrowded = [...dots].some(
+    ([id, dot]) =>
+      (room.cards.get(id)?.name ?? 0) > 2 * DOT_RADIUS + 2 ||
+      [...dots.values()].some((other) => other !== dot && distance(dot, other) < 2 * DOT_RADIUS),
+  );
+  if (isCrowded || radius < RADIUS.least || outside.length > MOST_OUTSIDE || 2 * (table.width + EDGE) > width)
+    return undefined;
+  const reach = Math.min(width / 2 - EDGE, radius + MARGIN.x + table.width);
+  const corners = outside.map(([id, card], index) => {
+    const box = {
+      x: index === 0 ? reach - card.width : -reach,
+      y: frame.y + EDGE,
+      width: card.width,
+      height: card.height,
+    };
+    const port = { x: index === 0 ? box.x : box.x + box.width, y: box.y + box.height / 2 };
+    return { id, size: card, box, reserved: box, port };
+  });
+  const ports = new Map(corners.map(({ id, port }) => [id, port]));
+  const far = isWide ? reach : table.width + EDGE;
+  const y = isWide ? EDGE - table.height / 2 : frame.y + height - below;
+  return {
+    room,
+    scale,
+    frame,
+    cards: new Map(corners.map((card) => [card.id, card])),
+    boxes: new Map(corners.map(({ id, box }) => [id, box])),
+    routes: chords(dots, ports, room),
+    circle: { x: 0, y: 0, radius, margin: MARGIN.y, dots, ports },
+    slots: [-far, far - table.width].map((x) => ({ x, y, ...table })),
+  };
+}

@@ -1,0 +1,30 @@
+/** A scene's picture at one time, without anything that moves or can be pressed. */
+import type { Size } from '../../core/base/geometry.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { type Drawing, layer, placedIn } from '../drawing.ts';
+import { path, type Shape } from '../shapes.ts';
+import { timerPath } from './marks/card.ts';
+import { arrowAt, positionOf } from './marks/travelling.ts';
+import type { Picture } from './picture.ts';
+
+export function sceneDrawing(picture: Picture, at: TrueTime, size: Size): Drawing {
+  const { ground, links, pointers, cards, labels, focus, flights, frame, scale, key } = picture;
+  const framed = (shapes: readonly Shape[], { x, y } = { x: 0, y: 0 }) =>
+    layer(shapes, { x: x - frame.x, y: y - frame.y, clip: { ...frame, x: frame.x - x, y: frame.y - y } });
+  const layers = [
+    framed([
+      ...ground,
+      ...links.flatMap(({ shapes }) => shapes),
+      ...pointers,
+      ...[...focus, ...flights].flatMap(({ arrow }) => arrow),
+      ...flights.flatMap((flight) => arrowAt(flight, at)),
+      ...cards.flatMap(({ shapes, timer }) =>
+        timer === undefined ? shapes : [...shapes, path(timerPath(timer, at), { fill: timer.hue })],
+      ),
+    ]),
+    ...flights.map((flight) => framed(flight.shapes, positionOf(flight, at))),
+    framed([...links.flatMap(({ label }) => label), ...labels, ...focus.flatMap(({ shapes }) => shapes)]),
+  ];
+  const area = { x: 0, y: 0, width: size.width, height: frame.height * scale };
+  return { ...size, layers: [...placedIn(area, { ...frame, layers }), ...(key ? [key] : [])] };
+}

@@ -1,0 +1,64 @@
+/** Accessible names for a scene's cards, links and messages. */
+import * as strings from '#strings/scene.ts';
+import { unreachable } from '../../core/base/assert.ts';
+import { type NamedRun, nameOf } from '../../story/names.ts';
+import { type Content, FAULT_WORDS, NOTHING, type RowContent } from './content.ts';
+import type { CardMark } from './marks/card.ts';
+import type { LinkMark } from './marks/links.ts';
+import type { Message } from './messages.ts';
+
+/** Only this many cells at the end of a row are read out. */
+const MAX_SPOKEN_CELLS = 8;
+
+/** `Acceptor 2, A2, promised 1.P2 on disk, …, majority: red is chosen`. */
+export function cardName(
+  { content: card, timer }: Pick<CardMark, 'content' | 'timer'>,
+  { groups, pointers, named }: Content,
+): string {
+  const { id, name, role, fault, rows, note } = card;
+  return joined([
+    name,
+    name === id ? '' : id,
+    fault === undefined ? role : FAULT_WORDS[fault],
+    note,
+    ...rows.map((row) => [row.label, contentOf(row), row.stable ? strings.onDisk : ''].filter(Boolean).join(' ')),
+    timer === undefined ? '' : strings.timerRuns(timer.name),
+    ...groups.flatMap(({ of, label }) => (of.includes(id) ? [label] : [])),
+    ...pointers.flatMap(({ from, to, label }) =>
+      from === id ? [strings.pointsTo(label, nameOf(named, to)).trim()] : [],
+    ),
+  ]);
+}
+
+function contentOf(row: RowContent): string {
+  switch (row.kind) {
+    case 'value':
+      return row.text === NOTHING ? strings.nothing : row.text;
+    case 'cells': {
+      const styles = { solid: '', dashed: ` (${strings.tentative})`, struck: ` (${strings.lost})` };
+      const cells = row.cells.slice(-MAX_SPOKEN_CELLS).map(({ text, style = 'solid' }) => text + styles[style]);
+      return [...cells, ...row.marks.map(([name, after]) => `${name} ${after}`), row.span?.label ?? '']
+        .join(' ')
+        .trim();
+    }
+    case 'count':
+      return strings.countOf(row.count, row.of);
+    case 'level':
+      return strings.percent(Math.round(row.share * 100));
+    default:
+      return unreachable(row);
+  }
+}
+
+export function linkName({ from, to, fault }: LinkMark, named: NamedRun): string {
+  return joined([strings.link(nameOf(named, from), nameOf(named, to)), fault]);
+}
+
+export function messageName({ words, from, to, fate }: Message, named: NamedRun): string {
+  const say = fate === 'lost' ? strings.wasLost : fate === 'arrived' ? strings.arrived : strings.underWay;
+  return say(words, nameOf(named, from), nameOf(named, to));
+}
+
+function joined(parts: readonly string[]): string {
+  return parts.filter((part) => part !== '').join(', ');
+}

@@ -1,0 +1,80 @@
+/** A `Still` holds all the data from a run that is needed to draw its scene at one time. */
+import { atOnce } from '../../core/base/at-once.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import type { Flight, World } from '../../core/sim/world.ts';
+import type { Moment } from '../../story/moments/moment.ts';
+import { shownMoment } from '../../story/moments/moments.ts';
+import { type Content, contentOf, type Run } from './content.ts';
+import { foldedFlights } from './flights.ts';
+import { type FocusArrow, focusArrows } from './focus-arrows.ts';
+import { beforeLastChange, type Message, messageUnderWay } from './messages.ts';
+
+export interface Still {
+  /** Its trace also contains the events after `world.events`. */
+  readonly run: Run;
+  readonly world: World;
+  readonly content: Content;
+  /** The content before the last notable event. Rows that differ from it are highlighted. */
+  readonly before: Content | undefined;
+  /** The moment whose sentence is shown. */
+  readonly moment: Moment | undefined;
+  readonly focus: readonly FocusArrow[];
+  /** Messages that are sent before the picture is drawn again. */
+  readonly upcoming?: readonly Flight[] | undefined;
+  /** Draws only these processes and zooms in on them. Defaults to all. */
+  readonly only?: readonly string[] | undefined;
+  readonly hidesNotes?: boolean | undefined;
+  /** A frame of a film between two moments. A form that draws whole arrows marks how far each message has come. */
+  readonly isFilmed?: boolean;
+}
+
+interface Before {
+  readonly at: TrueTime;
+  readonly figure: string | undefined;
+  readonly content: Content;
+}
+
+/** Cached, because going back in time needs a replay, and consecutive stills often share their `before`. */
+const lastBefore = new WeakMap<Simulation['scenario'], Before>();
+
+/** `figure` selects one of the protocol's additional scenes. `told` is a moment to draw instead of the latest. */
+export function stillOf(simulation: Simulation, world: World, figure?: string, told?: Moment): Still {
+  const moment = told ?? atOnce(shownMoment(simulation, world.at));
+  const isOutcome = moment !== undefined && moment.event === undefined;
+  const at = isOutcome ? undefined : beforeLastChange(simulation, world);
+  let before = lastBefore.get(simulation.scenario);
+  if (at !== undefined && (before?.at !== at || before.figure !== figure)) {
+    before = { at, figure, content: contentOf(simulation, passingWorld(simulation, at), figure) };
+    lastBefore.set(simulation.scenario, before);
+  }
+  const content = contentOf(simulation, world, figure);
+  return {
+    run: simulation,
+    world,
+    content,
+    before: at === undefined ? undefined : before?.content,
+    moment,
+    focus: focusArrows(simulation, content.named, moment, world),
+  };
+}
+
+export function areEndsShown(
+  { only }: Still,
+  { from, to }: { readonly from: ProcessId; readonly to: ProcessId },
+): boolean {
+  return only === undefined || (only.includes(from) && only.includes(to));
+}
+
+/** The in-flight messages outside the focus. Background traffic is omitted while paused on a moment. */
+export function otherMessages(still: Still): readonly Message[] {
+  const { run, world, content, focus, moment, upcoming = [] } = still;
+  const isAtRest = still.upcoming === undefined && moment?.at === world.at;
+  // For its main moments, a built-in protocol has already put the relevant messages in the focus.
+  const isChosen = run.scenario.code === undefined && moment?.weight !== 'detail';
+  return [...foldedFlights(world).map(({ flight }) => flight), ...upcoming]
+    .filter(({ send, copy }) => !focus.some(({ message }) => message?.send === send && message.copy === copy))
+    .filter((flight) => areEndsShown(still, flight))
+    .map((flight) => messageUnderWay(run, content.named, flight))
+    .filter(({ isRoutine, waitsAt }) => !isAtRest || (!isRoutine && (!isChosen || waitsAt !== undefined)));
+}

@@ -1,0 +1,115 @@
+/** The shapes of which every figure is made, and their SVG elements, which the page and files share. */
+import { type Box, type Point, padded } from '../core/base/geometry.ts';
+import type { Color } from './colors.ts';
+import { type Font, textWidth } from './text.ts';
+
+export interface Paint {
+  readonly fill?: Color | undefined;
+  readonly stroke?: Color | undefined;
+  readonly strokeWidth?: number;
+  readonly dash?: string | undefined;
+  readonly opacity?: number;
+}
+
+export type Shape =
+  | ({ readonly kind: 'rect'; readonly box: Box; readonly radius: number } & Paint)
+  | ({ readonly kind: 'path'; readonly path: string } & Paint)
+  | TextShape;
+
+export interface TextShape {
+  readonly kind: 'text';
+  readonly text: string;
+  readonly font: Font;
+  readonly fill: Color;
+  /** The measured bounding box. */
+  readonly box: Box;
+  readonly anchor: Anchor;
+}
+
+type Anchor = 'start' | 'middle' | 'end';
+
+const BEFORE_ANCHOR = { start: 0, middle: 0.5, end: 1 };
+
+export function rect(box: Box, radius: number, paint: Paint): Shape {
+  return { kind: 'rect', box, radius, ...paint };
+}
+
+export function circle({ x, y }: Point, radius: number, paint: Paint): Shape {
+  return rect({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }, radius, paint);
+}
+
+export function path(data: string, paint: Paint): Shape {
+  return { kind: 'path', path: data, ...paint };
+}
+
+export function line(points: readonly Point[], paint: Paint): Shape {
+  return path(pathThrough(points), paint);
+}
+
+export function pathThrough(points: readonly Point[]): string {
+  return points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${rounded(x)} ${rounded(y)}`).join('');
+}
+
+/** `y` is the middle of the line. */
+export function text(words: string, { x, y }: Point, font: Font, fill: Color, anchor: Anchor = 'start'): TextShape {
+  const width = textWidth(words, font);
+  const box = { x: x - width * BEFORE_ANCHOR[anchor], y: y - font.size / 2, width, height: font.size };
+  return { kind: 'text', text: words, font, fill, box, anchor };
+}
+
+/** Keeps lines from running through the text. */
+export function withBackground(shape: TextShape): readonly Shape[] {
+  return [rect(padded(shape.box, 1), 3, { fill: 'surface' }), shape];
+}
+
+export interface Element {
+  readonly tag: 'rect' | 'path' | 'text';
+  /** Attribute names are in React's camel case. */
+  readonly attributes: Readonly<Record<string, string | number | undefined>>;
+  readonly text?: string;
+}
+
+/** Resolves colours and fonts to CSS variables (on the page) or literal values (in files). */
+export interface Theme {
+  color(name: Color): string;
+  family(name: Font['family']): string;
+}
+
+/** The distance from a line's top to its baseline, in ems. It centres capitals and digits vertically. */
+const BASELINE = 0.86;
+export const STROKE_WIDTH = 1.5;
+
+export function baselineOf({ box, font }: TextShape): number {
+  return box.y + BASELINE * font.size;
+}
+
+export function elementOf(shape: Shape, theme: Theme): Element {
+  if (shape.kind === 'text') {
+    const { box, font, anchor } = shape;
+    const attributes = {
+      x: rounded(box.x + box.width * BEFORE_ANCHOR[anchor]),
+      y: rounded(baselineOf(shape)),
+      textAnchor: anchor === 'start' ? undefined : anchor,
+      fontFamily: theme.family(font.family),
+      fontSize: font.size,
+      fontWeight: font.weight,
+      fill: theme.color(shape.fill),
+    };
+    return { tag: 'text', attributes, text: shape.text };
+  }
+  const paint = {
+    fill: shape.fill === undefined ? 'none' : theme.color(shape.fill),
+    stroke: shape.stroke && theme.color(shape.stroke),
+    strokeWidth: shape.stroke && (shape.strokeWidth ?? STROKE_WIDTH),
+    strokeDasharray: shape.dash,
+    opacity: shape.opacity && Math.round(shape.opacity * 100) / 100,
+  };
+  if (shape.kind === 'path') return { tag: 'path', attributes: { d: shape.path, ...paint } };
+  const { x, y, width, height } = shape.box;
+  const place = { x: rounded(x), y: rounded(y), width: rounded(width), height: rounded(height) };
+  return { tag: 'rect', attributes: { ...place, rx: shape.radius, ...paint } };
+}
+
+export function rounded(value: number): number {
+  return Math.round(value * 10) / 10;
+}

@@ -1,0 +1,33 @@
+/** Looks up how a protocol presents its roles and messages. */
+import type { MessageKind, Role, Tone } from '../../core/sim/protocol/presentation.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Json } from '../../core/sim/scenario.ts';
+import type { Operation } from '../../core/sim/trace/trace-event.ts';
+
+export interface Tones {
+  /** Tone of a role; `neutral` where the protocol does not know it. */
+  role(id: string | undefined): Tone;
+  title(id: string | undefined): string;
+  /** Whether the role needs a text label, because its colour does not identify it. */
+  isSpoken(id: string | undefined): boolean;
+  /** The protocol's description of an operation's outcome, if any. */
+  outcome(operation: Operation): string | undefined;
+  message(type: string): Pick<MessageKind, 'tone' | 'form'>;
+  /** Traffic that goes on all the time: drawn faint, so that the rest stands out. */
+  isRoutine(type: string, payload: Json): boolean;
+}
+
+const PLAIN = { tone: 'neutral', form: 'request' } as const;
+
+export function tonesOf(protocol: Pick<ProtocolDefinition, 'roles' | 'messages' | 'outcomeOf' | 'isRoutine'>): Tones {
+  const roles = new Map<string | undefined, Role>(protocol.roles.map((role) => [role.id, role]));
+  const messages = new Map(protocol.messages.map((message) => [message.type, message]));
+  return {
+    role: (id) => roles.get(id)?.tone ?? 'neutral',
+    isSpoken: (id) => roles.get(id)?.spoken === true,
+    title: (id) => roles.get(id)?.title ?? id ?? '',
+    outcome: (operation) => protocol.outcomeOf?.(operation),
+    message: (type) => messages.get(type) ?? PLAIN,
+    isRoutine: (type, payload) => protocol.isRoutine?.(type, payload) ?? false,
+  };
+}

@@ -1,0 +1,141 @@
+/** Searches seeds and faults for a run that shows a target, and shrinks that run. */
+import {
+  countOf,
+  type Found,
+  firstHitOf,
+  type Search,
+  type Searcher,
+  shareOut,
+  triesOf,
+} from '../../analysis/explore/search.ts';
+import { shrink } from '../../analysis/explore/shrink.ts';
+import { ADDABLE, type AddableKind, aimedSpace, type SeedSpace, USUAL_SPACE } from '../../analysis/explore/space.ts';
+import { storyOf } from '../../analysis/explore/story.ts';
+import { safetyClaimsOf, type Target, targetsOf } from '../../analysis/explore/target.ts';
+import { encodeLink } from '../../core/scenario/link.ts';
+import { printText } from '../../core/scenario/print.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import { createExploreWorker } from './explore-worker.ts';
+import { OptionError } from './input-error.ts';
+import type { Opened } from './open-scenario.ts';
+import { readBoolean, readCount, readNumber, type Unchecked } from './options.ts';
+import type { ExploreOptions, ExploreResult } from './types.ts';
+
+export const EXPLORE_OPTIONS = ['find', 'seeds', 'shard', 'faults', 'kinds', 'delays', 'seconds', 'workers'] as const;
+type Options = Unchecked<(typeof EXPLORE_OPTIONS)[number]>;
+
+const MAX_SEED = 2 ** 32 - 1;
+const MAX_SHARDS = 100_000;
+const MAX_FAULTS = 20;
+
+export async function exploreScenario(
+  opened: Opened,
+  options: Options,
+  onProgress?: ExploreOptions['onProgress'],
+): Promise<ExploreResult | null> {
+  const { scenario: base, protocol } = opened;
+  const seconds = readNumber(options.seconds, 'seconds', 0, 86_400);
+  const threads = readCount(options.workers, 'workers', 0, 64) ?? 1;
+  const targets = readTargets(options, protocol);
+  const search = { base, protocol, targets, space: readSpace(options, opened), shard: readShard(options.shard) };
+  const found = await find(search, seconds ?? Number.POSITIVE_INFINITY, threads, onProgress);
+  if (found === undefined) return null;
+  let smallest = found;
+  for (const step of shrink(found, protocol, found.hit.target)) {
+    smallest = step.smallest;
+    onProgress?.({ phase: 'shrinking', tried: step.attempts });
+  }
+  return resultOf(smallest, protocol);
+}
+
+/** With several threads this one only hands out tries: running one would keep the others waiting. */
+async function find(
+  search: Search,
+  seconds: number,
+  threads: number,
+  onProgress: ExploreOptions['onProgress'],
+): Promise<Found | undefined> {
+  const [tries, total] = [triesOf(search), countOf(search)];
+  const workers = Array.from({ length: threads > 1 ? threads : 0 }, () => createExploreWorker(search));
+  const here: Searcher = async (first, end) => firstHitOf(tries, first, end);
+  try {
+    const position = await shareOut(workers.length === 0 ? [here] : workers.map((worker) => worker.search), {
+      count: total,
+      batch: 1,
+      seconds,
+      now: () => performance.now(),
+      wait: (ms) => new Promise((resolve) => setTimeout(resolve, ms).unref()),
+      onProgress: (tried) => onProgress?.({ phase: 'searching', tried, total }),
+    });
+    return position === undefined ? undefined : tries(position);
+  } finally {
+    await Promise.all(workers.map(({ stop }) => stop()));
+  }
+}
+
+function resultOf({ scenario, hit }: Found, protocol: ProtocolDefinition): ExploreResult {
+  const { trace } = hit.simulation;
+  const story = storyOf(trace, scenario.faults, hit.events).map((id) => trace.event(id));
+  return {
+    found: hit.target.id,
+    at: hit.at,
+    message: hit.message,
+    scenario: printText(scenario, protocol),
+    link: encodeLink(scenario, protocol, { at: hit.at }),
+    // A copy: payloads are shared with the protocol, and the caller may change them.
+    story: JSON.parse(JSON.stringify(story)),
+  };
+}
+
+function readTargets({ find, seconds }: Options, protocol: ProtocolDefinition): readonly Target[] {
+  const claims = safetyClaimsOf(protocol);
+  if (find === undefined && seconds !== undefined && claims.length > 0) return claims;
+  const targets = targetsOf(protocol);
+  const ids = targets.map(({ id }) => id).join(', ');
+  if (typeof find !== 'string') throw new OptionError('find', `find takes what to look for: ${ids}`);
+  const target = targets.find(({ id }) => id === find);
+  if (target !== undefined) return [target];
+  throw new OptionError('find', `find: "${find}" is no claim or situation of ${protocol.id} (${ids})`);
+}
+
+function readSpace(
+  { seeds, seconds, faults, kinds, delays }: Options,
+  { scenario, protocol }: Opened,
+): Search['space'] {
+  const isAimed = seconds !== undefined && seeds === undefined;
+  const usual = isAimed ? aimedSpace(scenario, protocol) : { ...USUAL_SPACE, seeds: readSeeds(seeds) };
+  return {
+    ...usual,
+    faults: readCount(faults, 'faults', 0, isAimed ? usual.faults : MAX_FAULTS) ?? usual.faults,
+    kinds: asFlag(kinds === undefined ? usual.kinds : kinds, ',')
+      .split(',')
+      .filter((kind) => kind !== '')
+      .map(readKind),
+    delays: readBoolean(delays, 'delays'),
+  };
+}
+
+function readSeeds(seeds: unknown = USUAL_SPACE.seeds): SeedSpace['seeds'] {
+  const [, first, last] = /^(\d{1,10})-(\d{1,10})$/.exec(asFlag(seeds, '-')) ?? [];
+  const range = [Number(first), Number(last)] as const;
+  if (range[0] <= range[1] && range[1] <= MAX_SEED) return range;
+  throw new OptionError('seeds', `seeds takes a range from 0 to ${MAX_SEED}, e.g. 1-100, not "${seeds}"`);
+}
+
+function readKind(name: string): AddableKind {
+  const kind = ADDABLE.find((other) => other === name);
+  if (kind !== undefined) return kind;
+  throw new OptionError('kinds', `kinds: "${name}" is no kind of fault that can be added (${ADDABLE.join(', ')})`);
+}
+
+function readShard(raw: unknown = '1/1'): Search['shard'] {
+  const [, index, count] = /^(\d{1,6})\/(\d{1,6})$/.exec(asFlag(raw, '/')) ?? [];
+  const shard = { index: Number(index) - 1, count: Number(count) };
+  if (shard.index >= 0 && shard.index < shard.count && shard.count <= MAX_SHARDS) return shard;
+  throw new OptionError('shard', `shard takes I/N with I from 1 to N, e.g. 3/8, not "${raw}"`);
+}
+
+/** A list in the form that the command line takes: `[1, 100]` becomes `1-100`. */
+function asFlag(value: unknown, separator: string): string {
+  return Array.isArray(value) ? value.join(separator) : String(value);
+}

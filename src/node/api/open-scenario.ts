@@ -1,0 +1,73 @@
+/** Reads a scenario in any of its forms, and loads only the protocol that it needs. */
+import type { Result } from '../../core/base/result.ts';
+import { decodeLink, isLink, kindOfLink, remarksOn } from '../../core/scenario/link.ts';
+import { type LinkView, splitView } from '../../core/scenario/link-view.ts';
+import { repairPath } from '../../core/scenario/repair-link.ts';
+import type { Warn } from '../../core/scenario/text.ts';
+import { parseScenario } from '../../core/scenario/text-or-json.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { kindOf, linkIn } from '../../interop/file-kind.ts';
+import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
+import { InputError, orThrow } from './input-error.ts';
+import { asText } from './options.ts';
+
+export interface Opened {
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolDefinition;
+  /** Where the link that it came from opens the run. */
+  readonly view?: LinkView;
+  /** `#/raft/start-up`, if it is a run of the gallery. */
+  readonly galleryPath?: string;
+}
+
+/** Text, JSON, a link, or a text that contains one link. */
+export async function openScenario(input: unknown, warn?: Warn): Promise<Opened> {
+  const text = asText(input, 'a scenario');
+  if (isLink(text) && !/\s/.test(text)) return openLink(text, warn);
+  return openText(text, warn);
+}
+
+/** The content of a file: a scenario if it parses as one, or else a link with other text around it. */
+export async function openText(text: string, warn?: Warn): Promise<Opened> {
+  const scenario = await parse(text, warn);
+  if (!scenario.ok && kindOf(text) === 'link') return openLink(linkIn(text), warn);
+  return withProtocol(orThrow(scenario));
+}
+
+export async function openLink(link: string, warn?: Warn): Promise<Opened> {
+  const hash = link.slice(Math.max(link.indexOf('#'), 0));
+  const repaired = repairPath(hash);
+  const kind = kindOfLink(repaired);
+  if (kind.kind === 'path') {
+    const { path, view } = splitView(kind.path);
+    const text = await galleryText(path);
+    if (text === undefined)
+      throw new InputError(`${repaired === hash ? `#/${kind.path}` : hash} is no run of the gallery`);
+    if (repaired !== hash) for (const remark of remarksOn({ damage: 'repaired' })) warn?.(remark);
+    return { ...withProtocol(orThrow(await parse(text, undefined))), galleryPath: `#/${path}`, view };
+  }
+  await loadFor(link);
+  const decoded = decodeLink(link, loaded);
+  if (!decoded.ok) throw new InputError(decoded.error.problems);
+  for (const remark of remarksOn(decoded.value)) warn?.(remark);
+  return { ...withProtocol(decoded.value.scenario), view: decoded.value.view };
+}
+
+async function galleryText(path: string): Promise<string | undefined> {
+  const [id = '', name = ''] = path.split('/');
+  await loadFor(id);
+  return loaded(id)?.gallery.find((run) => run.path === name || run.formerly === name)?.text;
+}
+
+async function parse(text: string, warn: Warn | undefined): Promise<Result<Scenario>> {
+  await loadFor(text);
+  return parseScenario(text, loaded, warn);
+}
+
+function withProtocol(scenario: Scenario): Opened {
+  const protocol = protocolOf(scenario);
+  if (protocol === undefined)
+    throw new InputError([{ path: 'protocol', message: `"${scenario.protocol}" is none of ours` }]);
+  return { scenario, protocol };
+}

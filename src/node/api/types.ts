@@ -1,0 +1,231 @@
+/**
+ * The types of the library. Import only from files that import no package, directly or indirectly:
+ * the published declarations must work without any dependency, and the build checks that.
+ */
+import type { Problem } from '../../core/base/result.ts';
+import type { HistoryObject, HistoryOperation, OwnCheck } from '../../core/check/recorded-history.ts';
+import type { ModelAlias, TransactionModel } from '../../core/check/transactions/elle-models.ts';
+import type { IsolationLevel } from '../../core/check/transactions/levels.ts';
+import type { Anomaly, TransactionsVerdict } from '../../core/check/transactions/transaction.ts';
+import type { HistoryModel, HistoryVerdict } from '../../core/check/verdict.ts';
+import type { FaultKind, Json } from '../../core/sim/scenario.ts';
+import type { Operation, TraceEvent } from '../../core/sim/trace/trace-event.ts';
+import type { Figures } from '../../interop/histories/history-content.ts';
+import type { EffectKind, FaultEffect } from '../../story/effects/effect.ts';
+
+export type {
+  Anomaly,
+  EffectKind,
+  FaultEffect,
+  FaultKind,
+  HistoryModel,
+  HistoryObject,
+  HistoryOperation,
+  IsolationLevel,
+  Operation,
+  Problem,
+  TraceEvent,
+};
+
+/** The JSON form of a scenario. It is validated when it is read. */
+export interface ScenarioJson {
+  readonly version: number;
+  readonly protocol: string;
+  readonly [key: string]: unknown;
+}
+
+/** Scenario text, JSON (as text or parsed), a link, or a gallery path such as `#/raft/start-up`. Not a file name. */
+export type ScenarioInput = string | ScenarioJson;
+
+export interface ScenarioOptions {
+  /** Called when the input was repaired, or may not mean what its author intended. */
+  readonly onWarning?: ((warning: Problem) => void) | undefined;
+}
+
+export interface SimulateOptions extends ScenarioOptions {
+  /** Stop at this true time, in ms. Default: the scenario's duration. */
+  readonly until?: number | undefined;
+}
+
+/** A run, in trace format version 1. Times are µs of true time. */
+export interface Trace {
+  readonly format: 'lightcone-trace';
+  readonly version: 1;
+  readonly scenario: ScenarioJson & { readonly [key: string]: Json };
+  /** Clients included. */
+  readonly processes: readonly string[];
+  /** Present if the run reached a limit before its end. Nothing after this time is known. */
+  readonly stoppedAt?: number;
+  readonly events: readonly TraceEvent[];
+  readonly operations: readonly Operation[];
+  readonly verdicts: readonly Verdict[];
+  /** 16 hex digits, computed from the events. */
+  readonly hash: string;
+}
+
+export interface Verdict {
+  readonly claim: string;
+  readonly type: 'safety' | 'liveness';
+  /** null: not decided. */
+  readonly holds: boolean | null;
+  readonly at: number | null;
+  /** Ids of the events that show it. */
+  readonly events: readonly number[];
+  readonly message: string;
+}
+
+export interface VerifyOptions extends ScenarioOptions {
+  /** The most timeouts in one run. Default: 3, or 60 in an aimed search. */
+  readonly timeouts?: number | undefined;
+  /** The most crashes in one run. Default: 0. */
+  readonly crashes?: number | undefined;
+  /** The most lost messages in one run. Default: 0. */
+  readonly losses?: number | undefined;
+  /** The most duplicated messages in one run. Default: 0. */
+  readonly duplicates?: number | undefined;
+  /** Use only the first operations of the workload. Default: 1,000. */
+  readonly operations?: number | undefined;
+  /** Give up after this time. Default: 60. */
+  readonly seconds?: number | undefined;
+  /** The most steps in one run. Default: 1,000. */
+  readonly depth?: number | undefined;
+  /** The most states to keep. Default: 5,000,000. */
+  readonly states?: number | undefined;
+  /** Threads, the calling one included. Default: 1. */
+  readonly workers?: number | undefined;
+  /** Check only this claim. Default: all safety claims. */
+  readonly claim?: string | undefined;
+  /** Also check `atEnd` claims in states where nothing more can happen. */
+  readonly atEnd?: boolean | undefined;
+  readonly onProgress?: ((progress: VerifyProgress) => void) | undefined;
+}
+
+export interface VerifyProgress {
+  readonly states: number;
+  readonly transitions: number;
+  /** All runs of up to this many steps were tried. */
+  readonly depth: number;
+}
+
+export interface VerifyResult extends VerifyProgress {
+  /** Every state within the budget was checked, and no claim was violated. */
+  readonly complete: boolean;
+  readonly statesPerSecond: number;
+  readonly violation: Violation | null;
+  /** Ids of the claims that were checked. */
+  readonly checked: readonly string[];
+  /** Sentences that name everything the search did not try. */
+  readonly leftAside: string;
+  readonly warnings?: readonly string[];
+  /** The number of violations for which no scenario could be made. */
+  readonly unplaced?: number;
+}
+
+export interface Violation {
+  readonly claim: string;
+  readonly message: string;
+  /** The text of a shortest scenario that shows the violation. */
+  readonly scenario: string;
+  readonly link: string;
+}
+
+export interface ExploreOptions extends ScenarioOptions {
+  /** The id of a claim to break, or of a situation to reach. With `seconds`, the default is any safety claim. */
+  readonly find?: string | undefined;
+  /** Give up after this time. Without `seeds`, the search aims its faults at the events of each run. */
+  readonly seconds?: number | undefined;
+  /** Threads. Default: 1. */
+  readonly workers?: number | undefined;
+  /** `[1, 500]` or `'1-500'`, both ends included. Default: 1 to 100. */
+  readonly seeds?: readonly [first: number, last: number] | string | undefined;
+  /** `[3, 8]` or `'3/8'`: try only the third of every eight runs. */
+  readonly shard?: readonly [index: number, count: number] | string | undefined;
+  /** The most faults to add to one run. Default: 3, or 60 in an aimed search. */
+  readonly faults?: number | undefined;
+  /** The kinds of fault to add. Default: crash, pause, partition, cut, drop, delay; more in an aimed search. */
+  readonly kinds?: readonly FaultKind[] | undefined;
+  /** Vary the network's delay too. */
+  readonly delays?: boolean | undefined;
+  readonly onProgress?: ((progress: ExploreProgress) => void) | undefined;
+}
+
+/** In an aimed search, `total` is Infinity. */
+export type ExploreProgress =
+  | { readonly phase: 'searching'; readonly tried: number; readonly total: number }
+  | { readonly phase: 'shrinking'; readonly tried: number };
+
+export interface ExploreResult {
+  /** The id of the claim or situation. */
+  readonly found: string;
+  /** When it happens, in µs of true time. */
+  readonly at: number;
+  readonly message: string;
+  /** The text of the smallest scenario found. */
+  readonly scenario: string;
+  readonly link: string;
+  /** The chain of events that leads there. */
+  readonly story: readonly TraceEvent[];
+}
+
+/** Operations, an object that holds them (a trace does), or the text of a history file in any supported format. */
+export type HistoryInput = string | readonly HistoryOperation[] | { readonly operations: readonly HistoryOperation[] };
+
+export interface CheckHistoryOptions {
+  readonly model: HistoryModel | OwnCheck;
+  /** The share of operations that must succeed. */
+  readonly availability?: number | 'total' | undefined;
+  /** Default: inferred from the operations. */
+  readonly object?: HistoryObject | undefined;
+  /** What each key holds at first. Default: nothing. */
+  readonly initial?: string | number | undefined;
+  /** Give up after this time. Default: 60. */
+  readonly seconds?: number | undefined;
+  readonly onProgress?: ((progress: CheckHistoryProgress) => void) | undefined;
+}
+
+export interface CheckHistoryProgress {
+  readonly steps: number;
+}
+
+export type CheckHistoryResult = HistoryVerdict &
+  Figures & {
+    readonly model: HistoryModel | OwnCheck | 'availability';
+    readonly object: HistoryObject;
+    /** The number of operations. */
+    readonly operations: number;
+    /** Sentences on what was skipped or assumed. */
+    readonly notes?: readonly string[];
+  };
+
+export interface CheckTransactionsOptions extends Omit<CheckHistoryOptions, 'model'> {
+  /** Default: `serializable`. */
+  readonly model?: TransactionModel | ModelAlias | undefined;
+}
+
+export type CheckTransactionsResult = TransactionsVerdict &
+  Figures & {
+    readonly model: TransactionModel;
+    readonly object: 'txn';
+    /** The number of transactions. */
+    readonly operations: number;
+    readonly notes: readonly string[];
+  };
+
+export interface LinkOptions extends ScenarioOptions {
+  /** The address of a lab. Without it the link starts at `#`. */
+  readonly base?: string | undefined;
+}
+
+/** Times are in µs, and a fault is its index in the scenario. Sentences and moments may change between releases. */
+export interface Explanation {
+  readonly title: string;
+  /** The last is the outcome. */
+  readonly moments: readonly {
+    readonly at: number;
+    readonly title: string;
+    readonly text: string;
+    readonly faults: readonly number[];
+  }[];
+  readonly outcome: { readonly result: 'fine' | 'allowed' | 'broken' | 'open'; readonly text: string };
+  readonly effects: readonly FaultEffect[];
+}

@@ -1,0 +1,91 @@
+import { atOnce } from '../../../core/base/at-once.ts';
+import { limitMet } from '../../../core/scenario/limit-met.ts';
+import type { Simulation } from '../../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { figureSvg } from '../../../media/picture-file.ts';
+import { figureNamed, figureTitles, isScene, pictureIds } from '../../../protocols/figure-titles.ts';
+import { allMoments, keyMoment } from '../../../story/moments/moments.ts';
+import { endOf } from '../../../story/view/first-view.ts';
+import { OptionError } from '../../api/input-error.ts';
+import type { Opened } from '../../api/open-scenario.ts';
+import { readChoice, readNumber } from '../../api/options.ts';
+import { runScenario } from '../../api/simulate.ts';
+import { type Command, EXIT } from '../command.ts';
+import { loadScenario, SCENARIO_HELP } from '../load.ts';
+import { printError } from '../stderr.ts';
+import { isOutputFile, writeFolder, writeOut } from '../write-out.ts';
+
+/** Of a timeline, px. */
+const SIZE = { width: 1280, height: 640 };
+
+export const command: Command = {
+  usage: [
+    'SCENARIO [--at MS] [--view FIGURE] [--spacing even|true] [--theme light|dark] [--out FILE]',
+    'SCENARIO --moment N [--out FILE]',
+    'SCENARIO --moment all --out FOLDER',
+  ],
+  notes: SCENARIO_HELP,
+  options: {
+    at: { value: 'MS', help: 'the time to draw (default: the time in the link, or the key moment)' },
+    moment: { value: 'N', help: 'a moment by its number, from 1; all writes 1.svg, 2.svg, … into a folder' },
+    view: {
+      value: 'FIGURE',
+      help: 'scene, timeline, or another figure such as statechart (default: as the page opens it)',
+    },
+    spacing: { value: 'SPACING', help: 'of the timeline: even, or true time (default: as the page opens it)' },
+    theme: { value: 'THEME', help: 'light (default) or dark' },
+    out: { value: 'FILE', help: 'write the SVG to a file, whole or not at all' },
+  },
+  async run({ positionals, values }) {
+    if (values.moment !== undefined && values.at !== undefined)
+      throw new OptionError('moment', 'moment and --at both say what to draw: leave one out');
+    if (values.moment === 'all' && !isOutputFile(values.out))
+      throw new OptionError('moment', 'moment all writes several files: name their folder with --out');
+    const theme = readChoice(values.theme ?? 'light', 'theme', ['light', 'dark']);
+    const opened = await loadScenario(positionals);
+    const { view: opening, shows } = galleryRunOf(opened) ?? {};
+    const figure = chosenFigure(opened.protocol, values.view, opened.view?.view ?? opening);
+    const usual = opened.protocol.trueTime === true ? 'true' : 'even';
+    const isEven = readChoice(values.spacing ?? usual, 'spacing', ['even', 'true']) === 'even';
+    const ms = readNumber(values.at, 'at', 0, opened.scenario.duration / 1000);
+    const asked = ms === undefined ? opened.view?.at : Math.round(ms * 1000);
+    const simulation = runScenario(opened, undefined);
+    const end = endOf(simulation);
+    const size = figure === 'timeline' ? SIZE : undefined;
+    const draw = (at: TrueTime) => figureSvg(simulation, at, { figure, theme, size, isEven, shows });
+    if (values.moment === 'all') {
+      const files = atOnce(allMoments(simulation)).map(({ at }, index) => [`${index + 1}.svg`, draw(at)] as const);
+      writeFolder(files, values.out, 'out');
+    } else {
+      const number = values.moment ?? (ms === undefined ? opened.view?.moment : undefined);
+      const at = timeOfMoment(simulation, number) ?? asked ?? atOnce(keyMoment(simulation))?.at ?? end;
+      writeOut(draw(Math.min(at, end)), values.out, 'out');
+    }
+    const limit = limitMet(simulation);
+    if (limit !== undefined) printError(limit);
+    return EXIT.ok;
+  },
+};
+
+/** `opening` is the figure that the link or the gallery names. `--view scene` keeps it if it is a scene. */
+function chosenFigure(protocol: Opened['protocol'], view: unknown, opening: string | undefined): string | undefined {
+  const titles = figureTitles(protocol);
+  const usual = opening === 'timeline' ? opening : (figureNamed(titles, opening) ?? titles[0])?.id;
+  if (view === undefined || (view === 'scene' && isScene(protocol, usual))) return usual;
+  return readChoice(view, 'view', pictureIds(protocol));
+}
+
+function timeOfMoment(simulation: Simulation, number: unknown): TrueTime | undefined {
+  if (number === undefined) return undefined;
+  const all = atOnce(allMoments(simulation));
+  const moment = all[Number(number) - 1];
+  if (moment !== undefined) return moment.at;
+  throw new OptionError('moment', `moment takes all, or a number from 1 to ${all.length} in this run, not "${number}"`);
+}
+
+function galleryRunOf({ protocol, galleryPath }: Opened) {
+  const name = galleryPath?.split('/')[2];
+  return name === undefined
+    ? undefined
+    : protocol.gallery.find(({ path, formerly }) => path === name || formerly === name);
+}

@@ -1,0 +1,81 @@
+import { readdirSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { BYTE_ORDER_MARK } from '../../../core/base/csv.ts';
+import { fail } from '../../../core/base/result.ts';
+import { MAX_JSON_BYTES } from '../../../core/scenario/limits.ts';
+import { answersIn, type HandedIn, MAX_LIST_BYTES, unreadable } from '../../../teach/grade/class-list.ts';
+import { type Exercise, readAnswer, readExercise } from '../../../teach/grade/exercise.ts';
+import { type Graded, toCsv } from '../../../teach/grade/grade-table.ts';
+import { markAnswer } from '../../../teach/grade/mark-answer.ts';
+import { InputError, messageOf } from '../../api/input-error.ts';
+import { atMost } from '../arguments.ts';
+import { type Command, EXIT } from '../command.ts';
+import { nameOf, readFile, STDIN } from '../read-file.ts';
+import { showProgress, warn } from '../stderr.ts';
+import { isOutputFile, writeOut } from '../write-out.ts';
+import { fileError } from '../wrong-file.ts';
+
+const MAX_ARGUMENTS = 10_000;
+
+export const command: Command = {
+  usage: ['EXERCISE ANSWER… [--csv FILE]'],
+  notes: [
+    'EXERCISE is a file with a scenario that has a task. ANSWER is a file, a folder of files,',
+    'or a list of names and links. One of them may be - for standard input.',
+    'Prints CSV, one row for each answer. Exit code: 0 whatever the marks, 2 bad input.',
+  ],
+  options: { csv: { value: 'FILE', help: 'write the table to a file, marked as UTF-8 for spreadsheets' } },
+  async run({ positionals, values }) {
+    const [exerciseFile, ...paths] = atMost(MAX_ARGUMENTS, positionals);
+    if (exerciseFile === undefined || paths.length === 0)
+      throw new InputError('name the exercise, then its answers: files, folders, or lists of links');
+    const exercise = await loadExercise(exerciseFile);
+    const rows: Graded[] = [];
+    for (const file of paths.flatMap(filesAt))
+      for (const answer of await answersOf(file))
+        rows.push(await grade(exercise, answer, `Grading answer ${rows.length + 1}`));
+    writeOut((isOutputFile(values.csv) ? BYTE_ORDER_MARK : '') + toCsv(rows), values.csv, 'csv');
+    return EXIT.ok;
+  },
+};
+
+async function loadExercise(file: string): Promise<Exercise> {
+  const text = await readFile(file, MAX_JSON_BYTES);
+  if (!text.ok) throw await fileError(file, ['scenario', 'link'], text.error);
+  const exercise = await readExercise(text.value, (warning) => warn(warning, nameOf(file)));
+  if (!exercise.ok) throw await fileError(file, ['scenario', 'link'], `${nameOf(file)}: ${exercise.error}`);
+  return exercise.value;
+}
+
+async function grade(exercise: Exercise, { name, text, problem }: HandedIn, label: string): Promise<Graded> {
+  const answer =
+    problem === undefined ? await readAnswer(exercise, text, (warning) => warn(warning, name)) : fail(problem);
+  if (!answer.ok) return { name, mark: answer.error, ignored: [] };
+  const marking = markAnswer(exercise, answer.value);
+  for (;;) {
+    showProgress(label);
+    const step = marking.next();
+    if (step.done === true) return { name, mark: step.value, ignored: answer.value.ignored };
+  }
+}
+
+/** A path that does not exist is bad input. */
+function filesAt(path: string): readonly string[] {
+  try {
+    if (path === STDIN || !statSync(path).isDirectory()) return [path];
+    return readdirSync(path)
+      .filter((name) => !name.startsWith('.'))
+      .sort()
+      .map((name) => join(path, name))
+      .filter((file) => statSync(file, { throwIfNoEntry: false })?.isDirectory() !== true);
+  } catch (error) {
+    throw new InputError(`${path} cannot be read: ${messageOf(error)}`);
+  }
+}
+
+/** A file that holds no text is one learner's problem, and gets a row. */
+async function answersOf(file: string): Promise<readonly HandedIn[]> {
+  const name = basename(nameOf(file));
+  const text = await readFile(file, MAX_LIST_BYTES);
+  return text.ok ? answersIn(name, text.value) : [unreadable(name, text.error)];
+}

@@ -1,0 +1,41 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { withView } from '../../../core/scenario/link-view.ts';
+import { OptionError } from '../../api/input-error.ts';
+import { linkTo } from '../../api/link.ts';
+import { readCount } from '../../api/options.ts';
+import { type Arguments, type Command, EXIT } from '../command.ts';
+import { loadScenario, SCENARIO_HELP } from '../load.ts';
+import { DEFAULT_PORT, listen, serveFolder } from '../static-server.ts';
+import { print } from '../write-out.ts';
+
+export const command: Command = {
+  usage: ['[SCENARIO] [--port N]'],
+  notes: [...SCENARIO_HELP, 'Prints the address to open in a browser, and runs until Ctrl+C.'],
+  options: {
+    port: { value: 'N', help: `the port; 0 picks a free one (default: ${DEFAULT_PORT}, or a free one if it is taken)` },
+    page: { value: 'HASH', help: "open this page of the lab, such as '#/topics'" },
+    folder: { value: 'FOLDER', help: 'serve the lab that `lightcone site` wrote there' },
+  },
+  async run(args, page) {
+    const port = readCount(args.values.port, 'port', 0, 65_535);
+    const hash = await openingHash(args);
+    const folder = args.values.folder?.toString();
+    if (folder === undefined) await page.build();
+    else if (!existsSync(join(folder, 'index.html')))
+      throw new OptionError('folder', `folder: ${folder} has no index.html`);
+    const beforeRead = async (pathname: string): Promise<undefined> => {
+      if (folder === undefined && pathname === '/lightcone.html') await page.buildSingleFile();
+    };
+    const actual = await listen((chosen) => serveFolder(folder ?? page.folder, chosen, beforeRead), port);
+    print(`Lightcone is at http://localhost:${actual}/${hash}\n`);
+    return EXIT.ok;
+  },
+};
+
+async function openingHash({ positionals, values }: Arguments): Promise<string> {
+  if (positionals.length === 0) return values.page?.toString() ?? '';
+  if (values.page !== undefined) throw new OptionError('page', 'page cannot be used together with a scenario');
+  const opened = await loadScenario(positionals);
+  return opened.galleryPath === undefined ? linkTo(opened) : withView(opened.galleryPath, opened.view ?? {});
+}

@@ -1,0 +1,29 @@
+/** Opens the scenario that a command line names: a file, standard input, a link or a gallery path. */
+import { existsSync } from 'node:fs';
+import { MAX_JSON_BYTES } from '../../core/scenario/limits.ts';
+import { isLink } from '../../core/scenario/link.ts';
+import { InputError } from '../api/input-error.ts';
+import { type Opened, openLink, openText } from '../api/open-scenario.ts';
+import { atMost } from './arguments.ts';
+import { readFile } from './read-file.ts';
+import { warn } from './stderr.ts';
+import { fileError } from './wrong-file.ts';
+
+export const SCENARIO_HELP = [
+  'SCENARIO is a file (text, JSON or a link), - for standard input, a link in quotes,',
+  "or a gallery path such as '#/raft/start-up'.",
+];
+
+export async function loadScenario(positionals: readonly string[]): Promise<Opened> {
+  const [argument] = atMost(1, positionals);
+  if (argument === undefined) throw new InputError('name a scenario: a file, or a link in quotes');
+  // A file's name may contain a `#` too.
+  if ((argument.includes('#') || isLink(argument)) && !existsSync(argument)) return openLink(argument, warn);
+  const text = await readFile(argument, MAX_JSON_BYTES);
+  if (!text.ok) throw await fileError(argument, ['scenario'], text.error);
+  try {
+    return await openText(text.value, warn);
+  } catch (error) {
+    throw error instanceof InputError ? await fileError(argument, ['scenario', 'link'], error.message) : error;
+  }
+}

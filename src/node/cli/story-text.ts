@@ -1,0 +1,47 @@
+/** The story of a run as text for a terminal. */
+
+import { present } from '../../core/base/assert.ts';
+import { atOnce } from '../../core/base/at-once.ts';
+import { msText } from '../../core/base/words.ts';
+import { printFaultLine } from '../../core/scenario/print.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { focusOf } from '../../story/moments/focus.ts';
+import type { Moment } from '../../story/moments/moment.ts';
+import { allMoments, keyMoment } from '../../story/moments/moments.ts';
+import { isAction, originOf } from '../../story/origin.ts';
+import { explainRun } from '../api/explain.ts';
+
+export function storyText(run: Simulation, withFocus = false): string {
+  const { title, moments, outcome, effects } = explainRun(run);
+  const focuses = withFocus ? atOnce(allMoments(run)).map((moment) => focusText(run, moment)) : [];
+  const story = moments.flatMap(({ at, title, text }, index) => [
+    `${index + 1}. ${msText(at)}: ${title}${index === moments.length - 1 ? ` (${outcome.result})` : ''}`,
+    ...[text, focuses[index]].flatMap((line) => (line ? [`   ${line}`] : [])),
+  ]);
+  const faultAt = (index: number) => present(run.scenario.faults[index], 'fault');
+  const answers = effects
+    .filter(({ fault }) => originOf(run).ownFaults.includes(fault) || !isAction(run, faultAt(fault)))
+    .filter(({ fault, together = [fault] }) => together[0] === fault)
+    .flatMap(({ fault, together = [fault], kind, text }) => [
+      ...together.map((index) => printFaultLine(faultAt(index))),
+      `   ${kind}: ${text}`,
+    ]);
+  const lines = [title, '', ...story, ...(answers.length > 0 ? ['', 'What each fault did', ...answers] : [])];
+  // Titles and values come from links, and must not control the terminal.
+  return `${lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n')}\n`;
+}
+
+/** `*` marks the key moment, and `!` the key message. */
+function focusText(run: Simulation, moment: Moment): string {
+  const { messages, silences } = focusOf(run, moment);
+  return [
+    `${moment === atOnce(keyMoment(run)) ? '* ' : ''}${moment.weight}`,
+    ...messages
+      .filter(({ step }) => step !== undefined)
+      .map(
+        ({ step, weight, send, from, to }) =>
+          `${step}${weight === 'key' ? '!' : ''} ${run.trace.word(send)} ${from}>${to}`,
+      ),
+    ...silences.map(({ from, to }) => `silence ${from}>${to}`),
+  ].join(', ');
+}

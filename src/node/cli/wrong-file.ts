@@ -1,0 +1,26 @@
+/** The error for a file that is meant for another command, or for the page. */
+
+import { type FileKind, HEAD_BYTES, kindOf } from '../../interop/file-kind.ts';
+import { InputError } from '../api/input-error.ts';
+import { nameOf, readBeginning } from './read-file.ts';
+
+const USES: Readonly<Record<Exclude<FileKind, 'empty' | 'unknown'>, string>> = {
+  scenario: 'a scenario: simulate, explore and verify take it',
+  link: 'a link to a run: simulate, explore and verify take it',
+  links: 'a list of links: grade takes it as answers',
+  lesson: 'a lesson: drop it on the page to open it',
+  course: 'a course map: drop it on the page to open it',
+  runs: 'an export of Your runs: drop it on the page to import it',
+  trace: 'the trace of a run: check-history takes it, and the page opens its run',
+  history: 'a history of operations: check-history takes it',
+  results: 'Jepsen’s results of a run: check-history takes the run’s folder or its history.edn',
+  log: 'a log with vector clocks: drop it on the page to see its timeline',
+};
+
+/** The error for a file that could not be read: what the file is for, if it is of another known kind, or else `message`. */
+export async function fileError(path: string, accepted: readonly FileKind[], message: string): Promise<InputError> {
+  const head = await readBeginning(path, HEAD_BYTES);
+  const kind = head.ok ? kindOf(head.value) : 'unknown';
+  const isOtherKind = kind !== 'empty' && kind !== 'unknown' && !accepted.includes(kind);
+  return new InputError(isOtherKind ? `${nameOf(path)} is ${USES[kind]}` : message);
+}

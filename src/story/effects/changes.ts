@@ -1,0 +1,76 @@
+/** The results that differ between two finished runs: a protocol's measures, and the answers that clients got. */
+import * as strings from '#strings/effects.ts';
+import * as scene from '#strings/scene.ts';
+import { abridged, timeText } from '../../core/base/words.ts';
+import { type OperationJob, operationJobs } from '../../core/sim/define/work.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Measure } from '../../core/sim/protocol/work.ts';
+import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
+import type { Operation } from '../../core/sim/trace/trace-event.ts';
+
+export interface Change {
+  /** `absorbed`: it is neither better nor worse. */
+  readonly kind: 'absorbed' | 'slower' | 'harm' | 'better';
+  readonly text: string;
+}
+
+const LONGEST_VALUE = 40;
+
+export function changedMeasures(run: Simulation, without: Simulation): readonly Change[] {
+  const others = measuresOf(without);
+  return measuresOf(run).flatMap(({ name, text, cost }): Change[] => {
+    const other = others.find((one) => one.name === name);
+    if (other === undefined || other.text === text) return [];
+    const said = strings.instead(name, text, other.text);
+    if (cost === undefined || other.cost === undefined) return [{ kind: 'absorbed', text: said }];
+    const more = cost.value - other.cost.value;
+    return [
+      { kind: Math.abs(more) <= (cost.tolerance ?? 0) ? 'absorbed' : more > 0 ? cost.kind : 'better', text: said },
+    ];
+  });
+}
+
+/** Code of one's own is measured by how often a process takes a leading role, and by the state in which its running processes end. */
+function measuresOf(run: Simulation): readonly Measure[] {
+  const { protocol, reached } = run;
+  const world = passingWorld(run, reached);
+  if (protocol.measures !== undefined || protocol.tell !== undefined) return protocol.measures?.(world, run) ?? [];
+  const taken = run.trace.steps('role').map((id) => run.trace.seen(id));
+  const roles = protocol.roles
+    .filter(({ tone }) => tone === 'leading')
+    .map(({ id, title }) => ({
+      name: strings.timesInRole(title),
+      text: String(taken.filter((step) => step.kind === 'step' && step.detail.role === id).length),
+    }));
+  const values = world.processes
+    .filter(({ client, status }) => !client && status !== 'crashed')
+    .flatMap(({ id, snapshot }) =>
+      protocol
+        .describe(snapshot)
+        .facts.map(({ name, value }) => ({ name: strings.finalValue(name, id), text: abridged(value, LONGEST_VALUE) })),
+    );
+  return [...roles, ...values];
+}
+
+/** The first read, or operation of code, that is answered in both runs and differently. */
+export function changedResult(run: Simulation, without: Simulation): readonly Change[] {
+  const keyOf = ({ process, from, input }: OperationJob) => `${process} ${from} ${operationText(input)}`;
+  // Reversed, so that the first of several equal requests is kept.
+  const byKey = (one: Simulation) =>
+    new Map(
+      operationJobs(one)
+        .toReversed()
+        .map((job) => [keyOf(job), job]),
+    );
+  const others = byKey(without);
+  const answerTo = ({ result }: Operation) =>
+    result === null ? scene.nothing : abridged(resultText(result), LONGEST_VALUE);
+  for (const [key, { operation }] of [...byKey(run)].reverse()) {
+    const other = others.get(key)?.operation;
+    if (operation?.status !== 'ok' || other?.status !== 'ok' || answerTo(operation) === answerTo(other)) continue;
+    if (operation.op !== 'read' && run.protocol.tell !== undefined) continue;
+    const name = strings.answerTo(operationText(operation), operation.client, timeText(operation.invoke));
+    return [{ kind: 'absorbed', text: strings.instead(name, answerTo(operation), answerTo(other)) }];
+  }
+  return [];
+}

@@ -1,0 +1,64 @@
+/** Why a fault does no damage, where the protocol or the kernel knows. */
+import * as strings from '#strings/effects.ts';
+import { present } from '../../core/base/assert.ts';
+import { withStatus } from '../../core/sim/define/obstacles.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Fault } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { hasArrived } from '../find-messages.ts';
+import { isLostTo } from '../moments/fault-marks.ts';
+import type { EffectKind } from './effect.ts';
+
+/** The fault must have been applied, unless its effect is unknown. */
+export function reasonFor(run: Simulation, index: number, kind: EffectKind): string | undefined {
+  if (kind === 'better' && run.scenario.network.loss + run.scenario.network.duplicate > 0) return strings.mayBeLuck;
+  if (kind !== 'none' && kind !== 'absorbed' && kind !== 'slower') return undefined;
+  const { scenario, protocol, trace } = run;
+  const fault = present(scenario.faults[index], 'fault');
+  const begin = present(
+    eventsOfKind(trace, 'fault').find((id) => trace.subject(id) === index),
+    'fault event',
+  );
+  if (trace.at(begin) === run.reached) return strings.atTheEnd;
+  if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
+    return kind === 'none' ? strings.isDownAlready(fault.process) : undefined;
+  // A process that was stopped already would have drawn the protocol's reaction without this fault.
+  const before = passingWorld(run, Math.max(trace.at(begin) - 1, 0));
+  const wasStopped =
+    fault.at > 0 &&
+    ['crash', 'pause', 'isolate'].includes(fault.kind) &&
+    'process' in fault &&
+    withStatus(before, 'up', [fault.process]).length === 0;
+  const own = wasStopped ? undefined : protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
+  if (own !== undefined) return own;
+  const losses = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault));
+  if (kind === 'none') return losses.length > 0 ? strings.noTraffic : ofNothing(run, fault, begin);
+  const isShared = scenario.faults.some((other) => other !== fault && losses.some(isLostTo(trace, other)));
+  if (losses.length === 0 || isShared) return undefined;
+  return fault.kind === 'crash'
+    ? strings.lostAtProcess(losses.length, fault.process)
+    : strings.lostOnLinks(losses.length);
+}
+
+function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | undefined {
+  switch (fault.kind) {
+    case 'skew':
+      return strings.timersIgnoreJumps;
+    case 'drift':
+      return strings.noTimerFires(fault.process);
+    case 'cut':
+    case 'partition':
+    case 'isolate':
+      return strings.noTraffic;
+    case 'crash':
+    case 'pause':
+      return strings.wouldBeIdle(fault.process);
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+      return hasArrived(run.trace, run.trace.cause(begin)) ? undefined : strings.doesNotArrive;
+    default:
+      return undefined;
+  }
+}

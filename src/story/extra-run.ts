@@ -1,0 +1,36 @@
+/** Runs that nobody sees: the same run for longer, or without a fault. Their cost is bounded in work, not in time. */
+import type { Pieces } from '../core/base/pieces.ts';
+import { advance, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
+import type { Scenario } from '../core/sim/scenario.ts';
+
+/** The work that is left for one question, in the kernel's unit: events, steps and the effort of code. Runs spend it. */
+export interface Allowance {
+  left: number;
+}
+
+/** For one extra run: several times the largest gallery run. */
+export const RUN_WORK = 250_000;
+const PIECE_WORK = 256;
+
+/** Shares the past with `run`. undefined: it costs too much, or `run` is a recording, which cannot be varied. */
+export function* extraRun(
+  run: Simulation,
+  scenario: Scenario,
+  allowance: Allowance = { left: RUN_WORK },
+): Pieces<Simulation | undefined> {
+  if (run.protocol.momentTimes !== undefined || allowance.left <= 0) return undefined;
+  yield;
+  let [other] = rewind(run, scenario);
+  while (other.status === 'running' && allowance.left > 0) {
+    yield;
+    const effort = run.protocol.effort?.() ?? 0;
+    other = advance(other, scenario.duration, PIECE_WORK);
+    // One slow handler can cost far more than a piece.
+    allowance.left -= Math.max(PIECE_WORK, (run.protocol.effort?.() ?? 0) - effort);
+  }
+  return other.status === 'finished' ? other : undefined;
+}
+
+export function withoutFaults(scenario: Scenario, faults: readonly number[]): Scenario {
+  return { ...scenario, faults: scenario.faults.filter((_, index) => !faults.includes(index)) };
+}

@@ -1,0 +1,86 @@
+/** Sentences and titles for the events that a protocol does not tell itself, as with code of one's own. */
+import * as strings from '#strings/moments.ts';
+import * as scene from '#strings/scene.ts';
+import { holdAt } from '../../core/hand/play.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Telling } from '../../core/sim/protocol/telling.ts';
+import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { TraceEvent } from '../../core/sim/trace/trace-event.ts';
+import { endsOf } from '../find-messages.ts';
+import { marksAt } from './fault-marks.ts';
+import { causeText, tellHandler } from './handler-telling.ts';
+import { ownCalls } from './own-calls.ts';
+import { tellFault } from './tell-fault.ts';
+
+export function defaultTelling(simulation: Simulation, event: TraceEvent): Telling | undefined {
+  const { scenario, protocol, trace } = simulation;
+  const { process = '' } = event;
+  const isUntold = protocol.tell === undefined;
+  const isOwn = () => ownCalls(simulation).includes(event.id);
+  // Under a hold nothing is routine: each move gets a sentence.
+  const isMove = holdAt(scenario, event.at) !== undefined;
+  switch (event.kind) {
+    case 'step': {
+      const sentence = isUntold ? protocol.sentence(event) : undefined;
+      if (sentence === undefined) return undefined;
+      const leads =
+        event.name === 'role' && protocol.roles.some(({ id, tone }) => id === event.detail.role && tone === 'leading');
+      return {
+        ...tellHandler(simulation, event, `${sentence}.`),
+        weight: event.at === 0 ? 'detail' : leads ? 'key' : 'turn',
+      };
+    }
+    case 'invoke':
+      return isUntold || isOwn()
+        ? { text: strings.asks(process, operationText(trace.asked(event.operation))) }
+        : undefined;
+    case 'respond':
+      return isUntold || isOwn() ? { text: answerText(trace, event.operation), weight: 'key' } : undefined;
+    case 'lost': {
+      const isFault = marksAt(simulation, event.at).some((mark) => mark.event === event.id);
+      if (!isMove || isFault) return undefined;
+      const { from, to } = endsOf(trace, event.id);
+      return { text: scene.isLost(from, to) };
+    }
+    case 'timer':
+    case 'receive': {
+      const isRoutine =
+        event.kind === 'receive' && isUntold && protocol.isRoutine?.(event.type, event.payload) === true;
+      if (isUntold && !isRoutine) return tellHandler(simulation, event);
+      if (!isMove || (event.kind === 'receive' && event.from === process)) return undefined;
+      return { text: causeText(simulation, event.id, process) ?? '', weight: 'detail' };
+    }
+    default:
+      return undefined;
+  }
+}
+
+function answerText(trace: Trace, operation: number): string {
+  const asked = trace.asked(operation);
+  const answer = trace.answered(operation);
+  const request = operationText(asked);
+  if (answer?.status === 'fail') return strings.fails(asked.client, request);
+  if (answer?.status !== 'ok') return strings.staysUnknown(asked.client, request);
+  if (answer.result === null && asked.op !== 'read') return strings.isConfirmed(asked.client, request);
+  return strings.getsAnswer(asked.client, request, answer.result === null ? scene.nothing : resultText(answer.result));
+}
+
+export function defaultTitle(simulation: Simulation, event: TraceEvent): string {
+  const { trace } = simulation;
+  const { process = '' } = event;
+  const mark = marksAt(simulation, event.at).find(({ events }) => events.includes(event.id));
+  if (mark !== undefined) return tellFault(simulation, mark).title;
+  switch (event.kind) {
+    case 'lost':
+      return strings.messageLost;
+    case 'invoke':
+      return operationText(trace.asked(event.operation));
+    case 'respond':
+      return strings.answerTo(operationText(trace.asked(event.operation)));
+    case 'step':
+      return `${process}: ${event.name === 'role' ? event.detail.role : event.name}`;
+    default:
+      return trace.word(event.id) || process;
+  }
+}

@@ -1,0 +1,124 @@
+/** Finds the events at which each fault is told. */
+import { present } from '../../core/base/assert.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import { endOf } from '../../core/sim/engine/script.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { linksCutBy } from '../../core/sim/network/links.ts';
+import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
+import { payloadOf } from '../../core/sim/trace/payload.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
+import { isAction, originOf } from '../origin.ts';
+
+export interface FaultMark {
+  readonly index: number;
+  readonly fault: Fault;
+  /** `loss`: the first message, other than routine, that a crash or cut of the user's destroys. */
+  readonly phase: 'begin' | 'end' | 'moot' | 'loss';
+  /** The event that shows it best, such as the crash or the loss. */
+  readonly event: EventId;
+  /** That event and the others that only record the fault. */
+  readonly events: readonly EventId[];
+}
+
+/** With more faults than these, as a search makes them, those of one kind are told as a group. */
+const MOST_TOLD_SINGLY = 12;
+const SMALLEST_GROUP = 4;
+/** A fault's first loss is looked for in this many events. */
+const MOST_READ = 4_000;
+const RECORDS: readonly EventKind[] = ['crash', 'restart', 'pause', 'resume', 'clock'];
+
+const times = new WeakMap<Simulation, ReadonlyMap<TrueTime, readonly FaultMark[]>>();
+
+export function marksAt(run: Simulation, at: TrueTime): readonly FaultMark[] {
+  const known = times.get(run) ?? findMarks(run);
+  times.set(run, known);
+  return known.get(at) ?? [];
+}
+
+function findMarks(run: Simulation): ReadonlyMap<TrueTime, readonly FaultMark[]> {
+  const { trace, scenario } = run;
+  const byTime = new Map<TrueTime, readonly FaultMark[]>();
+  if (scenario.faults.length === 0) return byTime;
+  for (const id of [...eventsOfKind(trace, 'fault'), ...eventsOfKind(trace, 'moot')])
+    for (const mark of marksOf(run, id))
+      byTime.set(trace.at(mark.event), [...(byTime.get(trace.at(mark.event)) ?? []), mark]);
+  return byTime;
+}
+
+function marksOf(run: Simulation, id: EventId): readonly FaultMark[] {
+  const { trace, scenario } = run;
+  const index = trace.subject(id);
+  const fault = present(scenario.faults[index], 'fault');
+  const mark = (phase: FaultMark['phase'], event: EventId, events = [event]) => ({
+    index,
+    fault,
+    phase,
+    event,
+    events,
+  });
+  const isBegin = trace.word(id) === 'begin';
+  if (trace.kind(id) === 'moot') return isBegin ? [mark('moot', id)] : [];
+  if (fault.kind === 'drop' || fault.kind === 'lose') {
+    const loss = firstLoss(trace, id, (lost) => trace.address(lost) === fault.message);
+    return [mark('begin', loss ?? id)];
+  }
+  const events = [id];
+  for (let next = id + 1; next < trace.length && trace.at(next) === trace.at(id) && next < id + MOST_READ; next += 1)
+    if (trace.cause(next) === id && RECORDS.includes(trace.kind(next))) events.push(next);
+  const own = mark(isBegin ? 'begin' : 'end', events.findLast((one) => trace.kind(one) !== 'clock') ?? id, events);
+  const { ownFaults, isEdited } = originOf(run);
+  const isFollowed = isBegin && isEdited && ownFaults.includes(index) && groupOf(run, index).length === 1;
+  const loss = isFollowed ? firstVictim(run, fault, id) : undefined;
+  return loss === undefined ? [own] : [own, mark('loss', loss)];
+}
+
+function firstVictim({ trace, protocol }: Simulation, fault: Fault, begin: EventId): EventId | undefined {
+  const isHit = isLostTo(trace, fault);
+  const isRoutine = (send: EventId) => protocol.isRoutine?.(trace.word(send), payloadOf(trace, send));
+  return firstLoss(trace, begin, (id) => isHit(id) && !isRoutine(trace.cause(id)));
+}
+
+/** Tests a `lost` event: did the message meet this crash, or one of the links that this fault cuts? */
+export function isLostTo(trace: Trace, fault: Fault): (lost: EventId) => boolean {
+  const links = linksCutBy(fault, trace.lanes);
+  const crashed = fault.kind === 'crash' ? trace.lanes.indexOf(fault.process) : -1;
+  const restarts = crashed < 0 ? [] : eventsOfKind(trace, 'restart');
+  const restart = restarts.find((id) => trace.lane(id) === crashed && trace.at(id) > fault.at) ?? Infinity;
+  const until = endOf(fault) ?? Infinity;
+  return (id) => {
+    if (trace.at(id) < fault.at) return false;
+    if (crashed >= 0)
+      return trace.word(id) === 'crashed' && trace.to(id) === crashed && id < restart && trace.at(id) < until;
+    // A message that is sent onto a cut link may end after the link has healed.
+    const isInTime = trace.at(trace.cause(id)) < until;
+    return isInTime && trace.word(id) === 'cut' && links.includes(trace.from(id) * trace.lanes.length + trace.to(id));
+  };
+}
+
+function firstLoss(trace: Trace, after: EventId, matches: (lost: EventId) => boolean): EventId | undefined {
+  const end = Math.min(trace.length, after + MOST_READ);
+  for (let id = trace.next('lost', after, end); id < end; id = trace.next('lost', id + 1, end))
+    if (matches(id)) return id;
+  return undefined;
+}
+
+/** The faults that are told together with this one, in the order of their times. The first speaks for all. */
+export function groupOf(run: Simulation, index: number): readonly number[] {
+  const { faults } = run.scenario;
+  if (faults.length <= MOST_TOLD_SINGLY) return [index];
+  const own = new Set(originOf(run).ownFaults);
+  const peers = [...faults.entries()].filter(([other]) => own.has(other) === own.has(index));
+  const group = peers.filter(([, { kind }]) => kind === faults[index]?.kind).sort(([, a], [, b]) => a.at - b.at);
+  return peers.length <= MOST_TOLD_SINGLY || group.length < SMALLEST_GROUP ? [index] : group.map(([other]) => other);
+}
+
+/** Whether the story must stop here. The actions of a gallery run are its workload, and compete like other events. */
+export function isRequired(run: Simulation, { index, fault, phase }: FaultMark): boolean {
+  const { ownFaults, isEdited } = originOf(run);
+  const group = groupOf(run, index);
+  const isOwn = ownFaults.includes(index);
+  if (phase === 'loss') return false;
+  if (phase === 'end') return (isOwn || isEdited) && group.length === 1;
+  return group[0] === index && (isOwn || !isAction(run, fault));
+}

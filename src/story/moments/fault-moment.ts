@@ -1,0 +1,122 @@
+/** Tells an instant that has faults: all of them, and the most important other event. */
+import * as strings from '#strings/world.ts';
+import { present } from '../../core/base/assert.ts';
+import { joined } from '../../core/base/words.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { withNames } from '../names.ts';
+import { isAction, originOf } from '../origin.ts';
+import { type FaultMark, groupOf } from './fault-marks.ts';
+import { firstThatFits } from './fit.ts';
+import type { Moment } from './moment-type.ts';
+import { tellFault } from './tell-fault.ts';
+
+type Told = (event: EventId) => Moment | undefined;
+
+/** The strip has no room for more letters. */
+const LONGEST_TITLE = 30;
+
+/** `other`: the instant's most important event besides the faults. `told` gives the protocol's sentence for an event. */
+export function faultMoment(
+  run: Simulation,
+  marks: readonly FaultMark[],
+  other: Moment | undefined,
+  told: Told,
+): Moment | undefined {
+  const faults = faultsOf(run, marks);
+  const unsaid = marks.filter((mark) => !isToldBy(run, mark, other));
+  const next = other?.weight === 'detail' && unsaid.length === marks.length ? undefined : other;
+  const changes = unsaid.filter(({ phase }) => phase !== 'loss');
+  const loss = unsaid.find(({ phase }) => phase === 'loss');
+  const first = changes.length > 0 ? momentOfMarks(run, changes, told, !next && !loss) : undefined;
+  const last = loss && momentOfMarks(run, [loss], told, false);
+  const main = [next, first, last].find((one) => one?.weight === 'harm') ?? next ?? first ?? last;
+  if (main === undefined) return undefined;
+  const more = faults.length - marks.filter(isStart).length;
+  const isOneKind = marks.every(({ fault }) => fault.kind === marks[0]?.fault.kind);
+  const group = more > 0 ? (isOneKind ? strings.moreOfThisKind : strings.moreOfTheseKinds)(more) : '';
+  // A process that sends and then crashes is told in that order.
+  const isEarlier = changes.every(({ event }) => event > (next?.event ?? Infinity));
+  const inOrder = (own: string | undefined) => (isEarlier ? [next?.text, own, group] : [own, group, next?.text]);
+  const text = firstThatFits(
+    run,
+    [...inOrder(first?.text), last?.text],
+    [...inOrder(tellMarks(run, changes)), last?.text],
+    [listTitles(run, changes), group, next?.text ?? last?.text],
+  );
+  const phrases = Object.fromEntries(Object.entries(main.phrases ?? {}).filter(([, one]) => text.includes(one)));
+  const { isEdited, ownFaults } = originOf(run);
+  const isClick = isEdited && main.weight === 'turn' && changes.some(({ index }) => ownFaults.includes(index));
+  const { title } = (isClick && first) || main;
+  return { ...main, title, text, phrases, faults, weight: main.weight === 'detail' && first ? 'turn' : main.weight };
+}
+
+/** A single fault is told in the protocol's words, if it has any. Several are listed. */
+function momentOfMarks(run: Simulation, marks: readonly FaultMark[], told: Told, hasRoom: boolean): Moment {
+  const { trace } = run;
+  const mark = present(marks.findLast(({ phase }) => phase === 'begin') ?? marks.at(-1), 'fault');
+  const { event } = mark;
+  const { title, text, remark, isUnusual } = tellFault(run, mark);
+  const moment: Moment = (isUnusual ? undefined : mark.events.map(told).findLast(Boolean)) ?? {
+    at: trace.at(event),
+    event,
+    process: trace.lanes[trace.lane(event)],
+    title,
+    text: joined([text, hasRoom && remark]),
+    weight: 'turn',
+    focus: focusOn(run, marks),
+  };
+  if (marks.length === 1) return moment;
+  const list = tellMarks(run, marks);
+  const heading = withNames(run, list).length <= LONGEST_TITLE ? list.slice(0, -1) : strings.faultCount(marks.length);
+  return { ...moment, title: heading, text: joined([list, moment.consequence]) };
+}
+
+/** The shortest way to tell faults. */
+function listTitles(run: Simulation, marks: readonly FaultMark[]): string {
+  const titles = marks.map((mark) => tellFault(run, mark).title);
+  return joined(
+    [...new Set(titles)].map((title) => strings.repeated(title, titles.filter((one) => one === title).length)),
+  );
+}
+
+function isStart({ phase }: FaultMark): boolean {
+  return phase === 'begin' || phase === 'moot';
+}
+
+/** The faults that begin here, and the groups that they speak for. */
+export function faultsOf(run: Simulation, marks: readonly FaultMark[]): readonly number[] {
+  const indices = marks.filter(isStart).flatMap(({ index, fault }) => {
+    const group = groupOf(run, index);
+    return group[0] === index && !isAction(run, fault) ? group : [index];
+  });
+  return [...new Set(indices)].sort((a, b) => a - b);
+}
+
+/** An action is told by what it causes. Any other fault only by a sentence that says that it covers it. */
+function isToldBy(run: Simulation, mark: FaultMark, other: Moment | undefined): boolean {
+  const { fault, phase } = mark;
+  if (other === undefined || phase === 'moot' || phase === 'loss') return false;
+  const isHere = !('process' in fault) || fault.process === other.process;
+  if (fault.kind !== 'hold' && isAction(run, fault) && isHere) return true;
+  return other.covers?.(fault) === true && !tellFault(run, mark).isUnusual;
+}
+
+function focusOn({ trace }: Simulation, marks: readonly FaultMark[]): Moment['focus'] {
+  const sends = marks.flatMap(({ event, fault }) =>
+    trace.kind(event) === 'lost' ? [trace.cause(event)] : ('message' in fault && findSend(trace, fault.message)) || [],
+  );
+  const now = trace.at(marks[0]?.event ?? 0);
+  return { sends: sends.filter((send) => trace.kind(send) === 'send' && trace.at(send) <= now) };
+}
+
+/** Like faults share a sentence: "S1, S2 and S3 crash." */
+export function tellMarks(run: Simulation, marks: readonly FaultMark[]): string {
+  const all = marks.map((mark) => ({ ...tellFault(run, mark), fault: mark.fault }));
+  const sentences = all.map(({ text, shared }) => {
+    const names = all.flatMap((one) => (one.shared === shared && 'process' in one.fault ? [one.fault.process] : []));
+    return shared?.([...new Set(names)], new Set(names).size) ?? text;
+  });
+  return joined([...new Set(sentences)]);
+}

@@ -1,0 +1,148 @@
+/** The focus of a moment: the messages that its sentence is about, numbered in order. It reads only the past. */
+import { present } from '../../core/base/assert.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { FocusSpec } from '../../core/sim/protocol/telling.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import { payloadOf } from '../../core/sim/trace/payload.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { endsOf, findMessages, hasArrived, sendsOf, triggerOf } from '../find-messages.ts';
+import type { Moment } from './moment.ts';
+
+export interface Focus {
+  /** In the order of their steps; siblings come last. */
+  readonly messages: readonly FocusMessage[];
+  readonly silences: readonly Silence[];
+}
+
+export interface FocusMessage {
+  readonly send: EventId;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly weight: 'key' | 'chain' | 'sibling';
+  /** From 1. Parallel messages share a number, and a sibling has none. */
+  readonly step: number | undefined;
+  /** The sentence is about its not having arrived. */
+  readonly isMissing: boolean;
+  readonly tone?: 'settled' | 'fault' | undefined;
+}
+
+/** A message that was expected and never sent. */
+export interface Silence {
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly words: string | undefined;
+}
+
+const NO_FOCUS: Focus = { messages: [], silences: [] };
+
+/** A reader follows no more numbered steps than these. The oldest of a longer chain are left out. */
+const MOST_STEPS = 5;
+/** A handler that sends a burst shows its first types of message. */
+const MOST_EFFECT_STEPS = 2;
+
+type Run = Pick<Simulation, 'trace' | 'protocol'>;
+/** The sends of parallel messages. */
+type Step = readonly EventId[];
+
+export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefined): Focus {
+  if (moment === undefined) return NO_FOCUS;
+  const { event, process, focus: spec = {} } = moment;
+  const trace = whole.prefix(whole.countAt(moment.at));
+  const run = { trace, protocol };
+  const chain = event === undefined ? [] : chainOf(run, event, spec.chain);
+  const effects = event === undefined || spec.effects === false ? [] : effectsOf(run, event, spec.key);
+  const counted = spec.counted ? findMessages(trace, { to: process, ...spec.counted }, 'receive') : [];
+  const { missing, silences } = absencesOf(trace, process, spec.missing);
+  const also = (spec.also ?? []).map((query) => findMessages(trace, query));
+
+  let steps = [counted, missing, spec.sends ?? [], ...also, ...effects].reduce(withStep, []);
+  const requests = counted.flatMap((reply) => triggerOf(trace, reply) ?? []);
+  for (const send of chain) {
+    const parallel = siblingsOf(trace, send).filter((one) => requests.includes(one));
+    const longer = withStep(steps, [send, ...parallel]);
+    if (longer.length > MOST_STEPS && spec.chain === undefined) break;
+    steps = longer;
+  }
+  steps = steps.toSorted((a, b) => Math.min(...a) - Math.min(...b));
+
+  const numbered = steps.flat();
+  const named = numbered.findLast((send) => trace.word(send) === spec.key);
+  const key = named ?? missing[0] ?? (silences.length > 0 ? undefined : (chain[0] ?? numbered.at(-1)));
+  const faint = [
+    ...chain.filter((send) => numbered.includes(send)).flatMap((send) => siblingsOf(trace, send)),
+    ...(spec.context ?? []).flatMap((query) => findMessages(trace, query)),
+  ];
+  const [settled, fault] = [spec.settled, spec.fault].map((query) => query && findMessages(trace, query));
+  const message = (send: EventId, weight: FocusMessage['weight'], step?: number): FocusMessage => ({
+    send,
+    ...endsOf(trace, send),
+    weight,
+    step,
+    isMissing: missing.includes(send),
+    tone: fault?.includes(send) ? 'fault' : settled?.includes(send) ? 'settled' : undefined,
+  });
+  const messages = [
+    ...steps.flatMap((step, index) =>
+      step.map((send) => message(send, key !== undefined && step.includes(key) ? 'key' : 'chain', index + 1)),
+    ),
+    ...[...new Set(faint)].filter((send) => !numbered.includes(send)).map((send) => message(send, 'sibling')),
+  ];
+  return { messages, silences };
+}
+
+/** Adds a step, or merges it into the one with which it shares a message. */
+function withStep(steps: readonly Step[], step: Step): readonly Step[] {
+  const added = step.filter((send) => !steps.some((one) => one.includes(send)));
+  if (added.length === 0) return steps;
+  const shared = steps.find((one) => one.some((send) => step.includes(send)));
+  return shared === undefined ? [...steps, added] : steps.map((one) => (one === shared ? [...one, ...added] : one));
+}
+
+/** The latest first, back to the request, timer or fault that began it. */
+function chainOf(run: Run, event: EventId, length: number | undefined): readonly EventId[] {
+  const { trace } = run;
+  const chain: EventId[] = [];
+  let send = triggerOf(trace, event);
+  while (send !== undefined && chain.length < (length ?? MOST_STEPS)) {
+    if (length === undefined && chain.length > 0 && isRoutine(run, send)) break;
+    if (trace.from(send) !== trace.to(send)) chain.push(send);
+    send = triggerOf(trace, send);
+  }
+  return chain;
+}
+
+/** One step for each type of message that the event's handler sends. */
+function effectsOf(run: Run, event: EventId, keyType: string | undefined): readonly Step[] {
+  const { trace } = run;
+  const sends = sendsOf(trace, event).filter(
+    (send) => send === event || trace.word(send) === keyType || !isRoutine(run, send),
+  );
+  const types = [...new Set(sends.map((send) => trace.word(send)))].slice(0, MOST_EFFECT_STEPS);
+  return types.map((type) => sends.filter((send) => trace.word(send) === type));
+}
+
+/** The other messages of the same broadcast. */
+function siblingsOf(trace: Trace, send: EventId): readonly EventId[] {
+  return sendsOf(trace, send).filter((one) => trace.to(one) !== trace.to(send) && trace.word(one) === trace.word(send));
+}
+
+function absencesOf(
+  trace: Trace,
+  process: ProcessId | undefined,
+  query: FocusSpec['missing'],
+): { readonly missing: Step; readonly silences: readonly Silence[] } {
+  if (query === undefined) return { missing: [], silences: [] };
+  const receivers = [present(query.to ?? process, 'the receiver of a missing message')].flat();
+  const missing = findMessages(trace, { ...query, to: receivers }).filter((send) => !hasArrived(trace, send));
+  const links = missing.map((send) => endsOf(trace, send));
+  const silences = [query.from ?? []]
+    .flat()
+    .flatMap((from) => receivers.map((to) => ({ from, to, words: query.words })))
+    .filter(({ from, to }) => from !== to && !links.some((link) => link.from === from && link.to === to));
+  return { missing, silences };
+}
+
+function isRoutine({ protocol, trace }: Run, send: EventId): boolean {
+  return protocol.isRoutine?.(trace.word(send), payloadOf(trace, send)) === true;
+}

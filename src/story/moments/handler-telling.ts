@@ -1,0 +1,77 @@
+/** Tells a handler of an algorithm that has no sentences of its own: its cause, its changes and its messages. */
+import * as strings from '#strings/moments.ts';
+import * as scene from '#strings/scene.ts';
+import { abridged, listOf } from '../../core/base/words.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Telling } from '../../core/sim/protocol/telling.ts';
+import { payloadOf } from '../../core/sim/trace/payload.ts';
+import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
+import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
+
+/** Finding the changed fields needs a replay, so only the first events of a run name them. */
+const EVENTS_WITH_CHANGES = 2_000;
+const MOST_CHANGES = 2;
+const MOST_TYPES = 2;
+const LONGEST_VALUE = 32;
+
+/** `step`: the sentence of the event, if it is a step. It takes the place of the changed fields. */
+export function tellHandler(simulation: Simulation, { id, process = '' }: TraceEvent, step?: string): Telling {
+  const { trace, protocol } = simulation;
+  const sends = sendsOf(trace, id).filter((send) => !protocol.isRoutine?.(trace.word(send), payloadOf(trace, send)));
+  const types = [...new Set(sends.map((send) => trace.word(send)))].slice(0, MOST_TYPES);
+  const changes = step === undefined ? changesAt(simulation, id) : [];
+  const fields = changes.map(({ name, value }) => `${name} = ${abridged(value, LONGEST_VALUE)}`).join(', ');
+  const text = [
+    causeText(simulation, handlerOf(trace, id), process),
+    step ?? (fields && scene.nowHolds(fields)),
+    ...types.map((type) => sentText(simulation, process, type, sends)),
+  ];
+  const told = { text: text.filter(Boolean).join(' '), focus: { chain: 1 } };
+  if (step !== undefined) return told;
+  // A message that sets off a broadcast usually begins the next phase.
+  const weight = trace.kind(id) === 'receive' && sends.length > types.length ? 'key' : 'turn';
+  if (sends[0] !== undefined) {
+    const type = trace.word(sends[0]);
+    const what = told.text.includes(type) ? type : protocol.caption(type, payloadOf(trace, sends[0]));
+    return { ...told, title: strings.sendsType(process, what), weight };
+  }
+  const field = changes[0]?.name;
+  return field === undefined ? { ...told, weight: 'detail' } : { ...told, title: strings.setsField(process, field) };
+}
+
+export function causeText(simulation: Simulation, handler: EventId, process: string): string | undefined {
+  const { trace } = simulation;
+  if (handler < 0) return undefined;
+  if (trace.kind(handler) === 'timer') return scene.timerFires(process, trace.word(handler));
+  if (trace.kind(handler) !== 'receive') return undefined;
+  return scene.receives(process, wordsOf(simulation, handler), endsOf(trace, handler).from);
+}
+
+function wordsOf({ protocol, trace }: Simulation, message: EventId): string {
+  return `“${protocol.caption(trace.word(message), payloadOf(trace, message))}”`;
+}
+
+function sentText(simulation: Simulation, process: string, type: string, all: readonly EventId[]): string {
+  const sends = all.filter((send) => simulation.trace.word(send) === type);
+  const [words = '', other] = new Set(sends.map((send) => wordsOf(simulation, send)));
+  const receivers = [...new Set(sends.map((send) => endsOf(simulation.trace, send).to))];
+  const to = receivers.length > 3 ? scene.processCount(receivers.length) : listOf(receivers);
+  return scene.sends(process, other === undefined ? words : `“${type}”`, to);
+}
+
+function changesAt(simulation: Simulation, handler: EventId): readonly { name: string; value: string }[] {
+  const { trace, protocol } = simulation;
+  if (handler >= EVENTS_WITH_CHANGES) return [];
+  const lane = trace.lane(handler);
+  const at = trace.at(handler);
+  // The world knows only the last change that a process makes in an instant.
+  for (let id = handler + 1; id < trace.countAt(at); id += 1)
+    if (trace.lane(id) === lane && ['receive', 'timer', 'crash'].includes(trace.kind(id))) return [];
+  const process = passingWorld(simulation, at).processes[lane];
+  if (process === undefined) return [];
+  const { facts, before } = protocol.describe(process.snapshot);
+  const old = before?.() ?? [];
+  return facts
+    .filter(({ name, value }) => old.some((one) => one.name === name && one.value !== value))
+    .slice(0, MOST_CHANGES);
+}

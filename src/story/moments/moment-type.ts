@@ -1,0 +1,17 @@
+import type { Telling, Weight } from '../../core/sim/protocol/telling.ts';
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+
+/** Its texts name processes by id (see `withNames`). `focusOf` gives its messages. */
+export interface Moment extends Telling {
+  readonly at: TrueTime;
+  /** An outcome has none. */
+  readonly event: EventId | undefined;
+  readonly process: ProcessId | undefined;
+  readonly title: string;
+  readonly weight: Weight;
+  /** The indices of the faults whose beginning it tells. */
+  readonly faults?: readonly number[];
+  /** Set on the outcome, and where a claim breaks. `allowed`: something bad happened that no claim forbids. */
+  readonly result?: 'fine' | 'allowed' | 'broken' | 'open';
+}

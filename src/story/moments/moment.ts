@@ -1,0 +1,123 @@
+/** The sentence for any instant of a run. Where nothing worth a sentence happens, the last one stays. */
+import * as strings from '#strings/moments.ts';
+import { atOnce } from '../../core/base/at-once.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { abridged } from '../../core/base/words.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
+import type { Telling, Weight } from '../../core/sim/protocol/telling.ts';
+import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { findingOf } from '../standing.ts';
+import { defaultTelling, defaultTitle } from './default-telling.ts';
+import { marksAt } from './fault-marks.ts';
+import { faultMoment } from './fault-moment.ts';
+import type { Moment } from './moment-type.ts';
+import { tellFault } from './tell-fault.ts';
+
+export type { Moment };
+
+const WEIGHTS: readonly Weight[] = ['detail', 'turn', 'key', 'harm'];
+
+/** Events that are read, back from the playhead, before the search gives up. */
+const MOST_LOOKED_AT = 4_000;
+
+/** A run is a pure function of its scenario, so the sentence of one of its events never changes. */
+const cache = new WeakMap<Scenario, Map<EventId, Moment | undefined>>();
+
+/** The last instant up to `at` that has a sentence; undefined: none so far. */
+export function momentAt(simulation: Simulation, at: TrueTime): Moment | undefined {
+  return atOnce(latestMoment(simulation, at));
+}
+
+/** The last instant up to `at` that has a sentence. In pieces, since each may need a replay. */
+export function* latestMoment(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
+  const { trace } = simulation;
+  const last = trace.countAt(at) - 1;
+  for (let event = last; event >= 0 && last - event < MOST_LOOKED_AT; event = trace.countAt(trace.at(event) - 1) - 1) {
+    const moment = yield* momentOfInstant(simulation, trace.at(event));
+    if (moment !== undefined) return moment;
+  }
+  return undefined;
+}
+
+/** Tells the faults at exactly this time, and of the other events the last one with the greatest weight. */
+export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
+  const { trace, scenario, reached } = simulation;
+  // A slice can end between two events of one instant, whose world is then not known yet.
+  if (at > Math.max(reached, 0)) return undefined;
+  const end = trace.countAt(at);
+  const marks = marksAt(simulation, at);
+  let best: Moment | undefined;
+  for (let event = Math.max(trace.countAt(at - 1), end - MOST_LOOKED_AT); event < end; event += 1) {
+    if (marks.some(({ events }) => events.includes(event))) continue;
+    const isNew = !cache.get(scenario)?.has(event);
+    const moment = momentOfEvent(simulation, event);
+    if (moment && WEIGHTS.indexOf(moment.weight) >= WEIGHTS.indexOf(best?.weight ?? 'detail')) best = moment;
+    if (isNew) yield;
+  }
+  const other = withBrokenClaim(simulation, at, best);
+  return marks.length === 0
+    ? other
+    : faultMoment(simulation, marks, other, (event) => momentOfEvent(simulation, event));
+}
+
+function withBrokenClaim(run: Simulation, at: TrueTime, best: Moment | undefined): Moment | undefined {
+  const { trace, verdicts } = run;
+  const broken = verdicts.find((one) => one.holds === false && one.type === 'safety' && one.at === at);
+  if (broken === undefined) return best;
+  if (best?.weight === 'harm') return { ...best, result: 'broken' };
+  const event = best?.event ?? broken.events.findLast((id) => trace.at(id) === at) ?? trace.countAt(at) - 1;
+  return {
+    at,
+    event,
+    process: trace.lanes[trace.lane(event)],
+    text: shortened(findingOf(run, broken)),
+    title: strings.claimBreaks,
+    focus: best?.focus,
+    weight: 'harm',
+    result: 'broken',
+  };
+}
+
+/** undefined: the event is routine. */
+export function sentenceOf(simulation: Simulation, event: EventId): string | undefined {
+  const mark = marksAt(simulation, simulation.trace.at(event)).find((one) => one.event === event);
+  return momentOfEvent(simulation, event)?.text ?? (mark && tellFault(simulation, mark).text);
+}
+
+function momentOfEvent(simulation: Simulation, event: EventId): Moment | undefined {
+  const { scenario, reached } = simulation;
+  if (reached < 0) return tell(simulation, event);
+  const known = cache.get(scenario) ?? new Map<EventId, Moment | undefined>();
+  cache.set(scenario, known);
+  if (!known.has(event)) known.set(event, tell(simulation, event));
+  return known.get(event);
+}
+
+function tell(simulation: Simulation, id: EventId): Moment | undefined {
+  const { trace, scenario, protocol } = simulation;
+  if (isTransportStep(trace, id)) return undefined;
+  const event = trace.seen(id);
+  const world = () => passingWorld(simulation, event.at);
+  const told = protocol.tell?.(event, world, scenario, trace.prefix(id + 1)) ?? defaultTelling(simulation, event);
+  if (told === undefined) return undefined;
+  const telling: Telling = typeof told === 'string' ? { text: told } : told;
+  return {
+    ...telling,
+    at: event.at,
+    event: id,
+    process: event.process,
+    text: shortened(telling.text),
+    title: abridged(telling.title ?? defaultTitle(simulation, event), 40),
+    weight: telling.weight ?? 'turn',
+  };
+}
+
+/** A word may be a value that appends have made long. Only ASCII is taken for one: Chinese has no spaces. */
+export function shortened(text: string): string {
+  return abridged(
+    text.replace(/[!-~]{60,}/g, (word) => abridged(word, 40)),
+    800,
+  );
+}

@@ -1,0 +1,137 @@
+/** A run told in moments: the few turns that a teacher would stop at, and the outcome (docs/moments.md). */
+import { atOnce } from '../../core/base/at-once.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { extraRun, withoutFaults } from '../extra-run.ts';
+import { isAction, originOf } from '../origin.ts';
+import { findOutcome } from '../outcome/outcome.ts';
+import type { TimeSpan } from '../view/time-span.ts';
+import { chooseMoments, keyOf } from './choose-moments.ts';
+import { marksAt } from './fault-marks.ts';
+import { latestMoment, type Moment, momentOfInstant } from './moment.ts';
+
+/** A stretch of a run with its moments. Most runs are one chapter. Both ends of the span belong to it. */
+export interface Chapter extends TimeSpan {
+  /** Ascending, each at a time of its own. The last chapter of a computed run ends with the outcome. */
+  readonly moments: readonly Moment[];
+  /** The moment that the run exists for. */
+  readonly key: Moment | undefined;
+}
+
+/** A longer run has several chapters, so that the moments around the playhead cost the same in any run. */
+const CHAPTER_EVENTS = 30_000;
+
+const cache = new WeakMap<Simulation, Map<TrueTime, Chapter>>();
+
+/** The moments of a run; of a long one, those around `at`. */
+export function moments(simulation: Simulation, at: TrueTime = 0): readonly Moment[] {
+  return atOnce(chapterAt(simulation, at)).moments;
+}
+
+/** The moments of all chapters. */
+export function* allMoments(simulation: Simulation): Pieces<readonly Moment[]> {
+  const all: Moment[] = [];
+  for (let time = 0; time <= simulation.reached; ) {
+    const chapter = yield* chapterAt(simulation, time);
+    all.push(...chapter.moments);
+    time = chapter.to + 1;
+  }
+  return all;
+}
+
+/** For a still. In a long run it comes from the chapter in which a claim breaks, or from the first. */
+export function* keyMoment(simulation: Simulation): Pieces<Moment | undefined> {
+  const broken = simulation.verdicts.find(({ holds }) => holds === false);
+  return (yield* chapterAt(simulation, broken?.at ?? 0)).key;
+}
+
+/** What the player says with the playhead at `at`: the outcome at the end, and else the latest sentence. */
+export function* shownMoment(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
+  return (
+    (at >= simulation.reached ? yield* findOutcome(simulation) : undefined) ?? (yield* latestMoment(simulation, at))
+  );
+}
+
+/** Where Next (`1`) or Back (`-1`) leads from `at`, across chapters. */
+export function* adjacentMoment(simulation: Simulation, at: TrueTime, direction: 1 | -1): Pieces<Moment | undefined> {
+  for (let time = Math.min(at, simulation.reached); time >= 0 && time <= simulation.reached; ) {
+    const { from, to, moments: all } = yield* chapterAt(simulation, time);
+    const found = direction > 0 ? all.find((one) => one.at > at) : all.findLast((one) => one.at < at);
+    if (found !== undefined) return found;
+    time = direction > 0 ? to + 1 : from - 1;
+  }
+  return undefined;
+}
+
+export function* chapterAt(simulation: Simulation, at: TrueTime): Pieces<Chapter> {
+  const span = spanAt(simulation, at);
+  const known = cache.get(simulation) ?? new Map<TrueTime, Chapter>();
+  cache.set(simulation, known);
+  const chapter = known.get(span.from) ?? (yield* readChapter(simulation, span));
+  known.set(span.from, chapter);
+  return chapter;
+}
+
+/** Whether the run is computed to the end of the chapter around `at`. */
+export function isChapterComplete(simulation: Simulation, at: TrueTime): boolean {
+  return simulation.status !== 'running' || spanAt(simulation, at).to < simulation.reached;
+}
+
+function spanAt({ trace, reached, protocol }: Simulation, at: TrueTime): TimeSpan {
+  if (protocol.momentTimes) return { from: 0, to: Math.max(reached, 0) };
+  const first = Math.floor(Math.max(trace.countAt(at) - 1, 0) / CHAPTER_EVENTS) * CHAPTER_EVENTS;
+  const next = first + CHAPTER_EVENTS;
+  return {
+    from: first === 0 ? 0 : trace.at(first),
+    to: next < trace.length ? trace.at(next) - 1 : Math.max(reached, 0),
+  };
+}
+
+/** The moments of any span, chosen without regard to the rest of the run. */
+export function* readChapter(simulation: Simulation, span: TimeSpan): Pieces<Chapter> {
+  const { reached } = simulation;
+  const hasOutcome = simulation.status !== 'running' && span.to >= reached;
+  const to = hasOutcome ? reached - 1 : span.to;
+  const candidates = yield* sentencesIn(simulation, span.from, to);
+  const chosen = simulation.protocol.momentTimes
+    ? candidates
+    : chooseMoments(simulation, candidates, yield* sentencesWithoutOwnFaults(simulation, candidates, to));
+  const outcome = hasOutcome ? yield* findOutcome(simulation) : undefined;
+  const all = [...chosen, ...(outcome === undefined ? [] : [outcome])];
+  return { ...span, moments: all, key: keyOf(all, originOf(simulation).gallery?.keyAt) };
+}
+
+function* sentencesIn(simulation: Simulation, from: TrueTime, to: TrueTime): Pieces<readonly Moment[]> {
+  const found: Moment[] = [];
+  for (const at of instantsIn(simulation, from, to)) {
+    const moment = yield* momentOfInstant(simulation, at);
+    if (moment !== undefined) found.push(moment);
+  }
+  return found;
+}
+
+/** What would be told, from the first of the user's faults among `candidates` on, if they were not there. */
+function* sentencesWithoutOwnFaults(
+  run: Simulation,
+  candidates: readonly Moment[],
+  to: TrueTime,
+): Pieces<readonly Moment[] | undefined> {
+  const { ownFaults } = originOf(run);
+  const own = candidates
+    .flatMap(({ at }) => marksAt(run, at))
+    .filter(({ index, fault, phase }) => phase === 'begin' && ownFaults.includes(index) && !isAction(run, fault));
+  if (own[0] === undefined) return undefined;
+  const scenario = withoutFaults(
+    run.scenario,
+    own.map(({ index }) => index),
+  );
+  const without = yield* extraRun(run, { ...scenario, duration: to + 1 });
+  return without && (yield* sentencesIn(without, run.trace.at(own[0].event), to));
+}
+
+function* instantsIn({ trace, protocol }: Simulation, from: TrueTime, to: TrueTime): Generator<TrueTime> {
+  if (protocol.momentTimes) return yield* protocol.momentTimes().filter((at) => at >= from && at <= to);
+  const end = trace.countAt(to);
+  for (let event = trace.countAt(from - 1); event < end; event = trace.countAt(trace.at(event))) yield trace.at(event);
+}

@@ -1,0 +1,29 @@
+/** Finds when the requests that the user has added to a gallery run are sent and answered. The story stops at both. */
+import { operationJobs } from '../../core/sim/define/work.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { originOf } from '../origin.ts';
+
+/** More than these are a workload, not presses. The latest are told. */
+const MOST_TOLD = 6;
+
+const cache = new WeakMap<Simulation, readonly EventId[]>();
+
+export function ownCalls(run: Simulation): readonly EventId[] {
+  const calls = cache.get(run) ?? findCalls(run);
+  cache.set(run, calls);
+  return calls;
+}
+
+function findCalls(run: Simulation): readonly EventId[] {
+  const requests = originOf(run).ownRequests.slice(-MOST_TOLD);
+  if (requests.length === 0) return [];
+  const { trace } = run;
+  const jobs = operationJobs(run);
+  const own = requests.map(
+    ({ client, when }) =>
+      jobs.findLast(({ process, from }) => process === client && 'at' in when && from === when.at)?.operation,
+  );
+  const { operations } = trace;
+  return trace.calls().filter((id) => own.includes(operations[trace.subject(id)]));
+}

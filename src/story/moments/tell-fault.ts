@@ -1,0 +1,214 @@
+/** The sentences and titles of faults, whatever the protocol. */
+import * as titles from '#strings/moments.ts';
+import * as strings from '#strings/world.ts';
+import { unreachable } from '../../core/base/assert.ts';
+import { abridged, joined, lengthText } from '../../core/base/words.ts';
+import { isCut, tellObstacles, tellWorstCut } from '../../core/sim/define/obstacles.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import { linksCutBy } from '../../core/sim/network/links.ts';
+import { promptNamed, promptsOf } from '../../core/sim/protocol/runtime.ts';
+import type { Fault, ProcessId } from '../../core/sim/scenario.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
+import { payloadOf } from '../../core/sim/trace/payload.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { endsOf } from '../find-messages.ts';
+import { isAction } from '../origin.ts';
+import type { FaultMark } from './fault-marks.ts';
+
+export interface FaultWords {
+  readonly title: string;
+  readonly text: string;
+  /** A second sentence, for a fault that has its moment to itself. */
+  readonly remark?: string;
+  /** Faults of one instant with the same function share a sentence. */
+  readonly shared?: (names: readonly string[], count: number) => string;
+  /** The fault did not do what its kind usually does, so the protocol's sentence for it is not used. */
+  readonly isUnusual?: boolean;
+}
+
+export function tellFault(run: Simulation, mark: FaultMark): FaultWords {
+  const { trace } = run;
+  const { fault, phase, event } = mark;
+  if (phase === 'moot') return { title: titles.noTarget, text: tellMoot(run, fault), isUnusual: true };
+  if (trace.kind(event) === 'lost') return { title: titles.messageLost, text: tellLoss(run, event) };
+  return phase === 'begin' ? ofBegin(run, mark) : ofEnd(run, mark);
+}
+
+function ofBegin(run: Simulation, mark: FaultMark): FaultWords {
+  const { fault } = mark;
+  switch (fault.kind) {
+    case 'crash':
+    case 'restart':
+    case 'pause':
+      return ofProcess(run, mark, fault.process);
+    case 'wipe': {
+      const tell = run.trace.kind(mark.event) === 'restart' ? strings.restartedEmpty : strings.wiped;
+      return { title: titles.losesDisk(fault.process), text: tell(fault.process), isUnusual: true };
+    }
+    case 'partition': {
+      const [one = [], other = [], ...more] = fault.groups;
+      const text = more.length === 0 ? strings.partitioned(one, other) : strings.cutIntoParts(fault.groups.length);
+      return { title: titles.partition, text };
+    }
+    case 'isolate':
+      return shared(titles.isCutOff(fault.process), strings.isolated, fault.process);
+    case 'cut':
+      return {
+        title: titles.linkCut,
+        text: (fault.bothWays ? strings.cutBothWays : strings.cutOneWay)(fault.from, fault.to),
+      };
+    case 'degrade':
+      return { title: titles.linkChanges, text: tellDegrade(fault) };
+    case 'skew':
+      return {
+        title: titles.clockJumps,
+        text: strings.clockJumps(fault.process, fault.by > 0, lengthText(Math.abs(fault.by))),
+      };
+    case 'drift':
+      return {
+        title: titles.clockDrifts,
+        text: strings.clockDrifts(fault.process, fault.ppm > 0, String(Math.abs(fault.ppm) / 10_000)),
+      };
+    case 'snooze':
+      return shared(titles.timersWait, strings.timersWait, fault.process);
+    case 'hold':
+      return { title: titles.takeOver, text: strings.held };
+    case 'corrupt':
+      return shared(titles.lies(fault.process), strings.lies, fault.process);
+    case 'trigger':
+      return isAction(run, fault)
+        ? { title: titles.acts(fault.process), text: strings.isPrompted(fault.process, timerTitle(run, fault)) }
+        : shared(titles.timerFires, strings.firesEarly, fault.process);
+    case 'drop':
+    case 'lose':
+      return { title: titles.messageLost, text: strings.isDropped(messageAt(run, fault.message)) };
+    case 'duplicate':
+      return { title: titles.messageDuplicated, text: strings.isDuplicated(messageAt(run, fault.message)) };
+    case 'delay':
+      return {
+        title: titles.messageDelayed,
+        text: strings.isDelayed(messageAt(run, fault.message), lengthText(fault.by)),
+      };
+    case 'deliver':
+      return { title: titles.messageArrives, text: strings.isDelivered(messageAt(run, fault.message)) };
+    default:
+      return unreachable(fault);
+  }
+}
+
+function ofEnd(run: Simulation, mark: FaultMark): FaultWords {
+  const { fault } = mark;
+  const title = titles.faultEnds;
+  switch (fault.kind) {
+    case 'crash':
+    case 'pause':
+      return ofProcess(run, mark, fault.process);
+    case 'partition':
+      return ofHealing(run, mark, strings.partitionEnds);
+    case 'isolate':
+      return ofHealing(run, mark, strings.isolationEnds(fault.process));
+    case 'cut':
+      return ofHealing(run, mark, (fault.bothWays ? strings.worksBothWays : strings.worksOneWay)(fault.from, fault.to));
+    case 'hold':
+      return { title, text: strings.holdEnds };
+    case 'corrupt':
+      return { title, text: strings.isHonest(fault.process) };
+    case 'drift':
+      return { title, text: strings.driftEnds(fault.process) };
+    case 'snooze':
+      return shared(title, strings.timersRun, fault.process);
+    default:
+      return { title, text: strings.degradationEnds };
+  }
+}
+
+/** Faults can overlap, so it tells what happened to the process, not what the fault asked for. */
+function ofProcess(run: Simulation, { event, phase }: FaultMark, process: ProcessId): FaultWords {
+  const at = run.trace.at(event);
+  switch (run.trace.kind(event)) {
+    case 'crash':
+      return { ...shared(titles.crashes(process), strings.crashed, process), remark: strings.crashIsSilent };
+    case 'pause':
+      return { ...shared(titles.pauses(process), strings.paused, process), remark: strings.pauseIsSilent };
+    case 'resume':
+      return { ...shared(titles.resumes(process), strings.resumed, process), remark: strings.pauseIsUnnoticed };
+    case 'restart':
+      if (run.trace.word(event) === 'wiped')
+        return { title: titles.restarts(process), text: strings.restartedEmpty(process), isUnusual: true };
+      return { ...shared(titles.restarts(process), strings.restarted, process), remark: strings.onlyDiskIsLeft };
+    default: {
+      const state = tellObstacles(passingWorld(run, at), undefined, [process]);
+      const text = joined([(phase === 'begin' ? strings.hitsAgain : strings.endsUnnoticed)(process), state]);
+      return { title: titles.noChange, text, isUnusual: true };
+    }
+  }
+}
+
+/** `healed` is said only if no other fault keeps one of its links cut; for a partition, any link. */
+function ofHealing(run: Simulation, { fault, event }: FaultMark, healed: string): FaultWords {
+  const { lanes } = run.trace;
+  const world = passingWorld(run, run.trace.at(event));
+  const rest = tellWorstCut(world);
+  const staysCut = (link: number) =>
+    isCut(world, lanes[Math.floor(link / lanes.length)] ?? '', lanes[link % lanes.length] ?? '');
+  const links = linksCutBy(fault, lanes);
+  const isHealed = rest === '' || (fault.kind !== 'partition' && !links.some(staysCut));
+  const text = isHealed ? healed : joined([links.every(staysCut) ? strings.nothingHeals : strings.partlyHeals, rest]);
+  return { title: isHealed ? titles.reconnected : titles.cutEnds, text, isUnusual: rest !== '' };
+}
+
+function shared(title: string, tell: NonNullable<FaultWords['shared']>, process: ProcessId): FaultWords {
+  return { title, text: tell([process], 1), shared: tell };
+}
+
+function tellDegrade({ from, to, bothWays, loss, duplicate, delay }: Extract<Fault, { kind: 'degrade' }>): string {
+  const percent = (share: number) => String(Math.round(share * 1e6) / 1e4);
+  const changes = [
+    ...(loss === undefined ? [] : [strings.lossOf(percent(loss))]),
+    ...(duplicate === undefined ? [] : [strings.duplicatesOf(percent(duplicate))]),
+    ...(delay === undefined ? [] : [strings.delayOf([...new Set(delay)].map(lengthText).join(' – '))]),
+  ];
+  if (from === '*' && to === '*') return strings.allDegraded(changes);
+  const name = (end: string) => (end === '*' ? strings.theOthers : end);
+  return strings.degraded(name(from), name(to), bothWays, changes);
+}
+
+function tellLoss(run: Simulation, lost: EventId): string {
+  const { trace } = run;
+  const message = messageAt(run, trace.address(lost));
+  if (trace.word(lost) === 'crashed') return strings.isLostAtCrashed(message, endsOf(trace, lost).to);
+  return trace.word(lost) === 'cut' ? strings.isLostOnCut(message) : strings.isLost(message);
+}
+
+/** Why a fault finds no target. */
+export function tellMoot(run: Simulation, fault: Fault): string {
+  if ('message' in fault) {
+    const [from = '', to = '', number = ''] = fault.message.split(/[-.]/);
+    const isMove = fault.kind === 'deliver' || fault.kind === 'lose';
+    return (isMove ? strings.cannotMove : strings.neverSent)(from, to, number);
+  }
+  if (fault.at > run.reached) return strings.comesTooLate;
+  if (fault.kind === 'restart') return strings.isNotDown(fault.process);
+  if (fault.kind === 'pause') return strings.cannotPause(fault.process);
+  if (fault.kind !== 'trigger') return strings.findsNoTarget;
+  const state = tellObstacles(passingWorld(run, fault.at), undefined, [fault.process]);
+  return joined([strings.cannotFire(fault.process, timerTitle(run, fault)), state || strings.timerIsNotSet]);
+}
+
+function timerTitle(
+  { protocol, scenario }: Simulation,
+  { process, timer }: Extract<Fault, { kind: 'trigger' }>,
+): string {
+  const prompt = promptNamed(promptsOf(protocol, process, scenario.processes), timer);
+  return (prompt ?? protocol.timers.find(({ name }) => name === timer))?.title ?? timer;
+}
+
+/** `“vote?” from S1 to S2`. */
+function messageAt({ trace, protocol, scenario }: Simulation, address: string): string {
+  const send = findSend(trace, address);
+  if (send === undefined) return address;
+  const { from, to } = endsOf(trace, send);
+  const past = { scenario, trace: trace.prefix(trace.countAt(trace.at(send))) };
+  const words = protocol.sceneCaption?.(send, past) || protocol.caption(trace.word(send), payloadOf(trace, send));
+  return strings.message(abridged(words, 40), from, to);
+}

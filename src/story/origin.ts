@@ -1,0 +1,59 @@
+/** Finds the gallery run that a scenario was made from, and so tells the user's faults from the prepared ones. */
+import { holdAt } from '../core/hand/play.ts';
+import { parseText } from '../core/scenario/text.ts';
+import { isSame, sameGlobalFields } from '../core/sim/engine/difference.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { GalleryRun } from '../core/sim/protocol/presentation.ts';
+import { promptNamed, promptsOf } from '../core/sim/protocol/runtime.ts';
+import type { Fault, Request, Scenario } from '../core/sim/scenario.ts';
+
+export interface Origin {
+  /** The gallery run with the same title. */
+  readonly gallery: GalleryRun | undefined;
+  /** Whether it differs from that run in a way that could make the title false. More time alone does not. */
+  readonly isEdited: boolean;
+  /** The indices of the faults that the gallery run lacks; all, if there is no such run. */
+  readonly ownFaults: readonly number[];
+  /** The single requests that were added to the gallery run. */
+  readonly ownRequests: readonly Request[];
+}
+
+type Run = Pick<Simulation, 'scenario' | 'protocol'>;
+
+const cache = new WeakMap<Scenario, Origin>();
+const parsed = new WeakMap<GalleryRun, ReturnType<typeof parseText>>();
+
+export function originOf(run: Run): Origin {
+  const origin = cache.get(run.scenario) ?? findOrigin(run);
+  cache.set(run.scenario, origin);
+  return origin;
+}
+
+function findOrigin({ scenario, protocol }: Run): Origin {
+  const line = `title ${JSON.stringify(scenario.title)}`;
+  const gallery = protocol.gallery.find(({ text }) => text.includes(line));
+  const read = gallery && (parsed.get(gallery) ?? parseText(gallery.text, () => protocol));
+  if (gallery === undefined || !read?.ok)
+    return { gallery, isEdited: false, ownFaults: [...scenario.faults.keys()], ownRequests: [] };
+  parsed.set(gallery, read);
+  const original = read.value;
+  const isIntact =
+    sameGlobalFields(original, scenario) &&
+    isSame(original.faults, scenario.faults) &&
+    isSame(original.workload, scenario.workload) &&
+    scenario.duration >= original.duration;
+  const ownFaults = scenario.faults.flatMap((fault, index) =>
+    original.faults.some((one) => isSame(one, fault)) ? [] : [index],
+  );
+  const ownRequests = scenario.workload.filter(
+    (request) => 'at' in request.when && !original.workload.some((one) => isSame(one, request)),
+  );
+  return { gallery, isEdited: !isIntact, ownFaults, ownRequests };
+}
+
+/** Whether the line drives the run rather than disturbs it: a prompt such as "Send to S2", or a move by hand. */
+export function isAction({ protocol, scenario }: Run, fault: Fault): boolean {
+  if (fault.kind !== 'trigger') return fault.kind === 'deliver' || fault.kind === 'hold';
+  const prompt = promptNamed(promptsOf(protocol, fault.process, scenario.processes), fault.timer);
+  return prompt !== undefined || holdAt(scenario, fault.at) !== undefined;
+}

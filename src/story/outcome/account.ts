@@ -1,0 +1,141 @@
+/** The account of a finished run: the work that was planned, done, refused and left waiting (docs/effects.md). */
+import type { Pieces } from '../../core/base/pieces.ts';
+import { holdAt } from '../../core/hand/play.ts';
+import { MAX_DURATION } from '../../core/scenario/limits.ts';
+import { operationWork } from '../../core/sim/define/work.ts';
+import { endOf } from '../../core/sim/engine/script.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { OutcomeTelling } from '../../core/sim/protocol/telling.ts';
+import type { Job, Tally, Work } from '../../core/sim/protocol/work.ts';
+import type { Micros, Scenario } from '../../core/sim/scenario.ts';
+import { type Allowance, extraRun } from '../extra-run.ts';
+import { failedProbe } from './probe.ts';
+
+export interface Account {
+  readonly run: Simulation;
+  /** The protocol's own words on the end. */
+  readonly told: OutcomeTelling | undefined;
+  /** The kinds of work that have jobs. */
+  readonly entries: readonly Entry[];
+  /** `short`: work is refused, abandoned or stuck. `pending`: work waits, and more time would do it. */
+  readonly status: 'done' | 'pending' | 'short';
+  /** The same run for longer, if something was undecided at the end. */
+  readonly later: Simulation | undefined;
+}
+
+export interface Entry {
+  readonly work: Work;
+  /** At the end of the run, without ongoing jobs that are merely under way. */
+  readonly tally: Tally;
+  /** Each job by its key, as it stands after running on. */
+  readonly jobs: ReadonlyMap<string, Job>;
+  /** The jobs of the tally that are not done, as they stand at the end of the run. */
+  readonly undone: ReadonlyMap<string, Job>;
+  readonly status: Account['status'];
+}
+
+/** A run goes on for twice its duration, within these bounds: timeouts can be longer than a short run. */
+const RUN_ON = { least: 2_000_000, most: 20_000_000 } as const;
+
+const cache = new WeakMap<Simulation, Account>();
+
+export function* accountOf(run: Simulation, allowance?: Allowance): Pieces<Account> {
+  const account = cache.get(run) ?? (yield* readAccount(run, allowance));
+  cache.set(run, account);
+  return account;
+}
+
+function* readAccount(run: Simulation, allowance: Allowance | undefined): Pieces<Account> {
+  const { scenario, reached } = run;
+  const works = yield* workOf(run);
+  const told = toldOutcome(run);
+  const isOpen = told?.result === 'open' || works.some(({ jobs }) => jobs.some(({ status }) => status === 'waiting'));
+  const duration = Math.min(reached + Math.min(Math.max(2 * reached, RUN_ON.least), RUN_ON.most), MAX_DURATION);
+  const goesOn = isOpen && duration > reached && !isHeld(run);
+  const later = goesOn ? yield* extraRun(run, { ...scenario, duration }, allowance) : undefined;
+  const laterWorks = later && (yield* workOf(later));
+  const entries = works
+    .map((work) => entryOf(run, work, laterWorks && (laterWorks.find(({ id }) => id === work.id)?.jobs ?? [])))
+    .filter(({ tally }) => tally.planned > 0);
+  const isProbed = duration > reached && !isHeld(run) && entries.every(({ status }) => status === 'done');
+  const probe = isProbed ? yield* failedProbe(run, duration, allowance) : undefined;
+  if (probe !== undefined) entries.push(entryOf(run, probe, undefined));
+  const status = (['short', 'pending'] as const).find((one) => entries.some((entry) => entry.status === one));
+  return { run, told, entries, later, status: status ?? 'done' };
+}
+
+export function toldOutcome(run: Simulation): OutcomeTelling | undefined {
+  return run.protocol.outcome?.(passingWorld(run, run.reached), run);
+}
+
+function* workOf(run: Simulation): Pieces<readonly Work[]> {
+  // A recording has been judged by its own checker.
+  if (run.protocol.momentTimes !== undefined) return [];
+  yield* run.trace.readOperations();
+  const works = run.protocol.work?.(passingWorld(run, run.reached), run) ?? operationWork(run);
+  yield;
+  return works;
+}
+
+/** Work then waits for the user's next move, not for the system. */
+function isHeld({ scenario, reached }: Simulation): boolean {
+  return holdAt(scenario, reached - 1) !== undefined;
+}
+
+function entryOf(run: Simulation, work: Work, laterJobs: readonly Job[] | undefined): Entry {
+  const { scenario, reached } = run;
+  const later = byKey(laterJobs ?? []);
+  const usual = longestWait(work.jobs);
+  const isLong = (wait: Micros) => isClearlyLonger(scenario, wait, usual);
+  const lastsToEnd = scenario.faults.some((fault) => fault.at < reached && (endOf(fault) ?? 0) >= reached);
+  const jobs = new Map<string, Job>();
+  const undone = new Map<string, Job>();
+  const tally = { planned: 0, done: 0, refused: 0, abandoned: 0, waiting: 0 };
+  let isShort = false;
+  for (const [key, job] of byKey(work.jobs)) {
+    const final = job.status === 'waiting' ? (later.get(key) ?? job) : job;
+    if (job.status === 'waiting') {
+      const isStuck = later.has(key) && final.status !== 'done';
+      if (work.isOngoing && !isStuck && !isLong((final.until ?? reached) - job.from)) continue;
+      // Without a look ahead, or if help comes only after the end, a long wait is an outage.
+      isShort ||= isStuck || (!isHeld(run) && (lastsToEnd || !laterJobs) && isLong(reached - job.from));
+    } else isShort ||= job.status !== 'done';
+    jobs.set(key, final);
+    if (job.status !== 'done') undone.set(key, job);
+    tally.planned += 1;
+    tally[job.status] += 1;
+  }
+  return { work, tally, jobs, undone, status: isShort ? 'short' : tally.waiting > 0 ? 'pending' : 'done' };
+}
+
+function byKey(jobs: readonly Job[]): ReadonlyMap<string, Job> {
+  const counts = new Map<string, number>();
+  return new Map(
+    jobs.map((job) => {
+      const name = job.id ?? `${job.process} ${job.from}`;
+      counts.set(name, (counts.get(name) ?? 0) + 1);
+      return [`${name} ${counts.get(name)}`, job];
+    }),
+  );
+}
+
+/** Zero unless the job is done. */
+export function waitOf({ status, from, until = from }: Job): Micros {
+  return status === 'done' ? until - from : 0;
+}
+
+export function longestWait(jobs: readonly Job[]): Micros {
+  return jobs.reduce((most, job) => Math.max(most, waitOf(job)), 0);
+}
+
+/** By more than a third, and by more than chance can add to two round trips. */
+export function isClearlyLonger({ network: { delay } }: Scenario, wait: Micros, usual: Micros): boolean {
+  return wait - usual > Math.max(usual / 3, 4 * (delay[1] - delay[0]), delay[1]);
+}
+
+/** When the last job is done, which may be after the end of the run. */
+export function lastDoneAt({ entries }: Account): number {
+  return entries
+    .flatMap(({ jobs }) => [...jobs.values()])
+    .reduce((last, { status, until = 0 }) => (status === 'done' ? Math.max(last, until) : last), 0);
+}

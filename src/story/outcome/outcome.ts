@@ -1,0 +1,136 @@
+/** The last moment of a run: how it ended, in the user's terms. Its colour is decided here alone (docs/effects.md). */
+import * as strings from '#strings/moments.ts';
+import * as work from '#strings/work.ts';
+import * as world from '#strings/world.ts';
+import { atOnce } from '../../core/base/at-once.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { joined } from '../../core/base/words.ts';
+import { aimedAt } from '../../core/sim/engine/script.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Sentence } from '../../core/sim/protocol/telling.ts';
+import { marksAt } from '../moments/fault-marks.ts';
+import { faultsOf, tellMarks } from '../moments/fault-moment.ts';
+import { firstThatFits } from '../moments/fit.ts';
+import { type Moment, shortened } from '../moments/moment.ts';
+import { originOf } from '../origin.ts';
+import { countOf, datedFinding, shownClaims } from '../standing.ts';
+import { type Account, accountOf, toldOutcome } from './account.ts';
+import { findDiskNotes } from './lost-disk.ts';
+import { tellEntries, tellHindrance, tellLater, tellUnsent, tellWhy } from './tell-account.ts';
+
+export type Outcome = Moment & Required<Pick<Moment, 'result'>>;
+type Ending = Sentence & Pick<Outcome, 'result'>;
+
+const cache = new WeakMap<Simulation, Outcome>();
+
+/** undefined while the run is being computed. It may run on, so the page uses `findOutcome`. */
+export function outcomeOf(simulation: Simulation): Outcome | undefined {
+  return atOnce(findOutcome(simulation));
+}
+
+export function* findOutcome(simulation: Simulation): Pieces<Outcome | undefined> {
+  if (simulation.status === 'running') return undefined;
+  const outcome = cache.get(simulation) ?? (yield* conclude(simulation));
+  cache.set(simulation, outcome);
+  return outcome;
+}
+
+function* conclude(run: Simulation): Pieces<Outcome> {
+  const told = run.status === 'finished' ? toldOutcome(run) : undefined;
+  let ending: Ending = { text: strings.stoppedEarly, result: 'open' };
+  const broken = run.verdicts.find(({ holds }) => holds === false);
+  if (broken !== undefined) {
+    const said = told?.result === 'harm' ? told : { text: ofBroken(run) };
+    // After an edit, the protocol's harm need not be the one that breaks the claim.
+    const finding = said === told && originOf(run).isEdited ? ofBroken(run) : '';
+    const text = firstThatFits(run, [said.text, finding], [said.text]);
+    ending = { ...said, text: joined([text, (yield* findDiskNotes(run)).get(broken.claim)]), result: 'broken' };
+  } else if (run.status === 'finished') ending = ofAccount(yield* accountOf(run));
+  const { title = strings.outcome, phrases, focus, result } = ending;
+  const end = { at: Math.max(run.reached, 0), event: undefined, process: undefined };
+  return {
+    ...end,
+    ...withLastFaults(run, ending.text),
+    title,
+    phrases,
+    focus,
+    result,
+    weight: told?.isKey ? 'key' : 'turn',
+  };
+}
+
+/** A protocol can make the colour worse than the account's, never better. */
+function ofAccount(account: Account): Ending {
+  const { run, told, status, later } = account;
+  const entries = account.entries.filter((one) => one.status === status);
+  const amount = tellEntries(entries);
+  if (told?.result === 'harm') {
+    const rest = status === 'short' && !told.text.includes(amount) ? [amount, tellWhy(run, entries)] : [];
+    return {
+      ...told,
+      text: firstThatFits(run, [told.text, ...rest], [told.text, rest[0]], [told.text]),
+      result: 'allowed',
+    };
+  }
+  if (status !== 'done') {
+    const [then, why] = [tellLater(account, entries), tellWhy(run, entries)];
+    const safe = told?.safe ?? (countOf(checkedClaims(run), 'holds') > 0 ? work.noClaimBroken : '');
+    const text = firstThatFits(
+      run,
+      [amount, then, why, tellUnsent(entries), safe],
+      [amount, then, why, safe],
+      [amount, why, safe],
+      [amount, then, safe],
+      [amount, safe],
+    );
+    if (status === 'pending') return { text, result: 'open' };
+    // A picture of missing messages shows why the work is undone.
+    const focus = told?.focus?.missing && told.focus;
+    return { text, focus, phrases: { fault: amount.slice(0, -1) }, result: 'allowed' };
+  }
+  if (told === undefined) {
+    const { text, result } = ofClaims(run);
+    const isUnchecked = result === 'fine' && amount === '' && run.verdicts.every(({ type }) => type === 'safety');
+    const trouble = isUnchecked ? tellHindrance(run, undefined, run.reached) : '';
+    if (trouble !== '') return { text: joined([trouble, strings.progressUnchecked]), result: 'open' };
+    return { text: joined([amount, text]), result };
+  }
+  const then = told.result === 'open' && later !== undefined ? toldOutcome(later) : undefined;
+  if (then === undefined || then.result === 'open') return { ...told, result: told.result };
+  const text = firstThatFits(run, [told.text, work.decidedLater(then.text)], [told.text]);
+  return { ...told, text, result: 'open' };
+}
+
+/** Adds the faults that no earlier moment can tell: those at the very end or after it, and on messages never sent. */
+function withLastFaults(run: Simulation, text: string): Pick<Moment, 'text' | 'faults'> {
+  const marks = marksAt(run, run.reached).filter(({ phase }) => phase === 'begin' || phase === 'moot');
+  const late = run.scenario.faults.flatMap((fault, index) =>
+    fault.at > run.reached && !aimedAt(fault) ? [index] : [],
+  );
+  const after = late.length > 0 ? world.faultsAfterEnd(late.length) : '';
+  const brief = marks.length > 0 ? world.faultsDoNotAct(marks.length) : '';
+  return {
+    text: shortened(firstThatFits(run, [text, tellMarks(run, marks), after], [text, brief, after])),
+    faults: [...faultsOf(run, marks), ...late],
+  };
+}
+
+function checkedClaims(run: Simulation): ReturnType<typeof shownClaims> {
+  return shownClaims(run).filter((_, index) => !run.protocol.monitors[index]?.isAboutErrors);
+}
+
+/** Code of one's own has only its findings to tell the end, so a second one is added. */
+function ofBroken(run: Simulation): string {
+  const { protocol, verdicts } = run;
+  const findings = verdicts.filter(({ holds }) => holds === false).map((one) => datedFinding(run, one));
+  const [first = '', second] = findings;
+  if (second === undefined || protocol.tell !== undefined) return strings.isBroken(shortened(first));
+  return shortened(strings.areBroken(findings.length, first.replace(/\.$/, ''), second));
+}
+
+function ofClaims(simulation: Simulation): Pick<Outcome, 'text' | 'result'> {
+  const claims = checkedClaims(simulation);
+  if (claims.length === 0) return { text: strings.nothingChecked, result: 'open' };
+  const open = countOf(claims, 'awaited', 'inapplicable');
+  return open > 0 ? { text: strings.someUndecided(open), result: 'open' } : { text: strings.allHold, result: 'fine' };
+}

@@ -1,0 +1,34 @@
+/** Finds an outage that began after the last planned operation, by letting the clients ask once more, unseen. */
+import * as strings from '#strings/work.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { joined, roundedLength } from '../../core/base/words.ts';
+import { tellObstacles, tellWorstCut, withStatus } from '../../core/sim/define/obstacles.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Work } from '../../core/sim/protocol/work.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import { type Allowance, extraRun } from '../extra-run.ts';
+
+export const PROBE = 'probe';
+
+/** Work that is not done, if every client that is up repeats its first request and none is answered by `until`. */
+export function* failedProbe(run: Simulation, until: TrueTime, allowance?: Allowance): Pieces<Work | undefined> {
+  const { scenario, reached } = run;
+  const world = passingWorld(run, reached);
+  const requests = withStatus(world, 'up', scenario.clients)
+    .flatMap((id) => scenario.workload.find(({ client }) => client === id) ?? [])
+    .map((request) => ({ ...request, when: { at: reached + 1 } }));
+  const ofClient = tellObstacles(world, requests[0]?.client, scenario.processes);
+  const ofServers = tellObstacles(world, undefined, scenario.processes);
+  const reason = ofClient === ofServers ? joined([ofServers, tellWorstCut(world)]) : ofClient;
+  if (reason === '' || requests.length === 0) return undefined;
+  const workload = [...scenario.workload, ...requests];
+  const later = yield* extraRun(run, { ...scenario, duration: until, workload }, allowance);
+  const asked = later?.trace.operations.filter(({ invoke }) => invoke > reached) ?? [];
+  if (asked.length === 0 || asked.some(({ status }) => status !== 'unknown')) return undefined;
+  return {
+    id: PROBE,
+    jobs: [{ process: undefined, from: reached, status: 'abandoned', reason }],
+    tell: () => strings.wouldNotAnswer(roundedLength(until - reached)),
+    wait: strings.waitForOne('operation'),
+  };
+}

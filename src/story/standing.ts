@@ -1,0 +1,62 @@
+/** How the page presents a verdict. The verdicts in the trace know nothing of this. */
+
+import * as strings from '#strings/moments.ts';
+import { atTime } from '#strings/work.ts';
+import { asSentence, timeText } from '../core/base/words.ts';
+import { resolveOptions } from '../core/sim/engine/resolve-options.ts';
+import { monitorMemories, type Simulation } from '../core/sim/engine/simulation.ts';
+import { NO_REASON, type RunFacts, type Verdict } from '../core/sim/protocol/claims.ts';
+import { isWarning } from './warnings.ts';
+
+export type Standing = 'broken' | 'warning' | 'holds' | 'awaited' | 'inapplicable';
+
+export interface ShownClaim {
+  readonly verdict: Verdict;
+  readonly standing: Standing;
+  /** Why the claim does not apply, if the verdict's own message does not say so. */
+  readonly reason?: string;
+}
+
+/** How monitors report that a premise has failed. Their messages are part of the trace, so these words stay. */
+const NOT_PROMISED = /^Nothing is promised|from here on nothing is promised|[Nn]ot promised/;
+
+/** A claim whose premise fails does not apply, unless it is broken all the same. */
+export function shownClaims(simulation: Simulation): readonly ShownClaim[] {
+  const { protocol, scenario, verdicts, matches } = simulation;
+  const memories = monitorMemories(simulation);
+  const options = resolveOptions(protocol, scenario);
+  const run: RunFacts = {
+    scenario,
+    option: (id) => options[id],
+    hasSeen: (id) => matches.some(({ situation }) => situation === id),
+  };
+  return verdicts.map((verdict, index): ShownClaim => {
+    if (verdict.holds === false) return asReported(verdict);
+    if (verdict.holds === null && NOT_PROMISED.test(verdict.message)) return { verdict, standing: 'inapplicable' };
+    const reason = protocol.monitors[index]?.inapplicable?.(memories[index], run);
+    return reason === undefined ? asReported(verdict) : { verdict, standing: 'inapplicable', reason };
+  });
+}
+
+/** The verdict without regard to its premise. */
+export function asReported(verdict: Verdict): ShownClaim {
+  if (isWarning(verdict)) return { verdict, standing: 'warning' };
+  return { verdict, standing: verdict.holds === null ? 'awaited' : verdict.holds ? 'holds' : 'broken' };
+}
+
+export function countOf(claims: readonly ShownClaim[], ...standings: readonly Standing[]): number {
+  return claims.filter(({ standing }) => standings.includes(standing)).length;
+}
+
+/** Why a claim is broken. If its code gives no reason, the claim is named. */
+export function findingOf({ protocol }: Simulation, { claim, message, translation }: Verdict): string {
+  const finding = translation ?? asSentence(message);
+  const words = protocol.monitors.find(({ id }) => id === claim)?.claim;
+  return message === NO_REASON && words !== undefined ? strings.doesNotHold(words) : finding;
+}
+
+/** A finding speaks in the present, so anywhere but at its own moment it needs its time. */
+export function datedFinding(run: Simulation, verdict: Verdict): string {
+  const finding = findingOf(run, verdict);
+  return verdict.at === null || verdict.at >= run.reached ? finding : atTime(timeText(verdict.at), finding);
+}

@@ -1,0 +1,17 @@
+/** The title of a scenario as the page shows it: one of the gallery has it in the language of the page, the scenario itself in English. */
+import * as strings from '#strings/moments.ts';
+import type { ProtocolDefinition } from '../core/sim/protocol.ts';
+import type { Scenario } from '../core/sim/scenario.ts';
+import { originOf } from './origin.ts';
+
+/** An edit may have made a gallery run's title false, so the title then says where the run came from. */
+export function shownTitle(scenario: Scenario, protocol: ProtocolDefinition): string {
+  const { gallery, isEdited } = originOf({ scenario, protocol });
+  const title = gallery?.title ?? scenario.title;
+  return isEdited ? strings.editedFrom(title) : title;
+}
+
+/** Where a run must have a name: that of its protocol, if it has no title. */
+export function runTitle(scenario: Scenario, protocol: ProtocolDefinition): string {
+  return shownTitle(scenario, protocol) || protocol.title;
+}

@@ -1,0 +1,185 @@
+/** What a run answers to a query. A selection is one walk over the run's events. */
+
+import type { Json } from '../../core/sim/scenario.ts';
+import { compare } from '../../core/sim/trace/causality.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { fieldOf } from './event-fields.ts';
+import type { RunReading } from './lesson.ts';
+import type { Aggregate, Bound, Comparison, Condition, FieldTest, OneEvent, Rows, Selection, Value } from './query.ts';
+import { numberIn } from './query-words.ts';
+
+export function holds(run: RunReading, condition: Condition): boolean {
+  switch (condition.kind) {
+    case 'and':
+      return condition.parts.every((part) => holds(run, part));
+    case 'or':
+      return condition.parts.some((part) => holds(run, part));
+    case 'not':
+      return !holds(run, condition.part);
+    case 'claims':
+      return run.verdicts.every((verdict) => verdict.holds !== false);
+    case 'claim': {
+      const verdict = run.verdicts.find(({ claim }) => claim === condition.claim);
+      return verdict !== undefined && (verdict.holds === false) === condition.broken;
+    }
+    case 'upheld':
+      return run.verdicts.some(({ claim, holds }) => claim === condition.claim && holds === true);
+    case 'situation':
+      return run.matches.some(({ situation }) => situation === condition.situation);
+    case 'flaw':
+      return run.scenario.flaws.some((flaw) => condition.flaw === undefined || condition.flaw === flaw);
+    case 'order': {
+      const [one, other] = [eventOf(run, condition.one), eventOf(run, condition.other)];
+      return one !== undefined && other !== undefined && compare(run.trace, one, other) === condition.order;
+    }
+    case 'compare':
+      return isSo(resultOf(run, condition.left), condition.by, resultOf(run, condition.right));
+    case 'some':
+      return !walk(run, condition.events).next().done;
+  }
+}
+
+/** undefined: the run has no such event, or it no such field. */
+export function resultOf(run: RunReading, value: Value): Json | undefined {
+  switch (value.kind) {
+    case 'literal':
+      return value.literal.number ?? value.literal.text;
+    case 'sum':
+    case 'difference':
+    case 'product': {
+      const [left, right] = [numberOf(resultOf(run, value.left)), numberOf(resultOf(run, value.right))];
+      if (left === undefined || right === undefined) return undefined;
+      if (value.kind === 'difference') return Math.abs(left - right);
+      return value.kind === 'sum' ? left + value.sign * right : left * right;
+    }
+    case 'field': {
+      const event = eventOf(run, value.event);
+      return event === undefined ? undefined : fieldOf(run.trace, event, value.field);
+    }
+    case 'count':
+      return rowsOf(run, value.events).length;
+    case 'aggregate':
+      return aggregated(value.by, valuesOf(run, value.events, value.field));
+    case 'gap':
+      return longestGap(rowsOf(run, value.events).map((event) => run.trace.at(event)));
+  }
+}
+
+export function eventOf(run: RunReading, event: OneEvent): EventId | undefined {
+  if (event.kind === 'cause') {
+    const of = eventOf(run, event.of);
+    const cause = of === undefined ? -1 : run.trace.cause(of);
+    return cause < 0 ? undefined : cause;
+  }
+  if (event.kind === 'violation') return violationIn(run, event.claim);
+  let left = Math.abs(event.place);
+  for (const found of walk(run, event.events, event.place < 0)) {
+    left -= 1;
+    if (left === 0) return found;
+  }
+  return undefined;
+}
+
+/** The last of the events that show that a claim is broken. */
+function violationIn({ verdicts }: RunReading, claim: string | undefined): EventId | undefined {
+  const broken = verdicts.filter((one) => one.holds === false && (claim === undefined || one.claim === claim));
+  const [first] = broken.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  return first?.events.at(-1);
+}
+
+function rowsOf(run: RunReading, rows: Rows): readonly EventId[] {
+  if (rows.kind === 'selection') return [...walk(run, rows)];
+  const event = eventOf(run, rows);
+  return event === undefined ? [] : [event];
+}
+
+/** A list in a field counts as its items. */
+function valuesOf(run: RunReading, rows: Rows, field: string): readonly Json[] {
+  return rowsOf(run, rows).flatMap((event) => {
+    const value = fieldOf(run.trace, event, field);
+    if (value === undefined) return [];
+    return Array.isArray(value) ? value : [value as Json]; // no list is left
+  });
+}
+
+function aggregated(by: Aggregate, values: readonly Json[]): number | undefined {
+  if (by === 'count') return values.length;
+  if (by === 'different') return new Set(values.map(textOf)).size;
+  const numbers = values.flatMap((value) => numberOf(value) ?? []).sort((a, b) => a - b);
+  if (by === 'sum') return numbers.reduce((sum, number) => sum + number, 0);
+  if (by === 'median') return numbers[numbers.length >> 1];
+  return by === 'smallest' ? numbers[0] : numbers.at(-1);
+}
+
+function longestGap(times: readonly number[]): number {
+  return times.reduce((longest, at, index) => Math.max(longest, at - (times[index - 1] ?? at)), 0);
+}
+
+/** The events of a selection in their order, or from the last to the first. */
+function* walk(run: RunReading, selection: Selection, backwards = false): Generator<EventId> {
+  const { trace } = run;
+  const lanes = selection.on?.map((id) => trace.lanes.indexOf(id));
+  const [first, end] = rangeOf(run, selection.bounds);
+  for (let step = 0; step < end - first; step += 1) {
+    const id = backwards ? end - 1 - step : first + step;
+    const kind = trace.kind(id);
+    if (selection.events !== undefined && kind !== selection.events) continue;
+    if (lanes !== undefined && !lanes.includes(trace.lane(id))) continue;
+    if (selection.word !== undefined && wordOf(run, id) !== selection.word) continue;
+    if (selection.to !== undefined && fieldOf(trace, id, 'receiver') !== selection.to) continue;
+    if (selection.from !== undefined && fieldOf(trace, id, 'sender') !== selection.from) continue;
+    if (selection.fields.every((test) => passes(run, id, test))) yield id;
+  }
+}
+
+function wordOf({ trace }: RunReading, id: EventId): string {
+  const kind = trace.kind(id);
+  return kind === 'invoke' || kind === 'respond' ? trace.asked(trace.subject(id)).op : trace.word(id);
+}
+
+/** Events that all bounds let in: the first, and the one after the last. */
+function rangeOf(run: RunReading, bounds: readonly Bound[]): readonly [first: EventId, end: EventId] {
+  const { trace } = run;
+  let [first, end] = [0, trace.length];
+  for (const bound of bounds) {
+    if (bound.kind === 'in') {
+      first = Math.max(first, trace.countAt(bound.first - 1));
+      end = Math.min(end, trace.countAt(bound.last));
+      continue;
+    }
+    const { kind, what } = bound;
+    const event = typeof what === 'number' ? undefined : eventOf(run, what);
+    if (typeof what !== 'number' && event === undefined) return [0, 0];
+    if (kind === 'after') first = Math.max(first, event === undefined ? trace.countAt(what as number) : event + 1);
+    else end = Math.min(end, event ?? trace.countAt((what as number) - 1)); // a time, where it is no event
+  }
+  return [first, end];
+}
+
+function passes({ trace }: RunReading, id: EventId, { field, by, with: other }: FieldTest): boolean {
+  const right = 'field' in other ? fieldOf(trace, id, other.field) : (other.number ?? other.text);
+  return isSo(fieldOf(trace, id, field), by, right);
+}
+
+function isSo(left: Json | undefined, by: Comparison, right: Json | undefined): boolean {
+  if (left === undefined || right === undefined) return false;
+  const [a, b] = [numberOf(left), numberOf(right)];
+  const numbers = a !== undefined && b !== undefined;
+  if (by === '=') return numbers ? a === b : textOf(left) === textOf(right);
+  if (by === '!=') return numbers ? a !== b : textOf(left) !== textOf(right);
+  if (!numbers) return false;
+  if (by === '<') return a < b;
+  if (by === '<=') return a <= b;
+  return by === '>' ? a > b : a >= b;
+}
+
+function numberOf(value: Json | undefined): number | undefined {
+  if (typeof value === 'number') return value;
+  return typeof value === 'string' ? numberIn(value) : undefined;
+}
+
+/** Lists as scenarios write them: `1,1,4`. */
+export function textOf(value: Json): string {
+  if (Array.isArray(value)) return value.map(textOf).join(',');
+  return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value);
+}

@@ -1,0 +1,72 @@
+/** What a query can ask an event: what it says itself, then who, when and where. */
+import { own } from '../../core/base/own.ts';
+import type { Json } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+
+/** Found on every event that has them, unless it says something of that name itself. Times in µs. */
+const GENERAL = new Map<string, (trace: Trace, id: EventId) => Json | undefined>([
+  ['at', (trace, id) => trace.at(id)],
+  ['process', (trace, id) => trace.lanes[trace.lane(id)]],
+  ['clock', (trace, id) => known(trace.clock(id))],
+  /** How far the process's clock is ahead of true time. */
+  ['ahead', (trace, id) => known(trace.clock(id) - trace.at(id))],
+  ['lamport', (trace, id) => trace.lamport(id)],
+  /** How long a received message took since it was sent. */
+  ['travel', (trace, id) => (trace.kind(id) === 'receive' ? trace.at(id) - trace.at(trace.cause(id)) : undefined)],
+  ['message', (trace, id) => (isMessage(trace, id) ? trace.address(id) : undefined)],
+  ['sender', (trace, id) => (isMessage(trace, id) ? trace.lanes[trace.from(id)] : undefined)],
+  ['receiver', (trace, id) => (isMessage(trace, id) ? trace.lanes[trace.to(id)] : undefined)],
+  /** In the order of the run's processes, whichever way the message went. */
+  ['link', (trace, id) => (isMessage(trace, id) ? linkOf(trace, id) : undefined)],
+]);
+
+/** `term`, or a way into what the event says: `ballot.round`. In a list it is followed for each item. */
+export function fieldOf(trace: Trace, id: EventId, name: string): Json | undefined {
+  const [head = '', ...path] = name.split('.');
+  const first = said(trace, id, head) ?? GENERAL.get(head)?.(trace, id);
+  return path.reduce<Json | undefined>(inside, first);
+}
+
+function inside(value: Json | undefined, name: string): Json | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  if (Array.isArray(value)) return value.flatMap((item: Json) => inside(item, name) ?? []);
+  return own(value as Readonly<Record<string, Json>>, name); // no list is left
+}
+
+function said(trace: Trace, id: EventId, name: string): Json | undefined {
+  switch (trace.kind(id)) {
+    case 'send':
+    case 'receive':
+    case 'step':
+    case 'clock':
+      return inside(trace.extra(id) as Json, name);
+    case 'invoke':
+    case 'respond':
+      return ofOperation(trace, trace.subject(id), name);
+    default:
+      return undefined;
+  }
+}
+
+/** `latency`: µs until it was answered; an operation without an answer has none. */
+function ofOperation(trace: Trace, index: number, name: string): Json | undefined {
+  const operation = trace.operations[index];
+  if (operation === undefined) return undefined;
+  if (name === 'latency') return operation.return === null ? undefined : operation.return - operation.invoke;
+  return inside({ ...operation } as unknown as Json, name);
+}
+
+function isMessage(trace: Trace, id: EventId): boolean {
+  const kind = trace.kind(id);
+  return kind === 'send' || kind === 'receive' || kind === 'lost';
+}
+
+function linkOf(trace: Trace, id: EventId): string {
+  const ends = [trace.from(id), trace.to(id)].sort((a, b) => a - b);
+  return ends.map((lane) => trace.lanes[lane]).join('-');
+}
+
+function known(number: number): number | undefined {
+  return Number.isNaN(number) ? undefined : number;
+}

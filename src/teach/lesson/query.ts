@@ -1,0 +1,86 @@
+/**
+ * The questions that a lesson can put to a run: a small closed language, so that a stranger's lesson runs no code.
+ * `count step commit on S1 after 2s > 3` · `process of last step role role=leader` · `claim linearizable broken`
+ */
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import type { EventKind } from '../../core/sim/trace/trace-event.ts';
+
+export const COMPARISONS = ['=', '!=', '<=', '>=', '<', '>'] as const;
+export type Comparison = (typeof COMPARISONS)[number];
+
+/** What is true of a run or not. */
+export type Condition =
+  | { readonly kind: 'and' | 'or'; readonly parts: readonly Condition[] }
+  | { readonly kind: 'not'; readonly part: Condition }
+  | { readonly kind: 'claim'; readonly claim: string; readonly broken: boolean }
+  /** The claim's verdict is true: it is neither broken nor undecided. */
+  | { readonly kind: 'upheld'; readonly claim: string }
+  /** No claim is broken. */
+  | { readonly kind: 'claims' }
+  /** A situation, as in the list of interesting moments, came about. */
+  | { readonly kind: 'situation'; readonly situation: string }
+  /** A rule of the algorithm is left out; without a name: any. */
+  | { readonly kind: 'flaw'; readonly flaw: string | undefined }
+  | {
+      readonly kind: 'order';
+      readonly one: OneEvent;
+      readonly order: 'before' | 'concurrent';
+      readonly other: OneEvent;
+    }
+  | { readonly kind: 'compare'; readonly left: Value; readonly by: Comparison; readonly right: Value }
+  | { readonly kind: 'some'; readonly events: Selection };
+
+export type Value =
+  | { readonly kind: 'literal'; readonly literal: Literal }
+  | { readonly kind: 'sum'; readonly sign: 1 | -1; readonly left: Value; readonly right: Value }
+  | { readonly kind: 'product'; readonly left: Value; readonly right: Value }
+  /** Never negative. */
+  | { readonly kind: 'difference'; readonly left: Value; readonly right: Value }
+  | { readonly kind: 'field'; readonly field: string; readonly event: OneEvent }
+  | { readonly kind: 'count'; readonly events: Rows }
+  | { readonly kind: 'aggregate'; readonly by: Aggregate; readonly field: string; readonly events: Rows }
+  | { readonly kind: 'gap'; readonly events: Selection };
+
+export const AGGREGATES = ['count', 'different', 'sum', 'smallest', 'largest', 'median'] as const;
+export type Aggregate = (typeof AGGREGATES)[number];
+
+/** A number where the text is one; durations are µs. */
+export interface Literal {
+  readonly text: string;
+  readonly number: number | undefined;
+}
+
+/** `place`: from 1, −1 is the last. */
+export type OneEvent =
+  | { readonly kind: 'nth'; readonly place: number; readonly events: Selection }
+  | { readonly kind: 'cause'; readonly of: OneEvent }
+  /** Where a claim was broken; without a name: where the first one was. */
+  | { readonly kind: 'violation'; readonly claim: string | undefined };
+
+export type Rows = OneEvent | Selection;
+
+/** Some of a run's events. */
+export interface Selection {
+  readonly kind: 'selection';
+  /** undefined: all kinds. */
+  readonly events: EventKind | undefined;
+  /** Name of the step or timer, type of the message, reason of the loss, kind of operation. */
+  readonly word: string | undefined;
+  readonly on: readonly ProcessId[] | undefined;
+  readonly to: ProcessId | undefined;
+  readonly from: ProcessId | undefined;
+  readonly bounds: readonly Bound[];
+  readonly fields: readonly FieldTest[];
+}
+
+/** `in` has both ends in it, `after` and `before` have none. */
+export type Bound =
+  | { readonly kind: 'in'; readonly first: TrueTime; readonly last: TrueTime }
+  | { readonly kind: 'after' | 'before'; readonly what: TrueTime | OneEvent };
+
+/** `term>=3`, or with a field of the same event: `at>.latest`. */
+export interface FieldTest {
+  readonly field: string;
+  readonly by: Comparison;
+  readonly with: { readonly field: string } | Literal;
+}

@@ -1,0 +1,15 @@
+/** Where the playhead stands in a step. */
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { Lesson } from './lesson.ts';
+
+/** Without `at`, a step that has no run of its own begins where the one before ended. */
+export function startOf(lesson: Pick<Lesson, 'steps'>, step: number): TrueTime {
+  const { look, run } = lesson.steps[step] ?? {};
+  if (look?.at !== undefined || run !== undefined || step <= 0) return look?.at ?? 0;
+  return lesson.steps[step - 1]?.look.until ?? questionTimeOf(lesson, step - 1);
+}
+
+/** Where the run waits for the answer. */
+export function questionTimeOf(lesson: Pick<Lesson, 'steps'>, step: number): TrueTime {
+  return lesson.steps[step]?.look.askAt ?? startOf(lesson, step);
+}

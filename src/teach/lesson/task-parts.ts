@@ -1,0 +1,32 @@
+/** The parts of a scenario that a task lets the learner change. */
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { PARTS, type Part, type Task } from './lesson.ts';
+
+export function isAllowedBy({ may }: Task, changed: Scenario, given: Scenario): boolean {
+  return PARTS.every((part) => may === undefined || may.includes(part) || isSame(part, changed, given));
+}
+
+function isSame(part: Part, one: Scenario, other: Scenario): boolean {
+  return JSON.stringify(partOf(part, one)) === JSON.stringify(partOf(part, other));
+}
+
+function partOf(part: Part, scenario: Scenario): unknown {
+  switch (part) {
+    case 'code':
+      return scenario.code?.text;
+    case 'faults':
+      return scenario.faults;
+    case 'network':
+      return [scenario.network, scenario.model];
+    case 'options':
+      return [scenario.options, scenario.processOptions];
+    case 'processes':
+      return [scenario.processes, scenario.clients, scenario.initial];
+    case 'rules':
+      return scenario.flaws;
+    case 'seed':
+      return scenario.seed;
+    case 'workload':
+      return scenario.workload;
+  }
+}

@@ -1,0 +1,32 @@
+/** A puzzle: a scenario that is played by hand from its start, a claim to break, and a budget (docs/puzzles.md). */
+
+import type { Budget } from '../../analysis/verify/actions.ts';
+import { checkVerifiable } from '../../analysis/verify/needs-time.ts';
+import { fail, ok, type Result } from '../../core/base/result.ts';
+import { holdAt, STEP, takeOver, withRoomForMove } from '../../core/hand/play.ts';
+import { firstTimeOf } from '../../core/hand/script-times.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+
+export interface Puzzle {
+  /** Before the first move: a hold at time 0, behind which all operations wait. */
+  readonly start: Scenario;
+  readonly protocol: ProtocolDefinition;
+  /** Id of the claim. */
+  readonly breaks: string;
+  readonly budget: Budget;
+}
+
+/** Moves that `scenario` has already are no part of the puzzle. */
+export function puzzleOf(
+  { scenario, protocol }: { readonly scenario: Scenario; readonly protocol: ProtocolDefinition },
+  { breaks, ...budget }: Budget & { readonly breaks: string },
+): Result<Puzzle, string> {
+  const verifiable = checkVerifiable(scenario, protocol, breaks);
+  if (!verifiable.ok) return verifiable;
+  const start = holdAt(scenario, 0) === undefined ? takeOver(scenario, 0) : withRoomForMove(scenario, 0, 0);
+  const times = [...start.faults.map(({ at }) => at), ...start.workload.map(firstTimeOf)];
+  if (times.filter((at) => at < STEP).length > 1)
+    return fail('A puzzle begins with its hold alone: move the other lines from time 0 to a later time');
+  return ok({ start, protocol, breaks, budget });
+}

@@ -1,0 +1,166 @@
+/** A fault as a clip on the fault track. It can be dragged, resized, moved by keyboard and clicked to open. */
+
+import { type KeyboardEvent, memo, type RefObject, useRef } from 'react';
+import * as strings from '#strings/timeline-marks.ts';
+import { timeText } from '../../../core/base/words.ts';
+import type { Fault, Micros } from '../../../core/sim/scenario.ts';
+import { type Clip, isPinned } from '../../../draw/timeline/fault-clips.ts';
+import { isLasting } from '../../../draw/timeline/fault-kinds.ts';
+import { announceFault, type FaultLabel, isAction, type PromptTitle } from '../../../draw/timeline/fault-label.ts';
+import type { TimeScale } from '../../../draw/timeline/scale.ts';
+import type { Intents } from '../../intents.ts';
+import { classes } from '../../ui/classes.ts';
+import { anchorOf } from '../../ui/on-screen.ts';
+import type { ClipEffect } from './clip-effect.ts';
+import { ClipWords } from './clip-words.tsx';
+import { moveFault, stretchFault } from './fault-moves.ts';
+import styles from './fault-track.module.css';
+import { useClipDrag } from './use-clip-drag.ts';
+
+export type ClipIntents = Pick<Intents, 'onSelect' | 'onOpen' | 'onChangeFault' | 'onRemoveFault'>;
+
+interface FaultClipProps {
+  readonly clip: Clip;
+  readonly promptTitle: PromptTitle;
+  readonly label: FaultLabel;
+  readonly x: number;
+  readonly width: number;
+  readonly top: number;
+  readonly height: number;
+  /** The clip starts left of the view, so its label is inset. */
+  readonly cut: boolean;
+  /** The width available for the label: the visible width or, for an instant, the space up to the next clip. */
+  readonly room: number;
+  readonly effect: ClipEffect | undefined;
+  readonly moot: boolean;
+  readonly selected: boolean;
+  /** More than `FEW` clips are visible. */
+  readonly crowded: boolean;
+  readonly scale: TimeScale;
+  readonly duration: Micros;
+  readonly intents: ClipIntents;
+  /** Reports the start and end of a drag, during which all clips keep their rows. */
+  readonly onDragging: (isDragged: boolean) => void;
+  /** Pans by this fraction of the view while the clip is dragged to an edge. */
+  readonly onPan: (share: number) => void;
+}
+
+/** These kinds are moves made by hand, not failures. */
+const HAND_MOVES: readonly Fault['kind'][] = ['hold', 'deliver'];
+
+const NUDGE = 10_000;
+const LARGE_NUDGE = 100_000;
+
+/** The combined width of the two resize handles, px. */
+const NARROW = 12;
+
+export const FaultClip = memo(function FaultClip(props: FaultClipProps) {
+  const { clip, intents, promptTitle, moot, selected } = props;
+  const { fault, index, instant } = clip;
+  const element = useRef<HTMLButtonElement>(null);
+  const open = () => {
+    intents.onSelect({ kind: 'fault', fault: index });
+    if (element.current !== null) intents.onOpen({ kind: 'fault', fault: index }, anchorOf(element.current));
+  };
+  const { part, handlers } = useClipDrag(element, { ...props, open });
+  const keys = useClipKeys(element, props, open);
+  const says = announceFault(fault, props.label);
+  // On a crowded track, the handles of narrow clips would cover their neighbours.
+  const hasEdges = !instant && (!props.crowded || selected || part !== undefined || props.width > NARROW);
+  return (
+    <button
+      ref={element}
+      type="button"
+      className={classesOf(props, part !== undefined)}
+      style={{
+        left: props.x,
+        top: props.top,
+        width: props.width,
+        height: props.height,
+      }}
+      aria-label={`${says}${moot ? strings.hasNoTarget : ''}`}
+      aria-pressed={selected}
+      title={props.effect ? `${says}\n${props.effect.text}` : says}
+      data-grip="clip"
+      data-fault={index}
+      {...handlers}
+      {...keys}
+      onDoubleClick={(event) => event.stopPropagation()}
+    >
+      <ClipWords
+        fault={fault}
+        instant={instant}
+        promptTitle={promptTitle}
+        label={props.label}
+        effect={props.effect?.word}
+        room={props.room}
+        height={props.height}
+      />
+      {hasEdges && <span className={styles.edgeFrom} />}
+      {hasEdges && <span className={styles.edgeTo} />}
+      {part !== undefined && part !== 'to' && <span className={styles.clipTimeFrom}>{timeText(fault.at)}</span>}
+      {part !== undefined && part !== 'from' && !instant && (
+        <span className={styles.clipTimeTo}>{clip.open ? strings.forGood : timeText(clip.to)}</span>
+      )}
+    </button>
+  );
+});
+
+function classesOf({ clip, promptTitle, moot, selected, cut, height }: FaultClipProps, isDragged: boolean): string {
+  return classes(
+    styles.clip,
+    (isAction(clip.fault, promptTitle) || HAND_MOVES.includes(clip.fault.kind)) && styles.action,
+    isPinned(clip.fault) && styles.pinned,
+    clip.instant && styles.instant,
+    clip.open && styles.open,
+    moot && styles.moot,
+    selected && styles.chosen,
+    isDragged && styles.held,
+    cut && styles.cut,
+    height >= 20 && styles.tall,
+    height < 14 && styles.compact,
+  );
+}
+
+/** Arrows move the clip, Delete removes it, Enter opens it. */
+function useClipKeys(element: RefObject<HTMLElement | null>, props: FaultClipProps, open: () => void) {
+  const { clip, intents, duration } = props;
+  const { fault, index } = clip;
+  const nudged = useRef(false);
+  const onKeyDown = (event: KeyboardEvent) => {
+    const next = nudge(event, fault, duration);
+    if (next !== undefined) {
+      nudged.current = true;
+      intents.onChangeFault(index, next, false);
+    } else if (event.key === 'Delete' || event.key === 'Backspace') {
+      keepFocus(element.current);
+      intents.onRemoveFault(index);
+    } else if (event.key === 'Enter' || event.key === ' ') open();
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  /** Key repeats count as one change, which is committed on keyup or blur. */
+  const settleNudge = () => {
+    if (!nudged.current) return;
+    nudged.current = false;
+    intents.onChangeFault(index, fault, true);
+  };
+  return { onKeyDown, onKeyUp: settleNudge, onBlur: settleNudge };
+}
+
+/** Clips are keyed by index, so the next inherits a deleted clip's focus. For the last clip, focus the previous one. */
+function keepFocus(clip: HTMLElement | null): void {
+  if (clip?.nextElementSibling === null && clip.previousElementSibling instanceof HTMLElement)
+    clip.previousElementSibling.focus();
+}
+
+/** Arrows move by 10 ms, with Shift by 100 ms; with Alt they move the end alone. */
+function nudge(event: KeyboardEvent, fault: Fault, duration: Micros): Fault | undefined {
+  if (event.ctrlKey || event.metaKey) return undefined;
+  const sign = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+  if (sign === 0 || isPinned(fault)) return undefined;
+  const by = sign * (event.shiftKey ? LARGE_NUDGE : NUDGE);
+  if (!event.altKey) return moveFault(fault, by, duration, 1);
+  return isLasting(fault) ? stretchFault(fault, 'to', (fault.until ?? duration) + by, duration, 1) : undefined;
+}

@@ -1,0 +1,80 @@
+/** Computes a fault's new times when its clip is moved or resized. */
+import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import { isLasting, type LastingFault } from '../../../draw/timeline/fault-kinds.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
+
+/** By default, times snap to whole milliseconds. */
+export const SNAP = 1_000;
+
+/** The shortest lasting fault, µs. */
+const SHORTEST = 1_000;
+
+/** The state of a clip drag. */
+export interface ClipDrag {
+  readonly part: 'body' | 'from' | 'to';
+  readonly original: Fault;
+  /** The clip's ends when the drag started, and the pointer's movement since, px. */
+  readonly from: number;
+  readonly to: number;
+  readonly by: number;
+  /** Disables snapping. */
+  readonly fine: boolean;
+}
+
+/** The fault at the drag's current position. */
+export function draggedFault(
+  { part, original, from, to, by, fine }: ClipDrag,
+  scale: TimeScale,
+  duration: Micros,
+): Fault {
+  const start = timeAt(scale, from + by);
+  const end = timeAt(scale, to + by);
+  const snap = fine ? 1 : snapAt(scale, part === 'to' ? end : start);
+  if (part !== 'body') return stretchFault(original, part, part === 'to' ? end : start, duration, snap);
+  if (scale.spacing === undefined || !isLasting(original) || original.until === undefined || to > scale.width)
+    return moveFault(original, start - original.at, duration, snap);
+  // With even spacing, a clip whose end is visible keeps its width instead of its duration, to stay under the pointer.
+  const left = within(from + by, xOf(scale, 0), xOf(scale, duration) - (to - from));
+  const at = within(snapped(timeAt(scale, left), snap), 0, duration - SHORTEST);
+  const until = timeAt(scale, left + to - from);
+  return { ...original, at, until: within(snapped(until, fine ? 1 : snapAt(scale, until)), at + SHORTEST, duration) };
+}
+
+/** Pixels that a snap may move a clip by. */
+const MOST_SNAPPED = 8;
+
+/** Even spacing can make a millisecond so wide that the places between two events need a finer snap. */
+function snapAt(scale: TimeScale, at: TrueTime): Micros {
+  if (scale.spacing === undefined) return SNAP;
+  return [SNAP, 100, 10].find((snap) => xOf(scale, at + snap) - xOf(scale, at - snap) <= 2 * MOST_SNAPPED) ?? 1;
+}
+
+/** The fault shifted by `by` µs, its length kept, inside the run. */
+export function moveFault(fault: Fault, by: Micros, duration: Micros, snap: Micros): Fault {
+  const until = isLasting(fault) ? fault.until : undefined;
+  const length = until === undefined ? SHORTEST : until - fault.at;
+  const at = within(snapped(fault.at + by, snap), 0, Math.max(duration - length, fault.at));
+  return until === undefined ? { ...fault, at } : ({ ...fault, at, until: at + length } as Fault); // `until` is only here where the kind has it
+}
+
+/** Moves the fault's start or end to `at`. An end at or beyond the end of the run makes the fault permanent. */
+export function stretchFault(fault: Fault, edge: 'from' | 'to', at: TrueTime, duration: Micros, snap: Micros): Fault {
+  const wanted = snapped(at, snap);
+  if (!isLasting(fault)) return { ...fault, at: within(wanted, 0, duration) };
+  if (edge === 'from') return { ...fault, at: within(wanted, 0, (fault.until ?? duration) - SHORTEST) };
+  if (wanted >= duration) return withoutEnd(fault);
+  return { ...fault, until: Math.max(wanted, fault.at + SHORTEST) };
+}
+
+function withoutEnd(fault: LastingFault): Fault {
+  const { until: _, ...rest } = fault;
+  return rest as Fault; // every lasting kind may be without an end
+}
+
+function snapped(at: number, snap: Micros): Micros {
+  return Math.round(at / snap) * snap;
+}
+
+function within(value: number, least: number, most: number): number {
+  return Math.min(Math.max(value, least), Math.max(most, least));
+}

@@ -1,0 +1,112 @@
+/** The fault track: every fault of the scenario as a clip above the lanes. */
+
+import { type MouseEvent, memo, useCallback, useContext, useMemo, useRef, useState } from 'react';
+import * as strings from '#strings/faults.ts';
+import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import { clipsOf, extent, FEW, roomsOf, rowCount, visibleClips } from '../../../draw/timeline/fault-clips.ts';
+import type { FaultLabel, PromptTitle } from '../../../draw/timeline/fault-label.ts';
+import { type TimeScale, timeAt } from '../../../draw/timeline/scale.ts';
+import type { Selection } from '../../../story/view/selection.ts';
+import type { Anchor } from '../../intents.ts';
+import { pointIn } from '../../ui/on-screen.ts';
+import { ClipEffects } from './clip-effect.ts';
+import type { ClipIntents } from './fault-clip.tsx';
+import { FaultClip } from './fault-clip.tsx';
+import styles from './fault-track.module.css';
+
+interface FaultTrackProps {
+  readonly faults: readonly Fault[];
+  readonly moot: ReadonlySet<number>;
+  readonly duration: Micros;
+  readonly scale: TimeScale;
+  readonly selection: Selection;
+  readonly intents: ClipIntents;
+  readonly promptTitle: PromptTitle;
+  readonly label: FaultLabel;
+  readonly onAddFaultAt: (at: TrueTime, anchor: Anchor) => void;
+  /** Pans by this fraction of the view while a clip is dragged to an edge. */
+  readonly onPan: (share: number) => void;
+  /** Makes the track read-only. */
+  readonly frozen: boolean;
+}
+
+/** The track's height by number of rows, px. With more than six rows, the clips get thinner. */
+const HEIGHTS = [28, 28, 44, 60, 76, 92, 108] as const;
+const HIGHEST = HEIGHTS[6];
+const INSET = 3;
+
+export function trackHeight(faults: readonly Fault[], duration: Micros): number {
+  return heightOf(rowCount(clipsOf(faults, duration)));
+}
+
+function heightOf(rows: number): number {
+  return HEIGHTS[rows] ?? HIGHEST;
+}
+
+export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
+  const { faults, moot, duration, scale, selection, intents, onAddFaultAt } = props;
+  const effects = useContext(ClipEffects);
+  const track = useRef<HTMLDivElement>(null);
+  const [fixedRows, setFixedRows] = useState<readonly number[]>();
+  const clips = useMemo(() => clipsOf(faults, duration, fixedRows), [faults, duration, fixedRows]);
+  const latest = useRef(clips);
+  latest.current = clips;
+  const fixRows = useCallback(
+    (on: boolean) => setFixedRows(on ? latest.current.map((clip) => clip.row) : undefined),
+    [],
+  );
+  const count = rowCount(clips);
+  const height = heightOf(count);
+  const pitch = (height - 2 * INSET) / count;
+  const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
+  const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
+  const draggedIndex = useRef<number>(undefined);
+  draggedIndex.current = fixedRows && (draggedIndex.current ?? chosen); // starting a drag selects the clip
+  const seen = useMemo(() => new Set(visibleClips(clips, scale)), [clips, scale]);
+  // The dragged clip stays mounted even when it is out of view.
+  const drawn = clips.filter((clip) => clip.index === chosen || clip.index === draggedIndex.current || seen.has(clip));
+  const onDoubleClick = (event: MouseEvent<HTMLElement>) => {
+    const { x } = pointIn(event.currentTarget, event);
+    const at = Math.min(Math.max(Math.round(timeAt(scale, x) / 1000) * 1000, 0), duration);
+    onAddFaultAt(at, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
+  };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset would bring its own box, and nothing here is a form
+    <div
+      ref={track}
+      className={styles.track}
+      style={{ height }}
+      onDoubleClick={onDoubleClick}
+      inert={props.frozen}
+      role="group"
+      aria-label={strings.faultTrack}
+    >
+      {drawn.map((clip) => {
+        const { x, width, cut } = extent(clip, scale);
+        return (
+          <FaultClip
+            key={clip.index}
+            clip={clip}
+            promptTitle={props.promptTitle}
+            label={props.label}
+            x={x}
+            width={width}
+            top={INSET + clip.row * pitch}
+            height={Math.max(pitch - (count > 1 ? 2 : 0), 4)}
+            cut={cut}
+            room={clip.instant ? (rooms.get(clip.index) ?? 0) : Math.min(x + width, scale.width) - Math.max(x, 0)}
+            effect={props.frozen ? undefined : effects?.[clip.index]}
+            moot={moot.has(clip.index)}
+            selected={clip.index === chosen}
+            crowded={drawn.length > FEW}
+            scale={scale}
+            duration={duration}
+            intents={intents}
+            onDragging={fixRows}
+            onPan={props.onPan}
+          />
+        );
+      })}
+    </div>
+  );
+});

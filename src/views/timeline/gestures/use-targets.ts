@@ -1,0 +1,81 @@
+/**
+ * Pointer actions on the lanes: hovering previews an event, a tap selects it, and a tap on an arrow opens its message.
+ */
+
+import type { RefObject } from 'react';
+import type { TrueTime } from '../../../core/sim/scenario.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { timedEvent } from '../../../draw/timeline/endings.ts';
+import type { Rows } from '../../../draw/timeline/rows.ts';
+import type { TimeScale } from '../../../draw/timeline/scale.ts';
+import type { Selection, Target } from '../../../story/view/selection.ts';
+import type { Intents } from '../../intents.ts';
+import { pointIn } from '../../ui/on-screen.ts';
+import type { Drawing } from '../sheet/use-drawing.ts';
+import { type Hit, hitAt, REACH } from './hit.ts';
+
+interface TargetOptions {
+  readonly trace: Trace;
+  readonly rows: Rows;
+  readonly scale: TimeScale;
+  readonly reached: TrueTime;
+  readonly plot: RefObject<HTMLElement | null>;
+  readonly body: RefObject<HTMLElement | null>;
+  readonly selection: Selection;
+  readonly hover: EventId | undefined;
+  readonly segments: boolean;
+  readonly drawing: Pick<Drawing, 'stampAt' | 'press'>;
+  readonly intents: Pick<Intents, 'onSelect' | 'onOpen' | 'onHover'>;
+}
+
+export function useTargets(options: TargetOptions) {
+  const { trace, plot, body, selection, hover, intents, drawing } = options;
+  const hit = (event: PointerEvent): Hit => {
+    const { x, y } = pointIn(plot.current, event);
+    if (plot.current === null || x < 0 || pointIn(body.current, event).y < 0) return undefined;
+    const reach = event.pointerType === 'mouse' ? REACH.fine : REACH.coarse;
+    const stamp = drawing.stampAt(event);
+    return stamp === undefined ? hitAt(options, x, y, reach) : { kind: 'event', event: stamp };
+  };
+  const onPointerHover = (event: PointerEvent | undefined) => {
+    const next = event === undefined ? undefined : eventOf(hit(event));
+    if (next !== hover) intents.onHover(next);
+  };
+  const onTap = (event: PointerEvent) => {
+    const found = hit(event);
+    // With Shift, Ctrl or ⌘, compare the tapped event with the selected one.
+    const compares = event.shiftKey || event.ctrlKey || event.metaKey;
+    if (!compares && found?.kind !== 'event' && drawing.press(event)) return;
+    const other = eventOf(found);
+    if (compares && selection?.kind === 'event' && other !== undefined) {
+      intents.onSelect({ kind: 'event', event: selection.event, other: timedEvent(trace, other) });
+    } else if (found?.kind === 'flight' && trace.timeless) {
+      intents.onSelect({ kind: 'event', event: found.end });
+    } else if (found?.kind === 'flight') {
+      const message = messageOf(trace, found.send, found.end);
+      intents.onSelect(message);
+      intents.onOpen(message, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
+    } else intents.onSelect(found && { kind: 'event', event: found.event });
+  };
+  const onLongPress = (event: PointerEvent) => {
+    const found = hit(event);
+    if (found === undefined) return;
+    const target: Target =
+      found.kind === 'flight' ? messageOf(trace, found.send, found.end) : { kind: 'event', event: found.event };
+    intents.onSelect(target);
+    if (!trace.timeless) intents.onOpen(target, { x: event.clientX, y: event.clientY, width: 0, height: 0 });
+  };
+  return { onPointerHover, onTap, onLongPress };
+}
+
+/** The event for a hit. For a message, that is its end, or its send while it is in flight. */
+function eventOf(hit: Hit): EventId | undefined {
+  if (hit === undefined) return undefined;
+  if (hit.kind === 'event') return hit.event;
+  return hit.end >= 0 ? hit.end : hit.send;
+}
+
+function messageOf(trace: Trace, send: EventId, end: EventId): Target {
+  return { kind: 'message', message: trace.address(send), copy: end < 0 ? 1 : Math.max(trace.copy(end), 1) };
+}

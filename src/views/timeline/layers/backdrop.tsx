@@ -1,0 +1,53 @@
+/**
+ * The background of the lanes: the grid, the selected lane, the selected fault's span, and the part not yet computed.
+ */
+import { memo } from 'react';
+import * as strings from '#strings/timeline.ts';
+import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import { drawChosenLane, drawFaultSpan, drawGrid } from '../../../draw/timeline/draw-backdrop.ts';
+import type { Rows } from '../../../draw/timeline/rows.ts';
+import { type Tick, type TimeScale, xOf } from '../../../draw/timeline/scale.ts';
+import type { Selection } from '../../../story/view/selection.ts';
+import styles from './backdrop.module.css';
+import { ShapeLayer } from './shape-layer.tsx';
+
+interface BackdropProps {
+  readonly trace: Trace;
+  readonly ticks: readonly Tick[];
+  readonly scale: TimeScale;
+  readonly rows: Rows;
+  readonly reached: TrueTime;
+  readonly duration: Micros;
+  /** The selected fault: its span is shown through all lanes. */
+  readonly fault: Fault | undefined;
+  readonly selection: Selection;
+}
+
+export const Backdrop = memo(function Backdrop(props: BackdropProps) {
+  const { ticks, scale, rows, reached, duration, fault, selection } = props;
+  const end = xOf(scale, duration);
+  const edge = xOf(scale, Math.min(reached, duration));
+  const shapes = [
+    ...(selection?.kind === 'process' ? drawChosenLane(props, selection.process) : []),
+    ...drawGrid(props, ticks, duration),
+    ...(fault === undefined ? [] : drawFaultSpan(props, fault)),
+  ];
+  return (
+    <>
+      <ShapeLayer shapes={shapes} />
+      {reached < duration && edge < scale.width && (
+        <div
+          className={styles.unknownYet}
+          style={{
+            left: Math.max(edge, 0),
+            width: Math.min(end, scale.width) - Math.max(edge, 0),
+            height: rows.height,
+          }}
+        >
+          <span>{strings.computing}</span>
+        </div>
+      )}
+    </>
+  );
+});

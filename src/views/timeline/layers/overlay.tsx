@@ -1,0 +1,35 @@
+/** The layer of the light cone, the selection and broken claims. */
+import { memo, useMemo } from 'react';
+import type { Verdict } from '../../../core/sim/protocol/claims.ts';
+import { lightCone } from '../../../core/sim/trace/causality.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { Plane } from '../../../draw/timeline/change.ts';
+import { drawCone, drawFlags, drawSelection } from '../../../draw/timeline/draw-overlay.ts';
+import { timedEvent } from '../../../draw/timeline/endings.ts';
+import type { Selection } from '../../../story/view/selection.ts';
+import { ShapeLayer } from './shape-layer.tsx';
+
+interface OverlayProps extends Plane {
+  /** The event whose light cone is shown. */
+  readonly focus: EventId | undefined;
+  readonly selection: Selection;
+  readonly verdicts: readonly Verdict[];
+}
+
+export const Overlay = memo(function Overlay({
+  trace,
+  rows,
+  scale,
+  reached,
+  focus,
+  selection,
+  verdicts,
+}: OverlayProps) {
+  const plane = useMemo(() => ({ trace, rows, scale, reached }), [trace, rows, scale, reached]);
+  const cone = useMemo(
+    () => (focus === undefined ? undefined : lightCone(trace, timedEvent(trace, focus))),
+    [trace, focus],
+  );
+  const selected = useMemo(() => drawSelection(plane, selection), [plane, selection]);
+  return <ShapeLayer shapes={[...(cone ? drawCone(plane, cone) : []), ...drawFlags(plane, verdicts), ...selected]} />;
+});

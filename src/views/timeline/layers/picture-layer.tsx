@@ -1,0 +1,143 @@
+/** Keeps one picture, wider than the view, and moves it while the view pans inside it; redraws only when it must. */
+
+import { memo, useEffect, useMemo, useState } from 'react';
+import type { Micros, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import { drawLanes } from '../../../draw/timeline/draw-lanes.ts';
+import { isDense } from '../../../draw/timeline/flights.ts';
+import type { LaneSpans } from '../../../draw/timeline/lane-spans.ts';
+import type { PictureInput } from '../../../draw/timeline/picture.ts';
+import type { Rows } from '../../../draw/timeline/rows.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
+import type { Tones } from '../../../draw/timeline/tones.ts';
+import { useTask } from '../../../scheduling/use-task.ts';
+import type { TimeSpan } from '../../../story/view/time-span.ts';
+import { classes } from '../../ui/classes.ts';
+import styles from './picture.module.css';
+import { PictureCanvas } from './picture-canvas.tsx';
+import { ShapeLayer } from './shape-layer.tsx';
+
+/** How much wider than the view a picture is on each side. */
+const MARGIN = 0.5;
+/** A dense picture is stretched during a zoom, and redrawn when the zoom has paused this long, ms. */
+const REDRAW_DELAY_MS = 90;
+/** …or when the stretch goes beyond this factor. */
+const STRETCH = 1.7;
+
+/** The time that a picture covers, and how it is mapped to pixels. */
+type Frame = Pick<TimeScale, 'window' | 'rate' | 'spacing'>;
+
+interface PictureLayerProps {
+  readonly trace: Trace;
+  readonly spans: LaneSpans;
+  readonly reached: TrueTime;
+  readonly rows: Rows;
+  readonly tones: Tones;
+  readonly scale: TimeScale;
+  readonly duration: Micros;
+  readonly theme: string;
+  readonly isTold: boolean;
+  readonly segments: boolean;
+  /** The picture is dimmed, because a light cone is shown over it. */
+  readonly faded: boolean;
+}
+
+export const PictureLayer = memo(function PictureLayer(props: PictureLayerProps) {
+  const { trace, tones, spans, reached: known, rows, scale, duration, theme, faded, segments, isTold } = props;
+  const dense = useMemo(() => isDense(trace, scale.window), [trace, scale.window]);
+  const frame = useFrame(scale, duration, dense);
+  const reached = known > frame.window.to + trace.longestFlight ? Infinity : known;
+  const run = useDrawn({ trace, spans, reached, longest: trace.longestFlight }, frame.window);
+  const wanted = useMemo(
+    () => ({ ...run, rows, tones, ...frame, dense, segments, isTold }),
+    [run, rows, tones, frame, dense, segments, isTold],
+  );
+  const computed = useTask(wanted, drawLanes, { finishFirst: hasOnlyGrown });
+  if (computed === undefined) return null;
+  const { value: picture, input } = computed;
+  const stretch = isSameRate(input, scale) ? 1 : scale.rate / input.rate;
+  const transform = `translateX(${xOf(scale, input.window.from)}px)${stretch === 1 ? '' : ` scaleX(${stretch})`}`;
+  return (
+    <div
+      className={classes(styles.pictureLayer, faded && styles.faded)}
+      style={{ transform, width: picture.width, height: rows.height }}
+      data-picture={picture.isCrowded ? 'canvas' : 'svg'}
+      data-losses={picture.losses}
+      data-arrows={picture.arrows}
+      aria-hidden="true"
+    >
+      {picture.isCrowded ? (
+        <PictureCanvas picture={picture} theme={theme} />
+      ) : (
+        <ShapeLayer shapes={picture.shapes} className={styles.picture} />
+      )}
+    </div>
+  );
+});
+
+function hasOnlyGrown(before: PictureInput, now: PictureInput): boolean {
+  // An even spacing grows with its run, and the frame changes with it.
+  return (now.window === before.window || now.spacing !== before.spacing) && now.trace.continues(before.trace);
+}
+
+interface DrawnRun {
+  readonly trace: Trace;
+  readonly spans: LaneSpans;
+  /** Infinity: everything in the picture is computed. */
+  readonly reached: TrueTime;
+  /** The longest flight that was known then, µs. */
+  readonly longest: Micros;
+}
+
+/** The run to draw. It keeps its identity while the run changes only outside the picture. */
+function useDrawn(run: DrawnRun, window: TimeSpan): DrawnRun {
+  const [drawn, keep] = useState(run);
+  const { trace, spans, reached, longest } = run;
+  const isSame =
+    (drawn.trace === trace && drawn.spans === spans && drawn.reached === reached) ||
+    (drawn.reached === Infinity &&
+      reached === Infinity &&
+      drawn.longest === longest &&
+      trace.sharedWith(drawn.trace) >= trace.countAt(window.to + longest));
+  if (!isSame) keep(run);
+  return isSame ? drawn : run;
+}
+
+function useFrame(scale: TimeScale, duration: Micros, dense: boolean): Frame {
+  const [kept, keep] = useState(() => frameOf(scale, duration));
+  const fits = kept.spacing === scale.spacing && (isSameRate(kept, scale) || (dense && isNear(kept, scale)));
+  const usable = fits && covers(kept, scale, duration);
+  const frame = useMemo(() => (usable ? kept : frameOf(scale, duration)), [usable, kept, scale, duration]);
+  if (frame !== kept) keep(frame);
+  const stretched = !isSameRate(frame, scale);
+  useEffect(() => {
+    if (!stretched) return;
+    const timer = setTimeout(() => keep(frameOf(scale, duration)), REDRAW_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [stretched, scale, duration]);
+  return frame;
+}
+
+function frameOf(scale: TimeScale, duration: Micros): Frame {
+  const margin = scale.width * MARGIN;
+  const edge = 16; // marks at the very ends of the run are whole
+  const from = Math.max(-margin, Math.min(0, xOf(scale, 0) - edge));
+  const to = Math.min(scale.width + margin, Math.max(scale.width, xOf(scale, duration) + edge));
+  return { window: { from: timeAt(scale, from), to: timeAt(scale, to) }, rate: scale.rate, spacing: scale.spacing };
+}
+
+function covers(frame: Frame, scale: TimeScale, duration: Micros): boolean {
+  const from = xOf(scale, frame.window.from);
+  const to = xOf(scale, frame.window.to);
+  return from <= Math.max(xOf(scale, 0), 0) + 1 && to >= Math.min(xOf(scale, duration), scale.width) - 1;
+}
+
+/** A pan changes the last digits of a rate. */
+function isSameRate(a: Pick<Frame, 'rate'>, b: Pick<Frame, 'rate'>): boolean {
+  return Math.abs(a.rate / b.rate - 1) < 1e-6;
+}
+
+function isNear(frame: Frame, scale: TimeScale): boolean {
+  const stretch = scale.rate / frame.rate;
+  return stretch < STRETCH && stretch > 1 / STRETCH;
+}

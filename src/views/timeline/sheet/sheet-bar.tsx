@@ -1,0 +1,51 @@
+/** The line under a clock's sheet: how to draw, and the same actions as buttons. */
+import { AlignHorizontalDistributeCenter, CirclePlus, type LucideIcon, MoveDownRight, Trash2 } from 'lucide-react';
+import * as strings from '#strings/sheet.ts';
+import { classes } from '../../ui/classes.ts';
+import controls from '../../ui/controls.module.css';
+import styles from './sheet.module.css';
+import { appended } from './sheet.ts';
+import type { Drawing } from './use-drawing.ts';
+
+interface SheetBarProps {
+  readonly drawing: Drawing;
+  readonly height: number;
+  readonly onDelete: (() => void) | undefined;
+  readonly onTidy: (() => void) | undefined;
+}
+
+export function SheetBar({ drawing: { plane, handles, apply }, height, onDelete, onTidy }: SheetBarProps) {
+  const add = (isMessage: boolean) => apply(appended(plane, handles, isMessage), 'from');
+  return (
+    <div className={styles.bar} style={{ height }} data-grip>
+      <p className={styles.pointerHint}>{strings.pointerHint}</p>
+      <p className={styles.keysHint}>{strings.keysHint}</p>
+      <Tool name={strings.addEvent} Icon={CirclePlus} onClick={() => add(false)} />
+      <Tool name={strings.addMessage} Icon={MoveDownRight} onClick={() => add(true)} />
+      <Tool name={strings.deleteSelected} Icon={Trash2} onClick={onDelete} />
+      <Tool name={strings.tidy} Icon={AlignHorizontalDistributeCenter} onClick={onTidy} />
+    </div>
+  );
+}
+
+interface ToolProps {
+  readonly name: string;
+  readonly Icon: LucideIcon;
+  readonly onClick: (() => void) | undefined;
+}
+
+function Tool({ name, Icon, onClick }: ToolProps) {
+  return (
+    <button
+      type="button"
+      className={classes(controls.button, styles.tool)}
+      aria-label={name}
+      title={name}
+      disabled={onClick === undefined}
+      onClick={onClick}
+    >
+      <Icon size={15} aria-hidden="true" />
+      <span>{name}</span>
+    </button>
+  );
+}

@@ -1,0 +1,148 @@
+/** The geometry of drawing on the lanes: where events can be grabbed, and what a drag or a key makes of them. */
+import { clamp, type Point } from '../../../core/base/geometry.ts';
+import type { Scenario, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Redrawing, Spot, TracedStroke } from '../../../core/sim/trace/strokes.ts';
+import type { Trace } from '../../../core/sim/trace/trace.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import type { ClockMarks } from '../../../draw/timeline/clock-marks.ts';
+import { type Rows, rowAt } from '../../../draw/timeline/rows.ts';
+import { type TimeScale, timeAt, xOf } from '../../../draw/timeline/scale.ts';
+import { REACH } from '../gestures/hit.ts';
+
+export interface Plane {
+  readonly trace: Trace;
+  readonly scenario: Pick<Scenario, 'duration' | 'processes'>;
+  readonly rows: Rows;
+  readonly scale: TimeScale;
+}
+
+/** One end of a stroke. `x` and `y` are its centre. */
+export interface Handle extends Point {
+  readonly stroke: TracedStroke;
+  readonly end: 'from' | 'to';
+  readonly spot: Spot;
+  readonly event: EventId;
+  readonly width: number;
+  readonly height: number;
+  /** Its timestamp has no room on the lane. */
+  readonly isCrowded: boolean;
+}
+
+/** The size of a handle without a timestamp, px. */
+const DOT = 14;
+/** A time is rounded as far as it can be without moving more than this, px. */
+const ROUNDING = 1;
+const UNITS = [10_000, 1000, 100, 10, 1] as const;
+/** A message arrives at least this far to the right of its send, px. */
+const LEAST_SLANT = 4;
+
+/** The handles in view. */
+export function handlesOf(plane: Plane, strokes: readonly TracedStroke[], clocks: ClockMarks): readonly Handle[] {
+  const marks = new Map(clocks.marks.map((mark) => [mark.event, mark]));
+  return strokes.flatMap((stroke) =>
+    (['from', 'to'] as const).flatMap((end) => {
+      const spot = stroke[end];
+      const event = stroke.stamps[end];
+      if (spot === undefined || event === undefined) return [];
+      const mark = marks.get(event);
+      const { x, y } = mark ?? pointOf(plane, spot);
+      const size = mark ? { width: mark.width, height: clocks.height } : { width: DOT, height: DOT };
+      return x < 0 || x > plane.scale.width ? [] : [{ stroke, end, spot, event, x, y, ...size, isCrowded: !mark }];
+    }),
+  );
+}
+
+export function pointOf({ scale, rows, scenario }: Plane, { process, at }: Spot): Point {
+  return { x: xOf(scale, at), y: rows.rows[scenario.processes.indexOf(process)]?.y ?? 0 };
+}
+
+/** Of the marks under a point, the one whose centre is nearest. */
+export function markAt<Mark extends Point & { readonly width: number }>(
+  marks: readonly Mark[],
+  { x, y }: Point,
+): Mark | undefined {
+  const distance = (mark: Mark) => Math.hypot(mark.x - x, mark.y - y);
+  return marks
+    .filter((mark) => Math.abs(mark.x - x) <= mark.width / 2 + 2 && Math.abs(mark.y - y) <= REACH.coarse)
+    .sort((a, b) => distance(a) - distance(b))[0];
+}
+
+/** The space between the lanes is left for panning. */
+export function isOnLane({ rows }: Plane, { x, y }: Point): boolean {
+  const row = rowAt(rows, y);
+  return row !== undefined && x >= 0 && Math.abs(y - row.y) <= Math.min(REACH.coarse, row.height / 3);
+}
+
+/** The spot on the nearest lane. undefined: that lane is a client's. */
+export function spotAt(plane: Plane, { x, y }: Point): Spot | undefined {
+  const process = plane.scenario.processes[rowAt(plane.rows, y)?.lane ?? -1];
+  return process === undefined ? undefined : { process, at: timeNear(plane, x) };
+}
+
+/** A round time at which nothing else happens, so that the order of events is the one that is seen. */
+function timeNear({ scale, trace, scenario }: Plane, x: number): TrueTime {
+  const exact = clamp(timeAt(scale, clamp(x, 1, scale.width - 1)), 0, scenario.duration);
+  const fits = (at: TrueTime) =>
+    at > 0 &&
+    at < scenario.duration &&
+    Math.abs(xOf(scale, at) - xOf(scale, exact)) <= ROUNDING &&
+    trace.countAt(at) === trace.countAt(at - 1);
+  const times = UNITS.flatMap((unit) => [0, 1, -1].map((step) => (Math.round(exact / unit) + step) * unit));
+  return times.find(fits) ?? Math.round(exact);
+}
+
+/** Moves one end of a stroke, but not past the other in time. undefined: both would be on one lane. */
+export function moved(plane: Plane, { stroke, end }: Handle, point: Point): Redrawing | undefined {
+  const { fault, to, stamps } = stroke;
+  if (end === 'to') return message(plane, stroke.from, point, [fault]);
+  const limit = to === undefined || stamps.to === undefined ? Infinity : pointOf(plane, to).x - LEAST_SLANT;
+  const from = spotAt(plane, { x: Math.min(point.x, limit), y: point.y });
+  if (from === undefined || from.process === to?.process) return undefined;
+  // A lost message has no other end to stay in place, so it keeps its delay.
+  const shift = stamps.to === undefined ? from.at - stroke.from.at : 0;
+  return { erased: [fault], stroke: { from, to: to && { ...to, at: Math.max(to.at + shift, from.at) } } };
+}
+
+function message(plane: Plane, from: Spot, { x, y }: Point, erased: readonly number[]): Redrawing | undefined {
+  const to = spotAt(plane, { x: Math.max(x, pointOf(plane, from).x + LEAST_SLANT), y });
+  return to === undefined || to.process === from.process || to.at < from.at
+    ? undefined
+    : { erased, stroke: { from, to } };
+}
+
+/** The result of a drag. A message that starts or ends on a local event turns it into its send or its receipt. */
+export function dragged(plane: Plane, handles: readonly Handle[], start: Point, end: Point): Redrawing | undefined {
+  const held = markAt(handles, start);
+  const from = held?.stroke.from ?? spotAt(plane, start);
+  if (from === undefined) return undefined;
+  if (held?.end === 'from' && (held.stroke.to !== undefined || spotAt(plane, end)?.process === from.process))
+    return moved(plane, held, end);
+  const erased = held === undefined ? [] : [held.stroke.fault];
+  const receipt = markAt(
+    handles.filter(({ stroke, spot }) => stroke.to === undefined && spot.process !== from.process && spot.at > from.at),
+    end,
+  );
+  return receipt === undefined
+    ? message(plane, from, end, erased)
+    : { erased: [...erased, receipt.stroke.fault], stroke: { from, to: receipt.spot } };
+}
+
+/** Moves one end to the next lane above (−1) or below (1), passing over the lane of the other end. */
+export function movedToLane({ scenario }: Plane, { stroke, end, spot }: Handle, step: 1 | -1): Redrawing | undefined {
+  const { from, to, fault } = stroke;
+  const lanes = scenario.processes.filter((id) => id !== (end === 'to' ? from : to)?.process);
+  const process = lanes[lanes.indexOf(spot.process) + step];
+  return process === undefined ? undefined : { erased: [fault], stroke: { from, to, [end]: { ...spot, process } } };
+}
+
+/** For the keyboard: a new event or message on the first lane, to the right of what is drawn. */
+export function appended(plane: Plane, handles: readonly Handle[], isMessage: boolean): Redrawing | undefined {
+  const { scale, rows } = plane;
+  const last = handles.reduce((most, { x }) => Math.max(most, x), 0);
+  const step = Math.min(scale.width / 10, (scale.width - last) / 3);
+  const from = spotAt(plane, { x: last + step, y: 0 });
+  if (from === undefined) return undefined;
+  return isMessage
+    ? message(plane, from, { x: last + 2 * step, y: rows.rows[1]?.y ?? 0 }, [])
+    : { erased: [], stroke: { from } };
+}

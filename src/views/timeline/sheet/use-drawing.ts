@@ -1,0 +1,112 @@
+/**
+ * Drawing by pointer. A drag from lane to lane sends a message, if the protocol has a prompt for that. On a clock's
+ * sheet, a press also adds an event, and a drag moves one.
+ */
+import { type RefObject, useMemo, useRef, useState } from 'react';
+import type { Point } from '../../../core/base/geometry.ts';
+import { promptsOf } from '../../../core/sim/protocol/runtime.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
+import type { ProcessId, TrueTime } from '../../../core/sim/scenario.ts';
+import type { Redrawing, Spot, TracedStroke } from '../../../core/sim/trace/strokes.ts';
+import type { EventId } from '../../../core/sim/trace/trace-event.ts';
+import { clockMarks, NO_CLOCKS } from '../../../draw/timeline/clock-marks.ts';
+import { pointIn } from '../../ui/on-screen.ts';
+import { dragged, type Handle, handlesOf, isOnLane, markAt, type Plane, pointOf, spotAt } from './sheet.ts';
+
+export interface DrawnMessage {
+  readonly from: Point;
+  /** undefined: a local event is moved. */
+  readonly to: Point | undefined;
+  /** The process under the pointer, if the drag can end there. */
+  readonly receiver: ProcessId | undefined;
+}
+
+export interface Place {
+  readonly clientX: number;
+  readonly clientY: number;
+}
+
+interface DrawingOptions extends Plane {
+  readonly protocol: Pick<ProtocolDefinition, 'prompts' | 'logicalClock'>;
+  readonly reached: TrueTime;
+  readonly plot: RefObject<HTMLElement | null>;
+  readonly strokes?: readonly TracedStroke[] | undefined;
+  readonly onDraw?: ((change: Redrawing) => void) | undefined;
+}
+
+export interface Drawing {
+  readonly plane: Plane;
+  readonly handles: readonly Handle[];
+  /** The handle at this spot takes the focus once it is drawn. */
+  readonly nextFocus: RefObject<Spot | undefined>;
+  /** Whether a drag that starts at `place` in the direction `by` draws. */
+  readonly canStartAt: (place: Place, by: Point) => boolean;
+  readonly draw: (from: Place, to: Place) => void;
+  /** Ends the drag. An undefined `to` cancels it. */
+  readonly finish: (from: Place, to: Place | undefined) => void;
+  /** The event whose timestamp is drawn at this position. */
+  readonly stampAt: (place: Place) => EventId | undefined;
+  /** Adds a local event if `place` is on a lane of a sheet, and says whether it was. */
+  readonly press: (place: Place) => boolean;
+  /** Makes a change, and gives the focus to one end of its stroke. */
+  readonly apply: (change: Redrawing | undefined, end: Handle['end']) => void;
+}
+
+export function useDrawing(options: DrawingOptions): readonly [DrawnMessage | undefined, Drawing] {
+  const { protocol, scenario, plot, strokes, onDraw } = options;
+  const [drawn, setDrawn] = useState<DrawnMessage>();
+  const nextFocus = useRef<Spot>(undefined);
+  const { plane, handles, marks } = useHandles(options);
+  const local = (place: Place) => pointIn(plot.current, place);
+  const receiversOf = (spot: Spot | undefined) =>
+    promptsOf(protocol, spot?.process ?? '', scenario.processes).flatMap(({ to }) => to ?? []);
+  const changeOf = (start: Place, end: Place) => {
+    const change = dragged(plane, handles, local(start), local(end));
+    const { from, to } = change?.stroke ?? {};
+    return to === undefined || receiversOf(from).includes(to.process) ? change : undefined;
+  };
+  const lineOf = (start: Place, end: Place): DrawnMessage | undefined => {
+    const { from, to } = changeOf(start, end)?.stroke ?? {};
+    if (from) return { from: pointOf(plane, from), to: to && pointOf(plane, to), receiver: (to ?? from).process };
+    const held = markAt(handles, local(start));
+    const fixed = held ? held.stroke[held.end === 'to' ? 'from' : 'to'] : spotAt(plane, local(start));
+    return fixed && { from: pointOf(plane, fixed), to: local(end), receiver: undefined };
+  };
+  const apply: Drawing['apply'] = (change, end) => {
+    if (change === undefined) return;
+    nextFocus.current = change.stroke?.[end] ?? change.stroke?.from;
+    onDraw?.(change);
+  };
+  return [
+    drawn,
+    {
+      ...{ plane, handles, nextFocus, apply },
+      canStartAt: (place, by) =>
+        onDraw !== undefined &&
+        (strokes !== undefined || Math.abs(by.y) > Math.abs(by.x)) &&
+        (isOnLane(plane, local(place)) || markAt(handles, local(place)) !== undefined) &&
+        receiversOf(spotAt(plane, local(place))).length > 0,
+      draw: (from, to) => setDrawn(lineOf(from, to)),
+      finish: (from, to) => {
+        setDrawn(undefined);
+        const change = to && changeOf(from, to);
+        if (change !== undefined) onDraw?.(change);
+      },
+      stampAt: (place) => markAt([...handles, ...marks], local(place))?.event,
+      press: (place) => {
+        const from = strokes && isOnLane(plane, local(place)) ? spotAt(plane, local(place)) : undefined;
+        if (from !== undefined) onDraw?.({ erased: [], stroke: { from } });
+        return from !== undefined;
+      },
+    },
+  ];
+}
+
+function useHandles({ trace, scenario, rows, scale, reached, strokes, protocol }: DrawingOptions) {
+  const kind = protocol.logicalClock;
+  return useMemo(() => {
+    const plane: Plane = { trace, scenario, rows, scale };
+    const clocks = kind && strokes ? clockMarks({ ...plane, reached, kind, own: true }) : NO_CLOCKS;
+    return { plane, handles: handlesOf(plane, strokes ?? [], clocks), marks: clocks.marks };
+  }, [trace, scenario, rows, scale, reached, strokes, kind]);
+}

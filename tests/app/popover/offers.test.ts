@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { castOffers } from '../../../src/app/popover/offers/cast-offers.ts';
+import { requestOffers } from '../../../src/app/popover/offers/request-offers.ts';
+import { processOffers } from '../../../src/app/popover/offers/target-offers.ts';
+import { printFaultLine } from '../../../src/core/scenario/print.ts';
+import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
+import { runText } from '../../support/gallery-run.ts';
+
+function pointIn(text: string, at = 100_000) {
+  const run = runText(text);
+  return { protocol: run.protocol, scenario: run.scenario, at, world: worldAt(run, at) };
+}
+
+function pressOnS1(lines: string, title: string) {
+  const point = pointIn(`raft duration=200ms\n${lines}`);
+  const offer = processOffers(point, point.world.processes[0]).find((one) => one.title === title);
+  return offer.obstacle ?? offer.edit(point.scenario).faults.map(printFaultLine).join();
+}
+
+function resized(text: string, title: string) {
+  const point = pointIn(text);
+  return castOffers(point)
+    .flat()
+    .find((one) => one.title === title)
+    .edit(point.scenario);
+}
+
+it.each([
+  ['', 'Pause for 1 s', '@100ms..1.1s pause S1'],
+  ['', 'Wipe disk', '@100ms wipe S1'],
+  ['model timing=synchronous', 'Pause for 10 ms', '@100ms..110ms pause S1'],
+  ['model gst=150ms', 'Isolate until 150 ms', '@100ms..150ms isolate S1'],
+  [
+    'model gst=50ms',
+    'Isolate',
+    'From 50 ms on, this system is synchronous: no fault may keep a message from arriving within 10 ms.',
+  ],
+  ['model process=crash-stop\n@1ms crash S1', 'Restart', 'In the crash-stop model, a crashed process never restarts.'],
+  ['@50ms pause S1', 'Resume', '@50ms..100ms pause S1'],
+  ['@100ms pause S1', 'Resume', ''],
+  ['@50ms partition S1/S2', 'Heal the partition', '@50ms..100ms partition S1/S2'],
+])('after "%s", a process offers "%s"', (lines, title, result) => {
+  expect(pressOnS1(lines, title)).toBe(result);
+});
+
+it('each write by pointer has a value of its own', () => {
+  let point = pointIn('raft clients=2 duration=200ms\n@1ms C1 write x');
+  for (const client of ['C1', 'C2', 'C1']) {
+    const write = requestOffers(point, client).find(({ title }) => title.startsWith('write'));
+    point = { ...point, scenario: write.edit(point.scenario) };
+  }
+  expect(point.scenario.workload.map(({ value }) => value)).toEqual([undefined, '101', '201', '102']);
+});
+
+describe('a process', () => {
+  const text = 'raft processes=3 duration=200ms\n@1ms crash S3\n@2ms drop S1-S3.1\n@3ms partition S1/S2,S3';
+
+  it('that is removed takes its faults and requests with it', () => {
+    expect(resized(text, 'Remove server S3').faults.map(printFaultLine)).toEqual(['@3ms partition S1/S2']);
+    expect(resized(`${text}\n@1ms C1 write x`, 'Remove client C1').workload).toEqual([]);
+  });
+
+  it('that is added does not bridge a partition', () => {
+    expect(resized(text, 'Add server S4').faults.map(printFaultLine)).toContain('@3ms partition S1/S2,S3,S4');
+  });
+
+  it('comes with a second one where a group cannot have two members', () => {
+    const { processes } = resized('chain processes=M1,S1 duration=200ms', 'Add Controller 2, Controller 3');
+    expect(processes).toEqual(['M1', 'M2', 'M3', 'S1']);
+  });
+});

@@ -1,0 +1,189 @@
+/** The search finds what people type. */
+
+import { describe, expect, it, vi } from 'vitest';
+import { labAnswers } from '../../../src/app/search/answer.ts';
+import { CONTENT_ENTRIES } from '../../../src/app/search/entries.ts';
+import { MISSING_SUBJECTS } from '../../../src/app/search/missing-subjects.ts';
+import { searchIn } from '../../../src/app/search/search.ts';
+import { stepEntries } from '../../../src/app/search/step-entries.ts';
+import { synonymKeys } from '../../../src/protocols/synonyms.ts';
+import { contents } from '../../../src/teach/contents.ts';
+import { ourLessons } from '../../../src/teach/lesson/our-lessons.ts';
+import queries from './search-queries.txt?raw';
+
+const NOTHING = { title: '', of: '', about: '', words: '', related: '', target: '' };
+const share = vi.fn();
+const search = labAnswers({ share, runCommand: vi.fn() }, ourLessons);
+const found = (typed: string) => search(typed).entries.map(({ id }) => id);
+
+describe('the first result', () => {
+  it.each([
+    ['raft', 'topic raft'],
+    ['What is Raft?', 'topic raft'],
+    ['raf', 'topic raft'],
+    ['Paxos', 'topic consensus'],
+    ['multi paxos', 'topic multi-paxos'],
+    ['PBFT', 'topic pbft'],
+    ['mutual exclusion', 'topic mutex'],
+    ['critical section', 'topic mutex'],
+    ['puzzles', 'puzzles'],
+    ['figure 8 puzzle', 'puzzle figure-8'],
+    ['bully', 'topic election'],
+    ['paxso', 'topic consensus'],
+    ['concensus', 'topic consensus'],
+    ['2PC', 'topic two-phase-commit'],
+    ['MVCC', 'topic isolation'],
+    ['two phase', 'topic two-phase-commit'],
+    ['two-phase', 'topic two-phase-commit'],
+    ['twophase commit', 'topic two-phase-commit'],
+    ['2 phase commit', 'topic two-phase-commit'],
+    ['3PC', 'topic three-phase-commit'],
+    ['saga', 'topic saga'],
+    ['transactional outbox', 'topic saga'],
+    ['three phase commit', 'topic three-phase-commit'],
+    ['fencing tokens', 'topic fencing'],
+    ['fence', 'topic fencing'],
+    ['Redlock', 'topic fencing'],
+    ['distributed locks', 'topic lease'],
+    ['leader election', 'topic raft'],
+    ['clock skew', 'topic drift-skew'],
+    ['vector clocks', 'topic vector'],
+    ['vector clo', 'topic vector'],
+    ['causal broadcast', 'topic broadcast'],
+    ['Chandy Lamport', 'topic snapshot'],
+    ['consistent cut', 'topic snapshot'],
+    ['Lámport', 'topic lamport'],
+    ['time synchronisation', 'topic ntp'],
+    ['Spanner', 'topic truetime'],
+    ['byzantene', 'topic byzantine-generals'],
+    ['idempotent', 'topic rpc'],
+    ['exponential backoff', 'topic retry-storm'],
+    ['QUIC', 'topic head-of-line-blocking'],
+    ['chain replication', 'topic chain'],
+    ['linearizability', 'topic raft/consistency'],
+    ['linearisability', 'topic raft/consistency'],
+    ['linearizable', 'topic raft/consistency'],
+    ['linearizab', 'topic raft/consistency'],
+    ['CAP theorem', 'topic raft/consistency'],
+    ['stale leader rejoins', 'run raft/old-leader-comes-back'],
+    ['fencing lesson', 'lesson fencing/thirty-three-after-thirty-four'],
+    ['stale read', 'lesson raft/what-a-read-may-show'],
+    ['epidemic', 'topic gossip'],
+    ['memberlist', 'topic swim'],
+    ['Kafka', 'topic kafka'],
+    ['quorum', 'topic quorum'],
+    ['leaderless replication', 'topic quorum'],
+    ['sharding', 'topic consistent-hashing'],
+    ['DHT', 'topic chord'],
+    ['master slave', 'topic primary-backup'],
+    ['split brain', 'run primary-backup/split-brain'],
+    ['DDIA', 'course ddia'],
+    ['DDIA 8', 'chapter ddia/8'],
+    ['ddia ch. 5', 'chapter ddia/5'],
+    ['DDIA 1', 'chapter ddia/1'],
+    ['DDIA 2e chapter 10', 'chapter ddia-2/10'],
+    ['DDIA second edition', 'course ddia-2'],
+    ['designing data intensive', 'course ddia'],
+    ['chapter 9', 'chapter ddia/9'],
+    ['6.824', 'course mit'],
+    ['MIT 6.5840', 'course mit'],
+    ['6.824 lecture 5', 'chapter mit/5'],
+    ['Cambridge', 'course cambridge'],
+    ['Vitillo', 'course uds'],
+    ['exercise register', 'exercise register'],
+    ['DynamoDB DNS', 'failure dynamodb-dns'],
+    ['svg', 'export'],
+    ['lost update', 'run isolation/lost-update'],
+    ['how does Kafka lose acknowledged data', 'run kafka/acks-1'],
+    ['quorums tomorrow', 'topic quorum'],
+    ['gif', 'share-film'],
+    ['slides', 'share-slides'],
+    ['sliding window', 'topic tcp-flow'],
+    ['what if', 'what-if'],
+    ['gossip glomers', 'gossip-glomers'],
+    ['maelstrom', 'gossip-glomers'],
+    ['dark mode', 'theme'],
+    ['side by side', 'side-by-side'],
+    ['model checking', 'explore'],
+    ['every order', 'explore'],
+  ])('for "%s" is %s', (typed, wanted) => {
+    expect(found(typed)[0]).toBe(wanted);
+  });
+});
+
+describe('the search', () => {
+  it('puts the right topic first for 9 of 10 collected queries', () => {
+    const cases = [...queries.matchAll(/^([^#\n]+) \| (.+)$/gm)];
+    const missed = cases.filter(([, typed = '', right = '']) => {
+      const { entries, note } = search(typed);
+      const given = note?.includes('has no topic') ? ['missing'] : [entries[0]?.id, entries[0]?.topic];
+      return !right.split(', ').some((one) => given.includes(one));
+    });
+    expect(cases.length).toBeGreaterThan(100);
+    expect(missed.length, missed.map(([line]) => line).join('\n')).toBeLessThanOrEqual(cases.length / 10);
+  });
+
+  it('shows a run with the lesson step that explains it, and its topic', () => {
+    expect(
+      search('What is write skew?')
+        .entries.slice(0, 3)
+        .map(({ target }) => target),
+    ).toEqual(['#/isolation/write-skew', '#/lesson/isolation/two-doctors/7', '#/topic/isolation']);
+  });
+
+  it('shares the subject that is named beside a format', () => {
+    const target = search('slides for my lecture on quorums').entries[0]?.target;
+    if (typeof target === 'function') target();
+    expect(share).toHaveBeenLastCalledWith('slides', '#/quorum/overlap');
+  });
+
+  it('offers the deck of a lesson beside the deck of one run', () => {
+    const [run, lesson] = search('quorum slides').entries;
+    expect(run.about).toBe('One run: A read meets the last write');
+    lesson.target();
+    expect(share).toHaveBeenLastCalledWith('slides', expect.stringMatching(/^#\/lesson\/quorum\//));
+  });
+
+  it('calls processes what the run calls them', () => {
+    expect(search('write skew').entries[0].about).toContain('Alice and Bob');
+    const steps = ourLessons.filter(({ protocol }) => protocol === 'quorum').flatMap(stepEntries);
+    expect(steps.map(({ about }) => about).join(' ')).toMatch(/^(?!.*\bC1\b).*Alice/s);
+  });
+
+  it('shows partial matches, and names the word that matched nothing', () => {
+    expect(found('DDIA 9999')[0]).toBe('course ddia');
+    expect(search('DDIA 9999').note).toContain('No match for “9999”');
+  });
+
+  it('says which subject is missing, and offers the nearest entries', () => {
+    for (const { name, nearest } of MISSING_SUBJECTS) {
+      expect(search(name).note).toContain(`no topic on “${name}”`);
+      expect(found(name).slice(0, nearest.length)).toEqual(nearest);
+      expect(contents.topics.filter(({ title }) => title.includes(name))).toEqual([]);
+    }
+  });
+
+  it('finds runs and lessons by their synonyms', () => {
+    expect(found('GC pause').slice(0, 10)).toContain('run lease/pause-outlives-lease');
+    expect(found('network partition').slice(0, 10)).toContain('run raft/old-leader-comes-back');
+  });
+
+  it.each(['', '  ', '?!', 'xylophone', 'constructor'])('finds nothing for "%s"', (typed) => {
+    expect(found(typed)).toEqual([]);
+  });
+
+  it('finds words in Chinese, which has no blanks', () => {
+    const entry = { ...NOTHING, kind: 'topic' as const, id: 'a', title: 'Raft领导者选举' };
+    expect(['选举', 'raft', '日志'].map((typed) => searchIn([entry])(typed).entries.length)).toEqual([1, 1, 0]);
+  });
+
+  it('has one id for each entry', () => {
+    expect(new Set(CONTENT_ENTRIES.map(({ id }) => id)).size).toBe(CONTENT_ENTRIES.length);
+  });
+
+  it('has synonyms for every protocol, and none for what there is not', () => {
+    expect(contents.protocols.map(({ id }) => id).filter((id) => !synonymKeys.includes(id))).toEqual([]);
+    const names = new Set(CONTENT_ENTRIES.map(({ id }) => id.slice(id.indexOf(' ') + 1)));
+    expect(synonymKeys.filter((key) => !names.has(key))).toEqual([]);
+  });
+});

@@ -1,0 +1,47 @@
+import { gzipSync } from 'node:zlib';
+import { describe, expect, it } from 'vitest';
+import { decodeText } from '../../../src/core/base/decode-text.ts';
+
+const TEXT = 'raft seed=1\r\ntitle "Señal – 领导者 🙂"\n';
+const utf16 = (text: string) => Buffer.from(text, 'utf16le');
+
+describe('the bytes of a file', () => {
+  it.each([
+    ['UTF-8', Buffer.from(TEXT)],
+    ['UTF-8 with a mark', Buffer.from(`\ufeff${TEXT}`)],
+    ['UTF-16 LE', utf16(TEXT)],
+    ['UTF-16 LE with a mark', utf16(`\ufeff${TEXT}`)],
+    ['UTF-16 BE', utf16(TEXT).swap16()],
+    ['UTF-16 BE with a mark', utf16(`\ufeff${TEXT}`).swap16()],
+  ])('give the same text in %s', (_, bytes) => {
+    expect(decodeText(bytes)).toEqual({ ok: true, value: TEXT });
+  });
+
+  it('are Windows-1252 where they are not UTF-8', () => {
+    expect(decodeText(Buffer.from('\x93Se\xf1al\x94 \x96 5 \x80', 'latin1'))).toEqual({
+      ok: true,
+      value: '“Señal” – 5 €',
+    });
+  });
+
+  it('stay UTF-8 when cut inside a character, or when they hold a replacement character', () => {
+    expect(decodeText(Buffer.from('é é é').subarray(0, -1))).toEqual({ ok: true, value: 'é é \ufffd' });
+    expect(decodeText(Buffer.from('a \ufffd'))).toEqual({ ok: true, value: 'a \ufffd' });
+  });
+
+  it('may be none, or hold colours and a stray control character', () => {
+    for (const value of ['', '\x1b[31ma\x1b[0m '.repeat(20), 'title "a\x01b"'])
+      expect(decodeText(Buffer.from(value))).toEqual({ ok: true, value });
+  });
+
+  it.each([
+    ['gzip', gzipSync(TEXT)],
+    ['Office', Buffer.from('PK\x03\x04word/')],
+    ['RTF', Buffer.from('{\\rtf1\\ansi raft}')],
+    ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 97, 0, 0, 0])],
+    ['binary', Uint8Array.from({ length: 999 }, (_, at) => at * 37)],
+    ['binary', new Uint8Array(999)],
+  ])('are refused by name where they are %s', (cause, bytes) => {
+    expect(decodeText(bytes)).toEqual({ ok: false, error: expect.stringContaining(cause) });
+  });
+});

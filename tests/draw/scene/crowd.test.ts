@@ -1,0 +1,103 @@
+import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { centreOf } from '../../../src/core/base/geometry.ts';
+import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
+import { checkScene } from '../../../src/draw/scene/check-scene.ts';
+import { arrangeScene, survey, withRoomFor } from '../../../src/draw/scene/forms.ts';
+import { positionOf } from '../../../src/draw/scene/marks/travelling.ts';
+import { cardName } from '../../../src/draw/scene/spoken.ts';
+import { stillOf } from '../../../src/draw/scene/still.ts';
+import { pointOn } from '../../../src/draw/track.ts';
+import { surfaceOf } from '../../../src/views/scene/surface.ts';
+import { runText } from '../../support/gallery-run.ts';
+import { defectsOf, momentTimes, SIZES } from '../../support/scenes.ts';
+
+const RAFT = 'raft seed=42 duration=1s';
+
+function draw(text: string, ms: number, more = {}) {
+  const run = runText(text);
+  const still = { ...stillOf(run, worldAt(run, ms * 1000)), ...more };
+  const picture = arrangeScene(withRoomFor(atOnce(survey(run)), still), SIZES.laptop)(still);
+  const names = picture.cards.map((card) => cardName(card, still.content));
+  const words = picture.labels.flatMap((shape) => (shape.kind === 'text' ? [shape.text] : []));
+  const press = ({ x, y }, trail = []) =>
+    surfaceOf(
+      picture,
+      SIZES.laptop,
+      () => ms * 1000,
+      false,
+      () => trail,
+    ).pick({ x: x * picture.scale, y: y * picture.scale }, 0);
+  return { ...picture, names, words, press, still };
+}
+
+describe('a crowd', () => {
+  it.each([2, 3, 7, 9, 16])('of %i fits into every box', (count) => {
+    for (const protocol of ['raft', 'gossip', 'swim', 'election']) {
+      const run = runText(`${protocol} processes=${count} duration=400ms`);
+      expect(defectsOf(run, Object.values(SIZES), momentTimes(run)), protocol).toEqual([]);
+    }
+  });
+
+  it('names role, term and votes, but not the votes needed, which a lesson asks for', () => {
+    expect(draw(RAFT, 160).names[3]).toMatch(/^S4, candidate, term 1 on disk, votes 1 of 5/);
+  });
+
+  it('has an arc for each running election timer', () => {
+    const { cards } = draw(`${RAFT}\n@200ms crash S1`, 300);
+    expect(cards.filter(({ timer }) => timer?.arc).map(({ content }) => content.id)).toEqual(['S2', 'S3', 'S5']);
+  });
+
+  it('marks faults of processes, clocks and links', () => {
+    const faults = ['crash S1', 'pause S2', 'drift S3 ppm=200000', 'cut S4-S5'].map(
+      (fault) => `@200ms..900ms ${fault}`,
+    );
+    const { words, links } = draw([RAFT, ...faults].join('\n'), 300);
+    expect(words).toEqual(expect.arrayContaining(['crashed', 'paused', '2 messages wait', '+20 %']));
+    expect(links.filter(({ fault }) => fault !== '')).toMatchObject([{ from: 'S4', to: 'S5' }]);
+  });
+
+  it('has a wall across the links between two groups while a partition lasts', () => {
+    const text = `${RAFT}\n@200ms..400ms partition S1,S2/S3,S4,S5`;
+    expect([199, 200, 400].map((ms) => draw(text, ms).words.includes('partition'))).toEqual([false, true, false]);
+    expect(draw(text, 300).links.filter(({ fault }) => fault !== '')).toHaveLength(6);
+  });
+
+  it('draws only what a lesson shows', () => {
+    const { cards, links, focus } = draw(RAFT, 160, { only: ['S1', 'S4'] });
+    expect([cards.length, links.length, focus.length]).toEqual([2, 1, 1]);
+  });
+
+  it('has a strong arrow to each node that learns, and a curve that ends at the playhead', () => {
+    const { focus, cards, still } = draw('gossip seed=9 duration=900ms\nnetwork delay=40ms', 340);
+    expect(focus.filter(({ weight }) => weight === 'key').map(({ to }) => to)).toEqual(['S5', 'S8']);
+    expect(cards.filter(({ content }) => content.hue === 'accent').map(({ content }) => content.id)).toEqual([
+      'S5',
+      'S8',
+    ]);
+    expect(still.content.scene.crowd.curve.values).toEqual([1, 2, 4, 5, 7]);
+  });
+
+  it('is checked in code of one’s own', () => {
+    expect(JSON.stringify(checkScene({ crowd: { curve: { title: 'a' } } }, ['S1']))).toContain(
+      'scene.crowd.curve needs the key axis',
+    );
+  });
+});
+
+describe('a press on a crowd', () => {
+  it('finds a disc, its rows, a link, or nothing', () => {
+    const { cards, links, press } = draw(RAFT, 200);
+    for (const { box } of [cards[0], ...cards[0].rows])
+      expect(press(centreOf(box))).toEqual({ kind: 'process', process: 'S1' });
+    expect(press(pointOn(links[0].track, 0.5))).toEqual({ kind: 'link', from: 'S1', to: 'S2' });
+    expect(press({ x: 1, y: 1 })).toBeUndefined();
+  });
+
+  it('finds a message where it was a moment ago', () => {
+    const { flights, press } = draw('gossip seed=9 duration=900ms\nnetwork delay=40ms', 30, { upcoming: [] });
+    const seen = positionOf(flights[0], 12_000);
+    expect(press(seen)?.kind).not.toBe('message');
+    expect(press(seen, [12_000])?.kind).toBe('message');
+  });
+});

@@ -1,0 +1,81 @@
+/** The logs form, and the outcomes of the protocols that use it. */
+import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { centreOf } from '../../../src/core/base/geometry.ts';
+import { passingWorld, runToEnd } from '../../../src/core/sim/engine/simulation.ts';
+import { checkScene } from '../../../src/draw/scene/check-scene.ts';
+import { arrangeScene, survey } from '../../../src/draw/scene/forms.ts';
+import { stillOf } from '../../../src/draw/scene/still.ts';
+import { keyMoment, moments } from '../../../src/story/moments/moments.ts';
+import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
+import { galleryRun } from '../../support/gallery-run.ts';
+import { SIZES } from '../../support/scenes.ts';
+
+function pictureOf(run, at = atOnce(keyMoment(run)).at, more = {}) {
+  return arrangeScene(atOnce(survey(run)), SIZES.laptop)({ ...stillOf(run, passingWorld(run, at)), ...more });
+}
+
+const xOf = (shapes, words) => centreOf(shapes.find(({ text }) => text === words).box).x;
+
+describe('the logs form', () => {
+  const kafka = galleryRun('kafka/produce-and-consume');
+
+  it('puts an entry and its messages in the column of their offset, and the line between two columns', () => {
+    const { labels, cards, focus } = pictureOf(kafka);
+    const arrowX = (words) => focus.find((arrow) => arrow.words === words).points[0].x;
+    expect(xOf(cards[0].shapes, 'c')).toBeCloseTo(xOf(labels, '2'));
+    expect(arrowX('fetched c')).toBeCloseTo(xOf(labels, '2'));
+    expect(arrowX('fetch offset 3')).toBeCloseTo(xOf(labels, '3'));
+    expect(xOf(labels, 'leader’s high watermark')).toBeCloseTo((xOf(labels, '2') + xOf(labels, '3')) / 2);
+  });
+
+  it('draws only the processes that a lesson shows', () => {
+    const { cards, focus } = pictureOf(kafka, undefined, { only: ['B1', 'C1'] });
+    expect(cards.map(({ content }) => content.id)).toEqual(['B1', 'C1']);
+    expect(focus.map(({ words }) => words)).toEqual(['produce c', 'ack c']);
+  });
+
+  it('shows the end of long logs', () => {
+    const run = galleryRun('multi-paxos/beside-raft');
+    const ruler = pictureOf(run, run.reached).labels.map(({ text }) => text);
+    expect(ruler).toContain('29');
+    expect(ruler).not.toContain('1');
+  });
+
+  it.each([{ of: [] }, { of: ['K1', 'K1'], right: ['K1'], line: { label: '', before: -5 } }])('draws %j', (logs) => {
+    const run = runToEnd({ ...kafka.scenario }, { ...kafka.protocol, scene: () => ({ logs }) });
+    const { cards } = pictureOf(run);
+    expect(cards).toHaveLength(6);
+    expect(cards.flatMap(({ box }) => Object.values(box)).every(Number.isFinite)).toBe(true);
+  });
+
+  it('names a mistake in a scene', () => {
+    expect(checkScene({ logs: { of: ['S1'], first: 0.5 } }, ['S1']).error).toBe(
+      'scene.logs.first must be a whole number, not 0.5',
+    );
+  });
+});
+
+it.each([
+  ['kafka/leader-crashes', 'fine', 'None is lost or doubled'],
+  ['kafka/acks-1', 'allowed', 'Record b was acknowledged and is lost. acks=1 allows that'],
+  ['kafka/acks-0', 'allowed', 'The log lacks b'],
+  ['kafka/duplicate-record', 'allowed', 'more than one copy of a'],
+  ['kafka/unclean-election', 'allowed', 'An unclean election'],
+  ['kafka/power-failure', 'allowed', 'before they flush'],
+  ['primary-backup/lost-write', 'allowed', 'x=2 got an ok and is lost'],
+  ['primary-backup/lagging-backup', 'allowed', 'reads=backup'],
+  ['multi-paxos/stable-leader', 'fine', 'once for 3 slots'],
+  ['smr/replay', 'fine', 'the same state'],
+])('%s ends as %s', (path, result, words) => {
+  expect(outcomeOf(galleryRun(path))).toMatchObject({ result, text: expect.stringContaining(words) });
+});
+
+it('a record that is under way at the end is not called lost', () => {
+  const { scenario, protocol } = galleryRun('kafka/acks-0');
+  expect(outcomeOf(runToEnd({ ...scenario, duration: 60_000 }, protocol)).result).toBe('open');
+});
+
+it('a replaced primary that restarts has lost no write', () => {
+  expect(moments(galleryRun('primary-backup/pair')).filter(({ weight }) => weight === 'harm')).toEqual([]);
+});

@@ -1,0 +1,208 @@
+/** What the renderer adds from the run, and what the scenes of the gallery say at their telling moments. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { advance, begin, passingWorld, runToEnd, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
+import { hueOf } from '../../../src/draw/colors.ts';
+import { PALETTE } from '../../../src/draw/palette.ts';
+import { survey } from '../../../src/draw/scene/forms.ts';
+import { arrange } from '../../../src/draw/scene/layout/arrange.ts';
+import { drawScene } from '../../../src/draw/scene/marks/cards.ts';
+import { arrowAt, positionOf } from '../../../src/draw/scene/marks/travelling.ts';
+import { stillOf } from '../../../src/draw/scene/still.ts';
+import type { Shape } from '../../../src/draw/shapes.ts';
+import { FONTS, wrapped } from '../../../src/draw/text.ts';
+import { figureSvg } from '../../../src/media/picture-file.ts';
+import { galleryRun, mended, runText } from '../../support/gallery-run.ts';
+import { SIZES } from '../../support/scenes.ts';
+
+const words = (shapes: readonly Shape[] = []) =>
+  shapes.flatMap((one) => (one.kind === 'text' && one.text ? [one.text] : [])).join(' ');
+
+function still(run: string | Simulation, ms: number) {
+  const simulation = typeof run === 'string' ? galleryRun(run) : run;
+  const moment = stillOf(simulation, passingWorld(simulation, ms * 1000));
+  const picture = drawScene(moment, arrange(atOnce(survey(simulation)), SIZES.laptop));
+  const card = (id: string) => picture.cards.find(({ content }) => content.id === id);
+  return { ...picture, card, says: (id: string) => words(card(id)?.shapes) };
+}
+
+describe('the renderer', () => {
+  it('numbers the messages of the sentence, requests included, and fills the label of the key one', () => {
+    const { focus, flights } = still('fencing/figure-8-5', 3203.65);
+    expect(focus.map(({ shapes, color }) => [words(shapes), color, shapes[0]?.fill])).toEqual([
+      ['1 lease, token 33', 'accent', 'surface'],
+      ['2 lease, token 34', 'role-leading', 'surface'],
+      ['3 write, token 34', 'role-leading', 'surface'],
+      ['4 write, token 33', 'accent', 'accent'],
+      ['5 write refused', 'fault', 'surface'],
+    ]);
+    expect(flights).toEqual([]);
+  });
+
+  it('draws a silence, and ends a message at a crashed process without calling it lost', () => {
+    expect(still('lease/holder-dies', 2912).focus).toMatchObject([{ fate: 'silent', words: 'no renewal' }]);
+    const { focus } = still(runText('quorum duration=1s\nnetwork delay=30ms\n@0s crash S3\n@10ms C1 read x'), 50);
+    expect(focus.map(({ fate }) => fate)).toEqual(['arrived', 'arrived', 'crashed']);
+  });
+
+  it('lets an arrow grow with its message', () => {
+    const [flight] = still('dns/walk', 232).flights;
+    if (flight === undefined) throw new Error('No message is under way.');
+    const tipAt = (at: number) => {
+      const head = arrowAt(flight, at).at(-1);
+      return head?.kind === 'path' ? Number.parseFloat(head.path.slice(1)) : Number.NaN;
+    };
+    expect(tipAt(flight.message.sentAt)).toBeGreaterThan(tipAt(flight.message.arrivesAt) + 20);
+    expect(tipAt(flight.message.sentAt)).toBeLessThan(positionOf(flight, flight.message.sentAt).x);
+  });
+
+  it('gives a broadcast one label, and a single step no number', () => {
+    expect(
+      still('quorum/overlap', 380)
+        .focus.map(({ shapes }) => words(shapes))
+        .sort(),
+    ).toEqual(['', '', 'read x']);
+  });
+
+  it('has a key of the icons that are in view, but not on a phone', () => {
+    const run = galleryRun('quorum/forget-values');
+    expect(words(still(run, 0).key?.shapes)).toBe('');
+    const withDisks = mended('quorum/forget-values');
+    expect(words(still(withDisks, 0).key?.shapes)).toBe('on disk');
+    expect(arrange(atOnce(survey(withDisks)), SIZES.phone).key).toBeUndefined();
+  });
+
+  it('keeps a name and its number on one line', () => {
+    expect(wrapped('doubts Lieutenant 3', FONTS.strong, 128)).toEqual(['doubts', 'Lieutenant 3']);
+  });
+
+  it('leaves nothing of the operation before', () => {
+    expect(
+      still('dns/walk', 700)
+        .focus.map(({ shapes }) => words(shapes))
+        .sort(),
+    ).toEqual(['1 www?', '2 10.0.0.1']);
+  });
+
+  it('draws routine traffic without words or arrows', () => {
+    const { flights } = still('chain/one-write', 400);
+    const routine = flights.filter(({ message }) => message.isRoutine);
+    expect(routine.length).toBeGreaterThan(0);
+    expect(routine.flatMap(({ arrow, shapes }) => [...arrow, ...words(shapes)])).toEqual([]);
+  });
+
+  it('shows what was lost, and who is crashed, paused or cut off', () => {
+    expect(still('quorum/overlap', 444).focus.map(({ shapes }) => words(shapes))).toContain('1 lost: write x=new');
+    const { says } = still(
+      runText('quorum duration=1s\n@50ms C1 read x\n@0s pause S1\n@0s isolate S2\n@0s crash S3'),
+      100,
+    );
+    expect(says('S1')).toMatch(/^Replica 1 paused .* 1 message waits$/);
+    expect(says('S2')).toMatch(/^Replica 2 cut off/);
+    expect(says('S3')).toMatch(/^Replica 3 crashed/);
+  });
+
+  it('builds a wall while a partition lasts', () => {
+    expect([40, 455, 1600].map((ms) => words(still('consensus/minority', ms).labels).includes('partition'))).toEqual([
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  it('shows a timer that runs out to some effect, and not that of a heartbeat', () => {
+    expect(still('two-phase-commit/vote-timeout', 200).card('T1')?.timer?.name).toBe('voteTimeout');
+    expect(still('chain/one-write', 400).cards.flatMap(({ timer }) => timer ?? [])).toEqual([]);
+  });
+
+  it('lights the row that has just changed, with its old value', () => {
+    const run = galleryRun('fencing/figure-8-5');
+    const { cards } = still(run, run.trace.at(run.trace.steps('grant')[1] ?? 0) / 1000);
+    const lit = cards.filter(({ shapes }) => shapes.some(({ fill }) => fill === 'accent-soft'));
+    expect(lit.map(({ shapes }) => words(shapes))).toEqual([expect.stringContaining('last token 34 33')]);
+  });
+
+  it('finds the same room however far the run has been computed', () => {
+    const whole = galleryRun('consensus/two-proposers');
+    expect(atOnce(survey(advance(begin(whole.scenario, whole.protocol), 120_000)))).toEqual(atOnce(survey(whole)));
+  });
+});
+
+describe('the scenes of the gallery', () => {
+  it('explains a dashed arrow', () => {
+    expect(words(still('craq/clean-and-dirty', 626.592).ground)).toContain('still on its way');
+  });
+
+  it('Paxos: red is chosen, and the second proposer must propose it', () => {
+    const { says, labels } = still('consensus/two-proposers', 262);
+    expect(words(labels)).toBe('majority: red is chosen');
+    expect(says('P2')).toBe(
+      'Proposer 2 preparing round 1, ballot 1.P2 wants blue promises 1, needs 2 hears of red: must propose it',
+    );
+    expect(words(still('consensus/two-proposers', 130).labels)).toBe('');
+    expect(words(still('consensus/forget-promise', 300).labels)).toContain('blue is chosen too');
+  });
+
+  it('two-phase commit: who has voted yes is blocked while the coordinator is down', () => {
+    expect(still('two-phase-commit/coordinator-crashes', 600).says('S1')).toMatch(
+      /in doubt decision \? vote yes locked for x=1 blocked: cannot decide$/,
+    );
+    expect(still('two-phase-commit/one-votes-no', 400).says('S3')).toMatch(/decision abort vote no/);
+  });
+
+  it('DNS: the client knows the address only when the reply has arrived', () => {
+    const run = galleryRun('dns/walk');
+    const answered = (run.trace.operations[0]?.return ?? 0) / 1000;
+    expect(still(run, answered - 0.001).says('C1')).toBe('Client waits looks up www');
+    expect(still(run, answered).says('C1')).toContain('www 10.0.0.1');
+    expect(still('dns/change-seen-late', 1500).says('R1')).toContain('gives an old answer');
+  });
+
+  it('chain: the pointers close the gap, and a tail that was taken out is said not to know it', () => {
+    const run = galleryRun('chain/middle-fails');
+    const pointers = (ms: number) =>
+      stillOf(run, passingWorld(run, ms * 1000)).content.pointers.map(({ from, to }) => `${from}-${to}`);
+    expect([900, 1500].map(pointers)).toEqual([['S1-S2', 'S2-S3'], ['S1-S3']]);
+    expect(still('chain/no-lease', 1500).says('S3')).toContain('taken out, and does not know it');
+  });
+});
+
+describe('colours', () => {
+  it('are what their names say, and differ from process to process', () => {
+    expect([hueOf('red'), hueOf('Blue'), hueOf(3), hueOf('3')]).toEqual(['red', 'epoch-4', 'epoch-3', 'epoch-3']);
+    expect(new Set(['S1', 'S2', 'S3', 'S4', 'S5', 'S6'].map(hueOf)).size).toBe(6);
+    expect(hueOf('constructor')).toMatch(/^epoch-/);
+  });
+
+  it('in a file are those of the page', () => {
+    const tokens = readFileSync('src/app/tokens.css', 'utf8');
+    for (const [name, values] of Object.entries(PALETTE))
+      expect(
+        [...tokens.matchAll(new RegExp(`--${name}: (#\\w+);`, 'g'))].map(([, value]) => value),
+        name,
+      ).toEqual(values);
+  });
+});
+
+describe('a scene as a file', () => {
+  it('has its caption with names, and needs nothing of the page', () => {
+    const svg = figureSvg(galleryRun('consensus/two-proposers'), 262_000, { theme: 'dark' });
+    expect(svg).toContain('<title>Acceptor 1 promises ballot 1.P2 and reports that it has accepted red.</title>');
+    expect(svg).toContain(`fill="${PALETTE.red[1]}"`);
+    expect(svg).not.toMatch(/var\(|class=|NaN|undefined/);
+  });
+
+  it('lets no caption of a scene hide the outcome', () => {
+    const run = galleryRun('dns/walk');
+    const captioned = runToEnd({ ...run.scenario }, { ...run.protocol, scene: () => ({ caption: 'Mine.' }) });
+    expect(figureSvg(captioned, 300_000)).toContain('<title>Mine.');
+    expect(figureSvg(captioned, run.reached)).toContain('<title>Every answer was up to date');
+  });
+
+  it('keeps what users wrote as text', () => {
+    const svg = figureSvg(runText('consensus clients=1 duration=1s\n@1ms C1 write x="<b>&"'), 500_000);
+    expect(svg).toContain('&lt;b&gt;&amp;');
+    expect(svg).not.toContain('<b>');
+  });
+});

@@ -1,0 +1,111 @@
+import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { centreOf } from '../../../src/core/base/geometry.ts';
+import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
+import { checkScene } from '../../../src/draw/scene/check-scene.ts';
+import { contentOf } from '../../../src/draw/scene/content.ts';
+import { arrangeScene, survey } from '../../../src/draw/scene/forms.ts';
+import { between, heightAt } from '../../../src/draw/scene/plot/curves.ts';
+import { extentsOf, linear, rangeOf, ticksOf } from '../../../src/draw/scene/plot/scale.ts';
+import { largestIn } from '../../../src/draw/scene/room.ts';
+import { stillOf } from '../../../src/draw/scene/still.ts';
+import { figureSvg } from '../../../src/media/picture-file.ts';
+import { keyMoment } from '../../../src/story/moments/moments.ts';
+import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
+import { surfaceOf } from '../../../src/views/scene/surface.ts';
+import { galleryRun, runText } from '../../support/gallery-run.ts';
+import { SIZES } from '../../support/scenes.ts';
+
+describe('an axis', () => {
+  const rangeFor = (marks) =>
+    rangeOf({ x: {}, marks }, 0, 'y', largestIn({ measures: new Map(extentsOf({ x: {}, marks }, 0)) }));
+
+  it('keeps values beyond its range at the edge', () => {
+    expect([0, 1, 4, 400].map(linear([0, 4], [100, 0]))).toEqual([100, 75, 0, 0]);
+  });
+
+  it('has round ticks with their unit', () => {
+    const texts = (...given) => ticksOf(...given).map(({ text }) => text);
+    expect(texts([0, 0.3], 2)).toEqual(['0', '0.2']);
+    expect(texts([-20_000, 30_000], 3, 'duration')).toEqual(['−20 ms', '0 ms', '20 ms']);
+    expect(texts([0, 2], 10, 'count')).toEqual(['0', '1', '2']);
+  });
+
+  it('fits zero and all marks, and has a length without any', () => {
+    const [low, high] = rangeFor([
+      {
+        area: [
+          [0, 2500],
+          [1, 4500],
+        ],
+      },
+    ]);
+    expect(low).toBeLessThanOrEqual(0);
+    expect(high).toBeGreaterThanOrEqual(4500);
+    expect(rangeFor([])[1]).toBe(1);
+  });
+});
+
+it('names the place of a mistake in a plot', () => {
+  expect(JSON.stringify(checkScene({ plots: [{ x: {}, marks: [{ curve: [[1]] }] }] }, []))).toContain(
+    'scene.plots[0].marks[0].curve[0] needs two entries',
+  );
+});
+
+it('a press on a plot means a time, and one on a tile its process', () => {
+  const run = galleryRun('drift-skew/quartz');
+  const picture = arrangeScene(
+    atOnce(survey(run, 'clocks')),
+    SIZES.laptop,
+  )(stillOf(run, passingWorld(run, 0), 'clocks'));
+  const surface = surfaceOf(picture, SIZES.laptop, () => 0, true);
+  const tile = centreOf(picture.cards[0].box);
+  expect(surface.timeAt(centreOf(picture.timeAxes[0].box))).toBe(5e6);
+  expect([surface.timeAt(tile), surface.pick(tile)]).toEqual([undefined, { kind: 'process', process: 'S1' }]);
+});
+
+it('a run that is played by hand has cards instead', () => {
+  const run = runText('timing-models duration=1s\n@0s hold');
+  expect(contentOf(run, passingWorld(run, 0), 'round-trips').scene.plots).toBeUndefined();
+});
+
+it.each([
+  ['retry-storm/collapse', 'queue', 'allowed', 'retries'],
+  ['retry-storm/recovery', 'queue', 'fine', 'replies'],
+  ['tcp-congestion/saw-tooth', 'congestion', 'fine', '→ 90'],
+  ['phi-accrual/crash', 'phi', 'fine', 'φ = 8.2'],
+  ['timing-models/synchronous', 'round-trips', 'fine', 'no reply'],
+  ['timing-models/asynchronous', 'round-trips', 'allowed', 'wrongly'],
+  ['drift-skew/quartz', 'clocks', 'fine', '75.0 ms'],
+  ['monotonic/set-back', 'durations', 'fine', '−299 ms'],
+  ['ntp/four-timestamps', 'exchange', 'fine', '+79.1 ms'],
+  ['truetime/commit-wait', 'intervals', 'fine', 'timestamp 599'],
+  ['udp-game/udp', 'snapshots', 'fine', 'lost'],
+  ['head-of-line-blocking/one-lost-packet', 'waterfall', 'fine', '8 blocked'],
+])('%s has its outcome, and its key moment marks the point in every box', (path, figure, result, label) => {
+  const run = galleryRun(path);
+  const room = atOnce(survey(run, figure));
+  expect(outcomeOf(run).result).toBe(result);
+  for (const size of Object.values(SIZES)) {
+    const svg = figureSvg(run, atOnce(keyMoment(run)).at, { figure, size, room, hasCaption: false });
+    expect(svg.split('</title>')[1]).toContain(label);
+  }
+});
+
+describe('a curve', () => {
+  const curve = [
+    [2, 0],
+    [4, 8],
+    [4, 4],
+    [6, 6],
+  ] as const;
+
+  it('is straight between its points, level beyond them, and at a jump has the later value', () => {
+    expect([0, 3, 4, 9].map((x) => heightAt(curve, x))).toEqual([0, 4, 4, 6]);
+  });
+
+  it('is cut with its slopes and jumps, and does not begin before its first point', () => {
+    expect(between(curve, 3, 5).join(' ')).toBe('3,4 4,8 4,4 5,5');
+    expect(between(curve, 0, 1)).toEqual([]);
+  });
+});

@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { cutStrokes } from '../../../src/draw/timeline/cuts.ts';
+import { firstRolesOf } from '../../../src/draw/timeline/first-roles.ts';
+import { layoutRows } from '../../../src/draw/timeline/rows.ts';
+import { timeScale, xOf } from '../../../src/draw/timeline/scale.ts';
+import { timelineDrawing } from '../../../src/draw/timeline/timeline-drawing.ts';
+import { spacingOf } from '../../../src/story/view/spacing.ts';
+import { edited, galleryRun } from '../../support/gallery-run.ts';
+import { printed } from '../../support/svg.ts';
+
+function drawn({ trace, protocol, reached }, until = Infinity) {
+  const scale = timeScale({ from: 0, to: reached }, 800);
+  const strokes = cutStrokes({ trace, spec: protocol.cut, rows: layoutRows(3, 3, 300), scale, reached, until });
+  const uprights = [...(strokes.at(-1)?.path ?? '').matchAll(/([\d.]+) [\d.]+V/g)].map(([, x]) => Number(x));
+  return { kinds: strokes.map(({ kind }) => kind), uprights, xAt: (ms) => Math.round(xOf(scale, ms * 1000)) };
+}
+
+function svgOf(run) {
+  const view = { window: { from: 0, to: run.reached }, spacing: spacingOf(run), width: 1000 };
+  return printed(atOnce(timelineDrawing({ ...run, ...view, firstRoles: firstRolesOf(run) })));
+}
+
+it('a cut crosses each lane at its step, and only what has happened is drawn', () => {
+  const { kinds, uprights, xAt } = drawn(galleryRun('snapshot/money-in-transit'));
+  expect(kinds).toEqual(['forward', 'cut']);
+  expect(uprights).toEqual([20, 60, 90].map(xAt));
+  expect(drawn(galleryRun('snapshot/money-in-transit'), 70_000)).toMatchObject({
+    kinds: ['cut'],
+    uprights: [20, 60].map(xAt),
+  });
+});
+
+it('a message from the future into the past is told apart', () => {
+  expect(drawn(galleryRun('snapshot/not-fifo')).kinds).toEqual(['backward', 'cut']);
+});
+
+it('each snapshot has a cut of its own', () => {
+  const { kinds } = drawn(edited('snapshot/two-initiators', ['@30ms', '@75ms']));
+  expect(kinds.filter((kind) => kind === 'cut')).toHaveLength(2);
+});
+
+it('an exported timeline has the cut and the marks', () => {
+  expect(svgOf(galleryRun('snapshot/money-in-transit'))).toMatch(
+    /stroke-dasharray="7 5".*>records \$80<.*>\$20 in transit</s,
+  );
+});
+
+it('marks of one moment are joined, and the transport’s steps of the same name have none', () => {
+  expect(svgOf(galleryRun('broadcast/causal'))).toMatch(/>holds Yes!<.*>delivers Lunch\? · Yes!</s);
+  expect(svgOf(edited('broadcast/causal', ['delay=30ms', 'delay=30ms transport=reliable']))).not.toContain('undefined');
+});

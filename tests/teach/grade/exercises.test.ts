@@ -1,0 +1,92 @@
+/** Nothing in an answer changes the mark, and the table says what was marked. */
+import { describe, expect, it } from 'vitest';
+import { answersIn } from '../../../src/teach/grade/class-list.ts';
+import { readAnswer } from '../../../src/teach/grade/exercise.ts';
+import { changesOf, toCsv } from '../../../src/teach/grade/grade-table.ts';
+import { given, rightAnswer, withCode } from './ladder-answers.ts';
+import { exerciseIn, markOf } from './marking.ts';
+
+const exercise = (name) => exerciseIn(given(name), 2);
+const mark = async (name, text) => markOf(await exercise(name), text);
+
+it('marks faults that bring about what an exercise asks for', async () => {
+  const start = given('two-leaders');
+  expect((await mark('two-leaders', start)).missing).toEqual(['Two servers lead at the same time']);
+  expect((await mark('two-leaders', start.replace('\n---', '\n@1s..2.5s isolate S1\n---'))).solved).toBe(true);
+});
+
+describe('an answer', () => {
+  it('cannot bring claims, a calmer network or a task of its own', async () => {
+    const calm = given('broadcast').replace('loss=20%', 'loss=0%');
+    const { solved, failures } = await mark(
+      'broadcast',
+      calm.replace(/ {2}always: \{[\s\S]*\n {2}consistency/, '  consistency'),
+    );
+    expect(solved).toBe(false);
+    expect(failures[0]).toMatchObject({ claim: 'No server has news twice', scenario: { network: { loss: 0.2 } } });
+  });
+
+  it('that has everything before anybody gave it is seen through', async () => {
+    const early = rightAnswer('broadcast').replace('news: []', "news: ['1', '2', '3']");
+    expect((await mark('broadcast', early)).failures[0]?.claim).toBe('No server has news that nobody gave');
+  });
+
+  it('is shown its failure with no fault that the failure does not need', async () => {
+    // It elects nobody, whatever happens: the faults that each run gets by chance are not to blame.
+    const { failures } = await mark('election', given('election'));
+    expect(failures[0]?.scenario.faults).toEqual((await exercise('election')).scenario.faults);
+  });
+
+  it('that cannot run says why', async () => {
+    const asked = await exercise('broadcast');
+    const wrong = await readAnswer(asked, withCode(given('broadcast'), 'export default { state: {, }'));
+    expect(wrong).toEqual({ ok: false, error: expect.stringMatching(/^line 6: /) });
+    expect((await readAnswer(asked, given('two-leaders'))).ok).toBe(false);
+  });
+});
+
+describe('a table of marks', () => {
+  it('takes a list of links as one answer each', () => {
+    expect(answersIn('class.txt', 'Ann Lee, https://x.y/#v1/a\n#v1/b')).toEqual([
+      { name: 'Ann Lee', text: 'https://x.y/#v1/a' },
+      { name: 'class 2', text: '#v1/b' },
+    ]);
+    expect(answersIn('Bo.scenario', 'raft\n@1s crash S1')).toEqual([{ name: 'Bo', text: 'raft\n@1s crash S1' }]);
+  });
+
+  it('holds no formula that a spreadsheet would run', () => {
+    expect(toCsv([{ name: '=1+1', mark: 'no, "never"', ignored: [] }])).toBe(
+      `name,solved,runs,held,claim,message,changed\r\n'=1+1,false,,,,"no, ""never""",\r\n`,
+    );
+  });
+
+  it.each([
+    ['nothing', (text: string) => text, ''],
+    [
+      'the network',
+      (text: string) => text.replace('loss=20%', 'loss=0%'),
+      "Changed the network: the teacher's version counts.",
+    ],
+    [
+      'a claim, the task and a setting',
+      (text: string) =>
+        text
+          .replace('seed=1', 'seed=2')
+          .replace("['code']", "['seed']")
+          .replace(/'No server has news twice'.*/, "'No server has news twice': () => true,"),
+      "Changed the claims and the seed: the teacher's version counts.",
+    ],
+    [
+      'the layout of the claims',
+      (text: string) =>
+        text
+          .replace(/=> Object/g, '=>\n        Object')
+          .replace("'Every server has all news'", '"Every server has all news"'),
+      '',
+    ],
+    ['all of the code', () => rightAnswer('broadcast'), ''],
+  ])('says what an answer changed in vain: %s', async (_, change, said) => {
+    const answer = await readAnswer(await exercise('broadcast'), change(given('broadcast')));
+    expect(answer.ok && changesOf({ name: '', mark: '', ignored: answer.value.ignored })).toBe(said);
+  });
+});
