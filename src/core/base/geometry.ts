@@ -20,8 +20,8 @@ export function distance(a: Point, b: Point): number {
   return lengthOf(b.x - a.x, b.y - a.y);
 }
 
-/** Not `Math.hypot`: it takes ten times as long, and a ring of many is laid out with 100,000 of these. */
-function lengthOf(x: number, y: number): number {
+/** Not `Math.hypot`, which takes ten times as long and differs between engines in the last bit. */
+export function lengthOf(x: number, y: number): number {
   return Math.sqrt(x * x + y * y);
 }
 

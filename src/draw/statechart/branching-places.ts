@@ -1,6 +1,7 @@
 /** Positions the states of a branching statechart: around an ellipse if there are few, otherwise in columns. */
 
-import type { Point, Size } from '../../core/base/geometry.ts';
+import { sinCos } from '../../core/base/elementary.ts';
+import { lengthOf, type Point, type Size } from '../../core/base/geometry.ts';
 import { LINE } from './chart-layout.ts';
 import type { Places } from './curved-layout.ts';
 
@@ -34,14 +35,14 @@ const STEPS = 720;
 /** Maps a fraction of the circumference, from the left end, to a point on an ellipse centred at the origin. */
 function alongEllipse(a: number, b: number): (share: number) => Point {
   const at = (step: number) => {
-    const angle = Math.PI + (2 * Math.PI * step) / STEPS;
-    return { x: Math.cos(angle) * a, y: Math.sin(angle) * b };
+    const [sin, cos] = sinCos(0.5 + step / STEPS);
+    return { x: cos * a, y: sin * b };
   };
   const lengths = [0];
   for (let step = 1; step <= STEPS; step += 1) {
     const from = at(step - 1);
     const to = at(step);
-    lengths.push((lengths[step - 1] ?? 0) + Math.hypot(to.x - from.x, to.y - from.y));
+    lengths.push((lengths[step - 1] ?? 0) + lengthOf(to.x - from.x, to.y - from.y));
   }
   const whole = lengths[STEPS] ?? 0;
   return (share) => at(lengths.findIndex((length) => length >= whole * share - ROUNDING));

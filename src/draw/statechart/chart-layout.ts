@@ -1,6 +1,7 @@
 /** Types and helpers shared by the statechart layouts. */
 
 import * as strings from '#strings/statechart.ts';
+import { lengthOf } from '../../core/base/geometry.ts';
 import type { Statechart } from '../../core/sim/statechart/statechart.ts';
 import { columnWidth } from '../text.ts';
 import { type Arrow, handledBy, wrap } from './edges.ts';
@@ -77,7 +78,7 @@ export function boxesFor(
 
 /** A closed arrow head at x, y that points along dx, dy. */
 export function headAt(x: number, y: number, dx: number, dy: number): string {
-  const length = Math.hypot(dx, dy) || 1;
+  const length = lengthOf(dx, dy) || 1;
   const ux = dx / length;
   const uy = dy / length;
   const bx = x - ux * 9;

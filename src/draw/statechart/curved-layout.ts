@@ -1,5 +1,5 @@
 /** Lays out a branching statechart from given state positions, with curved arrows and labels that avoid overlaps. */
-import { clamp, type Point, type Size } from '../../core/base/geometry.ts';
+import { clamp, lengthOf, type Point, type Size } from '../../core/base/geometry.ts';
 import type { Statechart } from '../../core/sim/statechart/statechart.ts';
 import {
   boxesFor,
@@ -89,7 +89,7 @@ function draft(arrow: Arrow, boxes: ReadonlyMap<string, StateBox>, centre: Point
   }
   const dx = to.x - from.x;
   const dy = to.y - from.y;
-  const off = Math.min(LABEL_OFFSET.share, LABEL_OFFSET.most / Math.hypot(dx, dy));
+  const off = Math.min(LABEL_OFFSET.share, LABEL_OFFSET.most / lengthOf(dx, dy));
   const control = { x: (from.x + to.x) / 2 + dy * BOW, y: (from.y + to.y) / 2 - dx * BOW };
   const start = onBorder(from, control);
   const end = onBorder(to, control);

@@ -1,4 +1,5 @@
 /** Where one message's arrow starts and ends. */
+import { lengthOf } from '../../core/base/geometry.ts';
 
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
@@ -88,7 +89,7 @@ export function clipToWidth(ends: Ends, width: number): Ends {
   const { x1, y1, x2, y2 } = ends;
   if (x2 - x1 < width || x2 < 0) return ends;
   const heightAt = (x: number) => y1 + ((y2 - y1) * (x - x1)) / (x2 - x1);
-  const dash = DASH_PERIOD * ((x2 - x1) / Math.hypot(x2 - x1, y2 - y1));
+  const dash = DASH_PERIOD * ((x2 - x1) / lengthOf(x2 - x1, y2 - y1));
   const start = x1 + Math.max(Math.floor((-CLIP_MARGIN - x1) / dash), 0) * dash;
   const end = Math.min(x2, width + CLIP_MARGIN);
   return { x1: start, y1: heightAt(start), x2: end, y2: heightAt(end) };

@@ -1,4 +1,5 @@
 /** Geometry of arrows and crosses. Coordinates are collected in flat arrays, so that many marks form one path. */
+import { lengthOf } from '../../core/base/geometry.ts';
 
 /** Lines as x1, y1, x2, y2; heads as three points: one wing, the tip, the other wing. */
 export interface Arrows {
@@ -13,7 +14,7 @@ export const HEAD_LENGTH = { normal: 7.5, copy: 5.5 };
 export function addArrow(arrows: Arrows, x1: number, y1: number, x2: number, y2: number, size: number): void {
   arrows.lines.push(x1, y1, x2, y2);
   if (size === 0) return;
-  const length = Math.hypot(x2 - x1, y2 - y1);
+  const length = lengthOf(x2 - x1, y2 - y1);
   if (length < 1) return;
   const along = { x: (x2 - x1) / length, y: (y2 - y1) / length };
   const reach = Math.min(size, length * 0.6);

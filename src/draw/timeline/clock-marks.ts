@@ -1,7 +1,7 @@
 /** Logical clocks at the events of the timeline: a number in a circle, or a vector, wherever there is room for it. */
 
 import * as strings from '#strings/timeline-marks.ts';
-import { clamp } from '../../core/base/geometry.ts';
+import { clamp, lengthOf } from '../../core/base/geometry.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import {
@@ -143,7 +143,7 @@ function flightsTo(
     const { x1, y1, x2, y2 } = ends;
     const across = x2 - x1;
     const down = y2 - y1;
-    const length = Math.hypot(across, down);
+    const length = lengthOf(across, down);
     // Shorten the arrow to end at the mark: at a round mark's circumference, or a wide mark's top or bottom edge.
     const edge = (height / 2 + 1.5) * (mark.width > height ? 1 : Math.abs(down) / length);
     const toEdge = Math.max(edge - Math.abs(mark.y - y2), 0) / Math.abs(down);

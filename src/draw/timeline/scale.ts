@@ -86,8 +86,9 @@ function roundTicks(scale: TimeScale, duration: Micros, spacing: number): readon
   const count = Math.max(2, Math.floor(scale.width / spacing));
   const times = ticks(Math.max(from, 0) / 1e6, Math.min(to, duration) / 1e6, count);
   const step = times.length > 1 ? (times[1] ?? 0) - (times[0] ?? 0) : 1;
-  const decimals = Math.min(6, Math.max(1, Math.ceil(-Math.log10(step) - 1e-9)));
-  const larger = 10 ** Math.ceil(Math.log10(step) + 1e-9);
+  const exponent = Number(step.toExponential(0).split('e')[1]);
+  const decimals = Math.min(6, Math.max(1, -exponent));
+  const larger = Number(`1e${exponent + 1}`);
   return times.map((second) => {
     const ratio = second / larger;
     const at = Math.round(second * 1e6);
@@ -97,7 +98,7 @@ function roundTicks(scale: TimeScale, duration: Micros, spacing: number): readon
 
 /** With even spacing, ticks are at every 2^k-th moment, so that they stay the same while panning. */
 function momentTicks(scale: TimeScale, duration: Micros, spacing: number): readonly Tick[] {
-  const stride = 2 ** Math.ceil(Math.log2((0.75 * spacing) / scale.gap)) * GAP;
+  const stride = powerOfTwoFrom((0.75 * spacing) / scale.gap) * GAP;
   const times = new Set<TrueTime>();
   const first = Math.ceil(Math.max(-scale.origin / scale.rate, 0) / stride) * stride;
   for (let place = first; scale.origin + place * scale.rate <= scale.width; place += stride)
@@ -105,6 +106,14 @@ function momentTicks(scale: TimeScale, duration: Micros, spacing: number): reado
   const inRun = [...times].filter((at) => at <= duration);
   const decimals = [3, 4, 5].find((places) => new Set(inRun.map((at) => timeText(at, places))).size === inRun.length);
   return inRun.map((at) => ({ at, x: xOf(scale, at), text: timeText(at, decimals ?? 6), major: false }));
+}
+
+/** The smallest power of two that is at least `value`, which is positive and finite. */
+function powerOfTwoFrom(value: number): number {
+  let power = 1;
+  while (power < value) power *= 2;
+  while (power / 2 >= value) power /= 2;
+  return power;
 }
 
 /** Half the width of a tick's label, px. */
