@@ -9,7 +9,7 @@ export interface Translations {
   readonly texts: Readonly<Record<string, string | readonly [message: string, parameters: readonly Parameter[]]>>;
   /** `protocol:raft`, `topic:raft`, `lesson:raft/figure-8`. */
   readonly translated: readonly string[];
-  /** Where `protocols/contents.ts` differs from English (`patch.ts`). */
+  /** Where `teach/contents.ts` differs from English (`patch.ts`). */
   readonly contents?: unknown;
 }
 

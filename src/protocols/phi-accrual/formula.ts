@@ -1,6 +1,6 @@
 /**
  * φ by three published models. φ = n means: were the process alive, a silence as long as this would come once in 10ⁿ.
- * Deterministic to the last bit: `base/elementary.ts` instead of `Math`.
+ * Deterministic to the last bit: `core/base/elementary.ts` instead of `Math`.
  */
 import { exp, lnNormalTail, softplus } from '../../core/base/elementary.ts';
 import type { Micros } from '../../core/sim/define.ts';

@@ -89,7 +89,7 @@ function outward([raft, effects]: readonly [Snapshot, readonly Effect[]], propos
   return [{ raft, proposals }, effects.flatMap(outwardEffect)];
 }
 
-/** Sendings and timers as `sim/carry-out.ts` takes them. */
+/** Sendings and timers as `core/sim/engine/carry-out.ts` takes them. */
 type Params = { readonly type: string } & { readonly event: ProcessEvent };
 
 function outwardEffect(effect: Effect): readonly Effect[] {

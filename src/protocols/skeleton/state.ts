@@ -12,7 +12,7 @@ export const options = defineOptions({
   },
 });
 
-/** Immutable; what grows during a run must share structure (`base/persistent-vector.ts`), or each event copies it. */
+/** Immutable; what grows during a run must share structure (`core/base/persistent-vector.ts`), or each event copies it. */
 export interface PingState {
   readonly id: ProcessId;
   /** Whom this process pings: the next one in the ring. */
