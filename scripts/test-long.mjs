@@ -1,10 +1,13 @@
-// `npm run test:long`: every unit test, with many more random runs, then Firefox and WebKit.
+// `npm run test:long`: every unit test, with many more random runs, the install from git, then Firefox and WebKit.
 import { spawnSync } from 'node:child_process';
 
 const env = { LIGHTCONE_THOROUGH: '1', ENGINE: 'Firefox,WebKit', ...process.env };
 
 const passed = [
   run('unit tests, laws and storms', 'vitest', 'run', '--config', 'scripts/built-tests.config.ts', '--testTimeout=0'),
+  run('build', 'npm', 'run', 'build'),
+  run('browser', 'node', 'scripts/find-browser.mjs'),
+  run('the installed package', 'playwright', 'test', 'package.spec.ts'),
   run(`journeys in ${env.ENGINE}`, 'npm', 'run', 'test:engines'),
 ];
 process.exit(passed.every(Boolean) ? 0 : 1);

@@ -1,4 +1,4 @@
-/** The first run of every protocol: the same run as in Node, pictures that can be read at each size, and axe finds nothing. */
+/** The first run of every protocol: the same run as in Node, pictures that can be read, and axe finds nothing. */
 import type { Page } from '@playwright/test';
 import { protocols } from './catalog.ts';
 import { eventCount, expect, expectClean, figureList, known, showFigure, showPane, test } from './lab.ts';
@@ -6,6 +6,7 @@ import { flawsOfPictures } from './pictures.ts';
 
 test.use({ deviceScaleFactor: 1 });
 
+/** The scene law checks every layout at these sizes. Here a fourth of the protocols checks the page around it. */
 const SIZES = [
   { width: 1024, height: 768 },
   { width: 390, height: 844 },
@@ -23,10 +24,11 @@ for (const [share, some] of SHARES.entries()) {
 
 async function look(page: Page, { id, runs, first }: (typeof protocols)[number]): Promise<void> {
   await page.setViewportSize({ width: 1440, height: 900 });
+  const place = protocols.findIndex((one) => one.id === id);
   // Figures share their marks and colours: each theme is looked at with half of them.
   await page.emulateMedia({
     reducedMotion: 'reduce',
-    colorScheme: protocols.findIndex((one) => one.id === id) % 2 === 0 ? 'light' : 'dark',
+    colorScheme: place % 2 === 0 ? 'light' : 'dark',
   });
   await page.goto(`./#/${id}/${runs[0]}`);
   await expect(page.getByText(first.title).first()).toBeVisible();
@@ -42,7 +44,7 @@ async function look(page: Page, { id, runs, first }: (typeof protocols)[number])
     expect.soft((await flawsOfPictures(page)).flaws, `${id}: ${title}`).toEqual([]);
   }
   await expectClean(page, '[aria-label="Figure"]');
-  for (const { width, height } of SIZES) {
+  for (const { width, height } of place % 4 === 0 ? SIZES : []) {
     await page.setViewportSize({ width, height });
     expect.soft((await flawsOfPictures(page)).flaws, `${id}, ${width} × ${height}`).toEqual([]);
     const sideways = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);

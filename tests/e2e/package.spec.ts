@@ -40,6 +40,7 @@ test('works from the file that npm pack writes', async ({ page }) => {
 
 // Global, because that is the harder case: see `scripts/build/prepare.mjs`.
 test('works from a git URL', async ({ page }) => {
+  test.skip(process.env.LIGHTCONE_THOROUGH !== '1', 'It installs the tools and builds the package again: test:long.');
   const [project, repository, prefix] = [newProject(), join(root, 'repository'), join(root, 'global')];
   for (const path of [
     'package.json',
