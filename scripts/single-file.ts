@@ -14,7 +14,7 @@ const OPEN_IT = `{
 
 /** Inlines workers, because a page opened from disk may not load worker files. */
 export function workersInside(): Plugin {
-  const started = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/;
+  const started = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), (\{ type: 'module'[^}]*\})\)/;
   return {
     name: 'lightcone-workers-inside',
     enforce: 'pre',
@@ -22,7 +22,7 @@ export function workersInside(): Plugin {
       if (!/\/src\/(app|views)\/.*\.tsx?$/.test(id) || !code.includes('new Worker(')) return undefined;
       const file = started.exec(code)?.[1];
       if (file === undefined) throw new Error(`${id} starts a worker in a way that no single file can hold`);
-      return `import InsideWorker from '${file}?worker&inline';\n${code.replace(started, 'new InsideWorker()')}`;
+      return `import InsideWorker from '${file}?worker&inline';\n${code.replace(started, 'new InsideWorker($2)')}`;
     },
   };
 }

@@ -16,7 +16,6 @@ export interface WorkerOptions<Progress> {
 /** The worker's script could not be loaded or run. */
 export class WorkerError extends Error {}
 
-/** The caller writes `new Worker(new URL(…))` itself, because that is the form that the bundler recognizes. */
 export function connectWorker<Api, Progress = never>(
   worker: Worker,
   { signal, onProgress }: WorkerOptions<Progress> = {},

@@ -5,6 +5,7 @@ import * as strings from '#strings/history.ts';
 import type { Run } from '../../interop/find-runs.ts';
 import type { HistoryOptions } from '../../interop/histories/history-content.ts';
 import { connectWorker, WorkerError } from '../../scheduling/worker.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { HistoryApi, HistoryFindings } from './history-worker.ts';
 
 interface CheckState extends HistoryFindings {
@@ -56,10 +57,10 @@ export function check(change: Partial<Pick<HistoryState, 'runs' | 'run' | 'optio
   if (run === undefined) return;
   const controller = new AbortController();
   checking = controller;
-  const call = connectWorker<HistoryApi, Partial<HistoryFindings>>(
-    new Worker(new URL('./history-worker.ts', import.meta.url), { type: 'module' }),
-    { signal: controller.signal, onProgress: (findings) => useHistory.setState({ ...findings, phase: 'checking' }) },
-  );
+  const call = connectWorker<HistoryApi, Partial<HistoryFindings>>(startWorker('history'), {
+    signal: controller.signal,
+    onProgress: (findings) => useHistory.setState({ ...findings, phase: 'checking' }),
+  });
   const finish = (message: string | undefined) => {
     if (controller.signal.aborted) return;
     controller.abort();

@@ -5,6 +5,7 @@ import type { EditorView } from '@codemirror/view';
 import * as strings from '#strings/code.ts';
 import { type CallWorker, connectWorker } from '../../scheduling/worker.ts';
 import { session } from '../state/session.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { FormatApi, FormatRequest, FormatResult } from './format-worker.ts';
 
 /** Started on first use, and kept. */
@@ -26,7 +27,7 @@ export async function formatCode(view: EditorView): Promise<void> {
 
 /** A string is an error message. */
 async function askWorker(written: FormatRequest): Promise<FormatResult | string> {
-  callWorker ??= connectWorker(new Worker(new URL('./format-worker.ts', import.meta.url), { type: 'module' }));
+  callWorker ??= connectWorker(startWorker('format'));
   try {
     return (await callWorker((api) => api.layOut(written))) ?? strings.codeWithErrorsIsNotFormatted;
   } catch {

@@ -4,14 +4,14 @@ import { printText } from '../../core/scenario/print.ts';
 import { connectWorker, type WorkerOptions } from '../../scheduling/worker.ts';
 import type { Answer, Exercise } from '../../teach/grade/exercise.ts';
 import type { Mark, Marking } from '../../teach/grade/mark-answer.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { MarkApi } from './mark-worker.ts';
 
 export type Marker = (answer: Answer) => Promise<Mark>;
 
 /** Starts a worker that grades answers to the exercise. It lives until `options.signal` aborts. */
 export function startMarker({ scenario, protocol }: Exercise, options: WorkerOptions<Marking>): Marker {
-  const worker = new Worker(new URL('./mark-worker.ts', import.meta.url), { type: 'module' });
-  const call = connectWorker<MarkApi, Marking>(worker, options);
+  const call = connectWorker<MarkApi, Marking>(startWorker('mark'), options);
   const exercise = printText(scenario, protocol);
   return (answer) => call((api) => api.mark(exercise, printText(answer.scenario, answer.protocol)));
 }

@@ -6,6 +6,7 @@ import { shareOut } from '../../analysis/explore/search.ts';
 import type { Space } from '../../analysis/explore/space.ts';
 import type { Target } from '../../analysis/explore/target.ts';
 import { connectWorker, createProgressTimer, WorkerError } from '../../scheduling/worker.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { ExploreApi, ExploreProgress, ExploreResult } from './explore-worker.ts';
 
 interface ExploreState {
@@ -44,8 +45,7 @@ export async function startExplore(text: string, { kind, id }: Target, space: Sp
   stop = end;
   const onShrunk = (progress: ExploreProgress) => useExplore.setState({ phase: 'shrinking', ...progress });
   const connect = ({ signal }: AbortController) => {
-    const worker = new Worker(new URL('./explore-worker.ts', import.meta.url), { type: 'module' });
-    return connectWorker<ExploreApi, ExploreProgress>(worker, { signal, onProgress: onShrunk });
+    return connectWorker<ExploreApi, ExploreProgress>(startWorker('explore'), { signal, onProgress: onShrunk });
   };
   const start = performance.now();
   const isProgressDue = createProgressTimer();

@@ -3,6 +3,7 @@ import { fail, type Result } from '../../core/base/result.ts';
 import type { ImportedLog } from '../../interop/logs/imported-log.ts';
 import { tooLarge } from '../../interop/logs/shiviz-log.ts';
 import { connectWorker } from '../../scheduling/worker.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { ImportApi, ImportRequest } from './import-worker.ts';
 
 /** A regular expression may backtrack forever, so a worker that reports no progress for this long is terminated. */
@@ -21,17 +22,14 @@ export async function importLog(
   const end = () => controller.abort();
   signal.addEventListener('abort', end);
   let watchdog = setTimeout(end, STALL_TIMEOUT_MS);
-  const call = connectWorker<ImportApi, number>(
-    new Worker(new URL('./import-worker.ts', import.meta.url), { type: 'module' }),
-    {
-      signal: controller.signal,
-      onProgress: (share) => {
-        clearTimeout(watchdog);
-        watchdog = setTimeout(end, STALL_TIMEOUT_MS);
-        onProgress(share);
-      },
+  const call = connectWorker<ImportApi, number>(startWorker('import'), {
+    signal: controller.signal,
+    onProgress: (share) => {
+      clearTimeout(watchdog);
+      watchdog = setTimeout(end, STALL_TIMEOUT_MS);
+      onProgress(share);
     },
-  );
+  });
   try {
     return await call((api) => api.read(request));
   } catch (error) {

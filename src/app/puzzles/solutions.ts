@@ -7,6 +7,7 @@ import { connectWorker } from '../../scheduling/worker.ts';
 import { keyOf } from '../../teach/puzzle/moves.ts';
 import type { Puzzle } from '../../teach/puzzle/puzzle.ts';
 import type { Solution } from '../../teach/puzzle/solve.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { SolveApi } from './solve-worker.ts';
 
 export type SolutionState = Solution | { readonly kind: 'searching' };
@@ -41,7 +42,7 @@ export async function findSolution(puzzle: Puzzle, made: readonly Move[]): Promi
   const { known, searches } = useSolutions.getState();
   if ((known.get(lineOf(made))?.kind ?? 'failed') !== 'failed') return;
   cache(made, { kind: 'searching' });
-  const worker = new Worker(new URL('./solve-worker.ts', import.meta.url), { type: 'module' });
+  const worker = startWorker('solve');
   const call = connectWorker<SolveApi>(worker, { signal: searches.signal });
   const solution = await call((api) => api.solveAfter(printText(puzzle.start, puzzle.protocol), made)).catch(
     (): Solution => ({ kind: 'failed', message: strings.searchFailed }),

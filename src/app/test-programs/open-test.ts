@@ -11,6 +11,7 @@ import { schedule } from '../../scheduling/scheduler.ts';
 import { type CallWorker, connectWorker } from '../../scheduling/worker.ts';
 import { save } from '../files/download.ts';
 import { openDialog } from '../state/ui.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import { programFileKind } from './program-file-kind.ts';
 import type { Recorded, TapeApi } from './tape-worker.ts';
 
@@ -152,14 +153,11 @@ function showProgress(title: string, share: number): void {
 }
 
 function connected(): CallWorker<TapeApi> {
-  worker ??= connectWorker<TapeApi, number | string>(
-    new Worker(new URL('./tape-worker.ts', import.meta.url), { type: 'module' }),
-    {
-      signal: controller.signal,
-      onProgress: (news) =>
-        typeof news === 'string' ? useOpenTest.setState({ warning: news }) : showProgress(strings.running, news),
-    },
-  );
+  worker ??= connectWorker<TapeApi, number | string>(startWorker('tape'), {
+    signal: controller.signal,
+    onProgress: (news) =>
+      typeof news === 'string' ? useOpenTest.setState({ warning: news }) : showProgress(strings.running, news),
+  });
   return worker;
 }
 

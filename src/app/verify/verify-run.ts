@@ -8,6 +8,7 @@ import type { StateGraph } from '../../analysis/verify/state-graph.ts';
 import { type CallWorker, connectWorker } from '../../scheduling/worker.ts';
 import { failureText } from '../explore/explore-run.ts';
 import type { ExploreResult } from '../explore/explore-worker.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { VerifyApi, VerifyRequest } from './verify-worker.ts';
 
 export interface VerifyState {
@@ -55,20 +56,17 @@ export async function startVerify(request: VerifyRequest): Promise<void> {
   const start = performance.now();
   const onProgress = ({ states, depth }: Progress) =>
     useVerify.setState({ states, depth, rate: (states * 1000) / Math.max(performance.now() - start, 1) });
-  const startWorker = ({ signal }: AbortController) => {
-    const worker = new Worker(new URL('./verify-worker.ts', import.meta.url), { type: 'module' });
-    return connectWorker<VerifyApi, Progress>(worker, { signal, onProgress });
+  const connect = ({ signal }: AbortController) => {
+    return connectWorker<VerifyApi, Progress>(startWorker('verify'), { signal, onProgress });
   };
   const [leader, helpers] = [new AbortController(), new AbortController()];
-  const callLeader = startWorker(leader);
+  const callLeader = connect(leader);
   current = { callLeader, stop: () => leader.abort() };
   leader.signal.addEventListener('abort', () => helpers.abort());
 
   const helperCount = Math.min(navigator.hardwareConcurrency || 1, MAX_WORKERS) - 1;
   const channels = Array.from({ length: helperCount }, () => new MessageChannel());
-  const helping = channels.map(({ port2 }) =>
-    startWorker(helpers)((api) => api.help(request, transfer(port2, [port2]))),
-  );
+  const helping = channels.map(({ port2 }) => connect(helpers)((api) => api.help(request, transfer(port2, [port2]))));
   const ports = channels.map(({ port1 }) => port1);
   try {
     // A failed helper ends the search: the leader would wait for it until the time is over.
