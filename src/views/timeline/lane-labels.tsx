@@ -5,13 +5,13 @@ import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import { epochOf, type LaneSpans, spanAt } from '../../draw/timeline/lane-spans.ts';
 import type { Row, Rows } from '../../draw/timeline/rows.ts';
-import toneStyles from '../../draw/timeline/tones.module.css';
 import type { Tones } from '../../draw/timeline/tones.ts';
 import type { Intents } from '../intents.ts';
 import { classes } from '../ui/classes.ts';
 import { afterLongPress } from '../ui/long-press.ts';
 import { anchorOf } from '../ui/on-screen.ts';
 import styles from './lanes.module.css';
+import toneStyles from './tones.module.css';
 
 interface LaneLabelsProps {
   readonly trace: Trace;
