@@ -6,11 +6,12 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
+import { median } from './browser.mjs';
 import { checkers, deliveries, programs, verify } from './commands.mjs';
-import { drag, load, median, playing } from './page.mjs';
+import { drag, effect, load, playing } from './page.mjs';
 
 const CACHE = resolve('node_modules/.cache/lightcone');
-const PAGE_BENCHMARKS = { load, playing, drag };
+const PAGE_BENCHMARKS = { load, playing, drag, effect };
 const BENCHMARKS = { deliveries, verify, checkers, programs, ...PAGE_BENCHMARKS };
 
 const { values: options, positionals } = parseArgs({

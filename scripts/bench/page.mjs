@@ -1,37 +1,45 @@
-// Benchmarks of the built page in Chromium, at a fourth of the CPU's speed. Each gets the browser and the page's address.
+// Benchmarks of the built page. Each gets the browser and the page's address.
 import { gzipSync } from 'node:zlib';
+import { median, newPage, slowDown, untilDrawn, untilPainted, untilSettled } from './browser.mjs';
 
-const SLOWDOWN = 4;
-
-/** `large` has about ten times the events of the gallery's largest run. Both have a fault in view. */
+/** `large` has about ten times the events of the gallery's largest run. Each has a fault in view. */
 const RUNS = {
   small: '#v1/raft_duration=10s;@100ms..10s_every=100ms_C1_write_x;@5s..5.3s_partition_S1,S2/S3,S4,S5~t=5100',
   large: '#v1/raft_duration=300s;@100ms..300s_every=100ms_C1_write_x;@100s..100.3s_partition_S1,S2/S3,S4,S5~t=100100',
+  cards: '#/fencing/figure-8-5~moment=4',
 };
 /** Each zooms the timeline, and counts as answered when the timeline has changed. */
 const KEYS = [...'wswswswswsw'];
 const DRAG_MOVES = 60;
 
+/** Of the dragged fault from where it was, px. */
+const DRAG_JUMPS = [-120, 120, 0];
+/** A process in a figure. */
+const PROCESS = 'svg [data-key]';
+
 export async function load({ browser, address }) {
+  const link = `${address}#/raft/leader-crashes`;
   return {
     ...(await firstVisit(browser, address, 'front page')),
-    ...(await firstVisit(browser, `${address}#/raft/start-up`, 'workbench')),
+    ...(await firstVisit(browser, link, 'link')),
+    ...(await firstVisit(browser, `${address}#/fencing/figure-8-5`, 'link with cards')),
+    ...(await firstVisit(browser, link, 'link on a slow network', { hasSlowNetwork: true })),
   };
 }
 
-async function firstVisit(browser, address, name) {
+async function firstVisit(browser, address, name, conditions) {
   const page = await newPage(browser);
-  await slowDown(page);
+  await slowDown(page, conditions);
   const scripts = [];
-  page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.body()));
-  const start = performance.now();
-  await page.goto(address);
-  await page.locator('[data-key="S1"]').waitFor();
-  const ms = performance.now() - start;
-  await page.waitForTimeout(3000);
-  const bytes = (await Promise.all(scripts)).reduce((sum, body) => sum + gzipSync(body).length, 0);
+  page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response));
+  const ms = await untilDrawn(page, address, PROCESS);
+  const bodies = await Promise.all(scripts.map((response) => response.body()));
   await page.close();
-  return { [`${name}: first load until the run is drawn, ms`]: ms, [`${name}: JavaScript, kB gzip`]: bytes / 1000 };
+  const kB = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0) / 1000;
+  return {
+    [`${name}: until the figure is drawn, ms`]: ms,
+    ...(!conditions && { [`${name}: JavaScript, kB gzip`]: kB }),
+  };
 }
 
 /** The large run is still being computed meanwhile. */
@@ -61,11 +69,29 @@ export const drag = forEachRun(async (page) => {
     await page.mouse.move(x + width / 2 + 150 * Math.sin(move / 8), y + height / 2);
     times.push(performance.now() - start);
   }
-  return { 'one move of a dragged fault, ms': times.reduce((sum, ms) => sum + ms) / times.length };
+  const jumps = [];
+  for (const by of DRAG_JUMPS)
+    jumps.push(await untilSettled(page, '[data-figure]', () => page.mouse.move(x + width / 2 + by, y + height / 2)));
+  return {
+    'one move of a dragged fault, ms': times.reduce((sum, ms) => sum + ms) / times.length,
+    'a move, until both pictures follow, ms': median(jumps),
+  };
 });
 
-export function median(values) {
-  return values.toSorted((a, b) => a - b)[values.length >> 1];
+/** A release without effects has no such sentence, so it is not measured. */
+export async function effect({ browser, address, isCurrent }) {
+  const figure = 'from a click on Crash to its effect, ms';
+  if (!isCurrent) return { [figure]: Number.NaN };
+  const page = await newPage(browser);
+  await page.goto(`${address}#/raft/leader-crashes~moment=2`);
+  await page.locator('[data-moment]').first().waitFor();
+  await page.locator('[data-key="S2"]').click();
+  const { x, y } = await page.getByRole('button', { name: 'Crash', exact: true }).boundingBox();
+  await page.waitForTimeout(2000);
+  await slowDown(page);
+  const ms = await untilPainted(page, 'pointerup', '[data-testid="effect"]', () => page.mouse.click(x + 9, y + 9));
+  await page.close();
+  return { [figure]: ms };
 }
 
 /** Opens each run, and slows the CPU down once the run is computed up to the playhead. */
@@ -86,36 +112,6 @@ function forEachRun(measure) {
     }
     return figures;
   };
-}
-
-function newPage(browser) {
-  return browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
-}
-
-async function slowDown(page) {
-  const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
-}
-
-/** Real ms from the input event that `act` causes to the end of the first frame in which `selector` matches. */
-export async function untilPainted(page, eventType, selector, act) {
-  await page.evaluate(
-    ([eventType, selector]) => {
-      const measure = async ({ timeStamp }) => {
-        do {
-          await new Promise(requestAnimationFrame);
-          if (performance.now() - timeStamp > 30_000) throw new Error(`${selector} did not appear`);
-        } while (document.querySelector(selector) === null);
-        await scheduler.postTask(() => {}, { priority: 'user-blocking' });
-        return performance.now() - timeStamp;
-      };
-      const options = { capture: true, once: true };
-      window.measured = new Promise((done) => addEventListener(eventType, (event) => done(measure(event)), options));
-    },
-    [eventType, selector],
-  );
-  await act();
-  return page.evaluate(() => window.measured);
 }
 
 /** Runs in the page. */
