@@ -120,7 +120,8 @@ class Follower {
 function expectFollowed(run: Simulation): void {
   const { trace, verdicts } = run;
   const broken = verdicts.filter(({ type, holds }) => type === 'safety' && holds === false);
-  const end = Math.min(...broken.map(({ at }) => at ?? 0), trace.at(Math.min(trace.length, MOST_EVENTS) - 1));
+  const last = trace.at(Math.min(trace.length, MOST_EVENTS) - 1);
+  const end = Math.min(...broken.map(({ at }) => at ?? 0), last, firstTimedVote(run) - 1);
   const events = Array.from({ length: trace.countAt(end) }, (_, id) => trace.event(id));
   const follower = new Follower(run, events);
   const isOpening = ({ at, cause }: TraceEvent) => at === 0 && cause !== undefined && trace.kind(cause) === 'fault';
@@ -131,12 +132,28 @@ function expectFollowed(run: Simulation): void {
   expect(follower.sent).toEqual(follower.violated === undefined ? sent : sent.slice(0, follower.sent.length));
 }
 
+/**
+ * With some extensions, a Raft server ignores candidates for a time after it has heard a leader. The search has no
+ * clocks, and says that it differs there, so it is followed up to the first request for a vote that depends on this.
+ */
+function firstTimedVote({ trace, scenario, protocol }: Simulation): number {
+  if (!JSON.stringify(protocol.withoutTime?.(scenario) ?? '').includes('hearing its leader')) return Infinity;
+  const haveHeard = new Set<number>();
+  for (let id = trace.next('receive', 0); id < trace.length; id = trace.next('receive', id + 1)) {
+    if (['AppendEntries', 'InstallSnapshot'].includes(trace.word(id))) haveHeard.add(trace.lane(id));
+    else if (trace.word(id).endsWith('Vote') && haveHeard.has(trace.lane(id))) return trace.at(id);
+  }
+  return Infinity;
+}
+
 /** Without lies, which the search leaves aside, and crashes of clients: a trace does not show the requests that they miss. */
 function followable(scenario: Scenario): Scenario {
   const faults = scenario.faults.filter(
     (fault) => fault.kind !== 'corrupt' && !(fault.kind === 'crash' && scenario.clients.includes(fault.process)),
   );
-  return { ...scenario, faults };
+  // SWIM's `second-path` excuses a node that is cut off. To the search a cut is a series of losses, which excuse nobody.
+  const isExcuse = ({ kind }) => scenario.protocol === 'swim' && ['partition', 'isolate', 'cut'].includes(kind);
+  return { ...scenario, faults: faults.filter((fault) => !isExcuse(fault)) };
 }
 
 describe.each(verifiable)('the search of $id', (protocol) => {
