@@ -1,6 +1,12 @@
-/** Makes the first load a small entry and one large file, `lab`, which are fetched together (docs/adr/responsiveness.md). */
+/**
+ * Makes the first load a small entry and one large file, `lab`, which are fetched together. The player and the workbench
+ * are one file each (docs/adr/responsiveness.md).
+ */
 import type { Plugin } from 'vite';
 import { assert } from '../src/core/base/assert.ts';
+
+/** As a file's first line, it lets Chromium compile the file on another thread, and not each function at its first call. */
+const COMPILE_HINT = '//# allFunctionsCalledOnLoad\n';
 
 export function firstLoad(): Plugin {
   // As an input, the lab keeps its styles in the order in which it imports them.
@@ -8,13 +14,23 @@ export function firstLoad(): Plugin {
   // A group includes all that its modules import.
   const groups = [
     // Open pages, also those of earlier releases, look for this name to tell that there is a new version.
-    { name: 'index', test: /src[\\/]app[\\/]entry\.ts/, priority: 1 },
-    { name: 'lab', test: /src[\\/]app[\\/]main\.tsx/ },
+    { name: 'index', test: /src[\\/]app[\\/]entry\.ts/, priority: 3 },
+    { name: 'lab', test: /src[\\/]app[\\/]main\.tsx/, priority: 2 },
+    { name: 'player', test: /src[\\/]app[\\/]player[\\/]player\.tsx/, priority: 1 },
+    { name: 'workbench', test: /src[\\/]app[\\/]workbench[\\/]workbench\.tsx/ },
   ];
   return {
     name: 'lightcone-first-load',
     apply: 'build',
     config: () => ({ build: { rolldownOptions: { input, output: { codeSplitting: { groups } } } } }),
+    generateBundle: {
+      order: 'post',
+      handler(_, bundle) {
+        for (const file of Object.values(bundle))
+          if (file.type === 'chunk' && groups.some(({ name }) => name === file.name))
+            file.code = COMPILE_HINT + file.code;
+      },
+    },
     transformIndexHtml(_, { bundle = {} }) {
       const lab = Object.values(bundle).find(({ type, name }) => type === 'chunk' && name === 'lab');
       assert(lab?.type === 'chunk', 'the build has the file of the first load');

@@ -34,32 +34,15 @@ export async function untilDrawn(page, address, selector) {
   return page.evaluate(() => window.measured);
 }
 
-/** Real ms from the pointer's next move to the end of the last frame that changes the inside of `selector`. */
-export async function untilSettled(page, selector, act) {
+/** The number of frames in which the inside of `selector` changes while `act` runs. */
+export async function countRedraws(page, selector, act) {
   await page.evaluate((selector) => {
-    const QUIET_MS = 700;
-    const measure = ({ timeStamp }, done) => {
-      let paintedAt = timeStamp;
-      let timer;
-      const observer = new MutationObserver(async () => {
-        clearTimeout(timer);
-        await new Promise(requestAnimationFrame);
-        await scheduler.postTask(() => {}, { priority: 'user-blocking' });
-        paintedAt = performance.now();
-        clearTimeout(timer);
-        timer = setTimeout(() => {
-          observer.disconnect();
-          done(paintedAt - timeStamp);
-        }, QUIET_MS);
-      });
-      for (const element of document.querySelectorAll(selector))
-        observer.observe(element, { attributes: true, childList: true, characterData: true, subtree: true });
-    };
-    const options = { capture: true, once: true };
-    window.measured = new Promise((done) => addEventListener('pointermove', (event) => measure(event, done), options));
+    window.redrawn = new Set();
+    const observer = new MutationObserver(() => requestAnimationFrame((frame) => window.redrawn.add(frame)));
+    observer.observe(document.querySelector(selector), { attributes: true, childList: true, subtree: true });
   }, selector);
   await act();
-  return page.evaluate(() => window.measured);
+  return page.evaluate(() => window.redrawn.size);
 }
 
 /** Real ms from the input event that `act` causes to the end of the first frame in which `selector` matches. */

@@ -1,6 +1,6 @@
 // Benchmarks of the built page. Each gets the browser and the page's address.
 import { gzipSync } from 'node:zlib';
-import { median, newPage, slowDown, untilDrawn, untilPainted, untilSettled } from './browser.mjs';
+import { countRedraws, median, newPage, slowDown, untilDrawn, untilPainted } from './browser.mjs';
 
 /** `large` has about ten times the events of the gallery's largest run. Each has a fault in view. */
 const RUNS = {
@@ -12,8 +12,6 @@ const RUNS = {
 const KEYS = [...'wswswswswsw'];
 const DRAG_MOVES = 60;
 
-/** Of the dragged fault from where it was, px. */
-const DRAG_JUMPS = [-120, 120, 0];
 /** A process in a figure. */
 const PROCESS = 'svg [data-key]';
 
@@ -59,24 +57,28 @@ export const playing = forEachRun(async (page) => {
   return { 'frames a second while playing': frames, 'a key while playing, ms': median(times), 'Share, ms': share };
 });
 
-export const drag = forEachRun(async (page) => {
-  const { x, y, width, height } = await page.locator('[data-fault="0"]').boundingBox();
-  await page.mouse.move(x + width / 2, y + height / 2);
-  await page.mouse.down();
-  const times = [];
-  for (let move = 1; move <= DRAG_MOVES; move += 1) {
-    const start = performance.now();
-    await page.mouse.move(x + width / 2 + 150 * Math.sin(move / 8), y + height / 2);
-    times.push(performance.now() - start);
-  }
-  const jumps = [];
-  for (const by of DRAG_JUMPS)
-    jumps.push(await untilSettled(page, '[data-figure]', () => page.mouse.move(x + width / 2 + by, y + height / 2)));
+export async function drag(checkout) {
   return {
-    'one move of a dragged fault, ms': times.reduce((sum, ms) => sum + ms) / times.length,
-    'a move, until both pictures follow, ms': median(jumps),
+    ...(await forEachRun(dragging('the timeline', '[data-picture]'))(checkout)),
+    ...(await forEachRun(dragging('the figure alone', '[data-main-stage]'), 'Figure', ['cards'])(checkout)),
   };
-});
+}
+
+/** Not every move changes the picture, so its redraws can be compared between versions, but not with the moves. */
+function dragging(name, picture) {
+  return async (page) => {
+    const { x, y, width, height } = await page.locator('[data-fault="0"]').boundingBox();
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await page.mouse.down();
+    const start = performance.now();
+    const redraws = await countRedraws(page, picture, async () => {
+      for (let move = 1; move <= DRAG_MOVES; move += 1)
+        await page.mouse.move(x + width / 2 + 150 * Math.sin(move / 8), y + height / 2);
+    });
+    const ms = performance.now() - start;
+    return { [`a move with ${name}, ms`]: ms / DRAG_MOVES, [`between redraws of ${name}, ms`]: ms / redraws };
+  };
+}
 
 /** A release without effects has no such sentence, so it is not measured. */
 export async function effect({ browser, address, isCurrent }) {
@@ -95,16 +97,16 @@ export async function effect({ browser, address, isCurrent }) {
 }
 
 /** Opens each run, and slows the CPU down once the run is computed up to the playhead. */
-function forEachRun(measure) {
+function forEachRun(measure, view = 'Both', names = Object.keys(RUNS)) {
   return async ({ browser, address }) => {
     const figures = {};
-    for (const [size, link] of Object.entries(RUNS)) {
+    for (const size of names) {
       const page = await newPage(browser);
-      await page.goto(address + link);
+      await page.goto(address + RUNS[size]);
       await page.getByTestId('moment').getByRole('button').waitFor({ timeout: 120_000 });
       // Older releases always show both the figure and the timeline.
-      const both = page.getByRole('radio', { name: 'Both' });
-      if (await both.isVisible()) await both.click();
+      const choice = page.getByRole('radio', { name: view });
+      if (await choice.isVisible()) await choice.click();
       await page.locator('[data-fault="0"]').waitFor();
       await slowDown(page);
       for (const [name, value] of Object.entries(await measure(page))) figures[`${size} run: ${name}`] = value;

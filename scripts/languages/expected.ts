@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { mapWords } from '../../src/core/sim/define/words.ts';
 import { protocols } from '../../src/protocols/catalog.ts';
-import { folderOf } from '../../src/protocols/registry.ts';
+import { folderOf } from '../../src/protocols/modules.ts';
 import { topicFiles } from '../../src/protocols/topics.ts';
 import { type English, exportsOf } from './english.ts';
 import { filesIn, OVERVIEW, protocolOf, readText, SRC, STRINGS, sourceOf } from './folders.ts';

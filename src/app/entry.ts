@@ -1,4 +1,8 @@
 /** The entry point. Texts are module constants, so the language must load before any other module runs. */
 import { loadLanguage } from '../strings/catalog.ts';
+import { fetchAhead } from './routing/fetch-ahead.ts';
 
-void loadLanguage().then(() => import('./main.tsx'));
+void loadLanguage().then(() => {
+  void import('./main.tsx');
+  fetchAhead();
+});

@@ -4,6 +4,7 @@
  */
 import * as strings from '#strings/sections.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
+import { importModule } from './modules.ts';
 import * as raft from './raft/index.ts';
 
 export interface Section {
@@ -64,16 +65,6 @@ export const sections: readonly Section[] = [
 /** The protocol to copy, and what is new: move it from here to its section. */
 export const rest: Section = { title: strings.more, members: ['skeleton'] };
 
-/** Protocols that share a folder with another one; the others have one of their own name. */
-const FOLDERS = new Map([
-  ['craq', 'chain'],
-  ['fencing', 'lease'],
-  ['tcp-reliability', 'tcp'],
-  ['tcp-connection', 'tcp'],
-  ['tcp-flow', 'tcp'],
-  ['tcp-congestion', 'tcp'],
-]);
-
 /** Names that protocols had before: links live for ever. */
 const FORMERLY = new Map([
   ['majority-truth', 'quorum-membership'],
@@ -101,11 +92,6 @@ export const protocolIds: readonly string[] = [
   ...rest.members,
 ];
 
-/** The folder that holds the protocol's code and figures. */
-export function folderOf(id: string): string {
-  return FOLDERS.get(id) ?? id;
-}
-
 /**
  * The code of one of `protocolIds`: what its `index.ts` exports under that id.
  * Raft is here from the start, since the page begins with it; the others are loaded when something asks for them.
@@ -113,8 +99,7 @@ export function folderOf(id: string): string {
 export async function fetchProtocol(id: string): Promise<ProtocolDefinition | undefined> {
   if (id === 'raft') return raft.raft;
   if (!protocolIds.includes(id)) return undefined;
-  const { modules } = await import('./modules.ts');
-  const found = await modules[`./${folderOf(id)}/index.ts`]?.();
+  const found = await importModule(id);
   return Object.values(found ?? {}).find((one): one is ProtocolDefinition => isProtocol(one) && one.id === id);
 }
 

@@ -2,10 +2,11 @@
 import { onFrame } from './frame-loop.ts';
 
 /**
+ * `urgent`: the page has nothing to show without the result. Like `high`, but its slices do not wait for frames.
  * `high`: the user is waiting for the result. It starts inside `schedule`, so small work is done when that returns.
- * `low`: starts after the next frame, and runs while no high-priority task is waiting.
+ * `low`: starts after the next frame, and runs while no other task is waiting.
  */
-export type Priority = 'high' | 'low';
+export type Priority = 'urgent' | 'high' | 'low';
 
 export interface ScheduleOptions {
   /** Default: `low`. */
@@ -22,10 +23,12 @@ const HEAD_START_MS = 8;
 const FRAME_END_MS = 14;
 /** If drawing took the whole frame, a slice still gets this much time, or this share of a slow frame. */
 const MIN_SLICE = { ms: 5, share: 1 / 4 } as const;
+/** Short enough for input to be handled without a noticeable delay. */
+const URGENT_SLICE_MS = 40;
 /** A hidden tab gets no frames: there the next slice starts after this long. */
 const MAX_WAIT_MS = 100;
 
-const queues: Readonly<Record<Priority, Task[]>> = { high: [], low: [] };
+const queues: Readonly<Record<Priority, Task[]>> = { urgent: [], high: [], low: [] };
 let isSliceRequested = false;
 let deadline = 0;
 
@@ -54,7 +57,7 @@ export function schedule<Value>(
         return true;
       }
     };
-    if (priority === 'high' && runUntil(performance.now() + HEAD_START_MS, task)) return;
+    if (priority !== 'low' && runUntil(performance.now() + HEAD_START_MS, task)) return;
     queues[priority].push(task);
     requestSlice();
   });
@@ -63,6 +66,10 @@ export function schedule<Value>(
 /** Real ms left in the current slice, for work that is cheaper to bound by the clock than to yield often. */
 export function timeLeft(): number {
   return Math.max(deadline - performance.now(), 0);
+}
+
+export function hasUrgentWork(): boolean {
+  return queues.urgent.length > 0;
 }
 
 /** For `catch`: a cancellation is not a failure. */
@@ -74,6 +81,7 @@ export function ignoreAbort(error: unknown): undefined {
 function requestSlice(): void {
   if (isSliceRequested) return;
   isSliceRequested = true;
+  if (hasUrgentWork()) return void setTimeout(() => runSlice(performance.now() + URGENT_SLICE_MS));
   const startSlice = (frameMs: number) => {
     stopWaiting();
     clearTimeout(fallback);
@@ -88,12 +96,18 @@ function requestSlice(): void {
 function runSlice(end: number): void {
   isSliceRequested = false;
   do {
-    const queue = queues.high.length > 0 ? queues.high : queues.low;
-    const task = queue.shift();
-    if (task === undefined) return;
+    const queue = nextQueue();
+    const task = queue?.shift();
+    if (queue === undefined || task === undefined) return;
     if (!runUntil(end, task)) queue.push(task);
+    // An urgent result is painted before other work goes on.
+    else if (queue === queues.urgent) break;
   } while (performance.now() < end);
-  if (queues.high.length + queues.low.length > 0) requestSlice();
+  if (nextQueue() !== undefined) requestSlice();
+}
+
+function nextQueue(): Task[] | undefined {
+  return [queues.urgent, queues.high, queues.low].find(({ length }) => length > 0);
 }
 
 /** A task may schedule a high-priority one, so deadlines nest. */

@@ -7,7 +7,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { timeText } from '../core/base/words.ts';
 import { limitMet } from '../core/scenario/limit-met.ts';
 import { normalEdit } from '../core/scenario/normal.ts';
-import { begin, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
+import { begin, furthestOf, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProtocolDefinition } from '../core/sim/protocol.ts';
 import type { Micros, Scenario, TrueTime } from '../core/sim/scenario.ts';
 import type { EventId } from '../core/sim/trace/trace-event.ts';
@@ -312,7 +312,7 @@ function computing({ getState, setState, stopwatch }: Context) {
     compute: (until, ms) => {
       const state = getState();
       const { simulation, reference } = state;
-      const further = advanceFor(simulation, until, ms, stopwatch);
+      const further = advanceFor(furthestOf(simulation), until, ms, stopwatch);
       if (further === simulation) return;
       const limit = limitMet(further);
       const { past, future } = withinMemory(further, state);

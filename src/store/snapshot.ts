@@ -14,14 +14,17 @@ export interface Snapshot {
 
 export type SnapshotSource = Snapshot &
   Pick<Session, 'playing' | 'window'> &
-  Partial<Pick<Session, 'dragBase' | 'selection'>>;
+  Partial<Pick<Session, 'dragBase' | 'selection'>> & { readonly hasTimeline?: boolean };
 
 /** Whether a change can wait for the next snapshot. `last` is the state of the snapshot that is shown. */
 export function canWait(last: SnapshotSource, now: SnapshotSource): boolean {
   const { cursor, simulation, playing, window, dragBase, selection } = now;
   if (playing ? cursor < last.cursor : cursor !== last.cursor) return false;
-  // The timeline follows a dragged fault by itself (`useLiveSimulation`).
-  if (dragBase !== undefined && dragBase === last.dragBase && selection?.kind === 'fault') return true;
+  // A timeline follows a dragged fault by itself (`useLiveSimulation`). A figure alone follows once it has the playhead.
+  if (dragBase !== undefined && dragBase === last.dragBase && selection?.kind === 'fault') {
+    const isNew = simulation.scenario !== last.simulation.scenario || isCatchingUp(last);
+    return now.hasTimeline !== false || isCatchingUp(now) || !isNew;
+  }
   if (isCatchingUp(last) && !isCatchingUp(now)) return false;
   const isSameRun = simulation.scenario === last.simulation.scenario;
   const grows = simulation === last.simulation || (simulation.status === 'running' && dragBase === undefined);

@@ -41,6 +41,9 @@ const WORD = /"[^"]*"|(?<![\w.=â†’-])([A-Za-z][A-Za-z0-9]*)(?:\/(\d+))?(?![\w=â†
 /** The sentence with the name of each process in place of its id. Quotations, such as a line to type, stay. */
 export function withNames(run: NamedRun, sentence: string): string {
   const { processes, clients } = run.scenario;
+  // Most texts of a scene are values, and have no process in them.
+  const isIn = (id: ProcessId) => sentence.includes(id);
+  if (!processes.some(isIn) && !clients.some(isIn)) return sentence;
   return sentence.replace(WORD, (word, id: string = '', number?: string) => {
     const name = processes.includes(id) || clients.includes(id) ? nameOf(run, id) : id;
     if (name === id) return word;

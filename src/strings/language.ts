@@ -17,6 +17,8 @@ let lists: Intl.ListFormat | undefined;
 
 /** `S1, S2 and S3` */
 export function list(names: readonly string[]): string {
+  // The browser takes long to load its data for lists, and the first picture would wait for that.
+  if (catalog === undefined) return [names.slice(0, -1).join(', '), ...names.slice(-1)].filter(Boolean).join(' and ');
   // Made when asked for: a file that does something when it is read brings along every file with texts.
   lists ??= new Intl.ListFormat(LOCALE);
   return lists.format(names);

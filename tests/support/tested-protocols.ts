@@ -1,6 +1,6 @@
 /** The protocols that the laws run on: all, or those of the folders that `LIGHTCONE_ONLY=raft,chain` names. */
 import { protocols as all } from '../../src/protocols/catalog.ts';
-import { folderOf } from '../../src/protocols/registry.ts';
+import { folderOf } from '../../src/protocols/modules.ts';
 
 const only = process.env.LIGHTCONE_ONLY?.split(',').map(folderOf);
 

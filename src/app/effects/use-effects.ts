@@ -51,10 +51,10 @@ function start(run: Simulation): void {
   const { simulation, past } = session.getState();
   if (job !== undefined || run !== simulation) return;
   job = { run, controller: new AbortController() };
-  schedule(findEffects(run, past.at(-1)), { signal: job.controller.signal }).then(
-    (effects) => useFound.setState({ effects }),
-    ignoreAbort,
-  );
+  schedule(findEffects(run, past.at(-1)), {
+    signal: job.controller.signal,
+    priority: past.length > 0 ? 'high' : 'low',
+  }).then((effects) => useFound.setState({ effects }), ignoreAbort);
 }
 
 function* findEffects(run: Simulation, before: UndoEntry | undefined): Pieces<Effects> {

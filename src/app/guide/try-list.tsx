@@ -6,13 +6,13 @@ import { normalEdit } from '../../core/scenario/normal.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { refusalText } from '../../store/edits.ts';
 import { langOf } from '../../views/ui/english-only.tsx';
-import { session } from '../state/session.ts';
+import { session, useScenario } from '../state/session.ts';
 import { useNames } from '../state/use-names.ts';
 import { isApplied } from './change.ts';
 import styles from './guide.module.css';
 import { pressTry } from './press-try.ts';
 import { isAsWritten, scenarioAfter, type Try } from './tries.ts';
-import { useScenario, useTries } from './use-guide.ts';
+import { useTries } from './use-guide.ts';
 
 export function TryList() {
   const tries = useTries();

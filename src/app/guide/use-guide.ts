@@ -3,10 +3,9 @@ import { useMemo } from 'react';
 import { parseText } from '../../core/scenario/text.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { loaded } from '../../protocols/loading.ts';
 import { usePage } from '../routing/page.ts';
-import { useSession } from '../state/session.ts';
+import { useScenario, useSession } from '../state/session.ts';
 import { commonTries, galleryTries, startOfWork, type Try } from './tries.ts';
 
 /** The gallery run that was opened, edited or not. undefined for any other run, and once the protocol is changed. */
@@ -26,12 +25,7 @@ export function useTries(): readonly Try[] {
   const run = useGalleryRun();
   const own = useMemo(() => run && galleryTries(run, loaded), [run]);
   const scenario = useScenario();
-  const start = useSession(({ simulation }) => startOfWork(simulation));
-  const opened = useSession(({ past, simulation }) => (past[0] ?? simulation).scenario);
+  const start = useSession(({ dragBase, simulation }) => startOfWork(dragBase ?? simulation));
+  const opened = useSession(({ past, dragBase, simulation }) => (past[0] ?? dragBase ?? simulation).scenario);
   return own ?? commonTries(scenario, start, opened);
-}
-
-/** The scenario without a drag that is still going on. */
-export function useScenario(): Scenario {
-  return useSession(({ dragBase, simulation }) => (dragBase ?? simulation).scenario);
 }

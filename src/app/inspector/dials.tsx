@@ -7,7 +7,7 @@ import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import { setOption } from '../../store/option-edits.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Slider } from '../controls/slider.tsx';
-import { session, useSession } from '../state/session.ts';
+import { session, useScenario, useSession } from '../state/session.ts';
 import styles from './dials.module.css';
 
 /** Options of the kind `number` are kept in thousandths. */
@@ -15,7 +15,7 @@ const THOUSANDTHS = 1000;
 
 export function Dials() {
   const protocol = useSession((state) => state.simulation.protocol);
-  const scenario = useSession((state) => state.simulation.scenario);
+  const scenario = useScenario();
   const dials = protocol.options.filter(
     (option) => option.dial !== undefined && unmetNeed(option, scenario, protocol) === undefined,
   );

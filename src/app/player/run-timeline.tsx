@@ -15,7 +15,15 @@ import { Timeline } from '../../views/timeline/timeline.tsx';
 import { dropFault, moveFault, moveGst } from '../popover/fault-actions.ts';
 import { usePage } from '../routing/page.ts';
 import { usePresenting } from '../state/presenting.ts';
-import { playhead, session, useCursor, useIsHeld, useLiveSimulation, useSession } from '../state/session.ts';
+import {
+  playhead,
+  session,
+  useCursor,
+  useIsHeld,
+  useLiveSimulation,
+  useSession,
+  useShownTimeline,
+} from '../state/session.ts';
 import { offerFaultAt, openPopover, usePageTheme, useUi } from '../state/ui.ts';
 import { useFindings } from '../state/use-findings.ts';
 import { draw, tidy } from './sheet-actions.ts';
@@ -30,6 +38,7 @@ interface RunTimelineProps {
 }
 
 export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) {
+  useShownTimeline();
   const simulation = useLiveSimulation();
   const { trace, protocol, reached } = simulation;
   const scenario = useSession(({ recording }) => recording?.draft) ?? simulation.scenario;

@@ -1,5 +1,6 @@
-/** The playhead moves only while a player is on the page, so that no moment passes while the page's code loads. */
+/** The playhead moves only while a player is on the page and has its figure, so that no moment passes unseen. */
 import { useEffect } from 'react';
+import { hasUrgentWork } from '../../scheduling/scheduler.ts';
 import { type Player, sessionPlayer } from '../../store/playback.ts';
 import { session } from '../state/session.ts';
 
@@ -16,5 +17,5 @@ export function useShownPlayer(): void {
 
 export function shownPlayer(): Player {
   const player = sessionPlayer(session);
-  return { ...player, move: (elapsedMs) => mounted > 0 && player.move(elapsedMs) };
+  return { ...player, move: (elapsedMs) => mounted > 0 && !hasUrgentWork() && player.move(elapsedMs) };
 }

@@ -1,9 +1,10 @@
 /** The page's one session, and the hooks that read it. */
 
-import { useSyncExternalStore } from 'react';
+import { useEffect, useSyncExternalStore } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
 import { holdAt } from '../../core/hand/play.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { playheadOf } from '../../store/playhead.ts';
 import { createSession, type Session } from '../../store/session.ts';
@@ -20,7 +21,18 @@ export function firstRun(): OpenedRun {
 const { scenario, protocol } = firstRun();
 export const session = createSession(scenario, protocol);
 
-const snapshots = createSnapshots(session, (state) => state);
+let shownTimelines = 0;
+const snapshots = createSnapshots(session, (state) => ({ ...state, hasTimeline: shownTimelines > 0 }));
+
+/** While a timeline is on the page, it alone follows each move of a dragged fault. Otherwise the figure does. */
+export function useShownTimeline(): void {
+  useEffect(() => {
+    shownTimelines += 1;
+    return () => {
+      shownTimelines -= 1;
+    };
+  }, []);
+}
 
 export function useSession<Value>(select: (state: Session) => Value): Value {
   return useSelected(session, select);
@@ -30,6 +42,11 @@ export function useSession<Value>(select: (state: Session) => Value): Value {
 function useSelected<State, Value>(store: StoreApi<State>, select: (state: State) => Value): Value {
   const read = () => select(store.getState());
   return useSyncExternalStore(store.subscribe, read, read);
+}
+
+/** The scenario without a drag that is still going on. */
+export function useScenario(): Scenario {
+  return useSession(({ dragBase, simulation }) => (dragBase ?? simulation).scenario);
 }
 
 /** Whether a part of the run is played by hand. */

@@ -227,8 +227,10 @@ function mergeCards(card: CardRoom, more: CardRoom): CardRoom {
 
 /** Merges two size requirements: the maximum of each number, and the OR of each flag. */
 function mergeMax<Value extends object>(value: Value, more: Partial<Value>): Value {
-  const larger = Object.entries(more).filter(([key, one]) => Number(one) > Number(Reflect.get(value, key)));
-  return larger.length === 0 ? value : { ...value, ...Object.fromEntries(larger) };
+  let merged = value;
+  for (const key of Object.keys(more) as (keyof Value)[])
+    if (Number(more[key]) > Number(value[key])) merged = { ...merged, [key]: more[key] };
+  return merged;
 }
 
 function mergeMaps<Value>(
@@ -254,5 +256,5 @@ function reuseArray<Item>(before: readonly Item[], now: readonly Item[]): readon
 }
 
 function reuseObject<Value extends object>(before: Value, now: Value): Value {
-  return Object.entries(now).every(([key, value]) => Reflect.get(before, key) === value) ? before : now;
+  return Object.keys(now).every((key) => Reflect.get(before, key) === Reflect.get(now, key)) ? before : now;
 }

@@ -1,9 +1,10 @@
 /** Scans a run for its scene's space requirements (`Room`): card contents, links in use, and timers worth showing. */
 
 import type { Pieces } from '../../core/base/pieces.ts';
-import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import { advance, furthestOf, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { momentOfInstant } from '../../story/moments/moment.ts';
 import { chapterAt } from '../../story/moments/moments.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { contentOf } from './content.ts';
@@ -42,6 +43,8 @@ export function* surveyWith(formOf: FormOf, given: Simulation, figure?: string):
     if (id % EVENTS_PER_YIELD === 0) yield;
     notePair(simulation, id, pairs);
     noteTimer(simulation, id, timers);
+    // The moments are needed below. Telling them now lets one replay serve them and the samples.
+    if (trace.at(id) !== trace.at(Math.max(id - 1, 0))) yield* momentOfInstant(simulation, trace.at(id));
     if (trace.kind(id) === 'fault') sinceFault = 0;
     if (trace.at(id) === sampledAt || trace.at(id) > simulation.reached || !isNotable(simulation, id)) continue;
     skipped += 1;
@@ -75,13 +78,12 @@ export function* surveyWith(formOf: FormOf, given: Simulation, figure?: string):
   return withTimers(mergeRooms(room, { ...NO_ROOM, pairs, focuses }), notableTimers(timers));
 }
 
-/** Reruns an unfinished simulation separately, so that the result does not depend on how far it had got. */
 function* runForSurvey(given: Simulation): Pieces<Simulation> {
   const isShort = ({ status, trace }: Simulation) => status === 'running' && trace.length < MOST_EVENTS;
-  let simulation = isShort(given) ? begin(given.scenario, given.protocol) : given;
+  let simulation = furthestOf(given);
   while (isShort(simulation)) {
     yield;
-    simulation = advance(simulation, simulation.scenario.duration, EVENTS_PER_YIELD);
+    simulation = advance(furthestOf(simulation), simulation.scenario.duration, EVENTS_PER_YIELD);
   }
   return simulation;
 }

@@ -3,9 +3,10 @@
 import type { Fault, Micros } from '../../core/sim/scenario.ts';
 import { path, rect, type Shape } from '../shapes.ts';
 import { linePath } from './arrow.ts';
+import type { Tick } from './axis-ticks.ts';
 import type { Plane } from './change.ts';
 import { groupOf, isLasting } from './fault-kinds.ts';
-import { type Tick, xOf } from './scale.ts';
+import { xOf } from './scale.ts';
 
 export const FAULT_COLORS = {
   network: 'fault',

@@ -12,6 +12,7 @@ import { type Drawing, layer } from '../drawing.ts';
 import { path, rect, rounded, type Shape, text } from '../shapes.ts';
 import { FONTS, fitted, textWidth } from '../text.ts';
 import { type Annotations, layOutAnnotations } from './annotations.ts';
+import { middleOf, type Tick, ticksOf } from './axis-ticks.ts';
 import { captionerOf } from './captions.ts';
 import { drawAnnotations } from './draw-annotations.ts';
 import { drawGrid, FAULT_COLORS } from './draw-backdrop.ts';
@@ -25,7 +26,7 @@ import { faultLabels, isAction, promptTitles } from './fault-label.ts';
 import { type FirstRoles, laneSpansOf } from './lane-spans.ts';
 import { callsOf } from './operations.ts';
 import { layoutRows } from './rows.ts';
-import { middleOf, shown, type Tick, type TimeScale, ticksOf, timeScale, xOf } from './scale.ts';
+import { shown, type TimeScale, timeScale, xOf } from './scale.ts';
 import type { Spotlight } from './spotlight.ts';
 import { tonesOf } from './tones.ts';
 

@@ -79,7 +79,7 @@ export function SceneView({ formOf, ...props }: SceneViewProps & { readonly form
     const plain = stillOf(simulation, world, figure, props.moment);
     return controls === undefined ? plain : withControls(plain, controls);
   }, [simulation, world, figure, controls, props.moment]);
-  const room = useRoom(formOf, simulation, still, figure, props.isDragged);
+  const room = useRoom(formOf, simulation, still, props);
   // Under a hold every message is a move, and needs room for its words.
   const { isHeld } = world;
   const draw = useMemo(

@@ -10,30 +10,38 @@ import type { Still } from '../../draw/scene/still.ts';
 import { surveyWith } from '../../draw/scene/survey.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 
+interface RoomOptions {
+  readonly figure?: string | undefined;
+  readonly isDragged?: boolean | undefined;
+  /** The page waits for this scene. */
+  readonly isMain?: true | undefined;
+}
+
 /**
  * Returns undefined until the survey finishes. Edits only grow the room, so that a new fault moves few cards. During a
- * hold, the survey runs once and the scene does not wait for it. For a drag, it runs at the start and the end.
+ * hold, the survey runs once and the scene does not wait for it. It does not run during a drag.
  */
 export function useRoom(
   formOf: FormOf,
   simulation: Simulation,
   still: Still,
-  figure: string | undefined,
-  isDragged = false,
+  { figure, isDragged, isMain }: RoomOptions,
 ): Room | undefined {
   const { isHeld } = still.world;
   const identity = identityOf({ simulation, figure });
+  const kept = useRef<{ readonly identity: string; readonly room: Room }>(undefined);
+  const before = kept.current?.identity === identity ? kept.current.room : undefined;
+  const settled = useRef(simulation.scenario);
+  if (!isDragged) settled.current = simulation.scenario;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the survey reads the whole run, however far it has come
   const run = useMemo(
     () => ({ formOf, simulation, figure }),
-    [figure, isHeld || isDragged ? identity : simulation.scenario, simulation.protocol],
+    [identity, isHeld || settled.current, simulation.protocol],
   );
-  const surveyed = useTask(run, surveyOf);
-  const kept = useRef<{ readonly identity: string; readonly room: Room }>(undefined);
+  const surveyed = useTask(run, surveyOf, { priority: before !== undefined ? 'low' : isMain ? 'urgent' : 'high' });
   const isSurveyed = surveyed !== undefined && identityOf(surveyed.input) === identity;
   if (!isSurveyed && !isHeld) return undefined;
   const needed = isSurveyed ? surveyed.value : roomFor(formOf, still.content);
-  const before = kept.current?.identity === identity ? kept.current.room : undefined;
   const isSameLayout = before !== undefined && JSON.stringify(before.layout) === JSON.stringify(needed.layout);
   // Other focuses could select another arrangement of cards while a fault is dragged.
   const more = formOf(needed.scene).followsFocuses && before?.focuses.length ? { ...needed, focuses: [] } : needed;

@@ -151,8 +151,9 @@ function followable(scenario: Scenario): Scenario {
   const faults = scenario.faults.filter(
     (fault) => fault.kind !== 'corrupt' && !(fault.kind === 'crash' && scenario.clients.includes(fault.process)),
   );
-  // SWIM's `second-path` excuses a node that is cut off. To the search a cut is a series of losses, which excuse nobody.
-  const isExcuse = ({ kind }) => scenario.protocol === 'swim' && ['partition', 'isolate', 'cut'].includes(kind);
+  // SWIM's `second-path` excuses a node for cuts and pauses. To the search they are losses and delays, which do not.
+  const isExcuse = ({ kind }) =>
+    scenario.protocol === 'swim' && ['partition', 'isolate', 'cut', 'pause'].includes(kind);
   return { ...scenario, faults: faults.filter((fault) => !isExcuse(fault)) };
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
+import { ticksOf } from '../../../src/draw/timeline/axis-ticks.ts';
 import { bandLabels } from '../../../src/draw/timeline/band-labels.ts';
 import { captionerOf } from '../../../src/draw/timeline/captions.ts';
 import { placedFaults } from '../../../src/draw/timeline/fault-clips.ts';
@@ -7,7 +8,7 @@ import { isAction, promptTitles } from '../../../src/draw/timeline/fault-label.t
 import { firstRolesOf } from '../../../src/draw/timeline/first-roles.ts';
 import { laneSpansOf } from '../../../src/draw/timeline/lane-spans.ts';
 import { layoutRows } from '../../../src/draw/timeline/rows.ts';
-import { ticksOf, timeScale } from '../../../src/draw/timeline/scale.ts';
+import { timeScale } from '../../../src/draw/timeline/scale.ts';
 import { timelineDrawing } from '../../../src/draw/timeline/timeline-drawing.ts';
 import { tonesOf } from '../../../src/draw/timeline/tones.ts';
 import { wordsOf } from '../../../src/draw/timeline/words.ts';

@@ -56,6 +56,8 @@ interface Checkpoint {
   readonly findings: Findings;
 }
 
+type KnownWorld = readonly [Simulation, World];
+
 /** The private state of a simulation handle. */
 interface Engine {
   readonly protocol: ProtocolDefinition;
@@ -69,9 +71,11 @@ interface Engine {
   readonly live: { readonly state: SimulationState; readonly steps: number };
   /**
    * Cache for `worldAt`, shared by all handles of a run: the last replay's state, its temporary keyframes, and the last
-   * result.
+   * results.
    */
-  readonly replay: { state?: SimulationState; near?: readonly Keyframe[]; shown?: readonly [Simulation, World] };
+  readonly replay: { state?: SimulationState; near?: readonly Keyframe[]; shown?: KnownWorld; passed?: KnownWorld };
+  /** Shared by all handles of a run: the one that has been computed furthest. */
+  readonly furthest: { simulation?: Simulation };
 }
 
 /** A hidden property, because a WeakMap with short-lived keys and large values causes long GC pauses. */
@@ -99,6 +103,7 @@ export function begin(scenario: Scenario, protocol: ProtocolDefinition, spacing 
     findings,
     live: { state, steps: state.steps },
     replay: {},
+    furthest: {},
   });
 }
 
@@ -168,6 +173,14 @@ function runSlice(state: SimulationState, engine: Engine, until: TrueTime, isSpe
   });
 }
 
+/**
+ * The same run, as far as any of its holders has computed it. Those who need all of a run advance this one, so that
+ * it is computed once.
+ */
+export function furthestOf(simulation: Simulation): Simulation {
+  return engineOf(simulation).furthest.simulation ?? simulation;
+}
+
 export function runToEnd(scenario: Scenario, protocol: ProtocolDefinition): Simulation {
   return advance(begin(scenario, protocol), scenario.duration);
 }
@@ -187,7 +200,7 @@ export function rewind(simulation: Simulation, scenario: Scenario): readonly [ru
   const same = Math.min(difference - 1, simulation.reached);
   if (difference === Number.POSITIVE_INFINITY) {
     const live = { state: engine.live.state, steps: -1 };
-    return [withEngine({ ...simulation, scenario }, { ...engine, live, replay: {} }), same];
+    return [withEngine({ ...simulation, scenario }, { ...engine, live, replay: {}, furthest: {} }), same];
   }
   const kept = lastCheckpoint(engine, ({ now }) => now < difference);
   if (kept < 0) return [begin(scenario, simulation.protocol, engine.spacing), -1];
@@ -203,6 +216,7 @@ export function rewind(simulation: Simulation, scenario: Scenario): readonly [ru
     findings,
     live: { state, steps: state.steps },
     replay: {},
+    furthest: {},
   });
   return [amended, same];
 }
@@ -226,6 +240,14 @@ export function worldAt(simulation: Simulation, at: TrueTime): World {
  * Like `worldAt`, but leaves the cached world in place. For one-off queries about a moment that is already computed.
  */
 export function passingWorld(simulation: Simulation, moment: TrueTime): World {
+  // Each event of an instant asks for the same world.
+  const { replay } = engineOf(simulation);
+  if (replay.passed?.[0] !== simulation || replay.passed[1].at !== moment)
+    replay.passed = [simulation, replayedWorld(simulation, moment)];
+  return replay.passed[1];
+}
+
+function replayedWorld(simulation: Simulation, moment: TrueTime): World {
   // `reached` is −1 before the first slice, when even time 0 must not be replayed.
   const state = stateAt(simulation, Math.min(moment, simulation.reached));
   // The `moot` events at the end of a run come from no step, so a replay does not count them.
@@ -302,7 +324,11 @@ function createHandle(
   const { protocol } = engine;
   const { verdicts, matches } = engine.findings;
   const limit = status === 'exhausted' ? limitOf(state) : undefined;
-  return withEngine({ scenario, protocol, trace, verdicts, matches, reached, status, limit }, engine);
+  const handle = withEngine({ scenario, protocol, trace, verdicts, matches, reached, status, limit }, engine);
+  const { simulation: ahead } = engine.furthest;
+  if (ahead === undefined || (ahead.status === 'running' && reached >= ahead.reached))
+    engine.furthest.simulation = handle;
+  return handle;
 }
 
 function isLive({ trace, scenario }: Simulation, { state, steps }: Engine['live']): boolean {
