@@ -2,7 +2,6 @@
 
 import { expect, it } from 'vitest';
 import { type Move, offersIn } from '../../src/core/hand/offers.ts';
-import { boundedFrom } from '../../src/core/scenario/check-model.ts';
 import { decodeLink, encodeLink } from '../../src/core/scenario/link.ts';
 import { normalScenario } from '../../src/core/scenario/normal.ts';
 import { advance, begin, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
@@ -38,10 +37,8 @@ function inputOf(move: Move): string | undefined {
 }
 
 it.each(protocols)('$id does what the player chooses and nothing else, and its link replays it', (protocol) => {
-  // Once delays are bounded, nothing may be held.
-  const runs = protocol.gallery.filter(({ text }) =>
-    [0, Infinity].includes(boundedFrom(scenarioOf(text).scenario.model)),
-  );
+  // Nothing may be held after GST.
+  const runs = protocol.gallery.filter(({ text }) => scenarioOf(text).scenario.model.gst === undefined);
   for (let seed = 1; seed <= RUNS; seed += 1) {
     const pick = <Item>(list: readonly Item[], why: string) => list[drawWithin(seed, why, [0, list.length - 1])];
     const { text } = seed === 1 ? runs[0] : pick(runs, protocol.id);
@@ -91,4 +88,12 @@ it.each(protocols)('$id offers only timers that a scenario can trigger', (protoc
     return edited.ok ? [] : edited.error.map(({ message }) => message);
   });
   expect([...new Set(refused)]).toEqual([]);
+});
+
+it('offers no lost message that a link without retransmission will never send again', () => {
+  const text = 'links seed=3 duration=4s\nnetwork loss=30% duplicate=20% transport=reliable\nbreak no-retransmission';
+  const lost = { kind: 'deliver', message: 'S3-S2.1' };
+  const player = new Player(text, 543_000);
+  expect(player.world.undelivered.map(({ message }) => message)).toContain(lost.message);
+  expect(player.moves).not.toContainEqual(lost);
 });

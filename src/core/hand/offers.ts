@@ -1,4 +1,5 @@
 /** Lists the moves that the user can make next while the run is held. */
+import { isRuleDisabled } from '../sim/network/transport/sending.ts';
 import { promptsOf } from '../sim/protocol/runtime.ts';
 import type { ProtocolDefinition } from '../sim/protocol.ts';
 import type { Address, ProcessId, Request, Scenario, TrueTime } from '../sim/scenario.ts';
@@ -52,19 +53,16 @@ export function offersIn(setup: RunSetup, world: World): readonly Offer[] {
     if (isDown ? scenario.model.process === 'crash-stop' : client) return [];
     return [{ about: 'process', process, moves: [{ kind: isDown ? 'restart' : 'crash', process }] }];
   });
-  return [
-    ...messageOffers(scenario, world),
-    ...operations,
-    ...up.flatMap((one) => timerOffers(setup, one)),
-    ...processes,
-  ];
+  return [...messageOffers(setup, world), ...operations, ...up.flatMap((one) => timerOffers(setup, one)), ...processes];
 }
 
-function messageOffers({ network }: Scenario, world: World): readonly Offer[] {
+function messageOffers(setup: RunSetup, world: World): readonly Offer[] {
+  const { network } = setup.scenario;
+  const resends = !isRuleDisabled(setup, 'noRetransmission');
   const isReliable = network.transport !== 'datagram';
   // A message with `behind` is outside the send window, so it cannot be sent yet.
   const awaitingResend = world.undelivered.filter(
-    ({ waitsAt, behind }) => waitsAt === 'sender' && behind === undefined,
+    ({ waitsAt, behind }) => resends && waitsAt === 'sender' && behind === undefined,
   );
   // A `superfluous` flight is a copy of a message that the receiver already has.
   const waiting = [...world.flights.filter(({ superfluous }) => superfluous !== true), ...awaitingResend];
