@@ -50,12 +50,16 @@ const PuzzlesPage = lazy(async () => (await import('./puzzles/puzzles-page.tsx')
 /** These pages render the header themselves, with their title and actions in it. */
 const FILL_THE_HEADER = ['workbench', 'compare', 'log'];
 
+/** Long enough for the first figure to come first. */
+const PRELOAD_DELAY_MS = 2000;
+
 export function App() {
   const page = usePage();
   // While a page plays runs of its own, the workbench's run waits.
   const isBorrowed = useBorrower(({ run }) => run !== undefined);
   const waits = ['front', 'compare', 'topic', 'failure', 'tape'].includes(page.kind) && !isBorrowed;
   useEffect(() => (waits ? undefined : runPlayback(shownPlayer())), [waits]);
+  useEffect(() => (page.kind === 'workbench' && !EMBEDDED ? preloadControls() : undefined), [page.kind]);
   useEffect(restorePlace, []);
   useEffect(followEdits, []);
   useEffect(() => {
@@ -96,6 +100,14 @@ export function App() {
       </div>
     </FailureBoundary>
   );
+}
+
+/** Loads what is most often opened on the workbench, so that the first press need not wait. Returns a cancellation. */
+function preloadControls(): () => void {
+  const timer = setTimeout(() => {
+    for (const control of [TargetPopover, ShareDialog]) void control.preload();
+  }, PRELOAD_DELAY_MS);
+  return () => clearTimeout(timer);
 }
 
 /** The popover beside whatever was pressed. */

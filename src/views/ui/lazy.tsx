@@ -16,21 +16,25 @@ export class NotFetched extends Error {
 export function lazy<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   Fallback?: ComponentType<Props>,
-): ComponentType<Props> {
+): ComponentType<Props> & { readonly preload: () => Promise<unknown> } {
   let loading: Promise<unknown> | undefined;
   let result: ComponentType<Props> | NotFetched | undefined;
-  const subscribe = (onLoad: () => void) => {
+  const preload = () => {
     loading ??= load().then(
       (component) => (result = component),
       (cause) => (result = new NotFetched(cause)),
     );
-    void loading.then(onLoad);
+    return loading;
+  };
+  const subscribe = (onLoad: () => void) => {
+    void preload().then(onLoad);
     return () => {};
   };
   const read = () => result;
-  return (props: Props) => {
+  const Lazy = (props: Props) => {
     const Shown = useSyncExternalStore(subscribe, read, read) ?? Fallback;
     if (Shown instanceof NotFetched) throw Shown;
     return Shown === undefined ? null : <Shown {...props} />;
   };
+  return Object.assign(Lazy, { preload });
 }
