@@ -6,13 +6,14 @@ import { importFrame, importWorkbench } from './routing/fetch-ahead.ts';
 import type { Page } from './routing/page.ts';
 import { Banner } from './shell/banner.tsx';
 import { FailureBoundary } from './shell/failure-boundary.tsx';
+import { Header } from './shell/header.tsx';
 import { CurrentInputNote } from './shell/input-note.tsx';
 import { NotKept } from './shell/not-kept.tsx';
 import { stopPresenting, usePresenting } from './state/presenting.ts';
 import { useUi } from './state/ui.ts';
-import { WorkbenchHeader } from './workbench/workbench-header.tsx';
 
 const Workbench = lazy(async () => (await importWorkbench()).Workbench);
+const WorkbenchHeader = lazy(async () => (await importWorkbench()).WorkbenchHeader, Header);
 const Embedded = lazy(async () => (await importFrame()).Embedded);
 const Story = lazy(async () => (await import('./lessons/story/story.tsx')).Story);
 const LabStrip = lazy(async () => (await import('./lessons/story/lab-strip.tsx')).LabStrip);

@@ -43,3 +43,16 @@ for (const [locale, pause] of [
       expect(bytes).toBeLessThanOrEqual(BUDGET + (isEnglish ? 0 : LANGUAGE_BUDGET));
     });
   });
+
+test('a link asks for its protocol, player and workbench while the first load is still on its way', async ({
+  page,
+}) => {
+  const asked: string[] = [];
+  page.on('request', (request) => asked.push(/([a-z-]+)-[\w-]{8}\.js$/.exec(request.url())?.[1] ?? ''));
+  await page.route(/assets\/lab-[\w-]{8}\.js/, async (route) => {
+    await expect.poll(() => asked).toEqual(expect.arrayContaining(['lease', 'player', 'workbench']));
+    await route.continue();
+  });
+  await page.goto('./#/fencing/figure-8-5');
+  await expect(page.locator('[data-main-stage] [data-key]').first()).toBeVisible();
+});

@@ -6,6 +6,7 @@ import { galleryTries, triedScenario } from '../../src/app/guide/tries.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
 import { begin } from '../../src/core/sim/engine/simulation.ts';
+import { catalog } from '../../src/protocols/catalog.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
 /** Addresses of messages, links, settings, lines of a scenario, and places in the page. */

@@ -49,6 +49,18 @@ describe('the scheduler', () => {
     expect(turnsIn(log)).toEqual(['low', 'high', 'low']);
   });
 
+  it('does urgent work without waiting for frames, and lets a frame pass before the rest', async () => {
+    const { schedule, hasUrgentWork } = await scheduler();
+    const log: string[] = [];
+    schedule(steps(100, log, 'urgent'), { priority: 'urgent' });
+    schedule(steps(5, log, 'low'));
+    expect(hasUrgentWork()).toBe(true);
+    vi.advanceTimersByTime(10);
+    expect([hasUrgentWork(), log.length, turnsIn(log)]).toEqual([false, 100, ['urgent']]);
+    frames.next();
+    expect(turnsIn(log)).toEqual(['urgent', 'low']);
+  });
+
   it('keeps a share of the time where drawing fills the frame', async () => {
     const { schedule } = await scheduler();
     const { onFrame } = await frameLoop();

@@ -23,6 +23,7 @@ import {
   useLiveSimulation,
   useSession,
   useShownTimeline,
+  useSimulation,
 } from '../state/session.ts';
 import { offerFaultAt, openPopover, usePageTheme, useUi } from '../state/ui.ts';
 import { useFindings } from '../state/use-findings.ts';
@@ -40,6 +41,8 @@ interface RunTimelineProps {
 export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) {
   useShownTimeline();
   const simulation = useLiveSimulation();
+  // The lanes' labels need a replay, which they share with the figure.
+  const snapshot = useSimulation();
   const { trace, protocol, reached } = simulation;
   const scenario = useSession(({ recording }) => recording?.draft) ?? simulation.scenario;
   const { verdicts, matches } = useFindings(simulation);
@@ -86,8 +89,8 @@ export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) 
       segments={segments}
       clocks={clocks}
       {...(isBare ? {} : { onClocks: chooseClocks })}
-      laneNote={(process) => noteOf(describe(simulation, cursor, process))}
-      laneRole={(process) => describe(simulation, cursor, process)?.role}
+      laneNote={(process) => noteOf(describe(snapshot, cursor, process))}
+      laneRole={(process) => describe(snapshot, cursor, process)?.role}
       onSelect={session.select}
       onOpen={openPopover}
       onHover={session.hover}

@@ -9,11 +9,15 @@ import { session, useSession } from '../state/session.ts';
 import { useUi } from '../state/ui.ts';
 import { usePlayingMoment } from './use-moment.ts';
 
+/** A dragged fault has the user's eye, and each move changes the moment, so there is no spotlight meanwhile. */
 export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotlight | undefined {
+  const isDragged = useSession(({ dragBase, selection }) => dragBase !== undefined && selection?.kind === 'fault');
   const at = usePlayingMoment()?.at ?? cursor;
-  const input = useMemo(() => ({ simulation, at }), [simulation, at]);
-  const found = useTask(input, (shown) => shownMoment(shown.simulation, shown.at));
-  const moment = found?.input.simulation === simulation && (found.value?.at ?? 0) <= cursor ? found.value : undefined;
+  const input = useMemo(() => (isDragged ? undefined : { simulation, at }), [isDragged, simulation, at]);
+  const found = useTask(input, function* (shown) {
+    return shown && (yield* shownMoment(shown.simulation, shown.at));
+  });
+  const moment = found?.input?.simulation === simulation && (found.value?.at ?? 0) <= cursor ? found.value : undefined;
   const hidesNotes = useUi((state) => state.hidesNotes);
   const spotlight = useMemo(() => {
     const lit = moment && spotlightOf(simulation, moment);

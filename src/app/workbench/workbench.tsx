@@ -11,6 +11,8 @@ import { TakeOverButton } from './take-over-button.tsx';
 import { TriesButton } from './tries-button.tsx';
 import styles from './workbench.module.css';
 
+export { WorkbenchHeader } from './workbench-header.tsx';
+
 /** The picture's share of the width: beside the guide, the editor, and any other tab. */
 const SHARES = { guide: 0.77, code: 0.44, other: 0.64 };
 

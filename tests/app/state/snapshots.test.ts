@@ -64,6 +64,14 @@ describe('what React draws of a run', () => {
     expect(change({ dragBase: undefined, simulation: third }).simulation).toBe(third);
   });
 
+  it('follows each move at once where no timeline does, as soon as the run has reached the playhead', async () => {
+    const { change } = await watch({ selection: { kind: 'fault', fault: 0 }, hasTimeline: false });
+    const [first, second] = [1, 2].map((seed) => ({ ...upTo(500), scenario: { ...scenario, seed } }));
+    change({ dragBase: whole, simulation: first });
+    expect(change({ simulation: { ...second, reached: 5 } }).simulation).toBe(first);
+    expect(change({ simulation: second }).simulation).toBe(second);
+  });
+
   it('grows in steps, and at once when it reaches the playhead or its end', async () => {
     const { change } = await watch({ cursor: 500, simulation: upTo(1) });
     expect(change({ simulation: upTo(2) }).simulation.reached).toBe(1);
