@@ -67,7 +67,8 @@ export function PicturePreview({
       isCurrent = false;
     };
   }, [picture]);
-  useEffect(() => () => URL.revokeObjectURL(url), [url]);
+  // Not at once: an image that is removed may still be loading.
+  useEffect(() => () => void setTimeout(() => URL.revokeObjectURL(url), 10_000), [url]);
   return url === '' ? <p className={controls.nothing}>{exportStrings.computing}</p> : <img src={url} alt={name} />;
 }
 

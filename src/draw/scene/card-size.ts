@@ -5,7 +5,7 @@ import { lettersOf } from '../../story/names.ts';
 import { FONTS, textWidth, wordsOf, wrapped } from '../text.ts';
 import { FAULT_WORDS } from './content.ts';
 import type { CardRoom, Room, RowRoom } from './room.ts';
-import { CELL, ROW_HEIGHT, SMALL_LINE } from './row-size.ts';
+import { CELL, GAP, ROW_HEIGHT, SMALL_LINE } from './row-size.ts';
 
 /** `wide`: the name is left of the rows. `plain`: no note. `short`: one row. `brief`: one unlabelled row. */
 export type CardForm = 'full' | 'wide' | 'plain' | 'short' | 'brief' | 'name';
@@ -31,7 +31,6 @@ export interface RowPlace {
 }
 
 export const PADDING = 9;
-export const GAP = 8;
 export const TIMER_WIDTH = 19;
 export const NOTE = { line: 17, padding: 4 };
 const HEAD_HEIGHT = 27;

@@ -160,3 +160,12 @@ function cellContent(cell: Text | Cell, say: Say): CellContent {
   const content = { text: say(text), hue: hueOf(color ?? (style === 'struck' ? 'fault' : 'neutral')), style };
   return subscript === undefined ? content : { ...content, subscript: say(subscript) };
 }
+
+/** Whether to highlight a row as changed. Ignores levels, which change constantly, and recoloured text. */
+export function hasChanged(old: RowContent, row: RowContent): boolean {
+  const held = (one: RowContent) => {
+    const cells = one.kind === 'cells' && one.cells.map((cell) => ({ ...cell, hue: cell.text === '' && cell.hue }));
+    return JSON.stringify({ ...one, label: '', cells });
+  };
+  return row.kind !== 'level' && held(old) !== held(row);
+}

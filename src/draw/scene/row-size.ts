@@ -7,6 +7,7 @@ import { type CellContent, NOTHING, type RowContent } from './content.ts';
 export const ROW_HEIGHT = 25;
 /** The height of a label on its own line, and of the mark names below cells. */
 export const SMALL_LINE = 18;
+export const GAP = 8;
 export const CELL = { height: 21, padding: 6, gap: 3, least: 22, most: 170 };
 export const PIP = { radius: 6, pitch: 15, most: 7 };
 export const DISK_WIDTH = 15;

@@ -3,7 +3,7 @@ import type { Size } from '../../core/base/geometry.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { type Drawing, layer, placedIn } from '../drawing.ts';
 import { path, type Shape } from '../shapes.ts';
-import { timerPath } from './marks/card.ts';
+import { timerPath } from './marks/timer.ts';
 import { arrowAt, positionOf } from './marks/travelling.ts';
 import type { Picture } from './picture.ts';
 

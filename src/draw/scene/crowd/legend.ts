@@ -5,7 +5,7 @@ import { TONE_HUES } from '../../colors.ts';
 import { circle, path, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
 import { drawArrow } from '../marks/arrow.ts';
-import { timerPath } from '../marks/card.ts';
+import { timerPath } from '../marks/timer.ts';
 import { discPaint } from './disc.ts';
 
 const LINE = 24;

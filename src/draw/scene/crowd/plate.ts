@@ -5,8 +5,8 @@ import { type Box, centreOf, clamp, type Size } from '../../../core/base/geometr
 import type { Color, Hue } from '../../colors.ts';
 import { circle, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth, wrapped } from '../../text.ts';
-import { type CardContent, FAULT_WORDS, NOTHING, type RowContent } from '../content.ts';
-import { type CardMark, hasChanged } from '../marks/card.ts';
+import { type CardContent, FAULT_WORDS, hasChanged, NOTHING, type RowContent } from '../content.ts';
+import type { CardMark } from '../marks/card.ts';
 import { drawCells } from '../marks/cells.ts';
 import type { CardRoom } from '../room.ts';
 import { contentWidth, PIP, pipsOf } from '../row-size.ts';

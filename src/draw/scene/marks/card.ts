@@ -1,16 +1,14 @@
-/** Draws a process as a card with its name, role, state rows and note. A small card shows only the name. */
-import { sinCos } from '../../../core/base/elementary.ts';
-import { type Box, centreOf, clamp, type Point } from '../../../core/base/geometry.ts';
-import type { TrueTime } from '../../../core/sim/scenario.ts';
+import { type Box, centreOf } from '../../../core/base/geometry.ts';
 import type { TimerState } from '../../../core/sim/world.ts';
 import { type Color, type Hue, soft } from '../../colors.ts';
-import { circle, path, rect, rounded, type Shape, text } from '../../shapes.ts';
+import { path, rect, rounded, type Shape, text } from '../../shapes.ts';
 import { balanced, FONTS, fitted, textWidth } from '../../text.ts';
 import { NOTE, PADDING, TIMER_WIDTH } from '../card-size.ts';
-import { type CardContent, FAULT_WORDS, type RowContent } from '../content.ts';
+import { type CardContent, FAULT_WORDS, hasChanged } from '../content.ts';
 import type { PlacedCard } from '../layout/arrangement.ts';
 import type { CellRange } from './cells.ts';
 import { drawRow, rowBox } from './rows.ts';
+import { drawStopwatch, TIMER_RADIUS, type TimerMark } from './timer.ts';
 
 export interface CardMark {
   readonly content: CardContent;
@@ -21,12 +19,6 @@ export interface CardMark {
   readonly timer: TimerMark | undefined;
   /** The visible rows, each with its index in the content. */
   readonly rows: readonly { readonly row: number; readonly box: Box }[];
-}
-
-export interface TimerMark extends TimerState, Point {
-  readonly hue: Hue;
-  /** Makes it an arc with this outer radius. */
-  readonly arc?: { readonly radius: number; readonly width: number };
 }
 
 export interface CardDrawing {
@@ -44,7 +36,6 @@ export interface CardDrawing {
 }
 
 const RADIUS = 9;
-const TIMER_RADIUS = 6.5;
 
 export function drawCard(drawing: CardDrawing): CardMark {
   const { content, before, placed, cellRanges } = drawing;
@@ -112,15 +103,6 @@ function tintOf(hue: Hue): Color {
   return isGrey(hue) ? 'sunken' : soft(hue);
 }
 
-/** Whether to highlight a row as changed. Ignores levels, which change constantly, and recoloured text. */
-export function hasChanged(old: RowContent, row: RowContent): boolean {
-  const held = (one: RowContent) => {
-    const cells = one.kind === 'cells' && one.cells.map((cell) => ({ ...cell, hue: cell.text === '' && cell.hue }));
-    return JSON.stringify({ ...one, label: '', cells });
-  };
-  return row.kind !== 'level' && held(old) !== held(row);
-}
-
 function drawHead(
   { content, placed, timer, hasTimers }: CardDrawing,
   hue: Hue,
@@ -159,28 +141,6 @@ function drawHead(
       : head.x + width - PADDING - TIMER_RADIUS;
   const mark = { ...timer, x, y: lines === 1 ? y : roleAt.y + 2, hue };
   return [[...shapes, ...drawStopwatch(mark, hue)], mark];
-}
-
-export function drawStopwatch(at: Point, hue: Hue): readonly Shape[] {
-  const crown = path(`M${at.x - 2} ${at.y - TIMER_RADIUS - 2.5}h4`, { stroke: hue });
-  return [circle(at, TIMER_RADIUS, { fill: 'surface', stroke: hue }), crown];
-}
-
-/** The SVG path of a timer's remaining time, as a pie slice or an arc. */
-export function timerPath(
-  { x, y, setAt, dueAt, arc }: Pick<TimerMark, 'arc' | 'x' | 'y' | 'setAt' | 'dueAt'>,
-  at: TrueTime,
-): string {
-  const left = clamp((dueAt - at) / Math.max(1, dueAt - setAt), 0, 0.99);
-  const [sin, cos] = sinCos(-left);
-  const radius = arc?.radius ?? TIMER_RADIUS - 1.8;
-  const end = `${rounded(x + radius * sin)} ${rounded(y - radius * cos)}`;
-  const large = left > 0.5 ? 1 : 0;
-  const inner = arc === undefined ? 0 : radius - arc.width;
-  const start = `${rounded(x)} ${rounded(y - inner)}`;
-  const back =
-    arc && `L${rounded(x + inner * sin)} ${rounded(y - inner * cos)}A${inner} ${inner} 0 ${large} 1 ${start}`;
-  return `M${start}v${inner - radius}A${radius} ${radius} 0 ${large} 0 ${end}${back ?? ''}z`;
 }
 
 /** The SVG path of a section of the card, rounded at the corners that it shares with the card. */

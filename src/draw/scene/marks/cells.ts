@@ -4,9 +4,8 @@ import { type Box, centreOf, clamp } from '../../../core/base/geometry.ts';
 import { soft } from '../../colors.ts';
 import { line, rect, type Shape, type TextShape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
-import { GAP } from '../card-size.ts';
 import type { CellContent, RowContent } from '../content.ts';
-import { CELL, cellWidth, MOST_CELLS_SHOWN, ROW_HEIGHT, SMALL_LINE } from '../row-size.ts';
+import { CELL, cellWidth, GAP, MOST_CELLS_SHOWN, ROW_HEIGHT, SMALL_LINE } from '../row-size.ts';
 
 /** Shared by vertically aligned rows, so that they all show the same range of cells. */
 export interface CellRange {

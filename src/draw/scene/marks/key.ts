@@ -6,8 +6,9 @@ import { path, type Shape, text } from '../../shapes.ts';
 import { FONTS, textWidth } from '../../text.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
 import { KEY_MARKS, type KeyMark } from '../room.ts';
-import { type CardMark, drawStopwatch, timerPath } from './card.ts';
+import type { CardMark } from './card.ts';
 import { drawDisk } from './rows.ts';
+import { drawStopwatch, timerPath } from './timer.ts';
 
 interface Entry {
   readonly words: string;

@@ -6,12 +6,13 @@ import { type Box, centreOf, clamp, type Point } from '../../../core/base/geomet
 import type { Hue } from '../../colors.ts';
 import { circle, path, rect, type Shape, text } from '../../shapes.ts';
 import { FONTS, fitted } from '../../text.ts';
-import { type CardSize, GAP, PADDING, type RowPlace } from '../card-size.ts';
+import { type CardSize, PADDING, type RowPlace } from '../card-size.ts';
 import { NOTHING, type RowContent } from '../content.ts';
 import {
   CHANGE_ARROW,
   contentWidth,
   DISK_WIDTH,
+  GAP,
   labelWidth,
   oldText,
   oldWidth,
