@@ -1,6 +1,7 @@
 /** What people do most, in each engine, on a page that plays. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runVirtual } from '../../src/analysis/programs/run-virtual.ts';
 import { settingsOf } from '../../src/analysis/programs/settings.ts';
@@ -278,18 +279,20 @@ describe.each(chosen)('%s', (_, start) => {
     await hand.press('button:enabled', /^Download GIF/);
     await hand.until('the GIF', 'files.length === 2');
     await engine.evaluate(`void Promise.all([files[0].arrayBuffer(), createImageBitmap(files[1])]).then(([bytes, gif]) => {
-      const deck = new TextDecoder('latin1').decode(bytes);
+      const deck = btoa(Array.from(new Uint8Array(bytes), (byte) => String.fromCharCode(byte)).join(''));
       const context = new OffscreenCanvas(gif.width, gif.height).getContext('2d');
       context.drawImage(gif, 0, 0);
       const isPainted = (y, height) => new Set(context.getImageData(0, y, gif.width, height).data).size > 8;
-      const isDeck = deck.startsWith('PK') && deck.includes('type="title"') && deck.includes('IHDR');
-      window.found = { deck: isDeck, sentence: isPainted(0, 80), figure: isPainted(100, 400) };
+      window.found = { deck, sentence: isPainted(0, 80), figure: isPainted(100, 400) };
     })`);
-    expect(await hand.until('the files to be read', 'window.found')).toEqual({
-      deck: true,
-      sentence: true,
-      figure: true,
-    });
+    const { deck, ...gif } = await hand.until('the files to be read', 'window.found');
+    expect(gif).toEqual({ sentence: true, figure: true });
+    const parts = Object.values(unzipSync(Buffer.from(deck, 'base64'))).map((part) => strFromU8(part, true));
+    for (const text of ['type="title"', 'IHDR'])
+      expect(
+        parts.some((part) => part.includes(text)),
+        text,
+      ).toBe(true);
   });
 
   it('runs a dropped Go program to the same hash as Node', async ({ skip }) => {
@@ -304,7 +307,7 @@ describe.each(chosen)('%s', (_, start) => {
     await engine.evaluate(
       `void dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [new File(parts, '3c.wasm')] } }))`,
     );
-    const settings = settingsOf({ workload: 'broadcast', timeLimit: 20, rate: 10, nemesis: ['partition'] });
+    const settings = settingsOf({ hard: true, workload: 'broadcast', timeLimit: 20, rate: 10, nemesis: ['partition'] });
     const { tape } = runVirtual(settings, hostPrograms(orThrow(await loadModule(bytes)), []));
     expect(await hand.text('[data-testid="hash"], main [role="alert"]')).toBe(hashOf(tape));
   });
