@@ -21,8 +21,8 @@ type Task = () => boolean;
 const HEAD_START_MS = 8;
 /** A slice ends this long after its frame began, in time for the next frame at 60 Hz. */
 const FRAME_END_MS = 14;
-/** If drawing took the whole frame, a slice still gets this much time, or a share of a slow frame. */
-const MIN_SLICE = { ms: 5, share: { low: 1 / 4, high: 1 / 2 } } as const;
+/** If drawing took the whole frame, a slice still gets this much time, or this share of a slow frame. */
+const MIN_SLICE = { ms: 5, share: 1 / 4 } as const;
 /** Short enough for input to be handled without a noticeable delay. */
 const URGENT_SLICE_MS = 40;
 /** A hidden tab gets no frames: there the next slice starts after this long. */
@@ -86,7 +86,7 @@ function requestSlice(): void {
     stopWaiting();
     clearTimeout(fallback);
     const frameEnd = performance.now() + FRAME_END_MS;
-    const minMs = Math.max(MIN_SLICE.ms, frameMs * MIN_SLICE.share[queues.high.length > 0 ? 'high' : 'low']);
+    const minMs = Math.max(MIN_SLICE.ms, frameMs * MIN_SLICE.share);
     setTimeout(() => runSlice(Math.max(frameEnd, performance.now() + minMs)));
   };
   const stopWaiting = onFrame(startSlice);

@@ -70,8 +70,10 @@ export interface Session extends ViewState, PlayState {
 
 /** Real ms of synchronous computing after an edit, so that the next frame already shows the new run. */
 const EAGER_MS = 8;
-/** The same during a drag, where the next move comes before the scheduler would compute the rest. */
-const EAGER_DRAG_MS = 15;
+/** The same during a drag. It is longer, because a view that is computed in two parts is also drawn twice. */
+const EAGER_DRAG_MS = 50;
+/** The work between keyframes during a drag, so that a move replays little before the fault. */
+const DRAG_KEYFRAME_WORK = 64;
 /** A playhead this close to the end counts as at the end, µs. */
 const END_TOLERANCE = 1;
 
@@ -173,7 +175,10 @@ function editing({ getState, setState, computeEagerly, opened }: Context) {
       if (settled) setState({ simulation: base, dragBase: undefined, notice: nextNotice(notice, why) });
       return;
     }
-    const [rewound, same] = rewind(base, changed.value);
+    // A move continues from the one before, whose keyframes are nearer.
+    const [rewound, same] = settled
+      ? rewind(base, changed.value)
+      : rewind(simulation, changed.value, DRAG_KEYFRAME_WORK);
     const amended = computeEagerly(rewound, Math.max(cursor, window.to), settled ? EAGER_MS : EAGER_DRAG_MS);
     if (!settled) {
       setState({ simulation: amended, dragBase: base });

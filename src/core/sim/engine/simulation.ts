@@ -62,6 +62,8 @@ type KnownWorld = readonly [Simulation, World];
 interface Engine {
   readonly protocol: ProtocolDefinition;
   readonly spacing: number;
+  /** Replaces the spacing that the length of the run would give. */
+  readonly fixedSpacing?: number | undefined;
   readonly watch: Watch;
   /** Shared by all handles of the same run. This handle may use the first `checkpointCount`. */
   readonly checkpoints: Checkpoint[];
@@ -127,7 +129,7 @@ export function advance(
 }
 
 function runSlice(state: SimulationState, engine: Engine, until: TrueTime, isSpent: () => boolean): Simulation {
-  const { watch, spacing, checkpointCount } = engine;
+  const { watch, checkpointCount } = engine;
   const writer = state.writer as TraceWriter; // the live state always has a writer
   const world = liveWorld(state, writer);
   const { duration } = state.scenario;
@@ -136,14 +138,14 @@ function runSlice(state: SimulationState, engine: Engine, until: TrueTime, isSpe
   const findings = copyFindings(engine.findings);
   const taken: Checkpoint[] = [];
   let effort = state.protocol.effort?.() ?? 0;
-  let nextCheckpoint = nextCheckpointWork(engine.checkpoints[checkpointCount - 1] as Checkpoint, spacing, duration); // `begin` takes the first
+  let nextCheckpoint = nextCheckpointWork(engine.checkpoints[checkpointCount - 1] as Checkpoint, engine, duration); // `begin` takes the first
   let due = nextAt(state);
   for (; ; due = nextAt(state)) {
     // Checked before the exit test, so that a slice also ends with a checkpoint after an expensive step.
     if (workOf(state) >= nextCheckpoint) {
       const checkpoint = { keyframe: freeze(state), findings: copyFindings(findings) };
       taken.push(checkpoint);
-      nextCheckpoint = nextCheckpointWork(checkpoint, spacing, duration);
+      nextCheckpoint = nextCheckpointWork(checkpoint, engine, duration);
     }
     if (due > stop || (state.steps > steps && isSpent()) || limitOf(state) !== undefined) break;
     const firstEvent = state.events;
@@ -192,10 +194,14 @@ export function amend(simulation: Simulation, scenario: Scenario): Simulation {
 
 /**
  * Like `amend`, but stops at the last keyframe before the difference. Also returns the time up to which both runs are
- * identical, or −1.
+ * identical, or −1. `fixedSpacing` is the work between the new keyframes, for a run that is soon rewound again.
  */
-export function rewind(simulation: Simulation, scenario: Scenario): readonly [run: Simulation, same: TrueTime] {
-  const engine = engineOf(simulation);
+export function rewind(
+  simulation: Simulation,
+  scenario: Scenario,
+  fixedSpacing?: number,
+): readonly [run: Simulation, same: TrueTime] {
+  const engine = { ...engineOf(simulation), fixedSpacing };
   const difference = firstDifference(simulation, scenario);
   const same = Math.min(difference - 1, simulation.reached);
   if (difference === Number.POSITIVE_INFINITY) {
@@ -294,12 +300,14 @@ function workOf({ events, steps, effort }: Readonly<Progress>): number {
 }
 
 /** The total work at which the next checkpoint is due. */
-function nextCheckpointWork({ keyframe }: Checkpoint, spacing: number, duration: TrueTime): number {
+function nextCheckpointWork({ keyframe }: Checkpoint, { spacing, fixedSpacing }: Engine, duration: TrueTime): number {
   const { progress } = keyframe;
   const done = workOf(progress);
   const estimatedTotal = done * Math.max(duration / Math.max(progress.now, MIN_ESTIMATE_SPAN), 1);
   const longRunSpacing = Math.min(estimatedTotal / LONG_RUN_KEYFRAMES, MAX_KEYFRAME_WORK);
-  return done + Math.floor(Math.max(spacing, copiesIn(keyframe) / COPIES_PER_WORK, longRunSpacing));
+  return (
+    done + Math.floor(Math.max(fixedSpacing ?? Math.max(spacing, longRunSpacing), copiesIn(keyframe) / COPIES_PER_WORK))
+  );
 }
 
 function copiesIn({ records, inFlight }: Keyframe | SimulationState): number {
