@@ -2,6 +2,7 @@
 
 import { useEffect } from 'react';
 import * as strings from '#strings/shell.ts';
+import { schedule } from '../scheduling/scheduler.ts';
 import controls from '../views/ui/controls.module.css';
 import { lazy } from '../views/ui/lazy.tsx';
 import styles from './app.module.css';
@@ -104,9 +105,11 @@ export function App() {
 
 /** Loads what is most often opened on the workbench, so that the first press need not wait. Returns a cancellation. */
 function preloadControls(): () => void {
-  const timer = setTimeout(() => {
-    for (const control of [TargetPopover, ShareDialog]) void control.preload();
-  }, PRELOAD_DELAY_MS);
+  function* preload() {
+    for (const control of [TargetPopover, ShareDialog]) yield control.preload();
+  }
+  // As a task of low priority it also waits for a figure that takes longer.
+  const timer = setTimeout(() => void schedule(preload()), PRELOAD_DELAY_MS);
   return () => clearTimeout(timer);
 }
 

@@ -10,31 +10,14 @@ import type { World } from '../world.ts';
 import { firstDifference } from './difference.ts';
 import { concludeFaults } from './fault.ts';
 import { freeze, type Keyframe, thaw } from './keyframe.ts';
+import { KEYFRAME_WORK, keyframeCost, nextCheckpointWork, type Spacing, workOf } from './keyframe-spacing.ts';
 import { type Limit, limitOf } from './limits.ts';
 import { liveWorld } from './live-world.ts';
 import { writeScript } from './script.ts';
-import { newState, type Progress, type SimulationState } from './simulation-state.ts';
+import { newState, type SimulationState } from './simulation-state.ts';
 import { nextAt, startAll, step } from './step.ts';
 import { conclude, copyFindings, type Findings, noFindings, observe, type Watch, watchOf } from './watch.ts';
 import { describeWorld } from './world-view.ts';
-
-/** Default work between keyframes, which bounds the cost of a seek. See `workOf` for the unit. */
-const KEYFRAME_WORK = 384;
-
-/** A long run spaces its keyframes wider, to save memory: it aims at this many for its estimated total work. */
-const LONG_RUN_KEYFRAMES = 256;
-
-/** The total work is extrapolated from at least this much true time, µs. */
-const MIN_ESTIMATE_SPAN = 2_000_000;
-
-/** Upper bound on that wider spacing, so that a seek still fits in a frame. */
-const MAX_KEYFRAME_WORK = 3072;
-
-/** A keyframe copies all timers and messages in flight. Copying this many counts as one unit of work. */
-const COPIES_PER_WORK = 8;
-
-/** Replaying this many steps costs about as much as taking a keyframe. */
-const KEYFRAME_COST_STEPS = 8;
 
 export interface Simulation {
   readonly scenario: Scenario;
@@ -59,11 +42,8 @@ interface Checkpoint {
 type KnownWorld = readonly [Simulation, World];
 
 /** The private state of a simulation handle. */
-interface Engine {
+interface Engine extends Spacing {
   readonly protocol: ProtocolDefinition;
-  readonly spacing: number;
-  /** Replaces the spacing that the length of the run would give. */
-  readonly fixedSpacing?: number | undefined;
   readonly watch: Watch;
   /** Shared by all handles of the same run. This handle may use the first `checkpointCount`. */
   readonly checkpoints: Checkpoint[];
@@ -138,14 +118,18 @@ function runSlice(state: SimulationState, engine: Engine, until: TrueTime, isSpe
   const findings = copyFindings(engine.findings);
   const taken: Checkpoint[] = [];
   let effort = state.protocol.effort?.() ?? 0;
-  let nextCheckpoint = nextCheckpointWork(engine.checkpoints[checkpointCount - 1] as Checkpoint, engine, duration); // `begin` takes the first
+  let nextCheckpoint = nextCheckpointWork(
+    (engine.checkpoints[checkpointCount - 1] as Checkpoint).keyframe,
+    engine,
+    duration,
+  ); // `begin` takes the first
   let due = nextAt(state);
   for (; ; due = nextAt(state)) {
     // Checked before the exit test, so that a slice also ends with a checkpoint after an expensive step.
     if (workOf(state) >= nextCheckpoint) {
       const checkpoint = { keyframe: freeze(state), findings: copyFindings(findings) };
       taken.push(checkpoint);
-      nextCheckpoint = nextCheckpointWork(checkpoint, engine, duration);
+      nextCheckpoint = nextCheckpointWork(checkpoint.keyframe, engine, duration);
     }
     if (due > stop || (state.steps > steps && isSpent()) || limitOf(state) !== undefined) break;
     const firstEvent = state.events;
@@ -289,31 +273,10 @@ function replayTo(state: SimulationState, until: TrueTime, nearby: Keyframe[]): 
   while (nextAt(state) <= until) {
     step(state);
     const isHalfway = state.now < until && state.now - now >= until - state.now;
-    if (!isHalfway || state.steps - steps < KEYFRAME_COST_STEPS + copiesIn(state) / COPIES_PER_WORK) continue;
+    if (!isHalfway || state.steps - steps < keyframeCost(state)) continue;
     nearby.push(freeze(state));
     ({ now, steps } = state);
   }
-}
-
-function workOf({ events, steps, effort }: Readonly<Progress>): number {
-  return events + steps + effort;
-}
-
-/** The total work at which the next checkpoint is due. */
-function nextCheckpointWork({ keyframe }: Checkpoint, { spacing, fixedSpacing }: Engine, duration: TrueTime): number {
-  const { progress } = keyframe;
-  const done = workOf(progress);
-  const estimatedTotal = done * Math.max(duration / Math.max(progress.now, MIN_ESTIMATE_SPAN), 1);
-  const longRunSpacing = Math.min(estimatedTotal / LONG_RUN_KEYFRAMES, MAX_KEYFRAME_WORK);
-  return (
-    done + Math.floor(Math.max(fixedSpacing ?? Math.max(spacing, longRunSpacing), copiesIn(keyframe) / COPIES_PER_WORK))
-  );
-}
-
-function copiesIn({ records, inFlight }: Keyframe | SimulationState): number {
-  let copies = inFlight.length;
-  for (const { timers } of records) copies += timers.length;
-  return copies;
 }
 
 function engineOf({ [ENGINE]: engine }: Simulation & { readonly [ENGINE]?: Engine }): Engine {
