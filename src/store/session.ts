@@ -31,13 +31,7 @@ import { type Notice, nextNotice } from './notice.ts';
 import { FIRST_PLAY_STATE, type Goal, PAUSED, type PlayState, SPEEDS } from './play-state.ts';
 import type { Recording } from './recording.ts';
 import { afterEdit, runOf, type UndoEntry, undoEntryOf, withinMemory } from './undo.ts';
-
-/** The old run of a what-if. */
-export interface Reference {
-  readonly simulation: Simulation;
-  /** The playhead when the what-if began. */
-  readonly at: TrueTime;
-}
+import { type Reference, restoreReference } from './what-if.ts';
 
 export interface LastEdit {
   readonly before: Scenario;
@@ -382,23 +376,5 @@ function openedAt(
     reference: undefined,
     notice: limit === undefined ? undefined : nextNotice(undefined, limit),
     stoppedScenario: undefined,
-  };
-}
-
-/** Restores the old run. If there were edits, undo brings the new run back. */
-function restoreReference({ simulation, reference, past, cursor, window, notice }: Session): Partial<Session> {
-  if (reference === undefined) return {};
-  const { simulation: old } = reference;
-  if (old.scenario === simulation.scenario) return { reference: undefined };
-  return {
-    simulation: old,
-    reference: undefined,
-    dragBase: undefined,
-    ...withinMemory(old, { past: [...past, undoEntryOf(simulation, 'back to the old run', cursor)], future: [] }),
-    ...clampView(old, { cursor, window }),
-    selection: undefined,
-    comparing: undefined,
-    hover: undefined,
-    notice: nextNotice(notice, 'Back to the old run', true),
   };
 }
