@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config';
 import { contents, contentsPatch } from './scripts/contents.ts';
 import { firstLoad } from './scripts/first-load.ts';
 import { guestSource } from './scripts/guest-source.ts';
-import { languages } from './scripts/languages/plugin.ts';
+import { keyedTexts, languages } from './scripts/languages/plugin.ts';
 import { licenses } from './scripts/licenses.ts';
 import { offline } from './scripts/offline.ts';
 import { contentSecurityPolicy } from './scripts/security.ts';
@@ -28,7 +28,7 @@ export default defineConfig({
     // The package writes a <style> element, which the page's security policy forbids.
     alias: { 'react-style-singleton': fileURLToPath(new URL('./src/app/controls/adopted-style.ts', import.meta.url)) },
   },
-  worker: { format: 'es', plugins: () => [guestSource(), notices.worker] },
+  worker: { format: 'es', plugins: () => [keyedTexts(), guestSource(), notices.worker] },
   build: {
     target: 'es2022',
     sourcemap: false,

@@ -5,7 +5,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { contents } from './contents.ts';
 import { guestSource } from './guest-source.ts';
-import { oneLanguage } from './languages/plugin.ts';
+import { keyedTexts, oneLanguage } from './languages/plugin.ts';
 import { licenses } from './licenses.ts';
 import { singleFile, workersInside } from './single-file.ts';
 
@@ -33,7 +33,7 @@ export default defineConfig({
   // Browsers do not start module workers from a page on disk.
   worker: {
     format: 'iife',
-    plugins: () => [guestSource(), notices.worker],
+    plugins: () => [LANGUAGE !== 'en' && keyedTexts(), guestSource(), notices.worker],
     rolldownOptions: { output: { codeSplitting: false } },
   },
   build: {

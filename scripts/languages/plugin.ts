@@ -36,6 +36,11 @@ export function languages(contentsPatch: (language: string) => Promise<unknown>)
   };
 }
 
+/** For workers, which get their catalog from the page. */
+export function keyedTexts(): Plugin {
+  return { name: 'lightcone-keyed-texts', enforce: 'pre', load: keyedFile };
+}
+
 /** For a build with one fixed language. */
 export function oneLanguage(language: string): Plugin | undefined {
   if (language === 'en') return undefined;
@@ -60,6 +65,7 @@ function catalogOfAll(): string {
     import { loadCatalog } from './load-catalog.ts';
     export const languages = ${JSON.stringify(['en', ...codes])};
     export let catalog;
+    export function setCatalog(ofPage) { catalog = ofPage; }
     export async function loadLanguage() {
       catalog = await loadCatalog({ ${loaders('texts')} });
     }

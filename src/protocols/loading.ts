@@ -73,6 +73,12 @@ export async function load(name: string): Promise<ProtocolDefinition | undefined
   return protocol;
 }
 
+/** Like `protocolOf`, where nothing may be loaded yet. */
+export async function loadProtocolOf(scenario: Scenario): Promise<ProtocolDefinition | undefined> {
+  await Promise.all([load(scenario.protocol), scenario.code && loadSandbox()]);
+  return protocolOf(scenario);
+}
+
 /** Loads the protocols that a text, a link or a path names, so that `loaded` can parse it. Returns what failed to load. */
 export async function loadFor(...written: readonly string[]): Promise<readonly Problem[]> {
   const texts = written.flatMap((text) => [text, ...repairedForms(text).slice(0, 1)]);

@@ -1,11 +1,16 @@
 /**
- * The language in use. As it stands here it is English, for the command line, the library, workers and tests. The
+ * The language in use. As it stands here it is English, for the command line, the library and tests. The
  * page's build replaces this module (`scripts/languages/plugin.ts`).
  */
 import type { Catalog } from './translations.ts';
 
 /** undefined: English. */
-export const catalog: Catalog | undefined = undefined;
+export let catalog: Catalog | undefined;
+
+/** For a worker, before any module with texts runs. */
+export function setCatalog(ofPage: Catalog): void {
+  catalog = ofPage;
+}
 
 /** The codes of the languages that the reader can choose. */
 export const languages: readonly string[] = [];

@@ -4,10 +4,10 @@ import type { Catalog, Parameter, Translations } from './translations.ts';
 
 type Text = (...values: readonly unknown[]) => string;
 
-export function createCatalog({ texts, ...rest }: Translations): Catalog {
-  const byKey = new Map(Object.entries(texts));
+export function createCatalog(translations: Translations): Catalog {
+  const byKey = new Map(Object.entries(translations.texts));
   return {
-    ...rest,
+    ...translations,
     add(more) {
       for (const [key, text] of Object.entries(more)) byKey.set(key, text);
     },
@@ -15,7 +15,7 @@ export function createCatalog({ texts, ...rest }: Translations): Catalog {
       const text = byKey.get(key);
       if (typeof text !== 'object') return typeof english === 'string' ? text : undefined;
       // The build found this key at a function of a file of texts.
-      return Object.assign(formatter(...text, rest.language, english as Text), { english });
+      return Object.assign(formatter(...text, translations.language, english as Text), { english });
     },
   };
 }

@@ -13,7 +13,7 @@ export interface Translations {
   readonly contents?: unknown;
 }
 
-export interface Catalog extends Omit<Translations, 'texts'> {
+export interface Catalog extends Translations {
   /** The translation of a fixed text or a function; undefined: there is none. */
   localize(key: string, english: unknown): unknown;
   /** Adds texts that were loaded later. */

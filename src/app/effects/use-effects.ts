@@ -1,16 +1,11 @@
-/** The effects of the current run's faults and of its last edit, computed once for all views, after everything else. */
+/** The effects of the current run's faults and of its last edit, computed once for all views. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type { Pieces } from '../../core/base/pieces.ts';
-import { sameGlobalFields } from '../../core/sim/engine/difference.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { ignoreAbort, schedule } from '../../scheduling/scheduler.ts';
 import { currentChapter } from '../../store/chapter.ts';
-import type { UndoEntry } from '../../store/undo.ts';
-import { compareRuns } from '../../story/effects/compare-runs.ts';
+import { allEffects } from '../../story/effects/all-effects.ts';
 import type { Effect, FaultEffect } from '../../story/effects/effect.ts';
-import { faultEffects } from '../../story/effects/fault-effects.ts';
-import { extraRun } from '../../story/extra-run.ts';
 import { session, useIsHeld, useSession } from '../state/session.ts';
 import { useUi } from '../state/ui.ts';
 
@@ -20,6 +15,9 @@ export interface Effects {
   /** Of the last edit, if it changed an option, a flaw or the like, or took a fault back. */
   readonly edit: (Effect & { readonly label: string }) | undefined;
 }
+
+/** A smaller run has its effects sooner than a worker would start. */
+const WORKER_EVENTS = 2000;
 
 const useFound = create<{ readonly effects?: Effects }>(() => ({}));
 let job: { readonly run: Simulation; readonly controller: AbortController } | undefined;
@@ -35,7 +33,9 @@ export function useEffects(): Effects | undefined {
   const isHidden = useHidesEffects();
   const run = useSession((state) => {
     const { simulation, dragBase } = state;
-    return isHidden || dragBase || simulation.status === 'running' || !currentChapter(state) ? undefined : simulation;
+    // The moments come first, unless the user waits for an answer that a worker computes.
+    const isDue = currentChapter(state) !== undefined || (isLarge(simulation) && state.past.length > 0);
+    return isHidden || dragBase || simulation.status === 'running' || !isDue ? undefined : simulation;
   });
   useEffect(() => run && start(run), [run]);
   return useFound(({ effects }) => (effects?.run === run ? effects : undefined));
@@ -51,20 +51,19 @@ function start(run: Simulation): void {
   const { simulation, past } = session.getState();
   if (job !== undefined || run !== simulation) return;
   job = { run, controller: new AbortController() };
-  schedule(findEffects(run, past.at(-1)), {
-    signal: job.controller.signal,
-    priority: past.length > 0 ? 'high' : 'low',
-  }).then((effects) => useFound.setState({ effects }), ignoreAbort);
+  const { signal } = job.controller;
+  const last = past.at(-1);
+  const before = last?.protocol === run.protocol ? last.scenario : undefined;
+  const here = () => schedule(allEffects(run, before), { signal, priority: last ? 'high' : 'low' });
+  const found =
+    isLarge(run) && (before !== undefined || run.scenario.faults.length > 0)
+      ? import('../worker/ask.ts').then(({ ask }) => ask(run, 'effects', before, { signal }), here)
+      : here();
+  found.then(({ faults, edit }) => {
+    useFound.setState({ effects: { run, faults, edit: edit && last && { ...edit, label: last.label } } });
+  }, ignoreAbort);
 }
 
-function* findEffects(run: Simulation, before: UndoEntry | undefined): Pieces<Effects> {
-  return { run, faults: yield* faultEffects(run), edit: before && (yield* editEffect(run, before)) };
-}
-
-function* editEffect(run: Simulation, { scenario, protocol, label }: UndoEntry): Pieces<Effects['edit']> {
-  const isTold = sameGlobalFields(scenario, run.scenario) && scenario.faults.length <= run.scenario.faults.length;
-  const hasOtherClients = scenario.clients.length !== run.scenario.clients.length;
-  if (isTold || hasOtherClients || protocol !== run.protocol || run.status !== 'finished') return undefined;
-  const before = yield* extraRun(run, { ...scenario, duration: run.scenario.duration });
-  return before && { ...(yield* compareRuns(run, before)), label };
+function isLarge({ trace, status }: Simulation): boolean {
+  return status === 'finished' && trace.length > WORKER_EVENTS;
 }

@@ -8,6 +8,7 @@ const JOBS = {
   history: () => import('../check-history/history-worker.ts'),
   import: () => import('../import-log/import-worker.ts'),
   mark: () => import('../code/mark-worker.ts'),
+  question: () => import('./question-worker.ts'),
   solve: () => import('../puzzles/solve-worker.ts'),
   tape: () => import('../test-programs/tape-worker.ts'),
   verify: () => import('../verify/verify-worker.ts'),

@@ -1,0 +1,28 @@
+/** The effects of a run's faults, and of the edit that led to the run. */
+import type { Pieces } from '../../core/base/pieces.ts';
+import { sameGlobalFields } from '../../core/sim/engine/difference.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { extraRun } from '../extra-run.ts';
+import { compareRuns } from './compare-runs.ts';
+import type { Effect, FaultEffect } from './effect.ts';
+import { faultEffects } from './fault-effects.ts';
+
+export interface AllEffects {
+  readonly faults: readonly FaultEffect[];
+  /** Of the last edit, if it changed an option, a flaw or the like, or took a fault back. */
+  readonly edit: Effect | undefined;
+}
+
+/** `before`: the scenario before the last edit, if it has the same protocol. */
+export function* allEffects(run: Simulation, before: Scenario | undefined): Pieces<AllEffects> {
+  return { faults: yield* faultEffects(run), edit: before && (yield* editEffect(run, before)) };
+}
+
+function* editEffect(run: Simulation, scenario: Scenario): Pieces<Effect | undefined> {
+  const isTold = sameGlobalFields(scenario, run.scenario) && scenario.faults.length <= run.scenario.faults.length;
+  const hasOtherClients = scenario.clients.length !== run.scenario.clients.length;
+  if (isTold || hasOtherClients || run.status !== 'finished') return undefined;
+  const before = yield* extraRun(run, { ...scenario, duration: run.scenario.duration });
+  return before && (yield* compareRuns(run, before));
+}
