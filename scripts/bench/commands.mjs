@@ -49,6 +49,11 @@ export function checkers({ isCurrent }) {
   return isCurrent ? jsonOutput('.', 'node', ['scripts/run.mjs', 'scripts/bench/checkers.ts']) : {};
 }
 
+/** Only in the current checkout. */
+export function maps({ isCurrent }) {
+  return isCurrent ? jsonOutput('.', 'node', ['scripts/run.mjs', 'scripts/bench/maps.ts']) : {};
+}
+
 /** Only in the current checkout, and only with Go. Each challenge has a new process, so that both pay for warming up. */
 export function programs({ isCurrent }) {
   if (!isCurrent) return {};

@@ -1,4 +1,5 @@
 // Benchmarks of the built page. Each gets the browser and the page's address.
+import { execFileSync } from 'node:child_process';
 import { gzipSync } from 'node:zlib';
 import { countRedraws, median, newPage, slowDown, untilDrawn, untilPainted } from './browser.mjs';
 
@@ -94,6 +95,57 @@ export async function effect({ browser, address, isCurrent }) {
   const ms = await untilPainted(page, 'pointerup', '[data-testid="effect"]', () => page.mouse.click(x + 9, y + 9));
   await page.close();
   return { [figure]: ms };
+}
+
+/** At the CPU's full speed, because Chromium cannot slow a worker down. Only in the current checkout. */
+export async function map({ browser, address, isCurrent }) {
+  if (!isCurrent) return {};
+  const coarse = [];
+  const whole = [];
+  for (const path of firstRuns()) {
+    const page = await newPage(browser);
+    await page.goto(`${address}#/${path}~t=0`);
+    await page.locator('section[data-events]').waitFor();
+    const choice = page.getByRole('radio', { name: 'Fault map' });
+    await page.evaluate(() => addEventListener('pointerdown', ({ timeStamp }) => (window.pressedAt = timeStamp)));
+    coarse.push(
+      await untilPainted(page, 'pointerdown', '[data-map="coarse"], [data-map="whole"]', () => choice.click()),
+    );
+    const done = () => document.querySelector('[data-map="whole"]') && performance.now() - window.pressedAt;
+    whole.push(await (await page.waitForFunction(done, undefined, { polling: 20, timeout: 120_000 })).jsonValue());
+    await page.close();
+  }
+  return {
+    'median first run: a coarse map, ms': median(coarse),
+    'median first run: the whole map, ms': median(whole),
+    'slowest first run: the whole map, ms': Math.max(...whole),
+    ...(await playingBesideMap(browser, address)),
+  };
+}
+
+function firstRuns() {
+  const command = ['scripts/run.mjs', 'scripts/bench/maps.ts', 'names'];
+  return JSON.parse(execFileSync('node', command, { encoding: 'utf8' }));
+}
+
+/** The same stretch of a run plays above its map twice: while the map is computed, and afterwards. */
+async function playingBesideMap(browser, address) {
+  const page = await newPage(browser);
+  const finished = () => page.locator('[data-map="whole"]').waitFor({ timeout: 120_000 });
+  const playFromStart = async () => {
+    await page.locator('[data-moment="2"]').click();
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    return page.evaluate(framesPerSecond);
+  };
+  await page.goto(`${address}#/raft/start-up~view=map`);
+  await finished();
+  await page.getByRole('slider', { name: 'S2' }).click();
+  await page.locator('[data-map="begun"], [data-map="coarse"]').waitFor();
+  const during = await playFromStart();
+  await finished();
+  const after = await playFromStart();
+  await page.close();
+  return { 'frames a second while a map is computed': during, 'frames a second afterwards': after };
 }
 
 /** Opens each run, and slows the CPU down once the run is computed up to the playhead. */

@@ -19,6 +19,7 @@ export type Color =
   | 'changed'
   | 'line'
   | 'sunken'
+  | `effect-${'better' | 'stuck' | 'harm'}`
   | `cone-${'past' | 'future'}`
   | `run-${'old' | 'new'}`;
 

@@ -91,7 +91,11 @@ export function balanced(text: string, font: Font, width: number): readonly stri
   return lines;
 }
 
-/** Splits text into words with their trailing spaces. A numbered name such as `Replica 2` is one word. */
+/** Splits text into words with their trailing spaces. A numbered name such as `Replica 2` is one word, as is `20 ms`. */
 export function wordsOf(text: string): readonly string[] {
-  return text.match(/\p{Script=Han}(?: \d+\b)?\p{P}*\s*|(?:\p{Lu}\p{Ll}+ (?=\d))?[^\s\p{Script=Han}]+\s*/gu) ?? [];
+  return (
+    text.match(
+      /\p{Script=Han}(?: \d+\b)?\p{P}*\s*|(?:\p{Lu}\p{Ll}+ (?=\d)|[\d.]+ (?=m?s\b))?[^\s\p{Script=Han}]+\s*/gu,
+    ) ?? []
+  );
 }

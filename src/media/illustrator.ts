@@ -9,6 +9,7 @@ import type { Micros, ProcessId, TrueTime } from '../core/sim/scenario.ts';
 import { diagramDrawer } from '../draw/diagram/diagram.ts';
 import { type Drawing, layer, placedIn } from '../draw/drawing.ts';
 import { historyDrawer } from '../draw/history/history-drawing.ts';
+import { drawMap } from '../draw/map/draw-map.ts';
 import type { Shade } from '../draw/palette.ts';
 import { type FocusArrow, focusArrows } from '../draw/scene/focus-arrows.ts';
 import { arrangeScene, survey, withRoomFor } from '../draw/scene/forms.ts';
@@ -22,6 +23,8 @@ import { withoutNotes } from '../draw/timeline/spotlight.ts';
 import { type TimelineInput, timelineDrawing } from '../draw/timeline/timeline-drawing.ts';
 import { slideInput } from '../draw/timeline/timeline-slide.ts';
 import { diagramOf } from '../protocols/diagrams.ts';
+import { faultMap } from '../story/map/fault-map.ts';
+import { mapFaultOf } from '../story/map/map-figure.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { shownMoment } from '../story/moments/moments.ts';
 import { nameOf } from '../story/names.ts';
@@ -55,6 +58,8 @@ export interface FigureOptions {
   /** A scene's survey, if the caller has it. */
   readonly room?: Room;
   readonly selection?: Selection;
+  /** A time in the chapter that a fault map covers. Defaults to the first. */
+  readonly chapterAt?: TrueTime;
   /** Whose statechart it is. Defaults to the server that the moment is about. */
   readonly process?: ProcessId | undefined;
   /** The timeline's spacing, and its span in true time. They default to what the page opens with. */
@@ -100,6 +105,11 @@ export function* figureDrawer(
   options: FigureOptions,
 ): Pieces<Drawer> {
   if (figure === 'timeline') return (shot) => drawTimeline(run, shot, size, options);
+  const fault = mapFaultOf(figure);
+  if (fault !== undefined) {
+    const map = drawMap(run, yield* faultMap(run, fault, options.chapterAt), size);
+    return () => map;
+  }
   const small = { width: size.width / ENLARGEMENT, height: size.height / ENLARGEMENT };
   const enlarged = (drawing: Drawing): Drawing => ({
     ...drawing,

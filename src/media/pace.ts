@@ -2,10 +2,10 @@
 
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { EventId } from '../core/sim/trace/trace-event.ts';
-import { isRoutine } from '../draw/scene/messages.ts';
 import { fateOf } from '../story/find-messages.ts';
 import { focusOf } from '../story/moments/focus.ts';
 import type { Moment } from '../story/moments/moment.ts';
+import { isRoutine } from '../story/notable.ts';
 import type { TimeSpan } from '../story/view/time-span.ts';
 import type { Shot } from './illustrator.ts';
 import { evenSample } from './storyboard.ts';

@@ -5,10 +5,13 @@ import type { Pieces } from '../core/base/pieces.ts';
 import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../core/sim/scenario.ts';
 import { type Drawing, layer, placedIn } from '../draw/drawing.ts';
+import { mapSentence } from '../draw/map/draw-map.ts';
 import { printSvg } from '../draw/painters/svg.ts';
 import { fileTheme } from '../draw/palette.ts';
 import { drawSentence, plainText, sentenceParts } from '../draw/sentence.ts';
 import { FONTS, textFloor } from '../draw/text.ts';
+import { faultMap } from '../story/map/fault-map.ts';
+import { mapFaultOf } from '../story/map/map-figure.ts';
 import { shownMoment } from '../story/moments/moments.ts';
 import { type FigureOptions, figureDrawer, type Illustration, onSurface, type Style } from './illustrator.ts';
 
@@ -29,8 +32,11 @@ const CAPTION = { x: 16, y: 12 };
 
 export function* pictureAt(run: Simulation, at: TrueTime, options: PictureOptions): Pieces<PictureFile> {
   const { figure, size = SLIDE, hasCaption = true } = options;
-  const drawing = (yield* figureDrawer(run, figure, size, options))({ at });
-  const parts = sentenceParts(run, passingWorld(run, at), yield* shownMoment(run, at), figure);
+  const drawing = (yield* figureDrawer(run, figure, size, { ...options, chapterAt: at }))({ at });
+  const fault = mapFaultOf(figure);
+  const parts = fault
+    ? mapSentence(run, yield* faultMap(run, fault, at))
+    : sentenceParts(run, passingWorld(run, at), yield* shownMoment(run, at), figure);
   const font = { ...FONTS.caption, size: textFloor(size) > 11 ? FONTS.caption.size : 16 };
   const sentence = hasCaption ? drawSentence(parts, CAPTION, size.width - 2 * CAPTION.x, font) : [];
   const top = Math.max(0, ...sentence.map(({ box }) => Math.round(box.y + box.height + 7)));

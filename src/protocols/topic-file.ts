@@ -1,6 +1,7 @@
 /** The text of a topic's page: lines of `field: value` (docs/adding-a-protocol.md). */
 import { StrictFields } from '../core/base/fields.ts';
 import { fail, ok, okUnless, type Result } from '../core/base/result.ts';
+import { MAP_FAULTS, type MapFault } from '../story/map/map-figure.ts';
 
 export interface TopicFile {
   /** A few words for the overview. */
@@ -14,6 +15,7 @@ export interface TopicFile {
   readonly usedIn: string | undefined;
   readonly read: readonly string[];
   readonly wrong: readonly Pitfall[];
+  readonly maps: readonly TopicMap[];
   /** Ids of the lab's exercises. */
   readonly exercises: readonly string[];
   /** Ids of algorithms in JavaScript to start from. */
@@ -34,7 +36,14 @@ export interface Pitfall {
   readonly text: string;
 }
 
-const REPEATED = ['read', 'wrong', 'scenario'] as const;
+/** A fault map that teaches something. For a contrast, its run may be another topic's. */
+export interface TopicMap {
+  readonly protocol: string;
+  readonly path: string;
+  readonly fault: MapFault;
+}
+
+const REPEATED = ['read', 'wrong', 'map', 'scenario'] as const;
 const KEYS = ['short', 'idea', 'scene', 'before', 'used in', 'exercises', 'templates', 'example', ...REPEATED] as const;
 type Key = (typeof KEYS)[number];
 
@@ -52,6 +61,7 @@ export function parseTopic(text: string): Result<TopicFile> {
     usedIn: file.optional('used in')?.value,
     read: values('read'),
     wrong: file.all('wrong').flatMap((field) => file.read(field, readPitfall) ?? []),
+    maps: file.all('map').flatMap((field) => file.read(field, readMap) ?? []),
     exercises: ids('exercises'),
     templates: ids('templates'),
     example: hasExample ? { text: file.required('example').value, scenario: values('scenario').join('\n') } : undefined,
@@ -62,4 +72,12 @@ export function parseTopic(text: string): Result<TopicFile> {
 function readPitfall(value: string): Result<Pitfall, string> {
   const [, path, text] = /^([\w-]+)\s*\|\s*(.+)$/.exec(value) ?? [];
   return path === undefined || text === undefined ? fail('write wrong: PATH | what goes wrong') : ok({ path, text });
+}
+
+function readMap(value: string): Result<TopicMap, string> {
+  const [, protocol, path, name] = /^([\w-]+)\/([\w-]+)\s+(\w+)$/.exec(value) ?? [];
+  const fault = MAP_FAULTS.find((one) => one === name);
+  return protocol && path && fault
+    ? ok({ protocol, path, fault })
+    : fail(`write map: PROTOCOL/PATH ${MAP_FAULTS.join('|')}`);
 }

@@ -45,15 +45,20 @@ export function editSpan(before: Scenario, run: Simulation): EditSpan | undefine
  */
 export function* makeRoom(session: SessionStore, before: Scenario, isTask = false): Pieces {
   const { simulation } = session.getState();
+  const settled = yield* runAfterEdit(simulation, before, isTask);
+  if (settled !== simulation && session.getState().simulation === simulation) session.setState({ simulation: settled });
+}
+
+/** The run that `makeRoom` ends with. */
+export function* runAfterEdit(simulation: Simulation, before: Scenario, isTask = false): Pieces<Simulation> {
   const { scenario, reached, status } = simulation;
   const span = editSpan(before, simulation);
-  if (status !== 'finished' || scenario.duration !== before.duration) return;
-  if (span === undefined && sameGlobalFields(before, scenario)) return;
+  if (status !== 'finished' || scenario.duration !== before.duration) return simulation;
+  if (span === undefined && sameGlobalFields(before, scenario)) return simulation;
   const { at = 0, last = 0, isDrawing = false } = span ?? {};
-  if (isTask && at < reached) return;
+  if (isTask && at < reached) return simulation;
   // More work would overwrite the user's own request.
   const withWork = !isTask && isSame(before.workload, scenario.workload);
   // A sheet must not change its scale while somebody draws on it.
-  const settled = yield* settledRun(simulation, at, isDrawing && at < reached ? 0 : last, withWork);
-  if (settled !== simulation && session.getState().simulation === simulation) session.setState({ simulation: settled });
+  return yield* settledRun(simulation, at, isDrawing && at < reached ? 0 : last, withWork);
 }

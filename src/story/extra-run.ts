@@ -12,16 +12,20 @@ export interface Allowance {
 export const RUN_WORK = 250_000;
 const PIECE_WORK = 256;
 
-/** Shares the past with `run`. undefined: it costs too much, or `run` is a recording, which cannot be varied. */
+/**
+ * Shares the past with `run`. undefined: it costs too much, `run` is a recording, which cannot be varied, or
+ * `isNeedless` has become true of a part of it.
+ */
 export function* extraRun(
   run: Simulation,
   scenario: Scenario,
   allowance: Allowance = { left: RUN_WORK },
+  isNeedless: (soFar: Simulation) => boolean = () => false,
 ): Pieces<Simulation | undefined> {
   if (run.protocol.momentTimes !== undefined || allowance.left <= 0) return undefined;
   yield;
   let [other] = rewind(run, scenario);
-  while (other.status === 'running' && allowance.left > 0) {
+  while (other.status === 'running' && allowance.left > 0 && !isNeedless(other)) {
     yield;
     const effort = run.protocol.effort?.() ?? 0;
     other = advance(other, scenario.duration, PIECE_WORK);

@@ -104,6 +104,17 @@ describe.each(chosen)('%s', (_, start) => {
     await plays();
   });
 
+  it('computes a fault map, and plays a place of it', async () => {
+    await open('#/two-phase-commit/all-vote-yes~view=map');
+    await hand.find('[data-map="whole"]');
+    expect(await hand.text('[data-testid="map-sentence"]')).toContain(
+      'between “Call for votes” and “Decision: commit”',
+    );
+    await hand.press('[data-map] [role="slider"]', /^Coordinator/);
+    await hand.find('[data-fault="0"]');
+    await plays();
+  });
+
   it('goes on after a crash at the end, and says what the crash did', async () => {
     await open('#/raft/start-up~t=10000');
     await hand.press('[data-key="S4"]');

@@ -116,7 +116,7 @@ describe.each(ourLessons)('the lesson $name', ({ name, lesson }) => {
       for (const process of show) expect(simulation.trace.lanes, place).toContain(process);
       for (const lit of highlight)
         expect(canLight(lit, simulation, askAt ?? until ?? at), `${place}: ${lit}`).toBe(true);
-      const known = [...VIEWS, ...figureTitles(simulation.protocol).flatMap(({ id, below }) => [id, below])];
+      const known = [...VIEWS, 'map', ...figureTitles(simulation.protocol).flatMap(({ id, below }) => [id, below])];
       for (const view of views) expect(known, place).toContain(view);
       if (event !== undefined) expect(selectedBy(event, simulation), `${place}: ${event}`).toBeTypeOf('number');
     }

@@ -26,6 +26,13 @@ describe('every topic', () => {
     expect(missing(templates, Object.keys(TEMPLATES))).toEqual([]);
   });
 
+  it('shows fault maps only of runs that exist', () => {
+    const named = contents.topics.flatMap(({ maps }) => maps.map(({ protocol, path }) => `${protocol}/${path}`));
+    const all = contents.protocols.flatMap(({ id, runs }) => runs.map(({ path }) => `${id}/${path}`));
+    expect(named).toContain('two-phase-commit/all-vote-yes');
+    expect(missing(named, all)).toEqual([]);
+  });
+
   const examples = contents.topics.flatMap(({ id, example }) => (example === undefined ? [] : [{ id, ...example }]));
 
   it.each(examples)('$id has an example that runs as it is written', ({ id, scenario }) => {

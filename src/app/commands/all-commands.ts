@@ -6,7 +6,7 @@ import { backToWork } from '../routing/address.ts';
 import { pageAddress } from '../routing/page-address.ts';
 import { linkToShare } from '../state/current-run.ts';
 import { session } from '../state/session.ts';
-import { openDialog, openShare, setLetterKeys, useUi } from '../state/ui.ts';
+import { openDialog, openShare, setLetterKeys, showView, useUi } from '../state/ui.ts';
 import { type Command, commands } from './commands.ts';
 import { newAlgorithm } from './new-algorithm.ts';
 
@@ -21,6 +21,7 @@ const IN_MENUS: readonly Omit<Command, 'keys'>[] = [
   { id: 'back-to-old', group: 'edit', run: () => session.backToOld() },
   { id: 'export-shiviz', group: 'edit', run: saveShiviz },
   { id: 'copy-link', group: 'edit', run: copyLink },
+  { id: 'fault-map', group: 'edit', run: () => showView('map') },
   { id: 'gallery', group: 'view', run: () => location.assign('#/topics') },
   { id: 'manual', group: 'view', run: () => location.assign('#/manual') },
   { id: 'work', group: 'view', run: backToWork },

@@ -47,6 +47,7 @@ const TITLES: Readonly<Record<string, string>> = {
   'take-over': strings.takeOver,
   'what-if': strings.whatIf,
   'side-by-side': strings.compare,
+  'fault-map': strings.showTheFaultMap,
   explore: strings.findAFailure,
   present: strings.present,
   'new-algorithm': strings.newAlgorithm,

@@ -2,18 +2,22 @@
 import { encodeLink } from '../../core/scenario/link.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Subject } from '../../store/side-by-side.ts';
+import { mapFaultOf, mapFigureId } from '../../story/map/map-figure.ts';
 import { compare } from '../compare/compare.ts';
 import { compareAddress } from '../compare/compare-address.ts';
 import { leaveLesson } from '../lessons/open-lesson.ts';
 import { currentPage, show } from '../routing/page.ts';
 import { session } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 
 /** Compares the current run with its unedited version, else with its counterpart in the gallery, else with itself. */
 export function openCompare(): void {
   session.play(false);
   const { simulation, reference, past, cursor } = session.getState();
   const at = Math.round(cursor);
-  const linkOf = ({ scenario, protocol }: Subject) => encodeLink(scenario, protocol, { at }).slice(1);
+  const map = mapFaultOf(useUi.getState().figure);
+  const view = { at, ...(map && { view: mapFigureId(map) }) };
+  const linkOf = ({ scenario, protocol }: Subject) => encodeLink(scenario, protocol, view).slice(1);
   const here = linkOf(simulation);
   const before = reference === undefined ? past[0] : subjectOf(reference.simulation);
   const page = currentPage();
@@ -22,7 +26,7 @@ export function openCompare(): void {
   // Both runs are in memory, so they are neither decoded from the address nor computed again.
   history.pushState(null, '', compareAddress(before === undefined ? here : linkOf(before), here));
   leaveLesson();
-  compare(before ?? subjectOf(simulation), subjectOf(simulation), at);
+  compare(before ?? subjectOf(simulation), subjectOf(simulation), at, map);
   show({ kind: 'compare' });
 }
 

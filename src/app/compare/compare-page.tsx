@@ -13,19 +13,27 @@ import {
   stopComputing,
 } from '../../store/side-by-side.ts';
 import controls from '../../views/ui/controls.module.css';
+import { RadioButtons } from '../../views/ui/tabs.tsx';
 import { ComputeProgress } from '../controls/compute-progress.tsx';
 import { PlayButton } from '../controls/play-button.tsx';
 import { Slider } from '../controls/slider.tsx';
 import { SpeedSlider, speedText } from '../controls/speed-slider.tsx';
 import { TimeText } from '../controls/time-text.tsx';
+import { FaultChoice } from '../map/fault-choice.tsx';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
 import { Header } from '../shell/header.tsx';
 import { runPlayback } from '../state/playback.ts';
-import { RUN_NAMES, useCompared, useSides, useSnapshot } from './compare.ts';
+import { RUN_NAMES, showMaps, useCompared, useSides, useSnapshot } from './compare.ts';
 import { ComparedFigures } from './compare-figures.tsx';
+import { ComparedMap } from './compare-map.tsx';
 import styles from './compare-page.module.css';
 import { ComparedRun } from './compare-run.tsx';
 import { ComparedTexts, FirstDifference } from './compare-texts.tsx';
+
+const VIEWS = [
+  { id: 'runs', title: strings.runs },
+  { id: 'maps', title: strings.faultMaps },
+];
 
 export function ComparePage() {
   const { store, number } = useCompared();
@@ -39,13 +47,23 @@ export function ComparePage() {
 
 function Both({ store }: { readonly store: SideBySideStore }) {
   useEffect(() => runPlayback(sideBySidePlayer(store)), [store]);
+  const map = useCompared((state) => state.map);
   return (
     <main className={controls.column} aria-label={strings.compareTwoRuns}>
       <div className={styles.content}>
-        <div className={styles.runs}>
+        <div className={styles.views}>
+          <RadioButtons
+            name={strings.whatToCompare}
+            choices={VIEWS}
+            value={map ? 'maps' : 'runs'}
+            onChoose={(id) => showMaps(store, id === 'maps' ? 'crash' : undefined)}
+          />
+          {map && <FaultChoice fault={map} className={controls.button} onChoose={(fault) => showMaps(store, fault)} />}
+        </div>
+        <div className={map ? styles.maps : styles.runs}>
           {(['left', 'right'] as const).map((side) => (
             <FailureBoundary key={side} what={strings.run(RUN_NAMES[side])}>
-              <ComparedRun store={store} side={side} />
+              {map ? <ComparedMap store={store} side={side} fault={map} /> : <ComparedRun store={store} side={side} />}
             </FailureBoundary>
           ))}
         </div>

@@ -4,7 +4,7 @@ import { create, type StoreApi, useStore } from 'zustand';
 import * as strings from '#strings/compare.ts';
 import type { Problem } from '../../core/base/result.ts';
 import { decodeLongLink, encodeLink, kindOfLink, type LinkDamage } from '../../core/scenario/link.ts';
-import { splitView } from '../../core/scenario/link-view.ts';
+import { type LinkView, splitView } from '../../core/scenario/link-view.ts';
 import { LINK_START, repairPath } from '../../core/scenario/repair-link.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { loaded, loadFor, protocolOf } from '../../protocols/loading.ts';
@@ -19,6 +19,7 @@ import {
   seek,
 } from '../../store/side-by-side.ts';
 import type { Snapshot } from '../../store/snapshot.ts';
+import { type MapFault, mapFaultOf, mapFigureId } from '../../story/map/map-figure.ts';
 import { keyMoment } from '../../story/moments/moments.ts';
 import { replaceAddress } from '../routing/replace-address.ts';
 import { noteInput } from '../shell/input-notes.ts';
@@ -31,6 +32,8 @@ interface Compared {
   readonly store: SideBySideStore | undefined;
   /** Increases with each pair that is opened. */
   readonly number: number;
+  /** The fault whose maps are shown instead of the runs. */
+  readonly map?: MapFault | undefined;
 }
 
 /** The runs are not called left and right, because on a narrow page one is below the other. */
@@ -53,7 +56,12 @@ export async function readCompared(hash: string): Promise<() => readonly Problem
     if ('problems' in left) return left.problems;
     if ('problems' in right) return right.problems;
     const times = [left.at, right.at].filter((at) => at !== undefined);
-    compare(left, right, times.length === 0 ? undefined : Math.min(...times));
+    compare(
+      left,
+      right,
+      times.length === 0 ? undefined : Math.min(...times),
+      mapFaultOf(left.view) ?? mapFaultOf(right.view),
+    );
     const damage = left.damage ?? right.damage;
     if (damage !== undefined) noteInput({ damage });
     return [];
@@ -61,9 +69,9 @@ export async function readCompared(hash: string): Promise<() => readonly Problem
 }
 
 /** Without `at`, both runs open at the key moment of the first. */
-export function compare(left: Subject, right: Subject, at: TrueTime | undefined): void {
+export function compare(left: Subject, right: Subject, at: TrueTime | undefined, map?: MapFault): void {
   const store = createSideBySide(left, right, at ?? 0);
-  useCompared.setState(({ number }) => ({ store, number: number + 1 }));
+  useCompared.setState(({ number }) => ({ store, number: number + 1, map }));
   if (at !== undefined) return;
   const stop = store.subscribe(async (state) => {
     if (state.left.status === 'running') return;
@@ -75,7 +83,7 @@ export function compare(left: Subject, right: Subject, at: TrueTime | undefined)
 }
 
 type Side =
-  | (Subject & { readonly at?: TrueTime | undefined; readonly damage?: LinkDamage | undefined })
+  | (Subject & LinkView & { readonly damage?: LinkDamage | undefined })
   | { readonly problems: readonly Problem[] };
 
 function sideOf(part: string, place: string): Side {
@@ -92,13 +100,13 @@ function sideOf(part: string, place: string): Side {
     const protocol = protocolOf(scenario);
     return protocol === undefined
       ? problems([{ path: '', message: strings.noProtocolIsCalled(scenario.protocol) }])
-      : { scenario, protocol, at: view.at, damage };
+      : { scenario, protocol, ...view, damage };
   }
   const { path, view } = splitView(repairPath(`#/${text}`));
   const [protocol = '', name = ''] = path.slice('#/'.length).split('/');
   const run = openGalleryRun(protocol, name);
   if (run === undefined) return problems([{ path: '', message: strings.thereIsNoRunCalled(text.slice(0, 80)) }]);
-  return { scenario: run.scenario, protocol: run.protocol, at: view.at };
+  return { scenario: run.scenario, protocol: run.protocol, ...view };
 }
 
 function decoded(part: string): string | undefined {
@@ -112,12 +120,22 @@ function decoded(part: string): string | undefined {
 /** Replaces the run on one side, and updates the address. */
 export function setComparedRun(store: SideBySideStore, side: SideName, subject: Subject): void {
   replaceSide(store, side, subject);
-  const { left, right } = store.getState();
-  replaceAddress(compareAddress(linkOf(left), linkOf(right)));
+  writeAddress(store);
 }
 
-function linkOf({ scenario, protocol }: Subject): string {
-  return encodeLink(scenario, protocol).slice(1);
+export function showMaps(store: SideBySideStore, map: MapFault | undefined): void {
+  useCompared.setState({ map });
+  writeAddress(store);
+}
+
+function writeAddress(store: SideBySideStore): void {
+  const { left, right } = store.getState();
+  const { map } = useCompared.getState();
+  replaceAddress(compareAddress(linkOf(left), linkOf(right, map && { view: mapFigureId(map) })));
+}
+
+function linkOf({ scenario, protocol }: Subject, view?: LinkView): string {
+  return encodeLink(scenario, protocol, view).slice(1);
 }
 
 /** One run and the playhead as they are drawn. */

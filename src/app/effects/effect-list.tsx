@@ -4,10 +4,10 @@ import { isSame } from '../../core/sim/engine/difference.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { faultLabels } from '../../draw/timeline/fault-label.ts';
 import type { Effect } from '../../story/effects/effect.ts';
+import { EFFECT_WORDS } from '../../story/effects/effect-words.ts';
 import { isAction, originOf } from '../../story/origin.ts';
 import { useSession } from '../state/session.ts';
 import { useNames } from '../state/use-names.ts';
-import { EFFECT_WORDS } from './effect-words.ts';
 import styles from './effects.module.css';
 import { type Effects, useEffects, useHidesEffects } from './use-effects.ts';
 

@@ -6,9 +6,13 @@ import { ceilingOf, unmetNeed } from '../../core/scenario/option-fit.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import { setOption } from '../../store/option-edits.ts';
 import controls from '../../views/ui/controls.module.css';
+import { extra } from '../../views/ui/lazy.tsx';
 import { Slider } from '../controls/slider.tsx';
+import { useSeesAhead } from '../map/use-sees-ahead.ts';
 import { session, useScenario, useSession } from '../state/session.ts';
 import styles from './dials.module.css';
+
+const DialAhead = extra(async () => (await import('../map/dial-ahead.tsx')).DialAhead);
 
 /** Options of the kind `number` are kept in thousandths. */
 const THOUSANDTHS = 1000;
@@ -35,33 +39,44 @@ interface DialProps {
 
 function Dial({ option }: DialProps) {
   const value = useValue(option);
+  const range = useRange(option);
+  // The moments come after the first figure, which must not wait for the colours.
+  const isDue = useSession(({ chapter }) => chapter !== undefined);
+  const seesAhead = useSeesAhead() && isDue;
   return (
     <div className={styles.dial} title={option.hint}>
       <span className={`${controls.label} ${styles.name}`}>{option.title}</span>
       <DialSlider option={option} />
       <span className={`${controls.label} ${controls.value} ${styles.value}`}>{textOf(option, value)}</span>
+      {seesAhead && range && <DialAhead option={option} {...range} textOf={(one) => textOf(option, one)} />}
     </div>
   );
 }
 
 export function DialSlider({ option }: DialProps) {
   const value = useValue(option);
-  const ceiling = useCeiling(option);
-  const { dial, id, title, fallback } = option;
-  if (dial === undefined) return null;
+  const range = useRange(option);
+  const { id, title, fallback } = option;
+  if (range === undefined) return null;
   const turn = (next: number, settled: boolean) => session.edit(setOption(id, next, fallback), title, settled);
   return (
     <Slider
       name={title}
       value={value}
-      min={Math.min(dial.from, value)}
-      max={Math.min(Math.max(dial.to, value), ceiling)}
-      step={dial.step}
+      {...range}
       valueText={textOf(option, value)}
       onChange={(next) => turn(next, false)}
       onSettle={(next) => turn(next, true)}
     />
   );
+}
+
+/** It includes a value that was typed outside the usual range. */
+function useRange(option: OptionDefinition) {
+  const value = useValue(option);
+  const ceiling = useCeiling(option);
+  const { dial } = option;
+  return dial && { min: Math.min(dial.from, value), max: Math.min(Math.max(dial.to, value), ceiling), step: dial.step };
 }
 
 function useCeiling(option: OptionDefinition): number {

@@ -7,6 +7,7 @@ import type { Findings } from '../../story/findings.ts';
 import { findOutcome } from '../../story/outcome/outcome.ts';
 import { countOf, type ShownClaim } from '../../story/standing.ts';
 import { EffectList } from '../effects/effect-list.tsx';
+import { OutcomeAhead, useDragged } from '../map/drag-outcome.tsx';
 import { useSession, useSimulation } from '../state/session.ts';
 import { showView, useUi } from '../state/ui.ts';
 import { useClaims, useFindings } from '../state/use-findings.ts';
@@ -28,9 +29,11 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   const isAllowed = outcome?.result === 'allowed';
   // Unless the protocol describes its own outcome, a good outcome would only repeat the summary.
   const addsNews = outcome?.result === 'broken' || simulation.protocol.outcome !== undefined;
-  const isShown = outcome !== undefined && (isAllowed || (addsNews && !isBrief));
+  const isAhead = useDragged() !== undefined;
+  const isShown = !isAhead && outcome !== undefined && (isAllowed || (addsNews && !isBrief));
   return (
     <button type="button" className={styles.outcome} onClick={() => showView('claims')}>
+      {isAhead && <OutcomeAhead />}
       {isShown && (
         <span className={styles.ending} data-result={outcome.result} data-testid="outcome">
           <strong>{strings.inTheEnd}</strong> {named(outcome.text)}

@@ -6,9 +6,11 @@ import { classes } from '../../views/ui/classes.ts';
 import controls from '../../views/ui/controls.module.css';
 import { langOf } from '../../views/ui/english-only.tsx';
 import { Enlarged } from '../../views/ui/enlarged.tsx';
+import { extra, lazy } from '../../views/ui/lazy.tsx';
 import { useSize } from '../../views/ui/use-size.ts';
 import { WithClipEffects } from '../effects/clip-effects.tsx';
 import { EditAnswer } from '../effects/edit-answer.tsx';
+import { OutcomeAhead, useDragged } from '../map/drag-outcome.tsx';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
 import { useSession } from '../state/session.ts';
 import { useUi } from '../state/ui.ts';
@@ -46,6 +48,9 @@ export interface PlayerProps extends Omit<StripProps, 'faults'> {
   readonly tools?: ReactNode;
 }
 
+const PlayerMap = lazy(async () => (await import('../map/player-map.tsx')).PlayerMap);
+const MapHeading = extra(async () => (await import('../map/player-map.tsx')).MapHeading);
+
 const FAULTS = { Track: StripFaults, Add: AddFault } as const;
 
 /** A player of this size has room for a full figure above the timeline, px. */
@@ -68,7 +73,8 @@ function Parts(props: PlayerProps) {
   // The sentence could give away the answer to a question.
   const isAsked = useUi((state) => state.hidesNotes);
   const opening = useSession((state) => state.opening);
-  const words = sentence ?? (!isAsked && <Sentence figure={view.figure?.id} />);
+  const told = sentence ?? (!isAsked && <Sentence figure={view.figure?.id} />);
+  const words = view.map && !picture ? <MapHeading>{told}</MapHeading> : told;
   const hasTimeline = !picture && view.pane !== 'stage';
   const drawn = picture || <Picture {...view} hasFaults={hasFaults} />;
   return (
@@ -91,7 +97,7 @@ function Parts(props: PlayerProps) {
             )}
           </div>
           <div className={styles.picture} data-figure>
-            {pictureScale === undefined ? (
+            {pictureScale === undefined || view.chosenMap ? (
               drawn
             ) : (
               <Enlarged scale={pictureScale} className={styles.picture}>
@@ -100,7 +106,8 @@ function Parts(props: PlayerProps) {
             )}
           </div>
           <EditAnswer />
-          {props.view === undefined && !picture && pictureScale === undefined && (
+          <DragAnswer />
+          {props.view === undefined && !picture && !view.chosenMap && pictureScale === undefined && (
             <PictureFooter canCompare={hasTimeline && Boolean(aside)} />
           )}
           {props.below}
@@ -121,14 +128,24 @@ function Parts(props: PlayerProps) {
   );
 }
 
+/** For a player without the outcome beside it. It covers the sentence, so that nothing moves under the pointer. */
+function DragAnswer() {
+  return useDragged() === 'fault' ? (
+    <div className={styles.dragAnswer}>
+      <OutcomeAhead />
+    </div>
+  ) : null;
+}
+
 /** The figure's share of the height, above one timeline and above the two of a what-if. */
 const FIGURE_SHARE = { usual: 0.56, forked: 0.3 } as const;
 
-function Picture({ pane, figure, hasFaults }: View & { readonly hasFaults: boolean }) {
+function Picture({ pane, figure, chosenMap: map, hasFaults }: View & { readonly hasFaults: boolean }) {
   const protocol = useSession((state) => state.simulation.protocol.id);
   const kind = useSession((state) => (state.reference === undefined ? 'usual' : 'forked'));
   const [shares, setShares] = useState<Record<typeof kind, number>>(FIGURE_SHARE);
   const share = pane === 'both' ? shares[kind] : 1;
+  const drawing = figure && <Drawing protocol={protocol} figure={figure} />;
   return (
     <>
       {pane !== 'timeline' && figure !== undefined && (
@@ -138,8 +155,8 @@ function Picture({ pane, figure, hasFaults }: View & { readonly hasFaults: boole
           lang={langOf(`protocol:${protocol}`)}
           data-testid="figure"
         >
-          <FailureBoundary key={`${protocol}/${figure.id}`} what={strings.figurePart}>
-            <Drawing protocol={protocol} figure={figure} />
+          <FailureBoundary key={`${protocol}/${map ? 'map' : figure.id}`} what={strings.figurePart}>
+            {map ? <PlayerMap fault={map}>{drawing}</PlayerMap> : drawing}
           </FailureBoundary>
         </div>
       )}

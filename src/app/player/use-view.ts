@@ -1,5 +1,8 @@
 /** Chooses the player's view: a figure, the timeline or both, and which figure. */
 import { type FigureTitle, figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
+import { type MapFault, mapFaultOf } from '../../story/map/map-figure.ts';
+import { useSeesAhead } from '../map/use-sees-ahead.ts';
+import { useWatched } from '../map/watching.ts';
 import { useHasHold, useSession } from '../state/session.ts';
 import { type Pane, rememberedPane, useUi } from '../state/ui.ts';
 
@@ -14,6 +17,11 @@ export interface View {
   readonly usual: Pane;
   readonly figure: FigureTitle | undefined;
   readonly figures: readonly FigureTitle[];
+  /** The fault whose map is shown instead of `figure`. */
+  readonly map: MapFault | undefined;
+  /** The same, even while the run that was pressed on it hides it. */
+  readonly chosenMap: MapFault | undefined;
+  readonly offersMap: boolean;
 }
 
 export function useView(fixed: FixedView | undefined, hasRoomForBoth: boolean): View {
@@ -30,8 +38,15 @@ export function useView(fixed: FixedView | undefined, hasRoomForBoth: boolean): 
   // The timeline may be listed as a figure, with the drawing that goes with it.
   const drawingOf = (title: FigureTitle) => figureNamed(titles, title.below) ?? title;
   const usual = hasRoomForBoth || (isEditing && hasCode) ? 'both' : named?.below === undefined ? 'stage' : 'timeline';
+  const pane = fixed?.pane ?? chosenPane ?? (hasHold ? undefined : rememberedPane()) ?? usual;
+  const hidesMap = useWatched((state) => state.hidesMap);
+  const offersMap = useSeesAhead();
+  const map = offersMap && pane !== 'timeline' ? mapFaultOf(fixed?.figure ?? chosenFigure) : undefined;
   return {
-    pane: fixed?.pane ?? chosenPane ?? (hasHold ? undefined : rememberedPane()) ?? usual,
+    pane: map && fixed === undefined ? 'stage' : pane,
+    map: hidesMap ? undefined : map,
+    chosenMap: map,
+    offersMap,
     usual,
     figure: named && drawingOf(named),
     figures: [...new Set(titles.map(drawingOf))],

@@ -1,6 +1,12 @@
-/** Figure, Timeline or Both, and the list of the protocol's figures. */
+/** Figure, Timeline, Both or the fault map, and the list of the protocol's figures or of the map's faults. */
 import * as strings from '#strings/workbench.ts';
+import { type MapFault, mapFaultOf, mapFigureId } from '../../story/map/map-figure.ts';
+import { originOf } from '../../story/origin.ts';
+import { extra } from '../../views/ui/lazy.tsx';
 import { type Choice, RadioButtons } from '../../views/ui/tabs.tsx';
+import { useMediaQuery } from '../browser/use-media-query.ts';
+import { stopWatching } from '../map/watching.ts';
+import { session } from '../state/session.ts';
 import { choosePane, type Pane, useUi } from '../state/ui.ts';
 import styles from './player.module.css';
 import type { View } from './use-view.ts';
@@ -11,17 +17,32 @@ const PANES: readonly Choice<Pane>[] = [
   { id: 'both', title: strings.both },
 ];
 
-export function ViewSwitch({ pane, usual, figure, figures }: View) {
+const FaultChoice = extra(async () => (await import('../map/player-map.tsx')).FaultChoice);
+
+function showMap(fault: MapFault): void {
+  useUi.setState({ figure: mapFigureId(fault), pane: 'stage' });
+}
+
+export function ViewSwitch({ pane, usual, figure, figures, map, chosenMap, offersMap }: View) {
+  const title = useMediaQuery('(max-width: 1200px)') ? strings.map : strings.faultMap;
+  const choose = (id: Pane | 'map') => {
+    stopWatching();
+    if (id === 'map') return showMap(chosenMap ?? 'crash');
+    if (mapFaultOf(useUi.getState().figure))
+      useUi.setState({ figure: originOf(session.getState().simulation).gallery?.view });
+    choosePane(id, usual);
+  };
   return (
     <>
       <RadioButtons
         name={strings.whatFillsTheScreen}
-        choices={PANES}
-        value={pane}
-        onChoose={(id) => choosePane(id, usual)}
+        choices={offersMap ? [...PANES, { id: 'map', title }] : PANES}
+        value={map ? 'map' : pane}
+        onChoose={choose}
         className={styles.panes}
       />
-      {figures.length > 1 && pane !== 'timeline' && (
+      {map && <FaultChoice fault={map} className={styles.figures} onChoose={showMap} />}
+      {!map && figures.length > 1 && pane !== 'timeline' && (
         <select
           className={styles.figures}
           aria-label={strings.figures}

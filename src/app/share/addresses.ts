@@ -7,6 +7,7 @@ import { type LinkView, withView } from '../../core/scenario/link-view.ts';
 import type { GalleryRun } from '../../core/sim/protocol/presentation.ts';
 import { figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
 import type { Subject } from '../../store/side-by-side.ts';
+import { mapFaultOf } from '../../story/map/map-figure.ts';
 import type { Lesson } from '../../teach/lesson/lesson.ts';
 import { idOfStep } from '../../teach/lesson/step-ids.ts';
 import { openGalleryRun } from '../state/gallery-runs.ts';
@@ -28,7 +29,10 @@ export function lessonAddress({ lesson, address }: SharedLesson, step?: number):
 export function runAddress(run: Subject, at?: number, view?: string): Address {
   const known = galleryRunOf(run);
   // The chosen figure may be left over from another protocol.
-  const hasView = view === 'timeline' || figureNamed(figureTitles(run.protocol), view) !== undefined;
+  const hasView =
+    view === 'timeline' ||
+    mapFaultOf(view) !== undefined ||
+    figureNamed(figureTitles(run.protocol), view) !== undefined;
   const place: LinkView = {
     ...(at !== undefined && { at: Math.round(at) }),
     ...(view !== undefined && hasView && view !== known?.view && { view }),

@@ -15,7 +15,7 @@ import { FigureField, ThemeField, useStyle } from './style-fields.tsx';
 
 export function FilmPanel(props: PanelProps) {
   const { run, title } = props;
-  const [style, setStyle] = useStyle(props);
+  const [style, setStyle] = useStyle(props, false);
   const input = useMemo(() => ({ run, style }), [run, style]);
   const planned = useTask(input, () => planFilm(run, style), { priority: 'low' });
   const film = planned?.input === input ? planned.value : undefined;
@@ -30,7 +30,7 @@ export function FilmPanel(props: PanelProps) {
       </p>
       <Downloads title={title} downloads={downloads} />
       <FilmPreview film={film}>
-        <FigureField protocol={run.protocol} style={style} onChange={setStyle} />
+        <FigureField hasMaps={false} protocol={run.protocol} style={style} onChange={setStyle} />
         <ThemeField style={style} onChange={setStyle} />
       </FilmPreview>
     </div>

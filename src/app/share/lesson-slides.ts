@@ -12,6 +12,7 @@ import { type Deck, type Format, type Slide, slidePicture } from '../../media/sl
 import { drawingIdOf, figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
 import { loaded, protocolOf } from '../../protocols/loading.ts';
 import { toEnd } from '../../store/advance.ts';
+import { mapFaultOf } from '../../story/map/map-figure.ts';
 import { withNames } from '../../story/names.ts';
 import { choiceId, letterOf } from '../../teach/lesson/ids.ts';
 import type { Lesson, LessonStep, Question, RunSource } from '../../teach/lesson/lesson.ts';
@@ -50,8 +51,11 @@ export function* lessonSlides(
     }
     const views = viewsOfStep(lesson, index, run, true);
     const title = figureNamed(figureTitles(run.protocol), views.figure);
-    const figure = views.pane === 'timeline' ? 'timeline' : title && drawingIdOf(title);
+    const plain = views.pane === 'timeline' ? 'timeline' : title && drawingIdOf(title);
     for (const [texts, shot] of slidesOfStep(lesson, step, run).slice(0, format.showsAnswers ? 2 : 1)) {
+      // A map would answer a question or a task.
+      const figure =
+        mapFaultOf(views.figure) && !shot.hidesNotes && !shot.hidesFuture && !step.task ? views.figure : plain;
       const size = texts.body?.length || texts.choices?.length ? format.pictureBesideText : format.picture;
       const key = `${figure} ${size.width}`;
       const draw: Illustrator = illustrators.get(key) ?? (yield* illustrator(run, { figure, theme }, size, false));

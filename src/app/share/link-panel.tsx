@@ -5,6 +5,7 @@ import * as strings from '#strings/share.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { MAX_QR_CHARACTERS, QrCode } from '../controls/qr-code.tsx';
+import { useShownFigure } from '../map/watching.ts';
 import { pageAddress } from '../routing/page-address.ts';
 import { useUi } from '../state/ui.ts';
 import { CopyField, KeepLanguage, NoAddress, Select } from './fields.tsx';
@@ -16,7 +17,8 @@ const RunPreview = lazy(async () => (await import('./previews.tsx')).RunPreview)
 const StepPreview = lazy(async () => (await import('./previews.tsx')).StepPreview);
 
 export function LinkPanel({ lesson, wasPlaying }: TabProps) {
-  const view = useUi(({ pane, figure }) => (pane === 'timeline' ? pane : figure));
+  const figure = useShownFigure();
+  const view = useUi(({ pane }) => (pane === 'timeline' ? pane : figure));
   const { place, address, select } = useStart(lesson, view, !wasPlaying);
   const [keepsLanguage, setKeepsLanguage] = useState(false);
   if (!address.ok) return <NoAddress reason={address.error} isRun={lesson === undefined} />;

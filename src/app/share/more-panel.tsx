@@ -5,6 +5,7 @@ import { pngOf } from '../../media/paint.ts';
 import { type PictureFile, svgOf } from '../../media/picture-file.ts';
 import controls from '../../views/ui/controls.module.css';
 import { save } from '../files/download.ts';
+import { useView } from '../player/use-view.ts';
 import { type ShownTheme, shownTheme } from '../shell/theme.ts';
 import { useUi } from '../state/ui.ts';
 import { copyFile, DATA_FILES, saveFile } from './data-files.ts';
@@ -68,14 +69,16 @@ interface PictureProps {
 }
 
 function Picture({ kind, title, theme, isTransparent }: PictureProps) {
+  const { map } = useView(undefined, false);
+  const shown = (kind === 'stage' && map) || kind;
   const [preview, setPreview] = useState<PictureFile>();
   useEffect(() => {
     const drawing = new AbortController();
     // Saving reports why a picture cannot be drawn.
-    pictureAtPlayhead(kind, theme, isTransparent, drawing.signal).then(setPreview, () => {});
+    pictureAtPlayhead(shown, theme, isTransparent, drawing.signal).then(setPreview, () => {});
     return () => drawing.abort();
-  }, [kind, theme, isTransparent]);
-  const draw = () => pictureAtPlayhead(kind, theme, isTransparent);
+  }, [shown, theme, isTransparent]);
+  const draw = () => pictureAtPlayhead(shown, theme, isTransparent);
   const saveSvg = async () => save(`${nameOfRun()}-${kind}.svg`, svgOf(await draw()), 'image/svg+xml');
   const savePng = async () => save(`${nameOfRun()}-${kind}.png`, await pngOf(await draw()), 'image/png');
   return (

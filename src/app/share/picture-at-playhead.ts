@@ -6,7 +6,9 @@ import { timelineDrawing } from '../../draw/timeline/timeline-drawing.ts';
 import { fileOf, type PictureFile, pictureAt } from '../../media/picture-file.ts';
 import { drawingIdOf, figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
 import { schedule } from '../../scheduling/scheduler.ts';
+import { toEnd } from '../../store/advance.ts';
 import { isCatchingUp } from '../../store/session.ts';
+import { type MapFault, mapFigureId } from '../../story/map/map-figure.ts';
 import { shownMoment } from '../../story/moments/moments.ts';
 import { runTitle } from '../../story/title.ts';
 import { spacingIn } from '../../story/view/view.ts';
@@ -20,26 +22,27 @@ export type PictureKind = 'stage' | 'timeline';
 const WIDTH = 1280;
 
 export async function pictureAtPlayhead(
-  kind: PictureKind,
+  kind: PictureKind | MapFault,
   theme: ShownTheme,
   isTransparent: boolean,
   signal?: AbortSignal,
 ): Promise<PictureFile> {
   await playheadReached();
-  const draw = kind === 'stage' ? drawFigure : drawTimeline;
-  return schedule(draw(theme, isTransparent), signal && { signal });
+  const map = kind === 'stage' || kind === 'timeline' ? undefined : mapFigureId(kind);
+  const drawing = kind === 'timeline' ? drawTimeline(theme, isTransparent) : drawFigure(theme, isTransparent, map);
+  return schedule(drawing, signal && { signal });
 }
 
 /** With its sentence, and in the size of a slide. */
-function drawFigure(theme: ShownTheme, isTransparent: boolean): Pieces<PictureFile> {
+function* drawFigure(theme: ShownTheme, isTransparent: boolean, map: string | undefined): Pieces<PictureFile> {
   const { simulation, cursor, selection } = session.getState();
   const titles = figureTitles(simulation.protocol);
   const shown = figureNamed(titles, useUi.getState().figure) ?? titles[0];
   const process =
     useUi.getState().statechartOf ??
     (selection?.kind === 'process' ? selection.process : simulation.scenario.processes[0]);
-  const options = { figure: shown && drawingIdOf(shown), process, selection, theme, isTransparent };
-  return pictureAt(simulation, Math.min(cursor, simulation.reached), options);
+  const options = { figure: map ?? (shown && drawingIdOf(shown)), process, selection, theme, isTransparent };
+  return yield* pictureAt(map ? yield* toEnd(simulation) : simulation, Math.min(cursor, simulation.reached), options);
 }
 
 /** The part that the user has in view. */

@@ -9,6 +9,7 @@ import { pngOf } from '../../media/paint.ts';
 import { type PictureFile, type PictureOptions, pictureAt, svgOf } from '../../media/picture-file.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 import { isStopped } from '../../store/session.ts';
+import { mapFigureId } from '../../story/map/map-figure.ts';
 import { keyMoment } from '../../story/moments/moments.ts';
 import type { Lesson } from '../../teach/lesson/lesson.ts';
 import controls from '../../views/ui/controls.module.css';
@@ -34,7 +35,8 @@ export function RunPreview({ at: wanted }: { readonly at: number | undefined }) 
   const run = useSession((state) =>
     state.simulation.status !== 'running' || isStopped(state) ? state.simulation : undefined,
   );
-  const figure = useView(undefined, false).figure?.id;
+  const view = useView(undefined, false);
+  const figure = view.map ? mapFigureId(view.map) : view.figure?.id;
   const theme = useUi((state) => shownTheme(state.theme));
   const at = useHidesFuture() ? (wanted ?? 0) : wanted;
   const still = useMemo(() => ({ run, at, figure, theme, size: SIZE }), [run, at, figure, theme]);

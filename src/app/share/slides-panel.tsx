@@ -9,6 +9,7 @@ import type { ReportProgress } from '../../media/encode-film.ts';
 import { rasterize } from '../../media/paint.ts';
 import { DECK, FONT_SIZES, layOutSlide, PAGE } from '../../media/slide-layout.ts';
 import type { Slide } from '../../media/slides.ts';
+import { mapFaultOf } from '../../story/map/map-figure.ts';
 import controls from '../../views/ui/controls.module.css';
 import { Downloads } from './downloads.tsx';
 import { ColoredSentence, Painted, Paragraphs } from './illustration-parts.tsx';
@@ -35,6 +36,7 @@ export function SlidesPanel(props: PanelProps) {
     );
   const { slides: drawn = [], omitted = 0 } = deck?.value ?? {};
   const slides = deck && lesson === undefined ? [titleSlide(run, title, linkTo()), ...drawn] : drawn;
+  const aboutRun = mapFaultOf(style.figure) ? strings.aboutMapSlide : strings.aboutSlides;
   const slide = slides[place];
   const turn = (by: number) => slide && setPlace((place + by + slides.length) % slides.length);
   const make = async (report: ReportProgress) => {
@@ -48,8 +50,8 @@ export function SlidesPanel(props: PanelProps) {
   return (
     <div className={styles.panel}>
       <p className={controls.hint}>
-        {lesson === undefined ? strings.aboutSlides : strings.aboutLessonSlides}{' '}
-        {omitted > 0 && strings.omitted(omitted)} {slide && slide.link === undefined && strings.noLinks}
+        {lesson === undefined ? aboutRun : strings.aboutLessonSlides} {omitted > 0 && strings.omitted(omitted)}{' '}
+        {slide && slide.link === undefined && strings.noLinks}
       </p>
       <Downloads title={title} downloads={[{ label: strings.downloadSlides, make: deck && make }]} />
       {lesson === undefined && <LessonDecks topic={run.protocol.id} />}

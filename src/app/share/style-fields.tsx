@@ -1,10 +1,15 @@
 /** The choice of picture and theme for slides, a handout or a film. */
 import { useState } from 'react';
+import { mapOf } from '#strings/map.ts';
 import * as strings from '#strings/media.ts';
 import { figure as figureTitle } from '#strings/workbench.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Style } from '../../media/illustrator.ts';
 import { figureNamed, figureTitles, pictureIds } from '../../protocols/figure-titles.ts';
+import { MAP_FAULTS, mapFigureId } from '../../story/map/map-figure.ts';
+import { FAULT_TITLES } from '../../story/map/tell-map.ts';
+import { useSeesAhead } from '../map/use-sees-ahead.ts';
+import { useView } from '../player/use-view.ts';
 import { useUi } from '../state/ui.ts';
 import { Checkbox, Select } from './fields.tsx';
 import type { PanelProps } from './panel-props.ts';
@@ -14,21 +19,32 @@ interface FieldProps {
   readonly onChange: (style: Style) => void;
 }
 
-/** Starts with the player's figure. */
-export function useStyle({ run: { protocol }, figure }: PanelProps): readonly [Style, (style: Style) => void] {
+/** Starts with the player's figure. `hasMaps`: that may be a fault map. */
+export function useStyle(
+  { run: { protocol }, figure }: PanelProps,
+  hasMaps = true,
+): readonly [Style, (style: Style) => void] {
   const titles = figureTitles(protocol);
   const pane = useUi((state) => state.pane);
   const shown = pane === 'timeline' ? pane : (figureNamed(titles, figure) ?? titles[0])?.id;
-  return useState<Style>({ figure: shown, theme: 'light' });
+  const { map } = useView(undefined, false);
+  return useState<Style>({ figure: hasMaps && map ? mapFigureId(map) : shown, theme: 'light' });
 }
 
-export function FigureField({ protocol, style, onChange }: FieldProps & { readonly protocol: ProtocolDefinition }) {
+interface FigureFieldProps extends FieldProps {
+  readonly protocol: ProtocolDefinition;
+  readonly hasMaps?: boolean;
+}
+
+export function FigureField({ protocol, style, onChange, hasMaps = true }: FigureFieldProps) {
+  const faults = useSeesAhead() && hasMaps ? MAP_FAULTS : [];
+  const maps = faults.map((fault) => ({ id: mapFigureId(fault), title: mapOf(FAULT_TITLES[fault]) }));
   const titles = [{ id: 'timeline', title: strings.timeline }, ...figureTitles(protocol)];
   const choices = pictureIds(protocol).map((id) => titles.find((one) => one.id === id) ?? { id, title: figureTitle });
   return (
     <Select
       name={strings.picture}
-      choices={choices}
+      choices={[...choices, ...maps]}
       value={style.figure ?? 'scene'}
       onChange={(figure) => onChange({ ...style, figure })}
     />

@@ -4,8 +4,8 @@ import * as strings from '#strings/export.ts';
 import { runTitle } from '../../story/title.ts';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
+import { useShownFigure } from '../map/watching.ts';
 import { pageAddress } from '../routing/page-address.ts';
-import { useUi } from '../state/ui.ts';
 import { type Address, lessonAddress, runAddress } from './addresses.ts';
 import type { PanelProps, TabProps } from './panel-props.ts';
 import { useWholeRun } from './use-whole-run.ts';
@@ -14,7 +14,7 @@ export function withWholeRun(load: () => Promise<ComponentType<PanelProps>>): Co
   const Panel = lazy<PanelProps>(load, Waiting);
   return function WholeRunPanel({ lesson: shared }: TabProps) {
     const run = useWholeRun();
-    const figure = useUi((state) => state.figure);
+    const figure = useShownFigure();
     const props = useMemo(
       (): PanelProps | undefined =>
         run && {

@@ -19,6 +19,7 @@ import { present, stopPresenting } from '../state/presenting.ts';
 import { type AllProgress, lessonFacts, minutesOf } from './lesson-facts.ts';
 import { LiveRun } from './live-run.tsx';
 import { OwnExample } from './own-example.tsx';
+import { TopicMaps } from './topic-maps.tsx';
 import styles from './topic-page.module.css';
 import { AllRuns, GoFurther, Lessons, Pitfalls, partId } from './topic-parts.tsx';
 
@@ -62,6 +63,7 @@ export function TopicPage({ id, part }: { readonly id: string; readonly part: st
       </div>
       {lessons.length > 1 && <Lessons lessons={lessons} progress={progress} />}
       <Pitfalls topic={topic} runs={runs} />
+      {topic.maps.length > 0 && <TopicMaps maps={topic.maps} />}
       <OwnExample topic={topic} />
       <GoFurther topic={topic} />
       <AllRuns id={id} runs={runs} />

@@ -6,7 +6,7 @@ import { begin, furthestOf, rewind, type Simulation } from '../../core/sim/engin
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
 import { loadProtocolOf } from '../../protocols/loading.ts';
-import { reportProgress } from '../../scheduling/worker.ts';
+import { createProgressTimer, reportProgress } from '../../scheduling/worker.ts';
 import { advanceFor } from '../../store/advance.ts';
 import { type InputOf, QUESTIONS, type Question } from './questions.ts';
 
@@ -61,7 +61,8 @@ function* answerWith<Name extends Question>(
     run = advanceFor(furthestOf(run), scenario.duration, TURN_MS);
     yield;
   }
-  return yield* QUESTIONS[name](run, input, (partial) => reportProgress<PartialAnswer>({ id, partial }));
+  const isDue = createProgressTimer();
+  return yield* QUESTIONS[name](run, input, (partial) => isDue() && reportProgress<PartialAnswer>({ id, partial }));
 }
 
 /** A timer would wait 4 ms. */

@@ -26,7 +26,7 @@ const MAX_WORKERS = 4;
 const helpers: Helper[] = [];
 let lastId = 0;
 
-/** The run must have ended. Rejects with the signal's reason. */
+/** Rejects with the signal's reason. */
 export async function ask<Name extends Question>(
   run: Simulation,
   name: Name,

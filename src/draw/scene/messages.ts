@@ -1,11 +1,11 @@
 /** The messages that a scene shows at one moment. */
 import { abridged, oneLine } from '../../core/base/words.ts';
-import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Address, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { payloadOf } from '../../core/sim/trace/payload.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { Flight, World } from '../../core/sim/world.ts';
 import { type NamedRun, withNames } from '../../story/names.ts';
+import { isNotable, isRoutine } from '../../story/notable.ts';
 import { type Hue, TONE_HUES } from '../colors.ts';
 import type { Run } from './content.ts';
 
@@ -32,18 +32,6 @@ export interface Message {
 const LONGEST_WORDS = 24;
 /** The maximum number of events to search backwards from the playhead. */
 const MAX_LOOKBACK = 600;
-
-export function isRoutine({ protocol, trace }: Run, event: EventId): boolean {
-  return protocol.isRoutine?.(trace.word(event), payloadOf(trace, event)) === true;
-}
-
-/** Whether the event is more than routine traffic and its timers. */
-export function isNotable(run: Run, id: EventId): boolean {
-  const kind = run.trace.kind(id);
-  if (kind === 'send' || kind === 'receive') return !isRoutine(run, id);
-  if (kind === 'step') return !isTransportStep(run.trace, id);
-  return kind !== 'timer' && kind !== 'lost' && kind !== 'astray' && kind !== 'moot';
-}
 
 export function wordsOfMessage({ protocol, scenario, trace }: Run, named: NamedRun, send: EventId): string {
   const caption =

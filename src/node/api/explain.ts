@@ -1,15 +1,24 @@
 import { present } from '../../core/base/assert.ts';
 import { atOnce } from '../../core/base/at-once.ts';
+import { asSentence, joined } from '../../core/base/words.ts';
+import { printFaultLine } from '../../core/scenario/print.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { faultEffects } from '../../story/effects/fault-effects.ts';
+import { fittedToModel } from '../../story/excluded-fault.ts';
+import { faultMap, runsOf } from '../../story/map/fault-map.ts';
+import { MAP_FAULTS, type MapFault } from '../../story/map/map-figure.ts';
+import { GRADE_WORDS, spansOf, tellSpan, worstSample } from '../../story/map/spans.ts';
+import { tellExtent, tellMap } from '../../story/map/tell-map.ts';
+import { isSameEffect } from '../../story/map/trial.ts';
 import { allMoments } from '../../story/moments/moments.ts';
 import { withNames } from '../../story/names.ts';
 import { outcomeOf } from '../../story/outcome/outcome.ts';
 import { runTitle } from '../../story/title.ts';
-import type { Explanation } from './types.ts';
+import { readChoice } from './options.ts';
+import type { Explanation, FaultMap } from './types.ts';
 
 /** The story of a run that has ended, in the names of its picture. */
-export function explainRun(run: Simulation): Explanation {
+export function explainRun(run: Simulation, fault?: MapFault): Explanation {
   const { result, text } = present(outcomeOf(run), 'outcome');
   return {
     title: runTitle(run.scenario, run.protocol),
@@ -21,5 +30,28 @@ export function explainRun(run: Simulation): Explanation {
     })),
     outcome: { result, text: withNames(run, text) },
     effects: atOnce(faultEffects(run)).map((effect) => ({ ...effect, text: withNames(run, effect.text) })),
+    ...(fault && { map: explainMap(run, fault) }),
   };
+}
+
+export function readMapFault(value: unknown): MapFault | undefined {
+  return value === undefined ? undefined : readChoice(value, 'map', MAP_FAULTS);
+}
+
+function explainMap(run: Simulation, kind: MapFault): FaultMap {
+  const map = atOnce(faultMap(run, kind));
+  const { question, answer, detail } = tellMap(run, map);
+  const rows = map.rows.map(({ target, samples }) => ({
+    target: target.join('-'),
+    spans: spansOf(samples, map, isSameEffect).map((span) => {
+      const { kind = 'unknown', fault } = worstSample(span) ?? {};
+      const text = withNames(
+        run,
+        tellSpan(span) || asSentence(GRADE_WORDS[span.grade].replace(/^./, (first) => first.toUpperCase())),
+      );
+      const example = kind !== 'unknown' && fault && printFaultLine(fittedToModel(fault, run.scenario));
+      return { from: span.from, to: span.to, kind, text, ...(example && { example }) };
+    }),
+  }));
+  return { text: joined([question, answer, detail]), note: tellExtent(run, map), runs: runsOf(map), rows };
 }

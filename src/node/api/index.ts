@@ -1,6 +1,6 @@
 /** The library's entry (docs/library.md). The commands call the same functions underneath. */
 import { CHECK_HISTORY_OPTIONS, checkParsedHistory, parseHistory, readCheckOptions } from './check-history.ts';
-import { explainRun } from './explain.ts';
+import { explainRun, readMapFault } from './explain.ts';
 import { EXPLORE_OPTIONS, exploreScenario } from './explore.ts';
 import { linkTo } from './link.ts';
 import { openScenario } from './open-scenario.ts';
@@ -11,13 +11,13 @@ import type {
   CheckHistoryResult,
   CheckTransactionsOptions,
   CheckTransactionsResult,
+  ExplainOptions,
   Explanation,
   ExploreOptions,
   ExploreResult,
   HistoryInput,
   LinkOptions,
   ScenarioInput,
-  ScenarioOptions,
   SimulateOptions,
   Trace,
   VerifyOptions,
@@ -35,9 +35,10 @@ export async function simulate(scenario: ScenarioInput, options?: SimulateOption
 }
 
 /** Tells a run in words: its moments, its outcome, and the effect of each fault. */
-export async function explain(scenario: ScenarioInput, options?: ScenarioOptions): Promise<Explanation> {
-  const { onWarning } = knownOptions(options, ['onWarning']);
-  return explainRun(runScenario(await openScenario(scenario, onWarning), undefined));
+export async function explain(scenario: ScenarioInput, options?: ExplainOptions): Promise<Explanation> {
+  const { onWarning, map } = knownOptions(options, ['map', 'onWarning']);
+  const fault = readMapFault(map);
+  return explainRun(runScenario(await openScenario(scenario, onWarning), undefined), fault);
 }
 
 /** Tries every order of messages and timers within a budget. */

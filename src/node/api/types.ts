@@ -228,4 +228,33 @@ export interface Explanation {
   }[];
   readonly outcome: { readonly result: 'fine' | 'allowed' | 'broken' | 'open'; readonly text: string };
   readonly effects: readonly FaultEffect[];
+  /** Only if it was asked for. */
+  readonly map?: FaultMap;
+}
+
+export interface ExplainOptions extends ScenarioOptions {
+  /** Adds the map of this fault. */
+  readonly map?: 'crash' | 'restart' | 'pause' | 'isolate' | 'cut' | 'drop' | 'skew';
+}
+
+/** What one more fault would do, at each time and on each process or link. */
+export interface FaultMap {
+  /** Its sentence. */
+  readonly text: string;
+  /** What was tried, and what was left out. */
+  readonly note: string;
+  readonly runs: number;
+  readonly rows: readonly {
+    /** A process, `T1`, or a link, `T1-S2`. */
+    readonly target: string;
+    readonly spans: readonly {
+      /** It is part of the span, and `to` is not. */
+      readonly from: number;
+      readonly to: number;
+      readonly kind: FaultEffect['kind'];
+      readonly text: string;
+      /** The scenario line of one run that was tried here. */
+      readonly example?: string;
+    }[];
+  }[];
 }

@@ -5,14 +5,17 @@ import { atOnce } from '../../core/base/at-once.ts';
 import { msText } from '../../core/base/words.ts';
 import { printFaultLine } from '../../core/scenario/print.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { MapFault } from '../../story/map/map-figure.ts';
 import { focusOf } from '../../story/moments/focus.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { allMoments, keyMoment } from '../../story/moments/moments.ts';
+import { withNames } from '../../story/names.ts';
 import { isAction, originOf } from '../../story/origin.ts';
 import { explainRun } from '../api/explain.ts';
+import type { FaultMap } from '../api/types.ts';
 
-export function storyText(run: Simulation, withFocus = false): string {
-  const { title, moments, outcome, effects } = explainRun(run);
+export function storyText(run: Simulation, withFocus = false, fault?: MapFault): string {
+  const { title, moments, outcome, effects, map } = explainRun(run, fault);
   const focuses = withFocus ? atOnce(allMoments(run)).map((moment) => focusText(run, moment)) : [];
   const story = moments.flatMap(({ at, title, text }, index) => [
     `${index + 1}. ${msText(at)}: ${title}${index === moments.length - 1 ? ` (${outcome.result})` : ''}`,
@@ -27,8 +30,17 @@ export function storyText(run: Simulation, withFocus = false): string {
       `   ${kind}: ${text}`,
     ]);
   const lines = [title, '', ...story, ...(answers.length > 0 ? ['', 'What each fault did', ...answers] : [])];
+  if (map !== undefined) lines.push('', ...mapLines(run, map));
   // Titles and values come from links, and must not control the terminal.
   return `${lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n')}\n`;
+}
+
+function mapLines(run: Simulation, { text, note, rows }: FaultMap): readonly string[] {
+  const table = rows.flatMap(({ target, spans }) => [
+    withNames(run, target.replace('-', ' ↔ ')),
+    ...spans.map(({ from, to, kind, text }) => `   ${msText(from)} to ${msText(to)}, ${kind}: ${text}`),
+  ]);
+  return [text, ...table, note];
 }
 
 /** `*` marks the key moment, and `!` the key message. */

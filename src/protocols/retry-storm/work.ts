@@ -33,14 +33,15 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   return [{ id: 'replies', isOngoing: true, jobs, tell, wait: 'The longest gap between a sender’s replies in time' }];
 }
 
-export function measures(_world: World, { trace }: EndedRun): readonly Measure[] {
+export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
   const done = stepsIn('done', trace).length;
   const givenUp = stepsIn('give-up', trace).length;
+  const isDown = withStatus(world, 'crashed', ['port']).length > 0;
   return [
     {
       name: 'The number of replies in time',
       text: String(done),
-      cost: { value: -done, tolerance: CHANCE * done, kind: 'slower' },
+      cost: { value: -done, tolerance: CHANCE * done, kind: isDown ? 'harm' : 'slower' },
     },
     {
       name: 'The number of requests given up',

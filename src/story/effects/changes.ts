@@ -7,11 +7,13 @@ import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.
 import type { Measure } from '../../core/sim/protocol/work.ts';
 import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
 import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import type { Gist } from './effect.ts';
 
 export interface Change {
   /** `absorbed`: it is neither better nor worse. */
   readonly kind: 'absorbed' | 'slower' | 'harm' | 'better';
   readonly text: string;
+  readonly gist?: Gist;
 }
 
 const LONGEST_VALUE = 40;
@@ -24,9 +26,10 @@ export function changedMeasures(run: Simulation, without: Simulation): readonly 
     const said = strings.instead(name, text, other.text);
     if (cost === undefined || other.cost === undefined) return [{ kind: 'absorbed', text: said }];
     const more = cost.value - other.cost.value;
-    return [
-      { kind: Math.abs(more) <= (cost.tolerance ?? 0) ? 'absorbed' : more > 0 ? cost.kind : 'better', text: said },
-    ];
+    const kind = Math.abs(more) <= (cost.tolerance ?? 0) ? 'absorbed' : more > 0 ? cost.kind : 'better';
+    // Relative, because measures have different units.
+    const size = more / (Math.abs(cost.value) + Math.abs(other.cost.value) || 1);
+    return [{ kind, text: said, gist: { topic: kind === 'harm' ? name : '', brief: said, size } }];
   });
 }
 

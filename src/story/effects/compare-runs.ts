@@ -2,24 +2,26 @@
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined, roundedLength, timeText } from '../../core/base/words.ts';
+import { withStatus } from '../../core/sim/define/obstacles.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { Allowance } from '../extra-run.ts';
 import { shortened } from '../moments/moment.ts';
 import { type Account, accountOf, type Entry, isClearlyLonger, longestWait, waitOf } from '../outcome/account.ts';
 import { PROBE } from '../outcome/probe.ts';
 import { tellEntries, tellLater, tellWhy } from '../outcome/tell-account.ts';
-import { datedFinding } from '../standing.ts';
+import { datedFinding, findingOf } from '../standing.ts';
 import { type Change, changedMeasures, changedResult } from './changes.ts';
-import type { Effect } from './effect.ts';
+import type { Comparison, EffectKind, Gist } from './effect.ts';
 import { tellReach } from './reach-of-change.ts';
 
 /** More changed results than these would not be read. */
 const MOST_CHANGES = 2;
 
 /** Both runs must be finished. */
-export function* compareRuns(run: Simulation, without: Simulation, allowance?: Allowance): Pieces<Effect> {
+export function* compareRuns(run: Simulation, without: Simulation, allowance?: Allowance): Pieces<Comparison> {
   const [now, other] = [yield* accountOf(run), yield* accountOf(without, allowance)];
   const measures = changedMeasures(run, without);
   const changes = [...measures, ...changedWaits(now, other, measures), ...changedResult(run, without)];
@@ -36,24 +38,32 @@ export function* compareRuns(run: Simulation, without: Simulation, allowance?: A
     .filter((one) => kind === 'better' || one.kind !== 'better')
     .sort((a, b) => Number(b.kind === kind) - Number(a.kind === kind));
   const details = [...new Set(listed.map(({ text }) => text))].slice(0, MOST_CHANGES);
-  if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])) };
+  const gist = found?.text ? found.gist : largestGist(changes, kind);
+  if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])), gist };
   const price = kind === 'better' && changes.find((one) => one.kind === 'slower')?.text;
   const avoided = kind === 'better' || kind === 'absorbed' ? '' : tellAvoided(now, other);
-  return { kind, text: shortened(joined([price, found.text || joined(details), avoided])) };
+  return { kind, text: shortened(joined([price, found.text || joined(details), avoided])), gist };
+}
+
+function largestGist(changes: readonly Change[], kind: EffectKind): Gist | undefined {
+  const gists = changes.flatMap((one) => (one.kind === kind && one.gist) || []);
+  return gists.sort((a, b) => Math.abs(b.size) - Math.abs(a.size))[0];
 }
 
 /** The worst thing that only this run has. */
-function ofLoss(now: Account, other: Account, changes: readonly Change[]): Effect | undefined {
+function ofLoss(now: Account, other: Account, changes: readonly Change[]): Comparison | undefined {
   const broken = onlyBrokenIn(now, other);
   if (broken !== undefined)
     return {
       kind: 'broken',
       text: (isBroken(other) ? strings.breaksAnother : strings.breaksClaim)(datedFinding(now.run, broken)),
+      gist: { topic: broken.claim, brief: shortened(findingOf(now.run, broken)), size: 0 },
     };
   const entries = lessDoneIn(now, other);
   if (now.told?.result === 'harm' && other.told?.result !== 'harm' && !isBroken(other)) {
     const amount = tellEntries(entries);
-    return { kind: 'harm', text: joined([now.told.text, now.told.text.includes(amount) ? '' : amount]) };
+    const gist = { topic: 'outcome', brief: shortened(now.told.text), size: 0 };
+    return { kind: 'harm', text: joined([now.told.text, now.told.text.includes(amount) ? '' : amount]), gist };
   }
   if (entries.length === 0) return changes.some(({ kind }) => kind === 'harm') ? { kind: 'harm', text: '' } : undefined;
   const more = (...statuses: Job['status'][]) =>
@@ -68,7 +78,13 @@ function ofLoss(now: Account, other: Account, changes: readonly Change[]): Effec
     ),
     before.length > 0 && tellEntries(before) !== tellEntries(entries) ? strings.withoutIt(tellEntries(before)) : '',
   ]);
-  return { kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck', text };
+  const gist = {
+    topic: entries.map(({ work }) => work.id).join(),
+    brief: entries[0]?.work.id === PROBE ? strings.outOfService : tellEntries(entries),
+    safe: entries.length === 1 && !isBroken(now) && now.told?.result === 'fine' ? now.told.safe : undefined,
+    size: more('refused', 'waiting', 'abandoned'),
+  };
+  return { kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck', text, gist };
 }
 
 function withNewFailuresFirst(entry: Entry, peer: Entry | undefined): Entry {
@@ -76,7 +92,7 @@ function withNewFailuresFirst(entry: Entry, peer: Entry | undefined): Entry {
   return { ...entry, undone: new Map([...entry.undone].sort(([a], [b]) => wasDone(b) - wasDone(a))) };
 }
 
-function ofGain(now: Account, other: Account): Effect | undefined {
+function ofGain(now: Account, other: Account): Comparison | undefined {
   const avoided = tellAvoided(now, other);
   const canAsk = passingWorld(now.run, now.run.reached).processes.some(
     ({ client, status }) => client && status === 'up',
@@ -85,17 +101,20 @@ function ofGain(now: Account, other: Account): Effect | undefined {
   const entries = lessDoneIn(other, now).filter(
     (one) =>
       (one.work.id === PROBE && canAsk) ||
-      one.work.isOngoing ||
-      countIn(peerOf(one, now), ['done']) > countIn(one, ['done']),
+      (one.work.isOngoing
+        ? peerOf(one, now)?.status !== 'short' || goneIn(now, other).length === 0
+        : countIn(peerOf(one, now), ['done']) > countIn(one, ['done'])),
   );
   if (avoided === '' && entries.length === 0) return undefined;
   const peers = entries.flatMap((one) => peerOf(one, now) ?? []);
   // The runs may differ only after their end.
   if (avoided === '' && tellEntries(peers) === tellEntries(entries)) return undefined;
+  const done = now.status === 'done' ? tellEntries(peers) : '';
   const text = avoided || joined([tellEntries(peers), strings.withoutIt(tellEntries(entries))]);
   return {
     kind: avoided && isBroken(now) ? 'absorbed' : 'better',
     text: joined([text, avoided && isBroken(now) ? strings.anotherBreaks : '']),
+    gist: { topic: 'damage', brief: avoided ? strings.avoidsDamage : done || strings.lessUndone, size: 0 },
   };
 }
 
@@ -134,8 +153,9 @@ function tellSame(now: Account, other: Account, changes: readonly Change[]): str
 
 /** For each kind of work, the wait that has grown most, or else the one that has shrunk most. */
 function changedWaits(now: Account, other: Account, measures: readonly Change[]): readonly Change[] {
+  const gone = goneIn(now, other);
   return now.entries.flatMap((entry): Change[] => {
-    const pairs = waitPairs(entry, peerOf(entry, other)).sort(([a, b], [c, d]) => c - d - (a - b));
+    const pairs = waitPairs(entry, peerOf(entry, other), gone).sort(([a, b], [c, d]) => c - d - (a - b));
     const longer = pairs.find(([wait, before]) => isClearlyLonger(now.run.scenario, wait, before));
     const shorter = pairs.findLast(([wait, before]) => isClearlyLonger(now.run.scenario, before, wait));
     const pair = longer ?? shorter;
@@ -151,22 +171,35 @@ function changedWaits(now: Account, other: Account, measures: readonly Change[])
           text: joined([text, strings.anotherWait(roundedLength(shorter[0]), roundedLength(shorter[1]))]),
         },
       ];
-    return [{ kind: longer ? 'slower' : 'better', text }];
+    const brief = strings.instead(entry.work.wait, roundedLength(pair[0]), roundedLength(pair[1]));
+    const size = pair[0] - pair[1];
+    const gist = { topic: '', brief, size, ...(longer && { briefest: strings.slowerBy(roundedLength(size)) }) };
+    return [{ kind: longer ? 'slower' : 'better', text, gist }];
   });
 }
 
+/** The processes that are down at the end of `now` alone. */
+function goneIn(now: Account, other: Account): readonly ProcessId[] {
+  const downIn = ({ run }: Account) => withStatus(passingWorld(run, run.reached), 'crashed', run.trace.lanes);
+  return downIn(now).filter((id) => !downIn(other).includes(id));
+}
+
+/** A wait is no shorter just because its process is `gone`. */
 function waitPairs(
   { work, jobs }: Entry,
   peer: Entry | undefined,
+  gone: readonly (ProcessId | undefined)[],
 ): (readonly [now: number, before: number, from?: number])[] {
   if (work.isOngoing) {
     const [own, others] = [[...jobs.values()], [...(peer?.jobs.values() ?? [])]];
     // A wait that has not ended may be the longest.
     const isKnown = others.length > 0 && [...own, ...others].every(({ status }) => status !== 'waiting');
-    return isKnown ? [[longestWait(own), longestWait(others)]] : [];
+    const isCutShort = gone.length > 0 && longestWait(own) < longestWait(others);
+    return isKnown && !isCutShort ? [[longestWait(own), longestWait(others)]] : [];
   }
   return [...jobs].flatMap(([key, job]) => {
     const before = peer?.jobs.get(key);
+    if (before && gone.includes(job.process) && waitOf(job) < waitOf(before)) return [];
     return job.status === 'done' && before?.status === 'done' ? [[waitOf(job), waitOf(before), job.from] as const] : [];
   });
 }

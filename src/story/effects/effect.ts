@@ -16,6 +16,24 @@ export interface Effect {
   readonly text: string;
 }
 
+/** The core of a gain or a loss, by which the effects of many runs are grouped and ranked. */
+export interface Gist {
+  /** The claim, the work or the measure that it concerns. */
+  readonly topic: string;
+  /** It fits into a span of a map. */
+  readonly brief: string;
+  /** For a narrow span. */
+  readonly briefest?: string | undefined;
+  /** What holds although work is undone. */
+  readonly safe?: string | undefined;
+  /** Among effects of one kind, more is worse. */
+  readonly size: number;
+}
+
+export interface Comparison extends Effect {
+  readonly gist?: Gist | undefined;
+}
+
 export interface FaultEffect extends Effect {
   /** Its index in the scenario. */
   readonly fault: number;

@@ -22,9 +22,11 @@ export function* failedProbe(run: Simulation, until: TrueTime, allowance?: Allow
   const reason = ofClient === ofServers ? joined([ofServers, tellWorstCut(world)]) : ofClient;
   if (reason === '' || requests.length === 0) return undefined;
   const workload = [...scenario.workload, ...requests];
-  const later = yield* extraRun(run, { ...scenario, duration: until, workload }, allowance);
-  const asked = later?.trace.operations.filter(({ invoke }) => invoke > reached) ?? [];
-  if (asked.length === 0 || asked.some(({ status }) => status !== 'unknown')) return undefined;
+  const askedIn = ({ trace }: Simulation) => trace.operations.filter(({ invoke }) => invoke > reached);
+  const isAnswered = (one: Simulation) =>
+    one.reached > reached && askedIn(one).some(({ status }) => status !== 'unknown');
+  const later = yield* extraRun(run, { ...scenario, duration: until, workload }, allowance, isAnswered);
+  if (later === undefined || askedIn(later).length === 0 || isAnswered(later)) return undefined;
   return {
     id: PROBE,
     jobs: [{ process: undefined, from: reached, status: 'abandoned', reason }],

@@ -72,3 +72,4 @@ export const showTheLog = 'Show the log of a real system as a diagram.';
 export const everyRunThatYouEdited = 'Every run that you edited in this browser.';
 export const isAListOfReads = 'Is a list of reads and writes linearizable?';
 export const scenariosCodeAndFormats = 'Scenario language, code API and protocols.';
+export const showTheFaultMap = 'Show the fault map';

@@ -54,3 +54,6 @@ export const edited = (title: string) => `${title} (edited)`;
 export const broken = (broken: number) => `✗ ${broken} broken`;
 export const hold = (value: number) => `✓ ${value} hold`;
 export const momentOfBothRuns = 'Moment of both runs';
+export const whatToCompare = 'What to compare';
+export const runs = 'Runs';
+export const faultMaps = 'Fault maps';

@@ -45,3 +45,7 @@ export const onlyWithOthers = 'It has this effect only together with the run’s
 export const anotherWait = (now: string, before: string) => `Another is ${now} instead of ${before}.`;
 export const oneIsMoot = 'Not all of them act in this run: a fault can take away another’s target.';
 export const mayBeLuck = 'This may be luck, because the network’s random faults can now hit other messages.';
+export const outOfService = 'A new request would get no answer.';
+export const slowerBy = (time: string) => `${time} slower`;
+export const avoidsDamage = 'It prevents what goes wrong in this run.';
+export const lessUndone = 'Less work stays undone.';

@@ -42,3 +42,5 @@ export const moments = 'Moments';
 export const settings = 'Speed, seed and model';
 export const goOn = 'Go on';
 export const makeTheRunLonger = 'Make the run longer, and play on';
+export const faultMap = 'Fault map';
+export const map = 'Map';

@@ -39,6 +39,7 @@ const PATH = [
   'kafka/in-sync-replicas',
   'isolation/two-doctors',
   'two-phase-commit/all-or-nothing',
+  'two-phase-commit/where-does-it-break',
   'saga/undoing-instead-of-locking',
   'primary-backup/what-an-ok-is-worth',
   'crdt/merging-without-conflict',

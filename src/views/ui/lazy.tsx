@@ -38,3 +38,8 @@ export function lazy<Props extends object>(
   };
   return Object.assign(Lazy, { preload });
 }
+
+/** For a part that nobody has asked for, such as a hint. If it cannot be loaded, the page goes on without it. */
+export function extra<Props extends object>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> {
+  return lazy(() => load().catch(() => () => null));
+}

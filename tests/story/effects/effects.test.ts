@@ -171,3 +171,18 @@ export default {
     expect(effects[0].text).toContain('heard of S2 is 0 instead of 1');
   });
 });
+
+describe('a crash', () => {
+  it.each([
+    ['tcp-connection/handshake', '@291ms crash S2'],
+    ['ping-heartbeat/heartbeats', '@2507ms crash S3'],
+    ['ping-heartbeat/wait-for-first', '@1.5s crash S1'],
+    ['udp-game/udp', '@500ms crash P1'],
+  ])('does not help in %s by removing the process that waits', (name, line) => {
+    expect(kindsOf(story(textOf(name), line)).at(-1)).toBe('absorbed');
+  });
+
+  it('of the only server is more than a delay, even in a run that collapses anyway', () => {
+    expect(kindsOf(story(textOf('retry-storm/collapse'), '@1s crash port')).at(-1)).toBe('harm');
+  });
+});

@@ -2,6 +2,7 @@
 
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
+import { mapFaultOf } from '../../../story/map/map-figure.ts';
 import type { Lesson, Part, Task } from '../../../teach/lesson/lesson.ts';
 import type { Pane } from '../../state/ui.ts';
 
@@ -34,6 +35,8 @@ export function viewsOfStep(
   const { question, task } = steps[step] ?? {};
   const pick = question !== undefined && 'pick' in question ? question.pick : undefined;
   if (pick === 'event') return { pane: 'timeline', figure: undefined, panel: 'events', isPanelFirst: false };
+  const map = pick === undefined ? views.find((view) => mapFaultOf(view)) : undefined;
+  if (map !== undefined) return { pane: 'stage', figure: map, panel: undefined, isPanelFirst: false };
   const chosen = lists.toReversed().flatMap((list) => list.flatMap((view) => named(view) ?? []))[0];
   const figure = (pick === undefined ? chosen : named('scene')) ?? titles[0];
   const hasCode = run.scenario.code !== undefined && (allows(task, 'code') || views.includes('code'));

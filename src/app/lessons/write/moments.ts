@@ -7,6 +7,7 @@ import type { ProtocolDefinition } from '../../../core/sim/protocol.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { figureNamed, figureTitles } from '../../../protocols/figure-titles.ts';
 import { loaded, protocolOf } from '../../../protocols/loading.ts';
+import { mapFaultOf } from '../../../story/map/map-figure.ts';
 import type { Lesson, LessonStep, Look } from '../../../teach/lesson/lesson.ts';
 import { nameEvent } from '../../../teach/lesson/name-event.ts';
 import { questionTimeOf, startOf } from '../../../teach/lesson/step-times.ts';
@@ -42,7 +43,7 @@ function currentViews(protocol: ProtocolDefinition): readonly string[] {
   const before = currentStep()?.look.views?.filter((view) => view === 'timeline' || isTab(view)) ?? ['timeline'];
   const tab = isOwn ? before.slice(0, 1) : [chosen];
   const titles = figureTitles(protocol);
-  const shown = (figureNamed(titles, figure) ?? titles[0])?.id ?? 'scene';
+  const shown = figure && mapFaultOf(figure) ? figure : ((figureNamed(titles, figure) ?? titles[0])?.id ?? 'scene');
   if (pane === 'timeline') return ['timeline', shown];
   return [shown, ...tab];
 }

@@ -4,6 +4,7 @@ import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../../core/sim/scenario.ts';
 import { figureSvg } from '../../../media/picture-file.ts';
 import { figureNamed, figureTitles, isScene, pictureIds } from '../../../protocols/figure-titles.ts';
+import { MAP_FAULTS, mapFaultOf, mapFigureId } from '../../../story/map/map-figure.ts';
 import { allMoments, keyMoment } from '../../../story/moments/moments.ts';
 import { endOf } from '../../../story/view/first-view.ts';
 import { OptionError } from '../../api/input-error.ts';
@@ -30,7 +31,7 @@ export const command: Command = {
     moment: { value: 'N', help: 'a moment by its number, from 1; all writes 1.svg, 2.svg, … into a folder' },
     view: {
       value: 'FIGURE',
-      help: 'scene, timeline, or another figure such as statechart (default: as the page opens it)',
+      help: 'scene, timeline, map, or another figure such as statechart (default: as the page opens it)',
     },
     spacing: { value: 'SPACING', help: 'of the timeline: even, or true time (default: as the page opens it)' },
     theme: { value: 'THEME', help: 'light (default) or dark' },
@@ -70,9 +71,10 @@ export const command: Command = {
 /** `opening` is the figure that the link or the gallery names. `--view scene` keeps it if it is a scene. */
 function chosenFigure(protocol: Opened['protocol'], view: unknown, opening: string | undefined): string | undefined {
   const titles = figureTitles(protocol);
-  const usual = opening === 'timeline' ? opening : (figureNamed(titles, opening) ?? titles[0])?.id;
+  const usual =
+    opening === 'timeline' || mapFaultOf(opening) ? opening : (figureNamed(titles, opening) ?? titles[0])?.id;
   if (view === undefined || (view === 'scene' && isScene(protocol, usual))) return usual;
-  return readChoice(view, 'view', pictureIds(protocol));
+  return readChoice(view, 'view', [...pictureIds(protocol), ...MAP_FAULTS.map(mapFigureId)]);
 }
 
 function timeOfMoment(simulation: Simulation, number: unknown): TrueTime | undefined {

@@ -1,4 +1,5 @@
-import { explainRun } from '../../api/explain.ts';
+import { MAP_FAULTS } from '../../../story/map/map-figure.ts';
+import { explainRun, readMapFault } from '../../api/explain.ts';
 import { runScenario } from '../../api/simulate.ts';
 import { type Command, EXIT } from '../command.ts';
 import { loadScenario, SCENARIO_HELP } from '../load.ts';
@@ -6,15 +7,21 @@ import { storyText } from '../story-text.ts';
 import { print } from '../write-out.ts';
 
 export const command: Command = {
-  usage: ['SCENARIO [--json | --focus]'],
+  usage: ['SCENARIO [--map FAULT] [--json | --focus]'],
   notes: [...SCENARIO_HELP, 'Sentences and the choice of moments may change between releases.'],
   options: {
+    map: { value: 'FAULT', help: `add what one more fault would do at each time: ${MAP_FAULTS.join(', ')}` },
     json: { help: 'print the moments, the outcome and the effects as JSON' },
     focus: { help: 'add the weight and the messages of each moment, for authors of protocols' },
   },
   async run({ positionals, values }) {
+    const fault = readMapFault(values.map);
     const run = runScenario(await loadScenario(positionals), undefined);
-    print(values.json === true ? `${JSON.stringify(explainRun(run))}\n` : storyText(run, values.focus === true));
+    print(
+      values.json === true
+        ? `${JSON.stringify(explainRun(run, fault))}\n`
+        : storyText(run, values.focus === true, fault),
+    );
     return EXIT.ok;
   },
 };

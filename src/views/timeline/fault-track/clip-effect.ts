@@ -1,5 +1,7 @@
 /** The effects that fault clips show. They come late, and as a context they do not render the timeline again. */
-import { createContext } from 'react';
+import { type ComponentType, createContext } from 'react';
+import type { TimeScale } from '../../../draw/timeline/scale.ts';
+import type { ClipDrag } from './fault-moves.ts';
 
 export interface ClipEffect {
   readonly word: string;
@@ -8,3 +10,12 @@ export interface ClipEffect {
 
 /** By the fault's index. */
 export const ClipEffects = createContext<readonly (ClipEffect | undefined)[] | undefined>(undefined);
+
+export interface TrackAheadProps {
+  readonly index: number;
+  readonly drag: ClipDrag;
+  readonly scale: TimeScale;
+}
+
+/** What is drawn on the track while a clip is dragged. */
+export const WhileDragged = createContext<ComponentType<TrackAheadProps> | undefined>(undefined);

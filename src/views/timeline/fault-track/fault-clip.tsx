@@ -13,6 +13,7 @@ import { classes } from '../../ui/classes.ts';
 import { anchorOf } from '../../ui/on-screen.ts';
 import type { ClipEffect } from './clip-effect.ts';
 import { ClipWords } from './clip-words.tsx';
+import type { ClipDrag } from './fault-moves.ts';
 import { moveFault, stretchFault } from './fault-moves.ts';
 import styles from './fault-track.module.css';
 import { useClipDrag } from './use-clip-drag.ts';
@@ -40,7 +41,7 @@ interface FaultClipProps {
   readonly duration: Micros;
   readonly intents: ClipIntents;
   /** Reports the start and end of a drag, during which all clips keep their rows. */
-  readonly onDragging: (isDragged: boolean) => void;
+  readonly onDragging: (drag: ClipDrag | undefined) => void;
   /** Pans by this fraction of the view while the clip is dragged to an edge. */
   readonly onPan: (share: number) => void;
 }

@@ -3,15 +3,16 @@
 import { type MouseEvent, memo, useCallback, useContext, useMemo, useRef, useState } from 'react';
 import * as strings from '#strings/faults.ts';
 import type { Fault, Micros, TrueTime } from '../../../core/sim/scenario.ts';
-import { clipsOf, extent, FEW, roomsOf, rowCount, visibleClips } from '../../../draw/timeline/fault-clips.ts';
+import { clipsOf, extent, FEW, isPinned, roomsOf, rowCount, visibleClips } from '../../../draw/timeline/fault-clips.ts';
 import type { FaultLabel, PromptTitle } from '../../../draw/timeline/fault-label.ts';
 import { type TimeScale, timeAt } from '../../../draw/timeline/scale.ts';
 import type { Selection } from '../../../story/view/selection.ts';
 import type { Anchor } from '../../intents.ts';
 import { pointIn } from '../../ui/on-screen.ts';
-import { ClipEffects } from './clip-effect.ts';
+import { ClipEffects, type TrackAheadProps, WhileDragged } from './clip-effect.ts';
 import type { ClipIntents } from './fault-clip.tsx';
 import { FaultClip } from './fault-clip.tsx';
+import type { ClipDrag } from './fault-moves.ts';
 import styles from './fault-track.module.css';
 
 interface FaultTrackProps {
@@ -46,13 +47,12 @@ function heightOf(rows: number): number {
 export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   const { faults, moot, duration, scale, selection, intents, onAddFaultAt } = props;
   const effects = useContext(ClipEffects);
-  const track = useRef<HTMLDivElement>(null);
-  const [fixedRows, setFixedRows] = useState<readonly number[]>();
-  const clips = useMemo(() => clipsOf(faults, duration, fixedRows), [faults, duration, fixedRows]);
+  const [held, setHeld] = useState<{ readonly drag: ClipDrag; readonly rows: readonly number[] }>();
+  const clips = useMemo(() => clipsOf(faults, duration, held?.rows), [faults, duration, held]);
   const latest = useRef(clips);
   latest.current = clips;
   const fixRows = useCallback(
-    (on: boolean) => setFixedRows(on ? latest.current.map((clip) => clip.row) : undefined),
+    (drag: ClipDrag | undefined) => setHeld(drag && { drag, rows: latest.current.map((clip) => clip.row) }),
     [],
   );
   const count = rowCount(clips);
@@ -61,7 +61,7 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   const chosen = selection?.kind === 'fault' ? selection.fault : undefined;
   const rooms = useMemo(() => roomsOf(clips, scale), [clips, scale]);
   const draggedIndex = useRef<number>(undefined);
-  draggedIndex.current = fixedRows && (draggedIndex.current ?? chosen); // starting a drag selects the clip
+  draggedIndex.current = held && (draggedIndex.current ?? chosen); // starting a drag selects the clip
   const seen = useMemo(() => new Set(visibleClips(clips, scale)), [clips, scale]);
   // The dragged clip stays mounted even when it is out of view.
   const drawn = clips.filter((clip) => clip.index === chosen || clip.index === draggedIndex.current || seen.has(clip));
@@ -73,7 +73,6 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would bring its own box, and nothing here is a form
     <div
-      ref={track}
       className={styles.track}
       style={{ height }}
       onDoubleClick={onDoubleClick}
@@ -81,6 +80,9 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
       role="group"
       aria-label={strings.faultTrack}
     >
+      {held && draggedIndex.current !== undefined && (
+        <Ahead index={draggedIndex.current} drag={held.drag} scale={scale} />
+      )}
       {drawn.map((clip) => {
         const { x, width, cut } = extent(clip, scale);
         return (
@@ -109,4 +111,9 @@ export const FaultTrack = memo(function FaultTrack(props: FaultTrackProps) {
       })}
     </div>
   );
+});
+
+const Ahead = memo(function Ahead(props: TrackAheadProps) {
+  const Shown = useContext(WhileDragged);
+  return Shown && !isPinned(props.drag.original) ? <Shown {...props} /> : null;
 });

@@ -15,7 +15,7 @@ interface ClipDragOptions {
   readonly duration: Micros;
   readonly intents: Pick<Intents, 'onSelect' | 'onChangeFault'>;
   /** Reports the start and end of a drag, during which all clips keep their rows. */
-  readonly onDragging: (isDragged: boolean) => void;
+  readonly onDragging: (drag: ClipDrag | undefined) => void;
   /** Pans by this fraction of the view. */
   readonly onPan: (share: number) => void;
   readonly open: () => void;
@@ -39,7 +39,7 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
   const { clip, scale, duration, intents, onDragging, onPan, open } = options;
   const { fault, index } = clip;
   const settle = (next: Fault) => {
-    onDragging(false);
+    onDragging(undefined);
     if (!isPinned(fault)) intents.onChangeFault(index, next, true);
   };
   /** Brings the fault under the pointer, after the pointer or the view has moved. */
@@ -59,8 +59,8 @@ export function useClipDrag(element: RefObject<HTMLElement | null>, options: Cli
       return { part, original: fault, from, to, latest: fault, by: 0, clientX: event.clientX, fine: event.altKey };
     },
     onLongPress: () => open,
-    onStart: () => {
-      onDragging(true);
+    onStart: (grip) => {
+      onDragging(grip);
       intents.onSelect({ kind: 'fault', fault: index });
     },
     onMove: (grip, by, { clientX, altKey }) => follow(Object.assign(grip, { by: by.x, clientX, fine: altKey })),

@@ -1,5 +1,5 @@
 import * as strings from '#strings/effect-labels.ts';
-import type { EffectKind } from '../../story/effects/effect.ts';
+import type { EffectKind } from './effect.ts';
 
 export const EFFECT_WORDS: Readonly<Record<EffectKind, string>> = {
   none: strings.none,

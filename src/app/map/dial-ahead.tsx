@@ -1,0 +1,65 @@
+/** Colours a slider by how the run ends with each value, and says in words where it goes wrong. */
+import { useMemo } from 'react';
+import * as strings from '#strings/map.ts';
+import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
+import { GRADE_STYLES } from '../../draw/map/grade-styles.ts';
+import type { Settings } from '../../store/foresight.ts';
+import { setOption } from '../../store/option-edits.ts';
+import { GRADE_WORDS, type Span, spansOf } from '../../story/map/spans.ts';
+import { GRADES, isDamage } from '../../story/map/trial.ts';
+import { session, useScenario } from '../state/session.ts';
+import { useAnswer } from '../worker/use-answer.ts';
+import styles from './map.module.css';
+
+export interface DialAheadProps {
+  readonly option: OptionDefinition;
+  readonly min: number;
+  readonly max: number;
+  readonly step: number;
+  readonly textOf: (value: number) => string;
+}
+
+/** The run and its effects come first. */
+const DELAY_MS = 400;
+/** A typed value can stretch a slider to any number of steps. It then has no colours. */
+const MAX_STEPS = 5000;
+
+export function DialAhead({ option: { id, fallback }, min, max, step, textOf }: DialAheadProps) {
+  const scenario = useScenario();
+  const others = useMemo(() => JSON.stringify(setOption(id, fallback, fallback)(scenario)), [id, fallback, scenario]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the colours depend on all of the scenario but this option
+  const settings = useMemo((): Settings | undefined => {
+    const length = Math.floor((max - min) / step) + 1;
+    const place = (_: unknown, index: number) => ({ from: min + index * step, to: min + (index + 1) * step });
+    return length > 1 && length <= MAX_STEPS ? { id, fallback, places: Array.from({ length }, place) } : undefined;
+  }, [others, id, fallback, min, max, step]);
+  const { dragBase, simulation } = session.getState();
+  const samples = useAnswer(dragBase ?? simulation, 'settings', settings, DELAY_MS);
+  if (samples === undefined) return null;
+  const spans = spansOf(samples, { from: min, to: max }, (a, b) => a.grade === b.grade);
+  const percent = (value: number) => `${(100 * (value - step / 2 - min)) / (max - min)}%`;
+  const stops = spans.map(
+    ({ from, to, grade }) => `var(--${GRADE_STYLES[grade].fill}) ${percent(from)} ${percent(to)}`,
+  );
+  const words = tellSpans(spans, step, textOf);
+  return (
+    <>
+      <span className={styles.band} style={{ background: `linear-gradient(to right, ${stops.join()})` }} />
+      <span className={styles.dialWords} title={words} data-testid="dial-ahead">
+        {words}
+      </span>
+    </>
+  );
+}
+
+/** Names the values with the worst result, or else those without harm. */
+function tellSpans(spans: readonly Span[], step: number, textOf: DialAheadProps['textOf']): string {
+  const grades = GRADES.filter((grade) => grade !== 'untried' && spans.some((span) => span.grade === grade));
+  const grade = grades.findLast(isDamage) ?? (grades.includes('fine') ? 'fine' : grades.at(-1));
+  if (grade === undefined) return '';
+  if (grades.length === 1) return strings.atAllValues(GRADE_WORDS[grade]);
+  const ranges = spans
+    .filter((span) => span.grade === grade)
+    .map(({ from, to }) => (to - step > from ? `${textOf(from)}–${textOf(to - step)}` : textOf(from)));
+  return strings.atValues(GRADE_WORDS[grade], ranges.join(', '));
+}

@@ -1,0 +1,51 @@
+/** Above a map: which run it is, and how that run ends without the new fault. */
+import * as strings from '#strings/map.ts';
+import { joined, timeText } from '../../core/base/words.ts';
+import { aimedAt, endOf } from '../../core/sim/engine/script.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Fault } from '../../core/sim/scenario.ts';
+import type { MapPlan } from '../../story/map/plan.ts';
+import { withNames } from '../../story/names.ts';
+import { isAction } from '../../story/origin.ts';
+import { text } from '../shapes.ts';
+import { type Font, fitted, wrapped } from '../text.ts';
+import { faultLabels } from '../timeline/fault-label.ts';
+
+const MOST_FAULTS_NAMED = 2;
+const MOST_LINES = 2;
+const GAP_BELOW = 10;
+
+/** Its corner is the origin. */
+export function drawPremise(run: Simulation, { ending }: MapPlan, width: number, font: Font) {
+  const paragraphs = [tellSetting(run), ending && strings.withoutNewFault(withNames(run, ending))];
+  const lines = paragraphs.flatMap((paragraph) => {
+    const all = wrapped(paragraph, font, width);
+    return [...all.slice(0, MOST_LINES - 1), fitted(all.slice(MOST_LINES - 1).join(' '), font, width)].filter(Boolean);
+  });
+  const lineHeight = font.size + 4;
+  const shapes = lines.map((line, row) => text(line, { x: 0, y: (row + 0.5) * lineHeight }, font, 'muted'));
+  return { shapes, height: lines.length * lineHeight + GAP_BELOW };
+}
+
+function tellSetting(run: Simulation): string {
+  const { protocol, scenario } = run;
+  const faults = scenario.faults.filter((fault) => !isAction(run, fault));
+  const labelOf = faultLabels(protocol, scenario);
+  const named = faults
+    .slice(0, MOST_FAULTS_NAMED)
+    .map((fault) => labelOf(fault) + timesOf(fault))
+    .join('; ');
+  const flaws = protocol.flaws.filter(({ id }) => scenario.flaws.includes(id)).map(({ title }) => title);
+  return joined([
+    strings.runOf(protocol.title),
+    flaws.length > 0 && strings.hasFlaws(flaws.join('; ')),
+    faults.length > 0 && strings.hasFaults(named, Math.max(faults.length - MOST_FAULTS_NAMED, 0)),
+  ]);
+}
+
+/** A fault on a message acts when that is sent, whatever its line says. */
+function timesOf(fault: Fault): string {
+  const end = endOf(fault);
+  if (aimedAt(fault) !== undefined || (fault.at === 0 && end === undefined)) return '';
+  return ` (${end === undefined ? strings.at(timeText(fault.at)) : strings.between(timeText(fault.at), timeText(end))})`;
+}

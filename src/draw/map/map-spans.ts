@@ -1,0 +1,61 @@
+/** One span of a map, and the legend that explains them all. */
+import * as strings from '#strings/map.ts';
+import type { Box } from '../../core/base/geometry.ts';
+import { GRADE_WORDS } from '../../story/map/spans.ts';
+import { type Grade, isDamage } from '../../story/map/trial.ts';
+import { rect, type Shape, text } from '../shapes.ts';
+import { balanced, type Font, textWidth, wrapped } from '../text.ts';
+import { GRADE_STYLES } from './grade-styles.ts';
+
+const SWATCH = { width: 18, height: 16, gap: 5, after: 14 };
+
+/** It shows the first of `wordings` that fits, or else the grade's sign. */
+export function drawSpan(box: Box, grade: Grade, wordings: readonly string[], plain: Font): readonly Shape[] {
+  const { fill, ink, sign } = GRADE_STYLES[grade];
+  const font: Font = { ...plain, weight: isDamage(grade) ? 650 : 500 };
+  const lineHeight = font.size + 3;
+  const fits = (lines: readonly string[]) =>
+    lines.length > 0 && lines.length * lineHeight <= box.height - 2 && !lines.some((one) => one.endsWith('…'));
+  const words = box.width >= 40 && wordings.find((one) => fits(wrapped(one, font, box.width - 10)));
+  const lines = words ? balanced(words, font, box.width - 10) : textWidth(sign, font) + 2 <= box.width ? [sign] : [];
+  const top = box.y + (box.height - lines.length * lineHeight) / 2;
+  const paint =
+    grade === 'untried' ? ({ stroke: 'muted', strokeWidth: 1, dash: '2 4', opacity: 0.5 } as const) : { fill };
+  return [
+    rect(box, Math.min(5, box.width / 3), paint),
+    ...lines
+      .filter(Boolean)
+      .map((one, row) =>
+        text(one, { x: box.x + box.width / 2, y: top + (row + 0.5) * lineHeight }, font, ink, 'middle'),
+      ),
+  ];
+}
+
+/** How to read the map, its colours, and the small print. Its corner is the origin. */
+export function drawLegend(grades: readonly Grade[], note: string, width: number, font: Font) {
+  const lineHeight = font.size + 7;
+  const shapes: Shape[] = [];
+  let x = 0;
+  let y = lineHeight / 2;
+  const reserve = (needed: number) => {
+    if (x > 0 && x + needed > width) {
+      x = 0;
+      y += lineHeight;
+    }
+    x += needed + SWATCH.after;
+    return { x: x - needed - SWATCH.after, y };
+  };
+  const write = (words: string, fill: 'ink' | 'muted') => {
+    for (const one of wrapped(words, font, width)) shapes.push(text(one, reserve(textWidth(one, font)), font, fill));
+  };
+  write(strings.howToRead, 'ink');
+  for (const grade of grades) {
+    const at = reserve(SWATCH.width + SWATCH.gap + textWidth(GRADE_WORDS[grade], font));
+    const box = { x: at.x, y: at.y - SWATCH.height / 2, width: SWATCH.width, height: SWATCH.height };
+    shapes.push(...drawSpan(box, grade, [], font));
+    shapes.push(text(GRADE_WORDS[grade], { ...at, x: at.x + SWATCH.width + SWATCH.gap }, font, 'ink'));
+  }
+  x = width;
+  write(note, 'muted');
+  return { shapes, height: y + lineHeight / 2 };
+}

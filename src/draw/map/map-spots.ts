@@ -1,0 +1,41 @@
+/** The tried run that a pointer or a key means. A press plays a tried run, so it shows what the map has said. */
+import { present } from '../../core/base/assert.ts';
+import { clamp } from '../../core/base/geometry.ts';
+import type { MapSample } from '../../story/map/fault-map.ts';
+import { type MapPlan, shareAt, type Target } from '../../story/map/plan.ts';
+import { worstSample } from '../../story/map/spans.ts';
+import type { MapPicture } from './draw-map.ts';
+
+export interface Spot {
+  readonly row: number;
+  readonly target: Target;
+  readonly span: number;
+  /** undefined: nothing was tried in this span. */
+  readonly sample: MapSample | undefined;
+}
+
+export function spotOfSpan({ rows }: MapPicture, row: number, wanted: number): Spot {
+  const marks = present(rows[row], 'row');
+  const span = clamp(wanted, 0, marks.length - 1);
+  const mark = present(marks[span], 'span');
+  return { row, target: mark.row.target, span, sample: worstSample(mark) };
+}
+
+/** The nearest sample of the nearest span that has any. Where spans overlap, the narrower one is meant. */
+export function spotAt(picture: MapPicture, plan: MapPlan, row: number, x: number): Spot {
+  const marks = present(picture.rows[row], 'row');
+  const mark = nearest(
+    marks.filter(({ samples }) => samples.length > 0).sort((a, b) => a.box.width - b.box.width),
+    ({ box }) => Math.max(box.x - x, x - box.x - box.width, 0),
+  );
+  const sample = nearest(mark?.samples ?? [], (one) => Math.abs(xOfSample(picture, plan, one) - x));
+  return { ...spotOfSpan(picture, row, mark ? marks.indexOf(mark) : 0), sample };
+}
+
+export function xOfSample({ plot }: MapPicture, plan: MapPlan, { from, to, fault }: MapSample): number {
+  return plot.x + shareAt(plan, clamp(fault?.at ?? from, from, to)) * plot.width;
+}
+
+function nearest<Item>(items: readonly Item[], distance: (item: Item) => number): Item | undefined {
+  return items.toSorted((a, b) => distance(a) - distance(b))[0];
+}

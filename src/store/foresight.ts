@@ -1,0 +1,71 @@
+/** What an edit would do, before it is made. Each tried run gets the time that the page would give it. */
+import * as strings from '#strings/map.ts';
+import type { Pieces } from '../core/base/pieces.ts';
+import { normalEdit } from '../core/scenario/normal.ts';
+import { isSame } from '../core/sim/engine/difference.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import type { OptionDefinition } from '../core/sim/protocol/options.ts';
+import type { Fault, Scenario } from '../core/sim/scenario.ts';
+import { extraRun, withoutFaults } from '../story/extra-run.ts';
+import { type Place, type Sample, sweep } from '../story/map/sweep.ts';
+import { impossible, type Trial, tooCostly, trialOf, trialOfOutcome } from '../story/map/trial.ts';
+import { findOutcome, type Outcome } from '../story/outcome/outcome.ts';
+import { changeFault, type Edit } from './edits.ts';
+import { runAfterEdit } from './follow-edit.ts';
+import { setOption } from './option-edits.ts';
+
+export interface Moves {
+  /** Of the fault that is dragged. */
+  readonly index: number;
+  readonly places: readonly (Place & { readonly fault: Fault })[];
+}
+
+export interface Settings extends Pick<OptionDefinition, 'id' | 'fallback'> {
+  /** Each begins at its value. */
+  readonly places: readonly Place[];
+}
+
+type Report = (partial: readonly Sample[]) => void;
+
+/** The events that one track or slider may compute. */
+const BUDGET = 400_000;
+
+/** The effect of a fault at each place to which it can be dragged. */
+export function tryMoves(run: Simulation, { index, places }: Moves, report?: Report): Pieces<readonly Sample[]> {
+  let without: Simulation | undefined;
+  function* compare(moved: Simulation, at: number): Pieces<Trial> {
+    const scenario = withoutFaults(moved.scenario, [index]);
+    if (!isSame(without?.scenario, scenario)) without = yield* extraRun(without ?? run, scenario);
+    return without === undefined ? tooCostly() : yield* trialOf(moved, without, at);
+  }
+  const tryMove = ({ fault }: Moves['places'][number]) =>
+    tryEdit(run, changeFault(index, fault), (moved) => compare(moved, fault.at));
+  return sweep(places, tryMove, BUDGET, report);
+}
+
+/** How the run ends with each value of an option. */
+export function trySettings(run: Simulation, { id, fallback, places }: Settings): Pieces<readonly Sample[]> {
+  return sweep(places, ({ from }) => tryEdit(run, setOption(id, from, fallback), trialOfOutcome), BUDGET);
+}
+
+/** How the run would end if the drag ended at `scenario`; undefined: that costs too much. */
+export function* outcomeAfter(
+  run: Simulation,
+  scenario: Scenario,
+): Pieces<Pick<Outcome, 'text' | 'result'> | undefined> {
+  const edited = yield* editedRun(run, scenario);
+  const outcome = edited && (yield* findOutcome(edited));
+  return outcome && { text: outcome.text, result: outcome.result };
+}
+
+function* tryEdit(run: Simulation, edit: Edit, judge: (edited: Simulation) => Pieces<Trial>): Pieces<Trial> {
+  const scenario = normalEdit(run.scenario, edit(run.scenario), run.protocol);
+  if (!scenario.ok) return impossible('unknown', strings.notAllowed);
+  const edited = yield* editedRun(run, scenario.value);
+  return edited === undefined ? tooCostly() : yield* judge(edited);
+}
+
+function* editedRun(run: Simulation, scenario: Scenario): Pieces<Simulation | undefined> {
+  const edited = yield* extraRun(run, scenario);
+  return edited && (yield* runAfterEdit(edited, run.scenario));
+}

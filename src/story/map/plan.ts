@@ -1,0 +1,118 @@
+/** What a map will try: its fault, its rows and its axis. */
+import * as strings from '#strings/map.ts';
+import { type Pieces, walk } from '../../core/base/pieces.ts';
+import { wrongLink } from '../../core/scenario/cast.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Micros, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import type { Moment } from '../moments/moment.ts';
+import { chapterAt } from '../moments/moments.ts';
+import { GAP, placeOf, type Spacing, timeOf } from '../view/spacing.ts';
+import type { TimeSpan } from '../view/time-span.ts';
+import type { MapFault } from './map-figure.ts';
+
+/** A process, or the two ends of a link. */
+export type Target = readonly [ProcessId] | readonly [ProcessId, ProcessId];
+
+/** Its span is the run, or one chapter of a long run. */
+export interface MapPlan extends TimeSpan {
+  readonly fault: MapFault;
+  /** Of the downtime, the pause or the clock's jump. */
+  readonly length: Micros;
+  readonly moments: readonly Pick<Moment, 'at' | 'title'>[];
+  /** The run has damage even without the new fault. */
+  readonly goesWrong: boolean;
+  /** The run's outcome, with ids; empty before the last chapter. */
+  readonly ending: string;
+  readonly targets: readonly Target[];
+  /** The number of further targets, which have less traffic. */
+  readonly omitted: number;
+  /** Why the run has no map. There are no targets then. */
+  readonly obstacle: string | undefined;
+}
+
+/** More rows could not be read on a slide. */
+export const MAX_ROWS = 16;
+
+/** The run must have ended. `at` selects the chapter. */
+export function* planMap(run: Simulation, fault: MapFault, at: TrueTime = 0): Pieces<MapPlan> {
+  const { from, to, moments } = yield* chapterAt(run, at);
+  const all = obstacleOf(run) === undefined ? yield* targetsOf(run, fault, { from, to }) : [];
+  const busiest = all.toSorted((a, b) => b.traffic - a.traffic).slice(0, MAX_ROWS);
+  return {
+    fault,
+    from,
+    to,
+    length: Math.min(roundedDown((to - from) / 3), longestAllowed(run, fault)),
+    // The outcome's title would be read as that of the tried runs.
+    moments: moments.map(({ at, title }) => ({ at, title: at === run.reached ? strings.end : title })),
+    ending: moments.find(({ at }) => at === run.reached)?.text ?? '',
+    goesWrong: moments.some(({ result }) => result === 'broken' || result === 'allowed'),
+    targets: all.filter((one) => busiest.includes(one)).map(({ target }) => target),
+    omitted: all.length - busiest.length,
+    obstacle: obstacleOf(run) ?? (all.length === 0 ? strings.noMessages : undefined),
+  };
+}
+
+function obstacleOf({ protocol, scenario, status }: Simulation): string | undefined {
+  if (protocol.momentTimes !== undefined) return strings.isRecorded;
+  if (scenario.faults.some(({ kind }) => kind === 'hold')) return strings.isByHand;
+  return status === 'finished' ? undefined : strings.isStopped;
+}
+
+interface Candidate {
+  readonly target: Target;
+  readonly traffic: number;
+}
+
+function* targetsOf({ scenario, trace }: Simulation, fault: MapFault, span: TimeSpan): Pieces<readonly Candidate[]> {
+  const { lanes } = trace;
+  const counts = new Uint32Array(lanes.length * lanes.length);
+  yield* walk(trace.countAt(span.from - 1), trace.countAt(span.to), (id) => {
+    if (trace.kind(id) !== 'send') return;
+    const link = trace.from(id) * lanes.length + trace.to(id);
+    counts[link] = (counts[link] ?? 0) + 1;
+  });
+  const between = (a: number, b: number) => (counts[a * lanes.length + b] ?? 0) + (counts[b * lanes.length + a] ?? 0);
+  if (fault === 'cut' || fault === 'drop')
+    return lanes.flatMap((one, a) =>
+      lanes.flatMap((other, b): Candidate[] =>
+        b > a && between(a, b) > 0 && wrongLink(one, other, scenario) === undefined
+          ? [{ target: [one, other], traffic: between(a, b) }]
+          : [],
+      ),
+    );
+  // A client that is down or cut off loses its own requests, which says nothing about the system.
+  const onlyAsks = (id: ProcessId) =>
+    fault !== 'pause' && fault !== 'skew' && scenario.workload.some(({ client }) => client === id);
+  return lanes
+    .map((id, a): Candidate => ({ target: [id], traffic: lanes.reduce((sum, _, b) => sum + between(a, b), 0) }))
+    .filter(({ target: [id], traffic }) => !scenario.clients.includes(id) || (traffic > 0 && !onlyAsks(id)));
+}
+
+/** A synchronous system bounds pauses and jumps by its longest delay. */
+function longestAllowed({ scenario: { model, network } }: Simulation, fault: MapFault): Micros {
+  return model.timing === 'synchronous' && fault !== 'restart' ? Math.max(network.delay[1], 1) : Infinity;
+}
+
+/** To its first digit, and at least 1 ms. */
+function roundedDown(length: number): Micros {
+  let unit = 1000;
+  while (unit * 10 <= length) unit *= 10;
+  return Math.max(Math.floor(length / unit), 1) * unit;
+}
+
+/** From 0 to 1. As on the strip, the moments are evenly spaced. */
+export function shareAt(plan: MapPlan, at: TrueTime): number {
+  const spacing = spacingOf(plan);
+  return placeOf(spacing, at) / (spacing.count * GAP);
+}
+
+export function timeAtShare(plan: MapPlan, share: number): TrueTime {
+  const spacing = spacingOf(plan);
+  return Math.round(timeOf(spacing, share * spacing.count * GAP));
+}
+
+function spacingOf({ from, to, moments }: MapPlan): Spacing {
+  const times = [from, ...moments.map(({ at }) => at).filter((at) => at > from && at < to)];
+  return { moments: times, count: times.length, duration: to };
+}

@@ -1,0 +1,73 @@
+/** Joins the samples of a line into spans with one result each. */
+import * as strings from '#strings/map.ts';
+import { timeText } from '../../core/base/words.ts';
+import { EFFECT_WORDS } from '../effects/effect-words.ts';
+import type { MapPlace } from './places.ts';
+import type { Place, Sample } from './sweep.ts';
+import { type Grade, isAlike, isDamage } from './trial.ts';
+
+export interface Span<Where extends Place = Place> extends Pick<Place, 'from' | 'to'> {
+  readonly grade: Grade;
+  /** None between two different results, where nothing was tried. */
+  readonly samples: readonly Sample<Where>[];
+}
+
+export const GRADE_WORDS: Readonly<Record<Grade, string>> = {
+  ...EFFECT_WORDS,
+  untried: strings.untried,
+  impossible: strings.impossible,
+  fine: strings.fine,
+  same: strings.same,
+  undecided: strings.undecided,
+};
+
+/** The spans cover `line`. What lies between two like samples is taken to be like them. */
+export function spansOf<Where extends Place>(
+  samples: readonly Sample<Where>[],
+  line: Place,
+  belongTogether = isAlike,
+): readonly Span<Where>[] {
+  const spans: Span<Where>[] = [];
+  const fillUpTo = (to: number) => {
+    const from = spans.at(-1)?.to ?? line.from;
+    if (from < to) spans.push({ from, to, grade: 'untried', samples: [] });
+  };
+  for (const sample of samples) {
+    const last = spans.at(-1);
+    if (last?.samples[0] && belongTogether(last.samples[0], sample))
+      spans[spans.length - 1] = { ...last, to: sample.to, samples: [...last.samples, sample] };
+    else {
+      fillUpTo(sample.from);
+      spans.push({ from: sample.from, to: sample.to, grade: sample.grade, samples: [sample] });
+    }
+  }
+  fillUpTo(line.to);
+  return spans;
+}
+
+/** The sample that stands for the span: of those with the most damage the middle one, or the first if they differ. */
+export function worstSample<Where extends Place>({ samples }: Span<Where>): Sample<Where> | undefined {
+  const most = Math.max(...samples.map(({ size }) => size));
+  const worst = samples.filter(({ size }) => size === most);
+  return worst[worst.every(({ brief }) => brief === worst[0]?.brief) ? worst.length >> 1 : 0];
+}
+
+/** A short sentence that is true of the whole span, with ids; empty if its grade says all. */
+export function tellSpan(span: Span<MapPlace>): string {
+  const { brief = '', size = 0, fault } = worstSample(span) ?? {};
+  if (brief === '' || span.samples.every((one) => one.brief === brief)) return brief;
+  const isWorst = isDamage(span.grade) && span.samples.some((one) => one.size < size);
+  return isWorst ? strings.atWorst(brief) : fault ? strings.ifAt(timeText(fault.at), brief) : '';
+}
+
+/** From the longest to the shortest: what a span's label may say. */
+export function wordingsOf(span: Span<MapPlace>): readonly string[] {
+  const sentences = tellSpan(span);
+  const { briefest, isOnTop } = worstSample(span) ?? {};
+  const short = briefest && span.samples.some((one) => one.briefest !== briefest) ? strings.upTo(briefest) : briefest;
+  // Each sentence on undone work stands by itself. The first of an outcome may tell only what went well.
+  const first = (span.grade === 'stuck' || span.grade === 'refused') && sentences.split(/(?<=\.) |(?<=。)/)[0];
+  return [sentences, first, short, isOnTop && strings.onTop(GRADE_WORDS[span.grade]), GRADE_WORDS[span.grade]].flatMap(
+    (one) => (one ? [one.replace(/[.。]$/, '')] : []),
+  );
+}
