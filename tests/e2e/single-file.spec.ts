@@ -23,6 +23,8 @@ test.use({ offline: true });
 test('plays from disk, with its links, other protocols and background threads', async ({ page }) => {
   await page.goto(`${LAB}#/two-phase-commit/all-vote-yes`);
   await expect(page.getByRole('heading', { name: /^Lightcone: / })).toBeAttached();
+  // The reset of buttons must rank below their styles.
+  await expect(page.getByRole('button', { name: 'Share' })).toHaveCSS('border-top-style', 'solid');
   await page.goto(`${LAB}#/manual/code`);
   await expect(page.getByRole('heading', { name: 'Code API' })).toBeVisible();
   await expectLicenses(page);
