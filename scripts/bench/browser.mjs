@@ -1,5 +1,5 @@
 // What the benchmarks of the page share: Chromium at a fourth of the CPU's speed, and clocks that run inside the page.
-const SLOWDOWN = 4;
+const SLOWDOWN = Number(process.env.LIGHTCONE_SLOWDOWN ?? 4);
 /** A crowded wireless network: 4 Mbit/s, and 150 ms for a round trip. */
 const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 500_000, uploadThroughput: 100_000 };
 

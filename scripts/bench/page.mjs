@@ -12,6 +12,8 @@ const RUNS = {
 /** Each zooms the timeline, and counts as answered when the timeline has changed. */
 const KEYS = [...'wswswswswsw'];
 const DRAG_MOVES = 60;
+/** Somebody looks at a run before asking for its map. The page starts a worker meanwhile. */
+const READING_MS = 5500;
 
 /** A process in a figure. */
 const PROCESS = 'svg [data-key]';
@@ -106,6 +108,7 @@ export async function map({ browser, address, isCurrent }) {
     const page = await newPage(browser);
     await page.goto(`${address}#/${path}~t=0`);
     await page.locator('section[data-events]').waitFor();
+    await page.waitForTimeout(READING_MS);
     const choice = page.getByRole('radio', { name: 'Fault map' });
     await page.evaluate(() => addEventListener('pointerdown', ({ timeStamp }) => (window.pressedAt = timeStamp)));
     coarse.push(

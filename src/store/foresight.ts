@@ -27,8 +27,9 @@ export interface Settings extends Pick<OptionDefinition, 'id' | 'fallback'> {
 
 type Report = (partial: readonly Sample[]) => void;
 
-/** The events that one track or slider may compute. */
-const BUDGET = 400_000;
+/** Budgets are in events. A track gets little, because on two cores its runs slow the drag down. */
+const TRACK = { budget: 150_000, maxSamples: 30 };
+const SLIDER = { budget: 400_000 };
 
 /** The effect of a fault at each place to which it can be dragged. */
 export function tryMoves(run: Simulation, { index, places }: Moves, report?: Report): Pieces<readonly Sample[]> {
@@ -36,16 +37,17 @@ export function tryMoves(run: Simulation, { index, places }: Moves, report?: Rep
   function* compare(moved: Simulation, at: number): Pieces<Trial> {
     const scenario = withoutFaults(moved.scenario, [index]);
     if (!isSame(without?.scenario, scenario)) without = yield* extraRun(without ?? run, scenario);
-    return without === undefined ? tooCostly() : yield* trialOf(moved, without, at);
+    // A track shows only grades, so borders between topics need no runs.
+    return without === undefined ? tooCostly() : { ...(yield* trialOf(moved, without, at)), topic: '' };
   }
   const tryMove = ({ fault }: Moves['places'][number]) =>
     tryEdit(run, changeFault(index, fault), (moved) => compare(moved, fault.at));
-  return sweep(places, tryMove, BUDGET, report);
+  return sweep(places, tryMove, TRACK, report);
 }
 
 /** How the run ends with each value of an option. */
 export function trySettings(run: Simulation, { id, fallback, places }: Settings): Pieces<readonly Sample[]> {
-  return sweep(places, ({ from }) => tryEdit(run, setOption(id, from, fallback), trialOfOutcome), BUDGET);
+  return sweep(places, ({ from }) => tryEdit(run, setOption(id, from, fallback), trialOfOutcome), SLIDER);
 }
 
 /** How the run would end if the drag ended at `scenario`; undefined: that costs too much. */

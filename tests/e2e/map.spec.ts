@@ -86,7 +86,8 @@ test('a question and a run by hand offer no map', async ({ page }) => {
   await page.goto('./#/lesson/two-phase-commit/where-does-it-break/2');
   await known(page);
   await expect(choice(page)).toHaveCount(0);
-  await page.getByRole('button', { name: /while it waits for the votes/ }).click();
+  await page.getByRole('radio', { name: /while it waits for the votes/ }).click();
+  await page.getByRole('button', { name: 'Answer', exact: true }).click();
   await expect(choice(page)).toBeVisible();
   await page.goto('./#v1/raft_duration=1s;@100ms_hold~view=map');
   await expect(page.locator('[data-key="S5"]')).toBeVisible();

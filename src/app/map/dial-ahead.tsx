@@ -7,9 +7,10 @@ import type { Settings } from '../../store/foresight.ts';
 import { setOption } from '../../store/option-edits.ts';
 import { GRADE_WORDS, type Span, spansOf } from '../../story/map/spans.ts';
 import { GRADES, isDamage } from '../../story/map/trial.ts';
-import { session, useScenario } from '../state/session.ts';
+import { session, useScenario, useSession } from '../state/session.ts';
 import { useAnswer } from '../worker/use-answer.ts';
 import styles from './map.module.css';
+import { isShortRun } from './short-run.ts';
 
 export interface DialAheadProps {
   readonly option: OptionDefinition;
@@ -34,7 +35,8 @@ export function DialAhead({ option: { id, fallback }, min, max, step, textOf }: 
     return length > 1 && length <= MAX_STEPS ? { id, fallback, places: Array.from({ length }, place) } : undefined;
   }, [others, id, fallback, min, max, step]);
   const { dragBase, simulation } = session.getState();
-  const samples = useAnswer(dragBase ?? simulation, 'settings', settings, DELAY_MS);
+  const isShort = useSession((state) => isShortRun(state.dragBase ?? state.simulation));
+  const samples = useAnswer(dragBase ?? simulation, 'settings', isShort ? settings : undefined, DELAY_MS);
   if (samples === undefined) return null;
   const spans = spansOf(samples, { from: min, to: max }, (a, b) => a.grade === b.grade);
   const percent = (value: number) => `${(100 * (value - step / 2 - min)) / (max - min)}%`;

@@ -18,8 +18,8 @@ interface Ahead {
   readonly outcome?: Pick<Outcome, 'text' | 'result'> | undefined;
 }
 
-/** A sentence that changes more often cannot be read. */
-const INTERVAL_MS = 200;
+/** The end is computed when the hand has rested this long. Nobody could read it during a move. */
+const REST_MS = 150;
 
 const useAhead = create<Ahead>(() => ({}));
 
@@ -51,8 +51,8 @@ async function followDrag(): Promise<void> {
   useAhead.setState({ outcome: await schedule(findOutcome(base), { signal, priority: 'high' }) });
   while (!signal.aborted) {
     const { scenario } = session.getState().simulation;
-    if (scenario !== useAhead.getState().scenario)
+    await new Promise((resolve) => setTimeout(resolve, REST_MS));
+    if (scenario === session.getState().simulation.scenario && scenario !== useAhead.getState().scenario)
       useAhead.setState({ scenario, outcome: await ask(base, 'outcome', scenario, { signal }) });
-    await new Promise((resolve) => setTimeout(resolve, INTERVAL_MS));
   }
 }

@@ -10,6 +10,7 @@ import { draggedFault } from '../../views/timeline/fault-track/fault-moves.ts';
 import { session } from '../state/session.ts';
 import { useAnswer } from '../worker/use-answer.ts';
 import styles from './map.module.css';
+import { isShortRun } from './short-run.ts';
 
 const PLACE_PX = 3;
 /** A view that pans has a new scale more often than this. */
@@ -19,7 +20,7 @@ const FONT = { ...FONTS.strong, size: 12 };
 export function TrackAhead({ index, drag, scale }: TrackAheadProps) {
   const [run] = useState(() => session.getState().dragBase ?? session.getState().simulation);
   const moves = useMemo(() => movesOf({ index, drag, scale }, run.scenario.duration), [index, drag, scale, run]);
-  const samples = useAnswer(run, 'moves', moves, STEADY_MS) ?? [];
+  const samples = useAnswer(run, 'moves', isShortRun(run) ? moves : undefined, STEADY_MS) ?? [];
   const spans = spansOf(samples, { from: 0, to: 0 }, (a, b) => a.grade === b.grade);
   return (
     <div className={styles.track} aria-hidden="true" data-ahead>

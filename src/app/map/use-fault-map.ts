@@ -14,7 +14,7 @@ export interface RunMap {
   readonly map: FaultMap;
 }
 
-const REDRAW_MS = 150;
+const REDRAW_MS = 100;
 
 /** undefined until the run has ended and its moments are known. `at` selects the chapter of a long run. */
 export function useFaultMap(given: Simulation | undefined, fault: MapFault, at: TrueTime = 0): RunMap | undefined {

@@ -79,7 +79,7 @@ function Parts(props: PlayerProps) {
   const drawn = picture || <Picture {...view} hasFaults={hasFaults} />;
   return (
     <div ref={box} className={classes(styles.player, className)}>
-      <div className={styles.parts} data-has-aside={Boolean(aside)} data-pane={view.pane}>
+      <div className={styles.parts} data-has-aside={Boolean(aside)} data-pane={view.map ? 'map' : view.pane}>
         <section className={classes(controls.card, styles.card)} aria-label={strings.figure}>
           <div className={styles.head}>
             {words && (

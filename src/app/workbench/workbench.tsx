@@ -16,6 +16,9 @@ export { WorkbenchHeader } from './workbench-header.tsx';
 /** The picture's share of the width: beside the guide, the editor, and any other tab. */
 const SHARES = { guide: 0.77, code: 0.44, other: 0.64 };
 
+/** After the first figure and the first controls. */
+const WARM_UP_DELAY_MS = 4000;
+
 /** `note` is shown above the inspector. */
 export function Workbench({ note }: { readonly note?: ReactNode }) {
   const { tabs, tab } = useTabs();
@@ -26,6 +29,7 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
   useEffect(() => {
     if (tab !== 'guide' && tab !== 'hand') side.current?.scrollIntoView({ block: 'nearest' });
   }, [tab]);
+  useEffect(warmUpSoon, []);
   const share = shares[kind];
   const width = { '--aside': `max(${(1 - share) * 100}%, 310px)` } as CSSProperties; // a custom property
   return (
@@ -53,4 +57,15 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
       />
     </main>
   );
+}
+
+/** Returns a cancellation. A failure is left to the map, which needs the same files. */
+function warmUpSoon(): () => void {
+  const controller = new AbortController();
+  const start = () => import('../map/warm-up.ts').then(({ warmUp }) => warmUp(controller.signal)).catch(() => {});
+  const timer = setTimeout(start, WARM_UP_DELAY_MS);
+  return () => {
+    clearTimeout(timer);
+    controller.abort();
+  };
 }

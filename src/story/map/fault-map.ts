@@ -63,7 +63,7 @@ export function* mapRow(
   const samples = yield* sweep(
     placesOf(run, plan, target),
     ({ fault }) => tryFault(run, fault),
-    MAP_BUDGET / plan.targets.length,
+    { budget: MAP_BUDGET / plan.targets.length },
     (samples) => report({ target, samples, isDone: false }),
   );
   return { target, samples, isDone: true };

@@ -24,7 +24,7 @@ const BORDER_FACTOR = { drawn: 24, hidden: 4 } as const;
 export function* sweep<Where extends Place>(
   places: readonly Where[],
   tryPlace: (place: Where) => Pieces<Trial>,
-  budget: number,
+  { budget, maxSamples = MAX_SAMPLES }: { readonly budget: number; readonly maxSamples?: number },
   report: (samples: readonly Sample<Where>[]) => void = () => {},
 ): Pieces<readonly Sample<Where>[]> {
   let total = 0;
@@ -35,7 +35,7 @@ export function* sweep<Where extends Place>(
   const tried: (Sample<Where> | undefined)[] = places.map(() => undefined);
   const samples = () => tried.filter((sample) => sample !== undefined);
   let spent = 0;
-  for (let count = 0; count < Math.min(places.length, MAX_SAMPLES); count += 1) {
+  for (let count = 0; count < Math.min(places.length, maxSamples); count += 1) {
     if (count >= COARSE_SAMPLES && spent >= budget) break;
     const index = count < 2 ? count * (places.length - 1) : nextPlace(centres, tried, count >= COARSE_SAMPLES);
     const place = places[index];

@@ -25,7 +25,7 @@ describe('a sweep', () => {
     yield;
     return { kind: from < 337 ? 'stuck' : 'none', grade: from < 337 ? 'stuck' : 'fine', topic: '', cost: 1 };
   }
-  const spansWith = (budget) => spansOf(atOnce(sweep(places, tryPlace, budget)), { from: 0, to: 1000 });
+  const spansWith = (budget) => spansOf(atOnce(sweep(places, tryPlace, { budget })), { from: 0, to: 1000 });
 
   it('finds a border exactly', () => {
     expect(spansWith(100).map(({ to }) => to)).toEqual([337, 1000]);
