@@ -6,6 +6,7 @@ import { InspectorCard } from '../inspector/inspector-card.tsx';
 import { useTabs } from '../inspector/use-tabs.ts';
 import { Divider } from '../player/divider.tsx';
 import { Player } from '../player/player.tsx';
+import { session } from '../state/session.ts';
 import { SettingsButton } from './settings-button.tsx';
 import { TakeOverButton } from './take-over-button.tsx';
 import { TriesButton } from './tries-button.tsx';
@@ -16,8 +17,8 @@ export { WorkbenchHeader } from './workbench-header.tsx';
 /** The picture's share of the width: beside the guide, the editor, and any other tab. */
 const SHARES = { guide: 0.77, code: 0.44, other: 0.64 };
 
-/** After the first figure and the first controls. */
-const WARM_UP_DELAY_MS = 4000;
+/** How long the session must stand still. On two cores, a worker that starts takes frames from a run or a drag. */
+const REST_MS = 2000;
 
 /** `note` is shown above the inspector. */
 export function Workbench({ note }: { readonly note?: ReactNode }) {
@@ -29,7 +30,7 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
   useEffect(() => {
     if (tab !== 'guide' && tab !== 'hand') side.current?.scrollIntoView({ block: 'nearest' });
   }, [tab]);
-  useEffect(warmUpSoon, []);
+  useEffect(warmUpAtRest, []);
   const share = shares[kind];
   const width = { '--aside': `max(${(1 - share) * 100}%, 310px)` } as CSSProperties; // a custom property
   return (
@@ -60,12 +61,19 @@ export function Workbench({ note }: { readonly note?: ReactNode }) {
 }
 
 /** Returns a cancellation. A failure is left to the map, which needs the same files. */
-function warmUpSoon(): () => void {
+function warmUpAtRest(): () => void {
   const controller = new AbortController();
-  const start = () => import('../map/warm-up.ts').then(({ warmUp }) => warmUp(controller.signal)).catch(() => {});
-  const timer = setTimeout(start, WARM_UP_DELAY_MS);
+  let before = session.getState();
+  const timer = setInterval(() => {
+    const now = session.getState();
+    if (now === before && !now.playing) {
+      clearInterval(timer);
+      import('../map/warm-up.ts').then(({ warmUp }) => warmUp(controller.signal)).catch(() => {});
+    }
+    before = now;
+  }, REST_MS);
   return () => {
-    clearTimeout(timer);
+    clearInterval(timer);
     controller.abort();
   };
 }
