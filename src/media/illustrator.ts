@@ -8,6 +8,7 @@ import { passingWorld, type Simulation } from '../core/sim/engine/simulation.ts'
 import type { Micros, ProcessId, TrueTime } from '../core/sim/scenario.ts';
 import { diagramDrawer } from '../draw/diagram/diagram.ts';
 import { type Drawing, layer, placedIn } from '../draw/drawing.ts';
+import { flawNote, withNoteBelow } from '../draw/flaw-note.ts';
 import { historyDrawer } from '../draw/history/history-drawing.ts';
 import { drawMap } from '../draw/map/draw-map.ts';
 import type { Shade } from '../draw/palette.ts';
@@ -104,6 +105,13 @@ export function* figureDrawer(
   size: Size,
   options: FigureOptions,
 ): Pieces<Drawer> {
+  const note = flawNote(run, size);
+  const height = Math.max(size.height - (note?.height ?? 0), size.height / 2);
+  const draw = yield* bareDrawer(run, figure, { width: size.width, height }, options);
+  return (shot) => withNoteBelow(draw(shot), note && shot.hidesNotes ? { ...note, layers: [] } : note);
+}
+
+function* bareDrawer(run: Simulation, figure: Style['figure'], size: Size, options: FigureOptions): Pieces<Drawer> {
   if (figure === 'timeline') return (shot) => drawTimeline(run, shot, size, options);
   const fault = mapFaultOf(figure);
   if (fault !== undefined) {

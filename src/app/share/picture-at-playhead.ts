@@ -1,5 +1,6 @@
 /** The player's figure or timeline at the playhead. */
 import type { Pieces } from '../../core/base/pieces.ts';
+import { flawNote, withNoteBelow } from '../../draw/flaw-note.ts';
 import { firstRolesOf } from '../../draw/timeline/first-roles.ts';
 import { spotlightOf } from '../../draw/timeline/spotlight.ts';
 import { timelineDrawing } from '../../draw/timeline/timeline-drawing.ts';
@@ -62,7 +63,8 @@ function* drawTimeline(theme: ShownTheme, isTransparent: boolean): Pieces<Pictur
     width: WIDTH,
     isTransparent,
   });
-  return fileOf(drawing, runTitle(simulation.scenario, simulation.protocol), { theme, isTransparent });
+  const noted = withNoteBelow(drawing, flawNote(simulation, drawing));
+  return fileOf(noted, runTitle(simulation.scenario, simulation.protocol), { theme, isTransparent });
 }
 
 /** Waits until the run is computed up to the playhead. A picture made before that would show an earlier time. */

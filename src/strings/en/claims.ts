@@ -1,6 +1,7 @@
 /** What the run says to the claims; events have a file of their own, which comes later. */
 
 export const ruleLeftOut = (title: string) => `Rule left out: ${title}.`;
+export const missingRule = 'Rule left out:';
 export const safety = 'Safety';
 export const safetyHint = 'Nothing bad ever happens: one event is enough to break such a claim, and it stays broken.';
 export const liveness = 'Liveness';

@@ -1,0 +1,40 @@
+/** Names the rules that a run leaves out, so that an exported picture does not make the real algorithm look wrong. */
+import * as strings from '#strings/claims.ts';
+import * as mapStrings from '#strings/map.ts';
+import type { Size } from '../core/base/geometry.ts';
+import type { Simulation } from '../core/sim/engine/simulation.ts';
+import { type Drawing, layer, placedIn } from './drawing.ts';
+import { drawSentence, type SentencePart } from './sentence.ts';
+import { rect } from './shapes.ts';
+import { FONTS } from './text.ts';
+
+const MARGIN = 4;
+const TEXT = { x: 16, y: 10 };
+/** A note that would take more of the picture's height gives only the flaws' titles. */
+const LARGEST_SHARE = 0.2;
+
+/** A band for a picture of this size. undefined: the run keeps every rule. */
+export function flawNote(
+  { protocol, scenario }: Pick<Simulation, 'protocol' | 'scenario'>,
+  size: Size,
+): Drawing | undefined {
+  const flaws = protocol.flaws.filter(({ id }) => scenario.flaws.includes(id));
+  if (flaws.length === 0) return undefined;
+  const rules = flaws.map(({ rule }) => ({ text: ` ${rule}`, color: undefined }));
+  const whole = band([{ text: strings.missingRule, color: 'fault' }, ...rules], size.width);
+  if (whole.height <= LARGEST_SHARE * size.height) return whole;
+  return band([{ text: mapStrings.hasFlaws(flaws.map(({ title }) => title).join('; ')), color: 'fault' }], size.width);
+}
+
+export function withNoteBelow(drawing: Drawing, note: Drawing | undefined): Drawing {
+  if (note === undefined) return drawing;
+  const area = { x: 0, y: drawing.height, width: drawing.width, height: note.height };
+  return { ...drawing, height: drawing.height + note.height, layers: [...drawing.layers, ...placedIn(area, note)] };
+}
+
+function band(parts: readonly SentencePart[], width: number): Drawing {
+  const texts = drawSentence(parts, TEXT, width - 2 * TEXT.x, { ...FONTS.label, size: 15 });
+  const height = Math.round(Math.max(...texts.map(({ box }) => box.y + box.height)) + TEXT.y);
+  const box = { x: MARGIN, y: MARGIN, width: width - 2 * MARGIN, height: height - 2 * MARGIN };
+  return { width, height, layers: [layer([rect(box, 8, { fill: 'fault-soft' }), ...texts])] };
+}
