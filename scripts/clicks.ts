@@ -1,19 +1,24 @@
 /**
  * Prints the stories of random clicks on gallery runs, for a reader to check:
- * `npm run -s clicks -- [PROTOCOL…] [--seed 1] [--count 10] [--traces FOLDER]`. `--gallery` prints every run unedited.
+ * `npm run -s clicks -- [PROTOCOL…] [--seed 1] [--count 10] [--traces FOLDER]`.
+ * `--gallery` prints every run unedited, and `--tries` after each of its tries. A PROTOCOL may also be one run's path.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { triedScenario } from '../src/app/guide/tries.ts';
 import { printFaultLine, printText } from '../src/core/scenario/print.ts';
 import { runToEnd, type Simulation } from '../src/core/sim/engine/simulation.ts';
 import { loadScenario } from '../src/node/cli/load.ts';
 import { storyText } from '../src/node/cli/story-text.ts';
-import { protocols } from '../src/protocols/catalog.ts';
+import { catalog } from '../src/protocols/catalog.ts';
 import { withoutFaults } from '../src/story/extra-run.ts';
+import { moments } from '../src/story/moments/moments.ts';
 import { nameOf } from '../src/story/names.ts';
 import { originOf } from '../src/story/origin.ts';
 import { printEvents } from '../tests/support/print-run.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
+import { unkeptParts } from '../tests/support/try-promise.ts';
+import { galleryPaths } from './gallery-paths.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -22,18 +27,34 @@ const { values, positionals } = parseArgs({
     count: { type: 'string', default: '10' },
     traces: { type: 'string' },
     gallery: { type: 'boolean' },
+    tries: { type: 'boolean' },
   },
 });
-const paths = protocols
-  .filter(({ id }) => positionals.length === 0 || positionals.includes(id))
-  .flatMap(({ id, gallery }) => gallery.map(({ path }) => `${id}/${path}`));
+const paths = galleryPaths(positionals);
 
 if (values.gallery) for (const path of paths) console.log(`=== ${path}\n${storyText(await runOf(path))}`);
+else if (values.tries) for (const path of paths) await printTries(path);
 else for (let number = 1; number <= Number(values.count); number += 1) await printCase(number);
 
 async function runOf(path: string): Promise<Simulation> {
   const { scenario, protocol } = await loadScenario([`#/${path}`]);
   return runToEnd(scenario, protocol);
+}
+
+async function printTries(path: string): Promise<void> {
+  const before = await runOf(path);
+  const { text = '', tries = [] } = originOf(before).gallery ?? {};
+  for (const [index, one] of tries.entries()) {
+    const scenario = triedScenario(text, one, catalog);
+    if (!scenario.ok) throw new Error(`${path}: ${scenario.error}`);
+    const after = runToEnd(scenario.value, before.protocol);
+    const story = moments(after).map(({ at, text }) => `${at / 1000}ms ${text}`);
+    const unkept = unkeptParts(one, before, after).map((part) => `UNKEPT ${path} ${index + 1}: ${part}`);
+    console.log([`=== ${path} ${index + 1}: ${one.words}`, ...story, ...unkept].join('\n'));
+    if (values.traces === undefined) continue;
+    mkdirSync(`${values.traces}/${path}`, { recursive: true });
+    writeFileSync(`${values.traces}/${path}/${index + 1}.txt`, traceText(after));
+  }
 }
 
 async function printCase(number: number): Promise<void> {

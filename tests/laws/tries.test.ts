@@ -1,13 +1,15 @@
-/** Every try of the gallery is an edit that works. */
+/** Every try of the gallery is an edit that works. One that states its promise as a check keeps it. */
 import { describe, expect, it } from 'vitest';
 import { applyChange, isApplied, reversed } from '../../src/app/guide/change.ts';
 import { findFirstDifference } from '../../src/app/guide/first-difference.ts';
 import { galleryTries, triedScenario } from '../../src/app/guide/tries.ts';
 import { atOnce } from '../../src/core/base/at-once.ts';
 import { normalEdit } from '../../src/core/scenario/normal.ts';
-import { begin } from '../../src/core/sim/engine/simulation.ts';
+import { begin, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { catalog } from '../../src/protocols/catalog.ts';
+import { galleryRun } from '../support/gallery-run.ts';
 import { protocols } from '../support/tested-protocols.ts';
+import { unkeptParts } from '../support/try-promise.ts';
 
 /** Addresses of messages, links, settings, lines of a scenario, and places in the page. */
 const SCRIPT = /\w-[A-Z]\w*\.\d|->|@\d|[a-z]{2}=|\btab\b|slider|\b(?:Drag|Click|Press)\b/;
@@ -27,6 +29,17 @@ describe.each(protocols)('the tries of $id', (protocol) => {
       expect([isApplied(before, one), isApplied(after, one)], action).toEqual([false, true]);
       expect(applyChange(after, reversed(one))).toEqual(before);
       expect(atOnce(findFirstDifference(begin(before, protocol), begin(after, protocol))), action).toBeDefined();
+    }
+  });
+
+  const checked = protocol.gallery
+    .map((run) => ({ ...run, tries: run.tries.filter(({ check, told, keyAt }) => check || told || keyAt) }))
+    .filter(({ tries }) => tries.length > 0);
+  it.each(checked)('$path: each checked promise is kept, and a moment shows it', ({ path, text, tries }) => {
+    const before = galleryRun(`${protocol.id}/${path}`);
+    for (const one of tries) {
+      const after = runToEnd(triedScenario(text, one, catalog).value, protocol);
+      expect(unkeptParts(one, before, after), one.words).toEqual([]);
     }
   });
 

@@ -34,21 +34,23 @@ interface Rated {
   readonly isFiller: boolean;
 }
 
-/** `without`: the sentences of the run without the user's faults, from the first of those faults on. */
+/** `without`: the sentences of the run without the user's edit, from the first of the user's faults on. */
 export function chooseMoments(
   run: Simulation,
   candidates: readonly Moment[],
   without?: readonly Moment[],
 ): readonly Moment[] {
   const faults = candidates.filter(({ at }) => marksAt(run, at).some((mark) => isRequired(run, mark)));
-  const { ownFaults, isEdited } = originOf(run);
+  const { ownFaults, isEdited, keyAt } = originOf(run);
   const clicks = faults.filter(({ at }) => marksAt(run, at).some(({ index }) => ownFaults.includes(index)));
   const calls = candidates.filter(({ at }) => isOwnCall(run, at));
   const start = Math.min(clicks[0]?.at ?? Infinity, calls[0]?.at ?? Infinity);
-  const after = candidates.filter(({ at }) => at > (clicks[0]?.at ?? Infinity) && marksAt(run, at).length === 0);
+  const after = candidates.filter(({ at }) => at > (clicks[0]?.at ?? 0) && marksAt(run, at).length === 0);
   const news = without ? newsAmong(after, without) : [];
   const losses = candidates.filter(({ at }) => marksAt(run, at).some(({ phase }) => phase === 'loss'));
-  const required = new Set([...faults, ...calls, ...clicks.flatMap((click) => consequencesOf(click, news, losses))]);
+  const consequences =
+    clicks.length > 0 ? clicks.flatMap(({ at }) => consequencesOf(at, news, losses)) : consequencesOf(0, news, []);
+  const required = new Set([...faults, ...calls, ...consequences, ...candidates.filter(({ at }) => at === keyAt)]);
   const best = rate(run, candidates, new Set(news))
     .filter(({ moment }) => !required.has(moment))
     .sort((a, b) => b.score - a.score);
@@ -66,11 +68,11 @@ function isOwnCall(run: Simulation, at: number): boolean {
   return ownCalls(run).some((event) => run.trace.at(event) === at);
 }
 
-/** The first new moment after a click, and the first new key moment or else the first lost message. */
-function consequencesOf(click: Moment, news: readonly Moment[], losses: readonly Moment[]): readonly Moment[] {
-  const later = news.filter(({ at }) => at > click.at);
+/** The first new moment after an edit, and the first new key moment or else the first lost message. */
+function consequencesOf(editAt: number, news: readonly Moment[], losses: readonly Moment[]): readonly Moment[] {
+  const later = news.filter(({ at }) => at > editAt);
   const key = later.find(({ weight }) => weight === 'key' || weight === 'harm');
-  return [later[0], key ?? losses.find(({ at }) => at >= click.at)].filter((moment) => moment !== undefined);
+  return [later[0], key ?? losses.find(({ at }) => at >= editAt)].filter((moment) => moment !== undefined);
 }
 
 /** The moments that the other run lacks, by their titles; if there is none, by their sentences. */

@@ -96,10 +96,11 @@ export function* readChapter(simulation: Simulation, span: TimeSpan): Pieces<Cha
   const candidates = yield* sentencesIn(simulation, span.from, to);
   const chosen = simulation.protocol.momentTimes
     ? candidates
-    : chooseMoments(simulation, candidates, yield* sentencesWithoutOwnFaults(simulation, candidates, to));
+    : chooseMoments(simulation, candidates, yield* sentencesWithoutEdit(simulation, candidates, { ...span, to }));
   const outcome = hasOutcome ? yield* findOutcome(simulation) : undefined;
   const all = [...chosen, ...(outcome === undefined ? [] : [outcome])];
-  return { ...span, moments: all, key: keyOf(all, originOf(simulation).gallery?.keyAt) };
+  const { keyAt, gallery } = originOf(simulation);
+  return { ...span, moments: all, key: keyOf(all, keyAt ?? gallery?.keyAt) };
 }
 
 function* sentencesIn(simulation: Simulation, from: TrueTime, to: TrueTime): Pieces<readonly Moment[]> {
@@ -111,17 +112,23 @@ function* sentencesIn(simulation: Simulation, from: TrueTime, to: TrueTime): Pie
   return found;
 }
 
-/** What would be told, from the first of the user's faults among `candidates` on, if they were not there. */
-function* sentencesWithoutOwnFaults(
+/**
+ * What would be told, from the first of the user's faults among `candidates` on, if they were not there. After any
+ * other edit, such as a setting or a restored rule, it is what the gallery run tells.
+ */
+function* sentencesWithoutEdit(
   run: Simulation,
   candidates: readonly Moment[],
-  to: TrueTime,
+  { from, to }: TimeSpan,
 ): Pieces<readonly Moment[] | undefined> {
-  const { ownFaults } = originOf(run);
+  const { ownFaults, original, isEdited } = originOf(run);
   const own = candidates
     .flatMap(({ at }) => marksAt(run, at))
     .filter(({ index, fault, phase }) => phase === 'begin' && ownFaults.includes(index) && !isAction(run, fault));
-  if (own[0] === undefined) return undefined;
+  if (own[0] === undefined) {
+    const unedited = original && isEdited && from === 0 ? yield* extraRun(run, original) : undefined;
+    return unedited && (yield* sentencesIn(unedited, 0, Math.min(to, unedited.reached)));
+  }
   const scenario = withoutFaults(
     run.scenario,
     own.map(({ index }) => index),

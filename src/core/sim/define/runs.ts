@@ -5,12 +5,12 @@
 
 import { assert, present } from '../../base/assert.ts';
 import { linesOf } from '../../base/lines.ts';
-import type { GalleryRun } from '../protocol/presentation.ts';
+import type { GalleryRun, GalleryTry } from '../protocol/presentation.ts';
 import type { Micros } from '../scenario.ts';
 
 const HEAD = /^# (section|look|try|claims|at|key|view|shows|beside|formerly): (.*)$/;
-/** A line of the edit that the `try` above it makes. */
-const EDIT = /^# +([+-] .*)$/;
+/** A line of the `try` above it: a part of its edit, or a field. */
+const OF_TRY = /^#(?: +([+-] .*)| {2,}(check|told|key): (.*))$/;
 const UNITS = new Map([
   ['us', 1],
   ['ms', 1000],
@@ -27,14 +27,14 @@ function readRun(file: string, text: string): GalleryRun {
   const path = /(\d+-)?([a-z0-9-]+)\.scenario$/.exec(file)?.[2];
   assert(path !== undefined, `${file}: a run is called NUMBER-NAME.scenario`);
   const lines = linesOf(text.trimEnd());
-  const end = lines.findIndex((line) => !HEAD.test(line) && !EDIT.test(line));
+  const end = lines.findIndex((line) => !HEAD.test(line) && !OF_TRY.test(line));
   const fields: Record<string, string> = {};
-  const tries: { words: string; edit: string[] }[] = [];
+  const tries: GalleryTry[] = [];
   for (const line of lines.slice(0, end)) {
     const [, key, value = ''] = HEAD.exec(line) ?? [];
     if (key === 'try') tries.push({ words: value, edit: [] });
     else if (key !== undefined) fields[key] = value;
-    else present(tries.at(-1), `${file}: a "# try:" above "${line}"`).edit.push(line.replace(EDIT, '$1'));
+    else tries.push(withLine(present(tries.pop(), `${file}: a "# try:" above "${line}"`), line, file));
   }
   const { section = '', look = '', claims, at, key, shows, ...words } = fields;
   return {
@@ -49,6 +49,12 @@ function readRun(file: string, text: string): GalleryRun {
     ...(shows === undefined ? {} : { shows: timeOf(shows, file) }),
     ...words,
   };
+}
+
+function withLine(one: GalleryTry, line: string, file: string): GalleryTry {
+  const [, edit, key = '', value = ''] = OF_TRY.exec(line) ?? [];
+  if (edit !== undefined) return { ...one, edit: [...one.edit, edit] };
+  return key === 'key' ? { ...one, keyAt: timeOf(value, file) } : { ...one, [key]: value };
 }
 
 function timeOf(text: string, file: string): Micros {

@@ -214,4 +214,10 @@ export interface GalleryTry {
   readonly words: string;
   /** Lines of the run's text to remove (`- …`) and to add (`+ …`), as in a lesson's `edit`. */
   readonly edit: readonly string[];
+  /** The promise as a lesson's condition, which a law checks in the edited run. */
+  readonly check?: string;
+  /** English words of the moment that shows the promise, which a law looks for. */
+  readonly told?: string;
+  /** The exact time of that moment, where the weights would pass over it. */
+  readonly keyAt?: TrueTime;
 }
