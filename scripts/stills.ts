@@ -1,21 +1,21 @@
-/**
- * Stills of scenes on one sheet, to look at: `npm run -s stills -- dns/walk@232 dns/negative --size phone --out FILE.png`.
- * A run is a path of the gallery or a file, then perhaps `:FIGURE`, then perhaps times in ms after `@`. Without times its
- * key moment is drawn, or with `--moments all` every moment. `--size` takes a list of names or of WIDTHxHEIGHT.
- */
+/** Draws stills to look at: `npm run -s stills -- dns/walk@232 rpc --out FILE.png`. See docs/drawing-a-protocol.md. */
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { atOnce } from '../src/core/base/at-once.ts';
+import { printFaultLine } from '../src/core/scenario/print.ts';
 import { runToEnd } from '../src/core/sim/engine/simulation.ts';
 import { survey } from '../src/draw/scene/forms.ts';
 import { figureSvg } from '../src/media/picture-file.ts';
 import { loadScenario } from '../src/node/cli/load.ts';
-import { figureTitles } from '../src/protocols/figure-titles.ts';
+import { openingFigure } from '../src/protocols/figure-titles.ts';
 import { keyMoment, moments } from '../src/story/moments/moments.ts';
+import { originOf } from '../src/story/origin.ts';
+import { picker, withClicks } from '../tests/support/random-clicks.ts';
 import { SIZES } from '../tests/support/scenes.ts';
+import { galleryPaths } from './gallery-paths.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -24,6 +24,10 @@ const { values, positionals } = parseArgs({
     theme: { type: 'string', default: 'light' },
     moments: { type: 'string', default: 'key' },
     bare: { type: 'boolean', default: false },
+    random: { type: 'string' },
+    clicked: { type: 'string', default: '0' },
+    seed: { type: 'string', default: '1' },
+    'per-sheet': { type: 'string', default: '6' },
     out: { type: 'string', default: 'stills.png' },
   },
 });
@@ -31,26 +35,44 @@ const sizes = values.size.split(',').map((name) => {
   const [width = 0, height = 0] = name.split('x').map(Number);
   return new Map(Object.entries(SIZES)).get(name) ?? { width, height };
 });
+const perSheet = Number(values['per-sheet']);
 const theme = values.theme === 'dark' ? 'dark' : 'light';
 
+const pick = picker(Number(values.seed), 'stills');
+const wanted = values.random
+  ? randomRuns(Number(values.random))
+  : positionals.flatMap((name) => (/[/.]/.test(name) ? name : galleryPaths([name])));
+
 const figures: string[] = [];
-for (const argument of positionals) {
+for (const [index, argument] of wanted.entries()) {
   const [named = '', times] = argument.split('@');
   const [run = '', view] = named.split(':');
   const { scenario, protocol } = await loadScenario([run.includes('.') ? run : `#/${run}`]);
-  const simulation = runToEnd(scenario, protocol);
-  const figure =
-    view ??
-    protocol.gallery.find(({ path }) => run === `${protocol.id}/${path}`)?.view ??
-    figureTitles(protocol)[0]?.id;
+  const isClicked = index < Number(values.clicked);
+  const simulation = withClicks(runToEnd(scenario, protocol), pick, isClicked ? 1 : 0);
+  const { gallery, ownFaults } = originOf(simulation);
+  const clicks = simulation.scenario.faults.filter((_, index) => isClicked && ownFaults.includes(index));
+  const figure = view ?? openingFigure(protocol, gallery);
   const room = atOnce(survey(simulation, figure));
   const told = values.moments === 'all' ? moments(simulation) : [atOnce(keyMoment(simulation))];
   for (const at of times?.split(',').map((ms) => Math.round(Number(ms) * 1000)) ?? told.map((one) => one?.at ?? 0))
     for (const size of sizes) {
-      const options = { figure, size, theme, room, hasCaption: !values.bare } as const;
-      const svg = figureSvg(simulation, at, options);
-      figures.push(`<figure>${svg}<figcaption>${values.bare ? '' : `${named}@${at / 1000}`}</figcaption></figure>`);
+      const svg = figureSvg(simulation, at, { figure, size, theme, room, hasCaption: !values.bare });
+      const name = [`${named}@${at / 1000}`, ...clicks.map(printFaultLine)].join(' + ');
+      figures.push(`<figure>${svg}<figcaption>${values.bare || perSheet === 1 ? '' : name}</figcaption></figure>`);
+      if (perSheet === 1) console.log(`${figures.length} ${name}`);
     }
+}
+
+/** Different runs, none of them a topic's first. */
+function randomRuns(count: number): readonly string[] {
+  const topicOf = (path = '') => path.split('/')[0];
+  const all = galleryPaths(positionals).filter(
+    (path, index, paths) => topicOf(path) === topicOf(paths[index - 1]) && topicOf(path) !== 'skeleton',
+  );
+  const drawn = new Set<string>();
+  while (drawn.size < Math.min(count, all.length)) drawn.add(pick(all));
+  return [...drawn];
 }
 
 const face = (family: string, name: string) => {
@@ -61,7 +83,11 @@ const face = (family: string, name: string) => {
   return `@font-face { font-family: "${family}"; font-weight: 100 900; src: url(data:font/woff2;base64,${font}) }`;
 };
 const widths = sizes.reduce((sum, { width }) => sum + width + 8, 0);
-const width = Math.min(2100, widths * Math.min(figures.length / sizes.length, Math.max(1, Math.floor(2100 / widths))));
+const width = Math.min(
+  2100,
+  widths *
+    Math.min(Math.ceil(Math.min(figures.length, perSheet) / sizes.length), Math.max(1, Math.floor(2100 / widths))),
+);
 // Required at run time, so that the bundler does not include Playwright.
 const { chromium }: typeof import('@playwright/test') = createRequire(resolve('package.json'))('@playwright/test');
 const browser = await chromium.launch(JSON.parse(readFileSync('node_modules/.cache/lightcone/browser.json', 'utf8')));
@@ -70,8 +96,19 @@ await page.setContent(`<style>
   ${face('Inter Variable', 'inter')} ${face('JetBrains Mono Variable', 'jetbrains-mono')}
   body { display: flex; flex-wrap: wrap; margin: 0; background: #999; font: 12px monospace }
   figure { margin: 4px } svg { display: block }
-</style>${figures.join('')}`);
-await page.evaluate('document.fonts.ready');
-await page.screenshot({ path: values.out, fullPage: true });
+</style>`);
+for (let first = 0; first < figures.length; first += perSheet) {
+  const path = figures.length > perSheet ? values.out.replace(/\.\w+$/, `-${first / perSheet + 1}$&`) : values.out;
+  await page.evaluate(
+    (html) => {
+      document.body.innerHTML = html;
+      // The layout starts the loading of fonts.
+      document.body.getBoundingClientRect();
+      return document.fonts.ready.then(() => {});
+    },
+    figures.slice(first, first + perSheet).join(''),
+  );
+  await page.screenshot({ path, fullPage: true });
+  console.log(path);
+}
 await browser.close();
-console.log(values.out);

@@ -18,10 +18,10 @@ export function picker(seed: number, name: string): Pick {
   return (items) => present(items[drawWithin(seed, `${name}/${count++}`, [0, items.length - 1])], 'item');
 }
 
-/** The run after one to three clicks, made longer as the page does it. */
-export function withClicks(start: Simulation, pick: Pick): Simulation {
+/** The run after some clicks, made longer as the page does it. */
+export function withClicks(start: Simulation, pick: Pick, count: number = pick([1, 1, 1, 1, 2, 2, 3])): Simulation {
   let run = start;
-  const wanted = start.scenario.faults.length + pick([1, 1, 1, 1, 2, 2, 3]);
+  const wanted = start.scenario.faults.length + count;
   while (run.scenario.faults.length < wanted) {
     const fault = randomClick(run, pick);
     const edited = fault && normalScenario({ ...run.scenario, faults: [...run.scenario.faults, fault] }, run.protocol);
