@@ -10,7 +10,7 @@ import { runToEnd } from '../src/core/sim/engine/simulation.ts';
 import { survey } from '../src/draw/scene/forms.ts';
 import { figureSvg } from '../src/media/picture-file.ts';
 import { loadScenario } from '../src/node/cli/load.ts';
-import { openingFigure } from '../src/protocols/figure-titles.ts';
+import { figureTitles } from '../src/protocols/figure-titles.ts';
 import { keyMoment, moments } from '../src/story/moments/moments.ts';
 import { originOf } from '../src/story/origin.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
@@ -52,7 +52,7 @@ for (const [index, argument] of wanted.entries()) {
   const simulation = withClicks(runToEnd(scenario, protocol), pick, isClicked ? 1 : 0);
   const { gallery, ownFaults } = originOf(simulation);
   const clicks = simulation.scenario.faults.filter((_, index) => isClicked && ownFaults.includes(index));
-  const figure = view ?? openingFigure(protocol, gallery);
+  const figure = view ?? gallery?.view ?? figureTitles(protocol)[0]?.id;
   const room = atOnce(survey(simulation, figure));
   const told = values.moments === 'all' ? moments(simulation) : [atOnce(keyMoment(simulation))];
   for (const at of times?.split(',').map((ms) => Math.round(Number(ms) * 1000)) ?? told.map((one) => one?.at ?? 0))

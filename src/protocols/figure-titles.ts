@@ -32,11 +32,6 @@ export function figureNamed(titles: readonly FigureTitle[], view: string | undef
   return titles.find(({ id }) => id === view) ?? titles.find(({ formerly }) => formerly?.some((id) => id === view));
 }
 
-/** The id of the figure that a gallery run, or any other run, opens with. */
-export function openingFigure(protocol: WithFigures, run: { readonly view?: string } | undefined): string {
-  return run?.view ?? figureTitles(protocol)[0]?.id ?? 'scene';
-}
-
 /** The id of what the stage draws for a figure: the figure itself or, for the timeline, the drawing shown with it. */
 export function drawingIdOf({ id, below }: FigureTitle): string {
   return below ?? id;

@@ -37,7 +37,7 @@ export function tryMoves(run: Simulation, { index, places }: Moves, report?: Rep
   function* compare(moved: Simulation, at: number): Pieces<Trial> {
     const scenario = withoutFaults(moved.scenario, [index]);
     if (!isSame(without?.scenario, scenario)) without = yield* extraRun(without ?? run, scenario);
-    // A track shows only grades, so borders between topics need no runs.
+    // A track shows only colours. With one topic for all trials, the sweep refines only where the colour changes.
     return without === undefined ? tooCostly() : { ...(yield* trialOf(moved, without, at)), topic: '' };
   }
   const tryMove = ({ fault }: Moves['places'][number]) =>

@@ -18,7 +18,7 @@ interface Ahead {
   readonly outcome?: Pick<Outcome, 'text' | 'result'> | undefined;
 }
 
-/** The end is computed when the hand has rested this long. Nobody could read it during a move. */
+/** The outcome is computed when the pointer has rested this long. Nobody could read it during a move. */
 const REST_MS = 150;
 
 const useAhead = create<Ahead>(() => ({}));

@@ -2,6 +2,7 @@
 import { session } from '../state/session.ts';
 import { ask } from '../worker/ask.ts';
 import { isShortRun } from './short-run.ts';
+// Preloads the map's view.
 import './player-map.tsx';
 
 export async function warmUp(signal: AbortSignal): Promise<void> {
