@@ -1,22 +1,28 @@
 /**
  * Prints the stories of random clicks on gallery runs, for a reader to check:
  * `npm run -s clicks -- [PROTOCOL…] [--seed 1] [--count 10] [--traces FOLDER]`.
+ * `--settings` changes an option, a flaw, a rule or the network instead.
  * `--gallery` prints every run unedited, and `--tries` after each of its tries. A PROTOCOL may also be one run's path.
  */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { triedScenario } from '../src/app/guide/tries.ts';
+import { atOnce } from '../src/core/base/at-once.ts';
 import { printFaultLine, printText } from '../src/core/scenario/print.ts';
 import { runToEnd, type Simulation } from '../src/core/sim/engine/simulation.ts';
 import { loadScenario } from '../src/node/cli/load.ts';
 import { storyText } from '../src/node/cli/story-text.ts';
 import { catalog } from '../src/protocols/catalog.ts';
+import { allEffects } from '../src/story/effects/all-effects.ts';
+import { EFFECT_WORDS } from '../src/story/effects/effect-words.ts';
 import { withoutFaults } from '../src/story/extra-run.ts';
 import { moments } from '../src/story/moments/moments.ts';
-import { nameOf } from '../src/story/names.ts';
+import { nameOf, withNames } from '../src/story/names.ts';
 import { originOf } from '../src/story/origin.ts';
 import { printEvents } from '../tests/support/print-run.ts';
 import { picker, withClicks } from '../tests/support/random-clicks.ts';
+import { withSetting } from '../tests/support/random-settings.ts';
 import { unkeptParts } from '../tests/support/try-promise.ts';
 import { galleryPaths } from './gallery-paths.ts';
 
@@ -28,6 +34,7 @@ const { values, positionals } = parseArgs({
     traces: { type: 'string' },
     gallery: { type: 'boolean' },
     tries: { type: 'boolean' },
+    settings: { type: 'boolean' },
   },
 });
 const paths = galleryPaths(positionals);
@@ -60,15 +67,20 @@ async function printTries(path: string): Promise<void> {
 async function printCase(number: number): Promise<void> {
   const pick = picker(Number(values.seed), `case/${number}`);
   const path = pick(paths);
-  const run = withClicks(await runOf(path), pick);
+  const before = await runOf(path);
+  const run = values.settings ? withSetting(before, pick) : withClicks(before, pick);
   const { scenario, protocol, trace } = run;
   const clicks = scenario.faults.filter((_, index) => originOf(run).ownFaults.includes(index));
+  const { edit } = atOnce(allEffects(run, before.scenario));
   const text = [
     `=== ${number}: ${path}`,
     printText({ ...scenario, notes: '' }, protocol).trim(),
-    `Clicks: ${clicks.map(printFaultLine).join('; ')}`,
+    values.settings
+      ? `Edit: ${linesOnlyIn(run, before)}; before: ${linesOnlyIn(before, run)}`
+      : `Clicks: ${clicks.map(printFaultLine).join('; ')}`,
     `Names: ${trace.lanes.map((id) => `${id}=${nameOf(run, id)}`).join(', ')}`,
     storyText(run),
+    ...(edit ? [`What the edit did\n   ${EFFECT_WORDS[edit.verdict]}: ${withNames(run, edit.text)}\n`] : []),
   ].join('\n');
   console.log(text);
   if (values.traces === undefined) return;
@@ -77,6 +89,7 @@ async function printCase(number: number): Promise<void> {
   writeFileSync(`${folder}/story.txt`, text);
   writeFileSync(`${folder}/run.scenario`, printText(scenario, protocol));
   writeFileSync(`${folder}/trace.txt`, traceText(run));
+  if (values.settings) writeFileSync(`${folder}/before.txt`, traceText(before));
   for (const index of scenario.faults.keys())
     writeFileSync(`${folder}/without-${index}.txt`, traceText(runToEnd(withoutFaults(scenario, [index]), protocol)));
 }
@@ -85,4 +98,13 @@ function traceText(run: Simulation): string {
   const operations = run.trace.operations.map((one, index) => `operation ${index}: ${JSON.stringify(one)}`);
   const verdicts = run.verdicts.map(({ claim, holds, message }) => `claim ${claim}: ${holds} ${message}`);
   return [...printEvents(run), ...operations, ...verdicts, ''].join('\n');
+}
+
+function linesOnlyIn(run: Simulation, other: Simulation): string {
+  const linesOf = ({ scenario, protocol }: Simulation) => printText(scenario, protocol).split('\n');
+  return (
+    linesOf(run)
+      .filter((line) => !linesOf(other).includes(line))
+      .join(', ') || 'the default'
+  );
 }

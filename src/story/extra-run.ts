@@ -1,5 +1,6 @@
 /** Runs that nobody sees: the same run for longer, or without a fault. Their cost is bounded in work, not in time. */
 import type { Pieces } from '../core/base/pieces.ts';
+import { isSame } from '../core/sim/engine/difference.ts';
 import { advance, rewind, type Simulation } from '../core/sim/engine/simulation.ts';
 import type { Scenario } from '../core/sim/scenario.ts';
 
@@ -11,6 +12,9 @@ export interface Allowance {
 /** For one extra run: several times the largest gallery run. */
 export const RUN_WORK = 250_000;
 const PIECE_WORK = 256;
+/** Moments and effects ask for the same runs, so the latest few of each run are kept, with what they cost. */
+const MAX_KEPT = 3;
+const kept = new WeakMap<Simulation, readonly { readonly run: Simulation; readonly cost: number }[]>();
 
 /**
  * Shares the past with `run`. undefined: it costs too much, `run` is a recording, which cannot be varied, or
@@ -23,6 +27,12 @@ export function* extraRun(
   isNeedless: (soFar: Simulation) => boolean = () => false,
 ): Pieces<Simulation | undefined> {
   if (run.protocol.momentTimes !== undefined || allowance.left <= 0) return undefined;
+  const { left } = allowance;
+  const known = kept.get(run)?.find((one) => one.cost <= left && isSame(one.run.scenario, scenario));
+  if (known !== undefined) {
+    allowance.left -= known.cost;
+    return known.run;
+  }
   yield;
   let [other] = rewind(run, scenario);
   while (other.status === 'running' && allowance.left > 0 && !isNeedless(other)) {
@@ -32,7 +42,9 @@ export function* extraRun(
     // One slow handler can cost far more than a piece.
     allowance.left -= Math.max(PIECE_WORK, (run.protocol.effort?.() ?? 0) - effort);
   }
-  return other.status === 'finished' ? other : undefined;
+  if (other.status !== 'finished') return undefined;
+  kept.set(run, [{ run: other, cost: left - allowance.left }, ...(kept.get(run) ?? [])].slice(0, MAX_KEPT));
+  return other;
 }
 
 export function withoutFaults(scenario: Scenario, faults: readonly number[]): Scenario {

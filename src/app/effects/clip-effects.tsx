@@ -23,6 +23,6 @@ export function WithClipEffects({ children }: { readonly children: ReactNode }) 
 function ofClips({ run, faults }: Effects) {
   return run.scenario.faults.map((fault, index) => {
     const effect = isAction(run, fault) ? undefined : faults[index];
-    return effect && { word: EFFECT_WORDS[effect.kind], text: withNames(run, effect.text) };
+    return effect && { word: EFFECT_WORDS[effect.verdict], text: withNames(run, effect.text) };
   });
 }

@@ -43,12 +43,12 @@ export function EffectOfFault({ index }: { readonly index: number }) {
   return effect && <EffectText {...effect} label={strings.effect} />;
 }
 
-function EffectText({ label, kind, text }: Answer) {
+function EffectText({ label, kind, verdict, text }: Answer) {
   const named = useNames();
   return (
     <span className={styles.effect} data-effect={kind} data-testid="effect">
       <strong>
-        {label}: <span className={styles.kind}>{EFFECT_WORDS[kind]}.</span>
+        {label}: <span className={styles.kind}>{EFFECT_WORDS[verdict]}.</span>
       </strong>{' '}
       {named(text)}
     </span>

@@ -36,7 +36,12 @@ export function* explaining(run: Simulation, fault?: MapFault, onRow?: OnRow): P
       decisions: event === undefined ? [] : describeDecisions(run, event),
     })),
     outcome: { result, text: withNames(run, text) },
-    effects: (yield* faultEffects(run)).map((effect) => ({ ...effect, text: withNames(run, effect.text) })),
+    effects: (yield* faultEffects(run)).map((effect) => ({
+      ...effect,
+      text: withNames(run, effect.text),
+      result: withNames(run, effect.result),
+      steps: effect.steps.map((step) => ({ ...step, text: withNames(run, step.text) })),
+    })),
     ...(fault && { map: yield* explainMap(run, fault, onRow) }),
   };
 }

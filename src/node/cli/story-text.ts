@@ -5,6 +5,7 @@ import { atOnce } from '../../core/base/at-once.ts';
 import { msText } from '../../core/base/words.ts';
 import { printFaultLine } from '../../core/scenario/print.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { EFFECT_WORDS } from '../../story/effects/effect-words.ts';
 import { focusOf } from '../../story/moments/focus.ts';
 import type { Moment } from '../../story/moments/moment.ts';
 import { allMoments, keyMoment } from '../../story/moments/moments.ts';
@@ -24,9 +25,9 @@ export function storyText(run: Simulation, withFocus = false, explanation = expl
   const answers = effects
     .filter(({ fault }) => originOf(run).ownFaults.includes(fault) || !isAction(run, faultAt(fault)))
     .filter(({ fault, together = [fault] }) => together[0] === fault)
-    .flatMap(({ fault, together = [fault], kind, text }) => [
+    .flatMap(({ fault, together = [fault], kind, verdict, text }) => [
       ...together.map((index) => printFaultLine(faultAt(index))),
-      `   ${kind}: ${text}`,
+      `   ${kind}: ${verdict === kind ? '' : `(${EFFECT_WORDS[verdict]}) `}${text}`,
     ]);
   const lines = [title, '', ...story, ...(answers.length > 0 ? ['', 'What each fault did', ...answers] : [])];
   if (map !== undefined) lines.push('', ...mapLines(run, map));

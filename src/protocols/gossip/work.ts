@@ -14,6 +14,7 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
+import type { Job } from '../../core/sim/protocol/work.ts';
 import { findSend } from '../../core/sim/trace/find-send.ts';
 import { countMeasure, runningWork } from '../common/upkeep.ts';
 import { hasStopped, knows, node } from './node.ts';
@@ -31,16 +32,14 @@ function informedIn(world: World): readonly ProcessId[] {
 
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
   const informed = informedIn(world);
-  const times = new Map(trace.steps('learn').map((id) => [trace.lane(id), trace.at(id)]));
   const wipes = eventsOfKind(trace, 'restart').filter((id) => trace.word(id) === 'wiped');
   // A node that learns the rumor again has waited since it forgot it.
-  const since = (lane: number) => {
-    const before =
-      trace
-        .steps('learn')
-        .filter((id) => trace.lane(id) === lane)
-        .at(-2) ?? Infinity;
-    return trace.at(wipes.find((id) => trace.lane(id) === lane && id > before) ?? 0);
+  const waitsOf = (id: ProcessId, lane: number): readonly Job[] => {
+    const learned = trace.steps('learn').filter((step) => trace.lane(step) === lane);
+    return (learned.length > 0 ? learned : [0]).map((step, index) => {
+      const wipe = wipes.find((one) => trace.lane(one) === lane && one > (learned[index - 1] ?? Infinity));
+      return { id, process: id, from: trace.at(wipe ?? 0), until: trace.at(step), status: 'done' };
+    });
   };
   const survivors = world.processes.filter(({ status }) => status !== 'crashed');
   const left = survivors.map(({ id }) => id).filter((id) => !informed.includes(id));
@@ -48,10 +47,8 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   const who = left.length > MOST_NAMED ? `${left.length} of ${survivors.length} ${surviving}nodes` : listOf(left);
   const rumor: Work = {
     id: 'rumor',
-    jobs: survivors.map(({ id, lane }) =>
-      left.includes(id)
-        ? { id, process: id, from: 0, status: 'waiting' }
-        : { id, process: id, from: since(lane), until: times.get(lane) ?? 0, status: 'done' },
+    jobs: survivors.flatMap(({ id, lane }): readonly Job[] =>
+      left.includes(id) ? [{ id, process: id, from: 0, status: 'waiting' }] : waitsOf(id, lane),
     ),
     wait: 'One node’s wait for the rumor',
     tell: () =>

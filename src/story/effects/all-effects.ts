@@ -7,6 +7,7 @@ import { extraRun } from '../extra-run.ts';
 import { compareRuns } from './compare-runs.ts';
 import type { Effect, FaultEffect } from './effect.ts';
 import { faultEffects } from './fault-effects.ts';
+import { tellEffect } from './tell-effect.ts';
 
 export interface AllEffects {
   readonly faults: readonly FaultEffect[];
@@ -24,5 +25,5 @@ function* editEffect(run: Simulation, scenario: Scenario): Pieces<Effect | undef
   const hasOtherClients = scenario.clients.length !== run.scenario.clients.length;
   if (isTold || hasOtherClients || run.status !== 'finished') return undefined;
   const before = yield* extraRun(run, { ...scenario, duration: run.scenario.duration });
-  return before && (yield* compareRuns(run, before));
+  return before && (yield* tellEffect(run, before, [], yield* compareRuns(run, before, { mayImprove: true })));
 }

@@ -1,4 +1,5 @@
 /** The results that differ between two finished runs: a protocol's measures, and the answers that clients got. */
+
 import * as strings from '#strings/effects.ts';
 import * as scene from '#strings/scene.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
@@ -8,14 +9,7 @@ import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.
 import type { Measure } from '../../core/sim/protocol/work.ts';
 import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
 import type { Operation } from '../../core/sim/trace/trace-event.ts';
-import type { Gist } from './effect.ts';
-
-export interface Change {
-  /** `absorbed`: it is neither better nor worse. */
-  readonly kind: 'absorbed' | 'slower' | 'harm' | 'better';
-  readonly text: string;
-  readonly gist?: Gist;
-}
+import { type Change, endOfJob } from './compare-work.ts';
 
 const LONGEST_VALUE = 40;
 
@@ -25,12 +19,20 @@ export function changedMeasures(run: Simulation, without: Simulation): readonly 
     const other = others.find((one) => one.name === name);
     if (other === undefined || other.text === text) return [];
     const said = strings.instead(name, text, other.text);
-    if (cost === undefined || other.cost === undefined) return [{ kind: 'absorbed', text: said }];
+    if (cost === undefined || other.cost === undefined) return [{ kind: 'absorbed', name, text: said }];
     const more = cost.value - other.cost.value;
-    const kind = Math.abs(more) <= (cost.tolerance ?? 0) ? 'absorbed' : more > 0 ? cost.kind : 'better';
+    const gain = cost.kind === 'harm' ? 'better' : 'faster';
+    const kind = Math.abs(more) <= (cost.tolerance ?? 0) ? 'absorbed' : more > 0 ? cost.kind : gain;
     // Relative, because measures have different units.
     const size = more / (Math.abs(cost.value) + Math.abs(other.cost.value) || 1);
-    return [{ kind, text: said, gist: { topic: kind === 'harm' ? name : '', brief: said, size } }];
+    return [
+      {
+        kind,
+        name,
+        text: strings.insteadHere(name, text, other.text),
+        gist: { topic: kind === 'harm' ? name : '', brief: said, size },
+      },
+    ];
   });
 }
 
@@ -69,12 +71,20 @@ export function changedResult(run: Simulation, without: Simulation): readonly Ch
   const others = byKey(without);
   const answerTo = ({ result }: Operation) =>
     result === null ? scene.nothing : abridged(resultText(result), LONGEST_VALUE);
-  for (const [key, { operation }] of [...byKey(run)].reverse()) {
+  for (const [key, job] of [...byKey(run)].reverse()) {
+    const { operation } = job;
     const other = others.get(key)?.operation;
     if (operation?.status !== 'ok' || other?.status !== 'ok' || answerTo(operation) === answerTo(other)) continue;
     if (operation.op !== 'read' && isNarrated(run.protocol)) continue;
     const name = strings.answerTo(operationText(operation), operation.client, timeText(operation.invoke));
-    return [{ kind: 'absorbed', text: strings.instead(name, answerTo(operation), answerTo(other)) }];
+    return [
+      {
+        kind: 'absorbed',
+        name,
+        evidence: endOfJob(run, job),
+        text: strings.instead(name, answerTo(operation), answerTo(other)),
+      },
+    ];
   }
   return [];
 }

@@ -1,243 +1,259 @@
-/** Says how a run differs, for its users, from the run without some change. */
+/** Judges how a run differs, for its users, from the run without some change, and finds where that shows. */
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined, roundedLength, timeText } from '../../core/base/words.ts';
-import { withStatus } from '../../core/sim/define/obstacles.ts';
+import { joined } from '../../core/base/words.ts';
+import { tellWorstCut } from '../../core/sim/define/obstacles.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
-import type { Allowance } from '../extra-run.ts';
+import { type Allowance, extraRun } from '../extra-run.ts';
 import { shortened } from '../moments/moment.ts';
-import { type Account, accountOf, type Entry, isClearlyLonger, longestWait, waitOf } from '../outcome/account.ts';
+import { type Account, accountOf, runOnUntil } from '../outcome/account.ts';
+import { type Cause, causeOf, firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';
-import { tellEntries, tellLater, tellWhy } from '../outcome/tell-account.ts';
+import { tellEntries, tellLater } from '../outcome/tell-account.ts';
+import type { Evidence } from '../path/path.ts';
 import { datedFinding, findingOf } from '../standing.ts';
-import { type Change, changedMeasures, changedResult } from './changes.ts';
-import type { Comparison, EffectKind, Gist } from './effect.ts';
-import { tellReach } from './reach-of-change.ts';
+import { changedMeasures, changedResult } from './changes.ts';
+import {
+  type Change,
+  changedWaits,
+  countIn,
+  endOfJob,
+  gainedIn,
+  lessDoneIn,
+  newFailures,
+  peerOf,
+} from './compare-work.ts';
+import type { Effect, EffectVerdict, Gist } from './effect.ts';
+import { ACTS_AND_INPUTS, haveSame } from './reach-of-change.ts';
 
-/** More changed results than these would not be read. */
-const MOST_CHANGES = 2;
+export interface Comparison extends Pick<Effect, 'kind' | 'verdict' | 'result'> {
+  readonly gist?: Gist | undefined;
+  readonly evidence?: Evidence | undefined;
+  /** Why the work is undone, as the run alone shows it. */
+  readonly why?: (() => Cause) | undefined;
+  /** The other run has damage that this one lacks. */
+  readonly isHiding?: boolean;
+}
+
+type Found = Omit<Comparison, 'verdict'>;
+
+interface Settings {
+  readonly allowance?: Allowance | undefined;
+  /** The change may be meant to improve the run, as an option or a restart is. A fault never improves it. */
+  readonly mayImprove?: boolean;
+}
 
 /** Both runs must be finished. */
-export function* compareRuns(run: Simulation, without: Simulation, allowance?: Allowance): Pieces<Comparison> {
-  const [now, other] = [yield* accountOf(run), yield* accountOf(without, allowance)];
-  const measures = changedMeasures(run, without);
-  const changes = [...measures, ...changedWaits(now, other, measures), ...changedResult(run, without)];
-  const found = ofLoss(now, other, changes) ?? ofGain(now, other);
-  const decisive = (['slower', 'better'] as const).find((kind) => changes.some((one) => one.kind === kind));
-  if (found === undefined && changes.length === 0) {
-    const reach = yield* tellReach(run, without);
-    if (reach === undefined && onlyBrokenIn(other, now) === undefined)
-      return { kind: 'none', text: strings.nothingChanges };
-    return { kind: 'absorbed', text: joined([reach, tellSame(now, other, changes)]) };
+export function* compareRuns(
+  run: Simulation,
+  without: Simulation,
+  { allowance, mayImprove = false }: Settings = {},
+): Pieces<Comparison> {
+  const now = yield* accountOf(run);
+  const other = yield* accountOf(without, allowance);
+  const waits = changedWaits(now, other);
+  const measures = (yield* lastingChanges(now, other, allowance)).filter(({ name }) =>
+    waits.every((one) => one.name !== name),
+  );
+  const changes = [...waits, ...changedResult(run, without), ...measures];
+  const avoided = ofDamage(other, now);
+
+  const loss = ofDamage(now, other) ?? ofUndone(now, other) ?? ofChange(now, changes, 'harm');
+  if (loss !== undefined) {
+    const result = joined([loss.result, avoided && tellAvoided(now, other, avoided)]);
+    return { ...loss, verdict: loss.kind, result, isHiding: avoided !== undefined };
   }
-  const kind = found?.kind ?? decisive ?? 'absorbed';
-  const listed = changes
-    .filter((one) => one.kind !== 'better' || kind === 'better' || (kind === 'slower' && measures.includes(one)))
-    .sort((a, b) => Number(b.kind === kind) - Number(a.kind === kind));
-  const details = [...new Set(listed.map(({ text }) => text))].slice(0, MOST_CHANGES);
-  const gist = found?.text ? found.gist : largestGist(changes, kind);
-  if (found === undefined) return { kind, text: shortened(joined([...details, tellSame(now, other, changes)])), gist };
-  const price = kind === 'better' && changes.find((one) => one.kind === 'slower')?.text;
-  const avoided = kind === 'better' || kind === 'absorbed' ? '' : tellAvoided(now, other) || tellExcused(now, other);
+  const slower = ofChange(now, changes, 'slower');
+  const gain = ofGain(now, other, avoided) ?? (slower ? undefined : ofChange(other, changes, 'better'));
+  const rest = tellRest(now, other);
+  if (gain !== undefined) {
+    const result = joined([
+      gain.result,
+      slower && strings.withIt(slower.result),
+      goesWrong(now) && strings.stillGoesWrong,
+    ]);
+    return { ...gain, verdict: mayImprove ? 'better' : 'hides', result, isHiding: true };
+  }
+  if (slower !== undefined) {
+    const less = changes.find(({ kind }) => kind === 'better')?.text;
+    return { ...slower, verdict: 'slower', result: joined([slower.result, less, goesWrong(now) && rest]) };
+  }
+  const faster = mayImprove && changes.find(({ kind }) => kind === 'faster');
+  if (faster)
+    return { ...faster, kind: 'better', verdict: 'faster', result: joined([faster.text, goesWrong(now) && rest]) };
+  if (changes.length === 0 && isJudgedAlike(now, other) && (yield* haveSame(ACTS_AND_INPUTS, run.trace, without.trace)))
+    return { kind: 'none', verdict: 'none', result: strings.nothingChanges };
+  const change = changes.find(({ kind }) => kind === 'absorbed');
   return {
-    kind,
-    text: shortened(joined([found.text || joined(details), price && strings.withIt(price), avoided])),
-    gist,
+    kind: 'absorbed',
+    verdict: verdictOfEqual(now, other, mayImprove),
+    result: joined([change?.text, rest]),
+    evidence: change?.evidence,
   };
 }
 
-function largestGist(changes: readonly Change[], kind: EffectKind): Gist | undefined {
-  const gists = changes.flatMap((one) => (one.kind === kind && one.gist) || []);
-  return gists.sort((a, b) => Math.abs(b.size) - Math.abs(a.size))[0];
+function verdictOfEqual(now: Account, other: Account, mayImprove: boolean): EffectVerdict {
+  if (goesWrong(now)) return goesWrong(other) ? 'fails-anyway' : 'undecided';
+  if (goesWrong(other)) return mayImprove ? 'better' : 'hides';
+  if (now.told?.result === 'open' || (now.status === 'pending' && now.later === undefined)) return 'undecided';
+  return mayImprove ? 'same' : 'absorbed';
 }
 
-/** The worst thing that only this run has. */
-function ofLoss(now: Account, other: Account, changes: readonly Change[]): Comparison | undefined {
-  const broken = onlyBrokenIn(now, other);
-  if (broken !== undefined)
-    return {
-      kind: 'broken',
-      text: (isBroken(other) ? strings.breaksAnother : strings.breaksClaim)(datedFinding(now.run, broken)),
-      gist: { topic: broken.claim, brief: shortened(findingOf(now.run, broken)), size: 0 },
-    };
-  const entries = lessDoneIn(now, other);
-  if (now.told?.result === 'harm' && other.told?.result !== 'harm' && !isBroken(other)) {
-    const amount = tellEntries(entries);
-    const gist = { topic: 'outcome', brief: shortened(now.told.text), size: 0 };
-    return { kind: 'harm', text: joined([now.told.text, now.told.text.includes(amount) ? '' : amount]), gist };
+/** Where both runs do harm, one may merely be ahead of the other when they end. So both go on. */
+function* lastingChanges(now: Account, other: Account, allowance: Allowance | undefined): Pieces<readonly Change[]> {
+  const changes = changedMeasures(now.run, other.run);
+  const isHarm = ({ kind }: Change) => kind === 'harm' || kind === 'better';
+  const world = () => passingWorld(other.run, other.run.reached);
+  if (
+    now.told?.result !== 'harm' ||
+    other.told?.result !== 'harm' ||
+    !changes.some(isHarm) ||
+    tellWorstCut(world()) === ''
+  )
+    return changes;
+  const longer = ({ run }: Account) => extraRun(run, { ...run.scenario, duration: runOnUntil(run) }, allowance);
+  const run = yield* longer(now);
+  const without = yield* longer(other);
+  const later = run && without ? changedMeasures(run, without) : changes;
+  return changes.filter(
+    (one) => !isHarm(one) || later.some(({ name, kind }) => name === one.name && kind === one.kind),
+  );
+}
+
+/** A broken claim, or harm, that only the first run has. */
+function ofDamage(one: Account, other: Account): Found | undefined {
+  const { run, told } = one;
+  const broken = onlyBrokenIn(one, other);
+  const entries = lessDoneIn(one, other);
+  const undone = entries.length > 0 ? endOfJob(other.run, newFailures(entries, other)[0]?.[1]) : { run, events: [] };
+  if (broken !== undefined) {
+    const { at, type, claim, events } = broken;
+    const gist = { topic: claim, brief: shortened(findingOf(run, broken)), size: 0 };
+    const last = at === null || events.some((id) => run.trace.at(id) === at) ? [] : [run.trace.countAt(at) - 1];
+    const evidence =
+      type === 'safety' ? { run, events: [...events, ...last].sort((a, b) => a - b), isTold: true } : undone;
+    return { kind: 'broken', result: datedFinding(run, broken), gist, evidence };
   }
-  if (entries.length === 0) return changes.some(({ kind }) => kind === 'harm') ? { kind: 'harm', text: '' } : undefined;
+  if (told?.result !== 'harm' || other.told?.result === 'harm' || isBroken(other)) return undefined;
+  const amount = tellEntries(entries);
+  const gist = { topic: 'outcome', brief: shortened(told.text), size: 0 };
+  return {
+    kind: 'harm',
+    result: joined([told.text, !told.text.includes(amount) && amount]),
+    gist,
+    evidence: { run, events: [] },
+  };
+}
+
+function ofUndone(now: Account, other: Account): Found | undefined {
+  const { run, told } = now;
+  // A fault that blocks the work also excuses a claim of progress. It then stands in that claim's place.
+  const isExcused = (onlyBrokenIn(other, now)?.type ?? 'safety') !== 'safety' && gainedIn(now, other).length === 0;
+  const less = lessDoneIn(now, other);
+  const entries = less.length === 0 && isExcused ? now.entries.filter(({ status }) => status === 'short') : less;
+  if (entries.length === 0) return undefined;
   const more = (...statuses: Job['status'][]) =>
     entries.reduce((sum, one) => sum + countIn(one, statuses) - countIn(peerOf(one, other), statuses), 0);
-  const before = entries.flatMap((one) => peerOf(one, other) ?? []).filter(({ status }) => status === 'short');
-  const text = joined([
-    tellEntries(entries),
-    tellLater(now, entries),
-    tellWhy(
-      now.run,
-      entries.map((one) => withNewFailuresFirst(one, peerOf(one, other))),
-    ),
-    before.length > 0 && tellEntries(before) !== tellEntries(entries) ? strings.withoutIt(tellEntries(before)) : '',
-  ]);
-  const gist = {
-    topic: entries.map(({ work }) => work.id).join(),
-    brief: entries[0]?.work.id === PROBE ? strings.outOfService : tellEntries(entries),
-    safe: entries.length === 1 && !isBroken(now) && now.told?.result === 'fine' ? now.told.safe : undefined,
-    size: more('refused', 'waiting', 'abandoned'),
-  };
-  return { kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck', text, gist };
-}
-
-function withNewFailuresFirst(entry: Entry, peer: Entry | undefined): Entry {
-  const wasDone = (key: string) => Number((peer?.jobs.get(key)?.status ?? 'done') === 'done');
-  return { ...entry, undone: new Map([...entry.undone].sort(([a], [b]) => wasDone(b) - wasDone(a))) };
-}
-
-function ofGain(now: Account, other: Account): Comparison | undefined {
-  const avoided = tellAvoided(now, other);
-  const canAsk = passingWorld(now.run, now.run.reached).processes.some(
-    ({ client, status }) => client && status === 'up',
+  const amount = tellEntries(entries);
+  const before = tellEntries(
+    entries.flatMap((one) => peerOf(one, other) ?? []).filter(({ status }) => status === 'short'),
   );
-  // Fewer undone jobs are a gain only if more are done: a crash may just remove the process that waited.
-  const hasMoreDone = (one: Entry) => countIn(peerOf(one, now), ['done']) > countIn(one, ['done']);
-  const entries = lessDoneIn(other, now).filter(
-    (one) =>
-      (one.work.id === PROBE && canAsk) ||
-      (one.work.isOngoing
-        ? peerOf(one, now)?.status !== 'short' || (goneIn(now, other).length === 0 && hasMoreDone(one))
-        : hasMoreDone(one)),
-  );
-  if (avoided === '' && entries.length === 0) return undefined;
-  const peers = entries.flatMap((one) => peerOf(one, now) ?? []);
-  // The runs may differ only after their end.
-  if (avoided === '' && tellEntries(peers) === tellEntries(entries)) return undefined;
-  const done = now.status === 'done' ? tellEntries(peers) : '';
-  const text = avoided || joined([tellEntries(peers), strings.withoutIt(tellEntries(entries))]);
+  const [job = firstUndone(entries), peer] = newFailures(entries, other)[0] ?? [];
   return {
-    kind: avoided && isBroken(now) ? 'absorbed' : 'better',
-    text: joined([text, avoided && isBroken(now) ? strings.anotherBreaks : '']),
-    gist: { topic: 'damage', brief: avoided ? strings.avoidsDamage : done || strings.lessUndone, size: 0 },
+    kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck',
+    result: joined([amount, tellLater(now, entries), before !== '' && before !== amount && strings.withoutIt(before)]),
+    evidence: job?.status === 'refused' ? endOfJob(run, job) : endOfJob(peer ? other.run : run, peer ?? job),
+    why: () => causeOf(run, entries, job),
+    gist: {
+      topic: entries.map(({ work }) => work.id).join(),
+      brief: entries[0]?.work.id === PROBE ? strings.outOfService : amount,
+      safe: entries.length === 1 && !isBroken(now) && told?.result === 'fine' ? told.safe : undefined,
+      size: more('refused', 'waiting', 'abandoned'),
+    },
   };
 }
 
-/** The damage that only the other run has. */
-function tellAvoided(now: Account, other: Account): string {
-  // The same harm, which a claim has merely not judged this time.
-  if (!isBroken(now) && now.told?.result === 'harm' && now.told.text === other.told?.text) return '';
-  const broken = onlyBrokenIn(other, now);
-  if (broken !== undefined)
-    return isOnlyExcused(broken, now) ? '' : strings.savesClaim(datedFinding(other.run, broken));
-  const isAvoided = other.told?.result === 'harm' && now.told?.result !== 'harm' && !isBroken(now);
-  return isAvoided ? strings.withoutIt(other.told.text) : '';
+/** The first change of this kind, which shows in the run of `account`. */
+function ofChange({ run }: Account, changes: readonly Change[], kind: 'harm' | 'slower' | 'better'): Found | undefined {
+  const all = changes.filter((one) => one.kind === kind);
+  const [gist] = all.flatMap((one) => one.gist ?? []).sort((a, b) => Math.abs(b.size) - Math.abs(a.size));
+  return all[0] && { kind, result: all[0].text, gist, evidence: all[0].evidence ?? { run, events: [] } };
+}
+
+function ofGain(now: Account, other: Account, avoided: Found | undefined): Found | undefined {
+  if (avoided !== undefined && !isBroken(now) && !isUnjudged(now, other)) {
+    const gist = { topic: 'damage', brief: strings.avoidsDamage, size: 0 };
+    return { kind: 'better', result: tellAvoided(now, other, avoided), gist, evidence: avoided.evidence };
+  }
+  const entries = gainedIn(now, other);
+  if (entries.length === 0) return undefined;
+  const done = tellEntries(entries.flatMap((one) => peerOf(one, now) ?? []));
+  return {
+    kind: 'better',
+    result: joined([done, strings.withoutIt(tellEntries(entries))]),
+    gist: { topic: 'damage', brief: (now.status === 'done' && done) || strings.lessUndone, size: 0 },
+    evidence: endOfJob(now.run, newFailures(entries, now)[0]?.[1]),
+  };
 }
 
 /** A fault can put a run outside a claim's assumptions. The same thing may then happen without being judged. */
-function isOnlyExcused({ claim, type }: Verdict, { run, told, status }: Account): boolean {
-  const isUpheld = run.verdicts.some((one) => one.claim === claim && one.holds === true);
-  return (!isUpheld && told?.result === 'harm') || (type !== 'safety' && status === 'short');
-}
-
-/** Names the claim that only the other run breaks, and why this run leaves it undecided. */
-function tellExcused(now: Account, other: Account): string {
+function isUnjudged(now: Account, other: Account): boolean {
+  const { run, told, status } = now;
   const broken = onlyBrokenIn(other, now);
-  if (broken === undefined) return '';
-  const undecided = now.run.verdicts.find(({ claim, holds }) => claim === broken.claim && holds === null);
-  return joined([
-    strings.savesClaim(datedFinding(other.run, broken)),
-    strings.onlyExcuses,
-    undecided?.message && findingOf(now.run, undecided),
-  ]);
+  const isUpheld = run.verdicts.some(({ claim, holds }) => claim === broken?.claim && holds === true);
+  if (broken === undefined) return false;
+  return (
+    (told?.result === 'harm' && (!isUpheld || told.text === other.told?.text)) ||
+    (broken.type !== 'safety' && status === 'short')
+  );
 }
 
-/** What stays as it is. */
-function tellSame(now: Account, other: Account, changes: readonly Change[]): string {
-  if (onlyBrokenIn(other, now) !== undefined) return joined([strings.harmAnyway, tellExcused(now, other)]);
+function tellAvoided(now: Account, other: Account, { kind, result }: Found): string {
+  if (kind !== 'broken') return strings.withoutIt(result);
+  const claim = onlyBrokenIn(other, now)?.claim;
+  const undecided = now.run.verdicts.find((one) => one.claim === claim && one.holds === null);
+  return joined([strings.savesClaim(result), undecided?.message && strings.isUndecided(findingOf(now.run, undecided))]);
+}
+
+/** How a run ends that is no better and no worse. */
+function tellRest(now: Account, other: Account): string {
+  const avoided = ofDamage(other, now);
+  if (avoided !== undefined)
+    return joined([tellAvoided(now, other, avoided), isBroken(now) ? strings.anotherBreaks : strings.stillGoesWrong]);
   if (isBroken(now)) return strings.breaksAnyway;
-  if (now.told?.result === 'harm')
-    return changes.length === 0 && now.told.text === other.told?.text ? strings.sameHarm : strings.harmAnyway;
-  const short = now.entries.filter(({ status }) => status === 'short');
-  if (short.length > 0) {
-    const isSame = tellEntries(short) === tellEntries(short.flatMap((one) => peerOf(one, other) ?? []));
-    return isSame ? strings.eitherWay(tellEntries(short)) : joined([tellEntries(short), strings.shortAnyway]);
-  }
+  if (now.told?.result === 'harm') return strings.harmAnyway;
+  const [short = '', before = ''] = [now, other].map(({ entries }) =>
+    tellEntries(entries.filter(({ status }) => status === 'short')),
+  );
+  if (short !== before) return joined([short, before !== '' && strings.withoutIt(before)]);
+  if (short !== '') return strings.eitherWay(short);
+  if (now.told?.result === 'open') return now.told.text;
   const planned = now.entries.filter(({ work }) => !work.isOngoing);
   if (planned.length > 1 && now.status === 'done') return strings.allDone;
-  return tellEntries(planned.length > 0 ? planned : now.entries) || strings.noClaimBreaks;
+  return (
+    joined([tellEntries(planned.length > 0 ? planned : now.entries), tellLater(now, now.entries)]) ||
+    strings.noClaimBreaks
+  );
 }
 
-/** For each kind of work, the wait that has grown most, or else the one that has shrunk most. */
-function changedWaits(now: Account, other: Account, measures: readonly Change[]): readonly Change[] {
-  const gone = goneIn(now, other);
-  return now.entries.flatMap((entry): Change[] => {
-    const pairs = waitPairs(entry, peerOf(entry, other), gone).sort(([a, b], [c, d]) => c - d - (a - b));
-    const longer = pairs.find(([wait, before]) => isClearlyLonger(now.run.scenario, wait, before));
-    const shorter = pairs.findLast(([wait, before]) => isClearlyLonger(now.run.scenario, before, wait));
-    const pair = longer ?? shorter;
-    if (pair === undefined || measures.some(({ text }) => text.startsWith(entry.work.wait))) return [];
-    const name = pair[2] ? strings.countedFrom(entry.work.wait, timeText(pair[2])) : entry.work.wait;
-    const text = strings.instead(name, roundedLength(pair[0]), roundedLength(pair[1]));
-    const [most, mostBefore] = [entry, peerOf(entry, other)].map((one) => longestWait([...(one?.jobs.values() ?? [])]));
-    const hasMoved = longer && shorter && !isClearlyLonger(now.run.scenario, most ?? 0, mostBefore ?? 0);
-    if (hasMoved)
-      return [
-        {
-          kind: 'absorbed',
-          text: joined([text, strings.anotherWait(roundedLength(shorter[0]), roundedLength(shorter[1]))]),
-        },
-      ];
-    const brief = strings.instead(entry.work.wait, roundedLength(pair[0]), roundedLength(pair[1]));
-    const size = pair[0] - pair[1];
-    const gist = { topic: '', brief, size, ...(longer && { briefest: strings.slowerBy(roundedLength(size)) }) };
-    return [{ kind: longer ? 'slower' : 'better', text, gist }];
-  });
+function isJudgedAlike(now: Account, other: Account): boolean {
+  const judged = ({ run, entries }: Account) => [
+    run.verdicts
+      .filter(
+        ({ claim }) =>
+          other.run.verdicts.some((one) => one.claim === claim) && now.run.verdicts.some((one) => one.claim === claim),
+      )
+      .map(({ holds }) => holds),
+    entries.map(({ tally }) => tally),
+  ];
+  return isSame(judged(now), judged(other));
 }
 
-/** The processes that are down at the end of `now` alone. */
-function goneIn(now: Account, other: Account): readonly ProcessId[] {
-  const downIn = ({ run }: Account) => withStatus(passingWorld(run, run.reached), 'crashed', run.trace.lanes);
-  return downIn(now).filter((id) => !downIn(other).includes(id));
-}
-
-/** A wait is no shorter just because its process is `gone`. */
-function waitPairs(
-  { work, jobs }: Entry,
-  peer: Entry | undefined,
-  gone: readonly (ProcessId | undefined)[],
-): (readonly [now: number, before: number, from?: number])[] {
-  if (work.isOngoing) {
-    const [own, others] = [[...jobs.values()], [...(peer?.jobs.values() ?? [])]];
-    // A wait that has not ended may be the longest.
-    const isKnown = others.length > 0 && [...own, ...others].every(({ status }) => status !== 'waiting');
-    const isCutShort = gone.length > 0 && longestWait(own) < longestWait(others);
-    return isKnown && !isCutShort ? [[longestWait(own), longestWait(others)]] : [];
-  }
-  return [...jobs].flatMap(([key, job]) => {
-    const before = peer?.jobs.get(key);
-    if (before && gone.includes(job.process) && waitOf(job) < waitOf(before)) return [];
-    return job.status === 'done' && before?.status === 'done' ? [[waitOf(job), waitOf(before), job.from] as const] : [];
-  });
-}
-
-/** With as much undone, no answer is worse than a refusal. A run that is short of planned work was not probed. */
-function lessDoneIn(one: Account, other: Account): readonly Entry[] {
-  const undone = (entry: Entry | undefined, statuses: readonly Job['status'][]) =>
-    entry?.status === 'short' ? countIn(entry, statuses) : 0;
-  return one.entries.filter((entry) => {
-    if (entry.work.id === PROBE) return other.status !== 'short';
-    const more = (...statuses: Job['status'][]) => undone(entry, statuses) - undone(peerOf(entry, other), statuses);
-    return (more('refused', 'abandoned', 'waiting') || more('abandoned', 'waiting')) > 0;
-  });
-}
-
-function countIn(entry: Entry | undefined, statuses: readonly Job['status'][]): number {
-  return [...(entry?.jobs.values() ?? [])].filter(({ status }) => statuses.includes(status)).length;
-}
-
-function peerOf({ work }: Entry, { entries }: Account): Entry | undefined {
-  return entries.find((one) => one.work.id === work.id);
+function goesWrong(account: Account): boolean {
+  return isBroken(account) || account.told?.result === 'harm' || account.status === 'short';
 }
 
 function isBroken({ run }: Account): boolean {

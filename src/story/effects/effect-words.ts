@@ -1,7 +1,7 @@
 import * as strings from '#strings/effect-labels.ts';
-import type { EffectKind } from './effect.ts';
+import type { EffectVerdict } from './effect.ts';
 
-export const EFFECT_WORDS: Readonly<Record<EffectKind, string>> = {
+export const EFFECT_WORDS: Readonly<Record<EffectVerdict, string>> = {
   none: strings.none,
   absorbed: strings.absorbed,
   slower: strings.slower,
@@ -11,4 +11,9 @@ export const EFFECT_WORDS: Readonly<Record<EffectKind, string>> = {
   broken: strings.broken,
   better: strings.better,
   unknown: strings.unknown,
+  'fails-anyway': strings.failsAnyway,
+  undecided: strings.undecided,
+  same: strings.same,
+  hides: strings.hides,
+  faster: strings.faster,
 };

@@ -1,3 +1,5 @@
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+
 /** `unknown`: the run without the fault was too costly to compute. The other kinds are in docs/effects.md. */
 export type EffectKind =
   | 'none'
@@ -10,10 +12,28 @@ export type EffectKind =
   | 'better'
   | 'unknown';
 
-/** How a run differs from the run without some change. Its text names processes by id. */
+/** What the page calls an effect. It divides the kinds `absorbed` and `better`. */
+export type EffectVerdict = EffectKind | 'fails-anyway' | 'undecided' | 'same' | 'hides' | 'faster';
+
+export interface PathStep {
+  /** Absent for something that does not happen. */
+  readonly event?: EventId | undefined;
+  readonly text: string;
+}
+
+/** How a run differs from the run without some change. Its texts name processes by id. */
 export interface Effect {
   readonly kind: EffectKind;
+  readonly verdict: EffectVerdict;
+  /** The steps, and then the result. */
   readonly text: string;
+  /** The events from the change to its result, ascending. */
+  readonly path: readonly EventId[];
+  readonly steps: readonly PathStep[];
+  /** What becomes of the claims and the work. */
+  readonly result: string;
+  /** The indices of the faults whose damage it prevents. */
+  readonly hides: readonly number[];
 }
 
 /** The core of a gain or a loss, by which the effects of many runs are grouped and ranked. */
@@ -30,13 +50,11 @@ export interface Gist {
   readonly size: number;
 }
 
-export interface Comparison extends Effect {
-  readonly gist?: Gist | undefined;
-}
-
 export interface FaultEffect extends Effect {
   /** Its index in the scenario. */
   readonly fault: number;
   /** The faults, this one included, that have this effect jointly. */
   readonly together?: readonly number[];
+  /** Later faults that would have had this effect in its place. */
+  readonly standIns?: readonly number[];
 }

@@ -1,16 +1,18 @@
 /** The effect of each fault of a run, computed from the run without it (docs/effects.md). */
+
 import * as strings from '#strings/effects.ts';
+import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined } from '../../core/base/words.ts';
+import { joined, timeText } from '../../core/base/words.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { type Allowance, extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
 import { groupOf } from '../moments/fault-marks.ts';
-import { tellMoot } from '../moments/tell-fault.ts';
+import { tellFault, tellMoot } from '../moments/tell-fault.ts';
 import { isAction, originOf } from '../origin.ts';
-import { compareRuns } from './compare-runs.ts';
+import { type Comparison, compareRuns } from './compare-runs.ts';
 import type { Effect, EffectKind, FaultEffect } from './effect.ts';
-import { reasonFor } from './reasons.ts';
+import { plainEffect, tellEffect, withResult } from './tell-effect.ts';
 
 /** For all the extra runs of one scenario. */
 const ALL_WORK = 6 * RUN_WORK;
@@ -30,90 +32,133 @@ function* findEffects(run: Simulation): Pieces<readonly FaultEffect[]> {
   const allowance = { left: ALL_WORK };
   const applied = new Set(eventsOfKind(trace, 'fault').map((id) => trace.subject(id)));
   const effects = new Map<number, FaultEffect>();
-  const harmless: number[] = [];
   // The user's latest fault comes first, in case the allowance runs out.
   for (const index of [...originOf(run).ownFaults.toReversed(), ...scenario.faults.keys()]) {
     const fault = scenario.faults[index];
     if (fault === undefined || effects.has(index)) continue;
-    if (!applied.has(index) && run.status === 'finished') {
-      effects.set(index, { fault: index, kind: 'none', text: joined([strings.nothingChanges, tellMoot(run, fault)]) });
-      // Another fault may have taken its target, and so cover for it.
-      if (groupOf(run, index).length === 1 && !isAction(run, fault)) harmless.push(index);
-      continue;
-    }
-    const group = groupOf(run, index).filter((one) => one === index || applied.has(one));
-    const { kind, text } = yield* effectOf(run, [], group, allowance);
-    if (group.length > 1) share(effects, group, { kind, text: strings.ofGroup(group.length, text) });
-    else {
-      const reason = DAMAGE.includes(kind) ? yield* needOfOthers(run, index, allowance) : reasonFor(run, index, kind);
-      effects.set(index, {
-        fault: index,
-        kind,
-        text: joined(kind === 'none' || DAMAGE.includes(kind) ? [text, reason] : [reason, text]),
-      });
-      if (isHarmless(kind) && !isAction(run, fault)) harmless.push(index);
-    }
+    const isMoot = !applied.has(index) && run.status === 'finished';
+    const group = isMoot ? [index] : groupOf(run, index).filter((one) => one === index || applied.has(one));
+    const effect = isMoot
+      ? plainEffect('none', joined([tellMoot(run, fault), strings.nothingChanges]))
+      : yield* effectOf(run, group, allowance);
+    share(effects, group, group.length > 1 ? withResult(effect, strings.ofGroup(group.length, effect.result)) : effect);
   }
-  const unnoticed = harmless.filter((index) => effects.get(index)?.kind !== 'slower');
-  const covered =
-    (yield* coveredEffect(run, harmless, DAMAGE, allowance)) ??
-    (yield* coveredEffect(run, unnoticed, ['slower'], allowance));
-  if (covered !== undefined) {
-    const hasMoot = covered.faults.some((index) => !applied.has(index));
-    share(effects, covered.faults, { ...covered, text: joined([covered.text, hasMoot && strings.oneIsMoot]) });
-  }
+  yield* blameCovering(run, effects, allowance);
   return [...effects.values()].sort((a, b) => a.fault - b.fault);
 }
 
-/** A short delay can push work into another fault's outage. The sentence then names that outage, so this explains it. */
-function* needOfOthers(run: Simulation, index: number, allowance: Allowance): Pieces<string | undefined> {
-  const { faults } = run.scenario;
-  const others = faults.flatMap((fault, other) => (other === index || isAction(run, fault) ? [] : [other]));
-  if (others.length === 0 || !originOf(run).ownFaults.includes(index)) return undefined;
-  const { kind } = yield* effectOf(run, others, [...others, index], allowance);
-  return isHarmless(kind) ? strings.onlyWithOthers : undefined;
+function* effectOf(run: Simulation, faults: readonly number[], allowance: Allowance): Pieces<Effect> {
+  const compared = yield* compareWithout(run, [], faults, allowance);
+  if (compared === undefined) return plainEffect('unknown', strings.notComputed);
+  const effect = yield* tellEffect(run, compared.without, faults, compared);
+  const others = disturbances(run).filter((one) => !faults.includes(one));
+  if (!faults.some((one) => originOf(run).ownFaults.includes(one)) && !compared.isHiding) return effect;
+  const hides: number[] = [];
+  for (const other of compared.isHiding ? others : [])
+    if (isDamage(yield* compareWithout(run, faults, [...faults, other], allowance))) hides.push(other);
+  // A short delay can push work into another fault's outage.
+  const alone =
+    isDamage(compared) && others.length > 0 && faults.length === 1
+      ? yield* compareWithout(run, others, [...others, ...faults], allowance)
+      : undefined;
+  const hidden = hides.length > 0 ? strings.hidesFaults(labelsOf(run, hides)) : '';
+  return withResult(
+    { ...effect, hides },
+    effect.result,
+    effect.verdict !== 'better' && hidden,
+    alone && !isDamage(alone) && strings.onlyWithOthers,
+  );
 }
 
-function isHarmless(kind: EffectKind): boolean {
-  return kind === 'none' || kind === 'absorbed' || kind === 'slower';
+/** Faults that are harmless one by one get their joint effect, if they act before it. */
+function* blameCovering(run: Simulation, effects: Map<number, FaultEffect>, allowance: Allowance): Pieces {
+  const ofKind = (...kinds: EffectKind[]) =>
+    disturbances(run).filter(
+      (one) => groupOf(run, one).length === 1 && kinds.some((kind) => kind === effects.get(one)?.kind),
+    );
+  const faults =
+    (yield* coveringFaults(run, ofKind('none', 'absorbed', 'slower'), DAMAGE, allowance)) ??
+    (yield* coveringFaults(run, ofKind('none', 'absorbed'), ['slower'], allowance));
+  if (faults === undefined) return;
+  const { trace } = run;
+  const effect = yield* effectOf(run, faults, allowance);
+  const causes = faults.filter((one) =>
+    effect.path.some((id) => trace.kind(id) === 'fault' && trace.subject(id) === one),
+  );
+  const standIns = faults.filter((one) => !causes.includes(one));
+  if (causes.length === 0) return;
+  const joint = withResult(effect, effect.result, causes.length > 1 && strings.ofCovering(causes.length));
+  share(effects, causes, { ...joint, ...(standIns.length > 0 && { standIns }) });
+  for (const fault of standIns) {
+    const own = present(effects.get(fault), 'effect');
+    share(effects, [fault], withResult(own, own.result, strings.standsIn(labelsOf(run, causes))));
+  }
 }
 
-function share(effects: Map<number, FaultEffect>, faults: readonly number[], { kind, text }: Effect): void {
-  for (const fault of faults) effects.set(fault, { fault, kind, text, together: faults.toSorted((a, b) => a - b) });
+function share(effects: Map<number, FaultEffect>, faults: readonly number[], effect: Effect): void {
+  const together = faults.length > 1 && { together: faults.toSorted((a, b) => a - b) };
+  for (const fault of faults) effects.set(fault, { fault, ...effect, ...together });
 }
 
-/** Compares the run without the faults `absent` to the run without the faults `removed`. */
-function* effectOf(
+function disturbances(run: Simulation): readonly number[] {
+  return run.scenario.faults.flatMap((fault, index) => (isAction(run, fault) ? [] : [index]));
+}
+
+function isDamage(compared: Comparison | undefined): boolean {
+  return compared !== undefined && DAMAGE.includes(compared.kind);
+}
+
+function labelsOf(run: Simulation, faults: readonly number[]): readonly string[] {
+  const { trace, scenario } = run;
+  const begins = eventsOfKind(trace, 'fault').filter((id) => trace.word(id) === 'begin');
+  return faults.map((index) => {
+    const fault = present(scenario.faults[index], 'fault');
+    const event = begins.find((id) => trace.subject(id) === index) ?? 0;
+    const { title } = tellFault(run, {
+      index,
+      fault,
+      phase: 'begin',
+      event: fault.kind === 'crash' || fault.kind === 'pause' ? event + 1 : event,
+      events: [],
+    });
+    return strings.faultAt(title, timeText(event > 0 ? trace.at(event) : fault.at));
+  });
+}
+
+/** Compares the run without the faults `absent` to the run without the faults `removed`. undefined: it costs too much. */
+function* compareWithout(
   run: Simulation,
   absent: readonly number[],
   removed: readonly number[],
   allowance: Allowance,
-): Pieces<Effect> {
-  const unknown: Effect = { kind: 'unknown', text: strings.notComputed };
-  if (run.status !== 'finished') return unknown;
+): Pieces<(Comparison & { readonly without: Simulation }) | undefined> {
+  if (run.status !== 'finished') return undefined;
   // A comparison reads both runs whole, even where they share their past.
   allowance.left -= run.trace.length;
   const now = absent.length === 0 ? run : yield* extraRun(run, withoutFaults(run.scenario, absent), allowance);
   const without = now && (yield* extraRun(run, withoutFaults(run.scenario, removed), allowance));
-  return now && without ? yield* compareRuns(now, without, allowance) : unknown;
+  const mayImprove = run.scenario.faults.every(
+    (fault, index) =>
+      !removed.includes(index) || absent.includes(index) || fault.kind === 'restart' || isAction(run, fault),
+  );
+  return now && without && { ...(yield* compareRuns(now, without, { allowance, mayImprove })), without };
 }
 
 /**
  * Faults can cover for each other, so that taking back only one helps nothing. To blame no bystander, this finds a
  * smallest set that does the damage, and adds each fault that can stand in for one of its members.
  */
-function* coveredEffect(
+function* coveringFaults(
   run: Simulation,
   harmless: readonly number[],
   kinds: readonly EffectKind[],
   allowance: Allowance,
-): Pieces<(Effect & { readonly faults: readonly number[] }) | undefined> {
-  if (harmless.length < 2) return undefined;
-  const all = yield* effectOf(run, [], harmless, allowance);
-  if (!kinds.includes(all.kind)) return undefined;
+): Pieces<readonly number[] | undefined> {
+  const kind = harmless.length < 2 ? undefined : (yield* compareWithout(run, [], harmless, allowance))?.kind;
+  if (kind === undefined || !kinds.includes(kind)) return undefined;
   function* suffice(kept: readonly number[]): Pieces<boolean> {
     const absent = harmless.filter((one) => !kept.includes(one));
-    return kept.length > 0 && (yield* effectOf(run, absent, harmless, allowance)).kind === all.kind;
+    return kept.length > 0 && (yield* compareWithout(run, absent, harmless, allowance))?.kind === kind;
   }
   let core = harmless;
   for (const fault of harmless) {
@@ -124,7 +169,7 @@ function* coveredEffect(
   for (const fault of harmless)
     for (const place of core.keys())
       if (!faults.includes(fault) && (yield* suffice(core.with(place, fault)))) faults.push(fault);
-  const fewest = faults.length < harmless.length ? yield* effectOf(run, [], faults, allowance) : all;
-  const [blamed, { kind, text }] = fewest.kind === all.kind ? [faults, fewest] : [harmless, all];
-  return { faults: blamed, kind, text: strings.ofCovering(blamed.length, text) };
+  return faults.length < harmless.length && (yield* compareWithout(run, [], faults, allowance))?.kind === kind
+    ? faults
+    : harmless;
 }

@@ -8,12 +8,11 @@ import type { Fault } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { hasArrived } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-marks.ts';
-import type { EffectKind } from './effect.ts';
+import type { EffectVerdict } from './effect.ts';
 
 /** The fault must have been applied, unless its effect is unknown. */
-export function reasonFor(run: Simulation, index: number, kind: EffectKind): string | undefined {
-  if (kind === 'better' && run.scenario.network.loss + run.scenario.network.duplicate > 0) return strings.mayBeLuck;
-  if (kind !== 'none' && kind !== 'absorbed' && kind !== 'slower') return undefined;
+export function reasonFor(run: Simulation, index: number, kind: EffectVerdict): string | undefined {
+  if (kind !== 'none' && kind !== 'absorbed') return undefined;
   const { scenario, protocol, trace } = run;
   const fault = present(scenario.faults[index], 'fault');
   const begin = present(
@@ -31,14 +30,8 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind): str
     'process' in fault &&
     withStatus(before, 'up', [fault.process]).length === 0;
   const own = wasStopped ? undefined : protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
-  if (own !== undefined) return own;
-  const losses = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault));
-  if (kind === 'none') return losses.length > 0 ? strings.noTraffic : ofNothing(run, fault, begin);
-  const isShared = scenario.faults.some((other) => other !== fault && losses.some(isLostTo(trace, other)));
-  if (losses.length === 0 || isShared) return undefined;
-  return fault.kind === 'crash'
-    ? strings.lostAtProcess(losses.length, fault.process)
-    : strings.lostOnLinks(losses.length);
+  if (own !== undefined || kind !== 'none') return own;
+  return eventsOfKind(trace, 'lost').some(isLostTo(trace, fault)) ? strings.noTraffic : ofNothing(run, fault, begin);
 }
 
 function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | undefined {

@@ -17,8 +17,8 @@ export const GRADE_WORDS: Readonly<Record<Grade, string>> = {
   untried: strings.untried,
   impossible: strings.impossible,
   fine: strings.fine,
-  same: strings.same,
-  undecided: strings.undecided,
+  same: EFFECT_WORDS['fails-anyway'],
+  better: EFFECT_WORDS.hides,
 };
 
 /** The spans cover `line`. What lies between two like samples is taken to be like them. */

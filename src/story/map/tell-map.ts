@@ -67,7 +67,7 @@ export function tellMap(run: Simulation, map: FaultMap): MapSentence {
     return { question, answer, grade: worst.grade, detail: withNames(run, detail) };
   }
   const has = (grade: Grade) => samples.some((one) => one.grade === grade);
-  const detail = has('better') ? strings.canHelp : '';
+  const detail = has('better') ? strings.canHide : '';
   if (has('same') || (has('better') && map.goesWrong))
     return { question, answer: strings.noneWorse(runsOf(map)), grade: 'same', detail };
   if (has('undecided')) return { question, answer: strings.someUndecided(runsOf(map)), grade: 'undecided', detail };

@@ -1,6 +1,8 @@
 /** One run that is tried for a map: what a fault did in it, as plain data. */
+
 import * as strings from '#strings/map.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { compareRuns } from '../effects/compare-runs.ts';
@@ -64,17 +66,12 @@ export function tooCostly(): Trial {
 
 /** Both runs are finished, and the same before `at`. */
 export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pieces<Trial> {
-  const { kind, text, gist } = yield* compareRuns(run, without);
+  const { kind, result, why, gist } = yield* compareRuns(run, without);
+  const text = joined([result, why?.().text]);
   const trial = { kind, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
   const end = yield* gradeOfEnd(run);
   const before = yield* gradeOfEnd(without);
-  // A shorter wait does not make up for a run that goes wrong.
-  if (
-    kind === 'none' ||
-    kind === 'absorbed' ||
-    kind === 'unknown' ||
-    (kind === 'better' && !gist?.topic && isDamage(end))
-  )
+  if (kind === 'none' || kind === 'absorbed' || kind === 'unknown')
     return { ...trial, grade: !isDamage(end) ? end : isDamage(before) ? 'same' : 'undecided' };
   const plain = { ...trial, ...gist, grade: kind };
   if (kind === 'slower' && isDamage(end) && isDamage(before))

@@ -19,7 +19,7 @@ import { tellFault } from './tell-fault.ts';
 
 export type { Moment };
 
-const WEIGHTS: readonly Weight[] = ['detail', 'turn', 'key', 'harm'];
+export const WEIGHTS: readonly Weight[] = ['detail', 'turn', 'key', 'harm'];
 
 /** Events that are read, back from the playhead, before the search gives up. */
 const MOST_LOOKED_AT = 4_000;
@@ -93,7 +93,7 @@ export function sentenceOf(simulation: Simulation, event: EventId): string | und
   return momentOfEvent(simulation, event)?.text ?? (mark && tellFault(simulation, mark).text);
 }
 
-function momentOfEvent(simulation: Simulation, event: EventId): Moment | undefined {
+export function momentOfEvent(simulation: Simulation, event: EventId): Moment | undefined {
   const { scenario, reached } = simulation;
   if (reached < 0) return tell(simulation, event);
   const known = cache.get(scenario) ?? new Map<EventId, Moment | undefined>();

@@ -7,7 +7,7 @@ import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { OutcomeTelling } from '../../core/sim/protocol/telling.ts';
 import type { Job, Tally, Work } from '../../core/sim/protocol/work.ts';
-import type { Micros, Scenario } from '../../core/sim/scenario.ts';
+import type { Micros, Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 import { failedProbe } from './probe.ts';
 
@@ -50,7 +50,7 @@ function* readAccount(run: Simulation, allowance: Allowance | undefined): Pieces
   const works = yield* workOf(run);
   const told = toldOutcome(run);
   const isOpen = told?.result === 'open' || works.some(({ jobs }) => jobs.some(({ status }) => status === 'waiting'));
-  const duration = Math.min(reached + Math.min(Math.max(2 * reached, RUN_ON.least), RUN_ON.most), MAX_DURATION);
+  const duration = runOnUntil(run);
   const goesOn = isOpen && duration > reached && !isHeld(run);
   const later = goesOn ? yield* extraRun(run, { ...scenario, duration }, allowance) : undefined;
   const laterWorks = later && (yield* workOf(later));
@@ -62,6 +62,10 @@ function* readAccount(run: Simulation, allowance: Allowance | undefined): Pieces
   if (probe !== undefined) entries.push(entryOf(run, probe, undefined));
   const status = (['short', 'pending'] as const).find((one) => entries.some((entry) => entry.status === one));
   return { run, told, entries, later, status: status ?? 'done' };
+}
+
+export function runOnUntil({ reached }: Simulation): TrueTime {
+  return Math.min(reached + Math.min(Math.max(2 * reached, RUN_ON.least), RUN_ON.most), MAX_DURATION);
 }
 
 export function toldOutcome(run: Simulation): OutcomeTelling | undefined {

@@ -1,4 +1,5 @@
 /** The last moment of a run: how it ended, in the user's terms. Its colour is decided here alone (docs/effects.md). */
+
 import * as strings from '#strings/moments.ts';
 import * as work from '#strings/work.ts';
 import * as world from '#strings/world.ts';
@@ -16,7 +17,8 @@ import { type Moment, shortened } from '../moments/moment.ts';
 import { originOf } from '../origin.ts';
 import { countOf, datedFinding, shownClaims } from '../standing.ts';
 import { type Account, accountOf, toldOutcome } from './account.ts';
-import { tellEntries, tellHindrance, tellLater, tellUnsent, tellWhy } from './tell-account.ts';
+import { causeOf } from './cause.ts';
+import { tellEntries, tellHindrance, tellLater, tellUnsent } from './tell-account.ts';
 import { findAssumptionNotes } from './unmet-assumptions.ts';
 
 export type Outcome = Moment & Required<Pick<Moment, 'result'>>;
@@ -66,7 +68,7 @@ function ofAccount(account: Account): Ending {
   const entries = account.entries.filter((one) => one.status === status);
   const amount = tellEntries(entries);
   if (told?.result === 'harm') {
-    const rest = status === 'short' && !told.text.includes(amount) ? [amount, tellWhy(run, entries)] : [];
+    const rest = status === 'short' && !told.text.includes(amount) ? [amount, causeOf(run, entries).text] : [];
     return {
       ...told,
       text: firstThatFits(run, [told.text, ...rest], [told.text, rest[0]], [told.text]),
@@ -74,7 +76,7 @@ function ofAccount(account: Account): Ending {
     };
   }
   if (status !== 'done') {
-    const [then, why] = [tellLater(account, entries), tellWhy(run, entries)];
+    const [then, why] = [tellLater(account, entries), causeOf(run, entries).text];
     const safe = told?.safe ?? (countOf(checkedClaims(run), 'holds') > 0 ? work.noClaimBroken : '');
     const text = firstThatFits(
       run,

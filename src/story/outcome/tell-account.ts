@@ -1,9 +1,8 @@
 /** Sentences on work that is not done: how much, for how long, and what it waits for. */
 import * as strings from '#strings/work.ts';
-import { joined, roundedLength, timeText } from '../../core/base/words.ts';
+import { joined, roundedLength } from '../../core/base/words.ts';
 import { tellObstacles, tellWorstCut, withStatus } from '../../core/sim/define/obstacles.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
-import type { Job } from '../../core/sim/protocol/work.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { type Account, type Entry, lastDoneAt } from './account.ts';
 
@@ -29,26 +28,6 @@ export function tellLater(account: Account, entries: readonly Entry[]): string {
   if (waiting.some(({ status }) => status === 'refused')) return '';
   const isSame = waiting.every(({ status }) => status === 'waiting' || status === 'abandoned');
   return (isSame ? strings.stillSo : strings.partlyLater)(roundedLength(later.reached - run.reached));
-}
-
-/** Why the first job that still waits is not done, or else the first that failed. */
-export function tellWhy(run: Simulation, entries: readonly Entry[]): string {
-  const jobs = entries.flatMap(({ undone }) => [...undone.values()]);
-  const waiting = jobs.find(({ status }) => status === 'waiting');
-  const failed = jobs.find(({ status }) => status === 'refused' || status === 'abandoned');
-  return (waiting && tellJob(run, waiting)) || (failed && tellJob(run, failed)) || '';
-}
-
-function tellJob(run: Simulation, { process, reason, from, until = run.reached }: Job): string {
-  if (reason !== undefined) return reason;
-  const atEnd = tellHindrance(run, process, run.reached);
-  // Just before a job is given up, its process still waits, unless a crash of that process is what ends it.
-  const hasCrashed = withStatus(passingWorld(run, until), 'crashed', process ? [process] : []).length > 0;
-  for (const at of [hasCrashed || until === run.reached ? until : Math.max(from, until - 1), from]) {
-    const text = tellHindrance(run, process, at);
-    if (text !== '') return text === atEnd ? text : strings.atTime(timeText(at), text);
-  }
-  return '';
 }
 
 /** What the process waits for, or else all that is out of order. */

@@ -25,7 +25,16 @@ export interface Alignment {
 type Pair = readonly [now: EventId, other: EventId];
 type Lists = readonly [now: EventId[], other: EventId[]];
 
+const cache = new WeakMap<Simulation, Alignment>();
+
 export function* align(run: Simulation, other: Simulation): Pieces<Alignment> {
+  const known = cache.get(run);
+  const alignment = known?.other.run === other ? known : yield* pairEvents(run, other);
+  cache.set(run, alignment);
+  return alignment;
+}
+
+function* pairEvents(run: Simulation, other: Simulation): Pieces<Alignment> {
   const traces = [run.trace, other.trace] as const;
   const first = yield* sharedLength(...traces);
   const peers = [new Int32Array(run.trace.length).fill(-1), new Int32Array(other.trace.length).fill(-1)] as const;
@@ -77,7 +86,7 @@ export function shapeOf(trace: Trace, id: EventId): string {
 
 const printed = new WeakMap<object, string>();
 
-function contentOf(trace: Trace, id: EventId): string {
+export function contentOf(trace: Trace, id: EventId): string {
   const extra = trace.extra(id);
   if (typeof extra !== 'object' || extra === null) return `${shapeOf(trace, id)} ${extra}`;
   if (!printed.has(extra)) printed.set(extra, JSON.stringify(extra));

@@ -3,22 +3,15 @@ import { list } from '../language.ts';
 
 export const nothingChanges = 'It changes nothing else in this run.';
 export const nobodyReacts = 'No process sends or decides anything differently.';
-export const detailsDiffer = (time: string) => `From ${time} on, details of the run differ.`;
-export const detailsDifferAt = (time: string, names: readonly string[]) =>
-  `From ${time} on, details differ at ${list(names)}.`;
 export const allDone = 'All work is still done.';
 export const eitherWay = (text: string) => `With or without it: ${text}`;
 export const countedFrom = (wait: string, time: string) => `${wait} (from ${time})`;
-export const breaksAnother = (finding: string) => `It breaks another claim. ${finding}`;
 export const noClaimBreaks = 'No claim breaks.';
-export const breaksClaim = (finding: string) => `It makes a claim break. ${finding}`;
 export const anotherBreaks = 'Another claim breaks either way.';
 export const withoutIt = (text: string) => `Without it: ${text}`;
 export const instead = (name: string, now: string, before: string) => `${name} is ${now} instead of ${before}.`;
-export const breaksAnyway = 'Every claim that breaks here also breaks without it.';
-export const sameHarm = 'The run has the same outcome without it.';
+export const breaksAnyway = 'The same claims break without it.';
 export const harmAnyway = 'The run goes wrong without it too.';
-export const shortAnyway = 'Work stays undone without it too.';
 export const finalValue = (field: string, process: string) => `At the end, ${field} of ${process}`;
 export const answerTo = (request: string, client: string, time: string) =>
   `The answer to “${request}” (${client}, ${time})`;
@@ -26,10 +19,6 @@ export const ofGroup = (count: number, text: string) => `The ${count} faults of 
 export const notComputed = 'Its effect was not computed, because the run is too long or its code too slow.';
 
 export const atTheEnd = 'The run ends at that instant.';
-export const lostOnLinks = (count: number) =>
-  `${count} ${count === 1 ? 'message is' : 'messages are'} lost where it cuts.`;
-export const lostAtProcess = (count: number, process: string) =>
-  `${count} ${count === 1 ? 'message finds' : 'messages find'} ${process} down.`;
 export const isDownAlready = (process: string) => `${process} is down already.`;
 export const doesNotArrive = 'The message does not arrive either way.';
 export const timersIgnoreJumps = 'Timers use the monotonic clock, which does not jump.';
@@ -39,14 +28,18 @@ export const wouldBeIdle = (process: string) => `${process} would have done noth
 export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;
 export const onlyWithOthers = 'It has this effect only together with the run’s other faults.';
 export const anotherWait = (now: string, before: string) => `Another is ${now} instead of ${before}.`;
-export const oneIsMoot = 'Not all of them act in this run: a fault can take away another’s target.';
-export const mayBeLuck = 'This may be luck, because the network’s random faults can now hit other messages.';
 export const outOfService = 'A new request would get no answer.';
 export const slowerBy = (time: string) => `${time} slower`;
-export const avoidsDamage = 'It prevents what goes wrong in this run.';
+export const avoidsDamage = 'It hides what goes wrong in this run.';
 export const lessUndone = 'Less work stays undone.';
 export const savesClaim = (finding: string) => `Without it, a claim would break like this: “${finding}”`;
 export const withIt = (text: string) => `With it: ${text}`;
-export const ofCovering = (count: number, text: string) =>
-  `${count} faults cover for each other, so taking back only one is not enough. Taken as one: ${text}`;
-export const onlyExcuses = 'With it, that claim is not judged broken.';
+
+export const insteadHere = (name: string, now: string, before: string) =>
+  `${name} is ${now} instead of ${before} in this run.`;
+export const stillGoesWrong = 'The run still does not end well.';
+export const isUndecided = (why: string) => `With it, that claim is undecided: ${why}`;
+export const ofCovering = (count: number) => `${count} faults share this effect: taking back only one is not enough.`;
+export const faultAt = (title: string, time: string) => `“${title}” (${time})`;
+export const hidesFaults = (faults: readonly string[]) => `It hides the damage of ${list(faults)}.`;
+export const standsIn = (faults: readonly string[]) => `Without ${list(faults)}, it would have done the same damage.`;

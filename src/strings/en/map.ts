@@ -33,7 +33,7 @@ export const noneWorse = (runs: number) => `The run goes wrong already, and none
 export const someUndecided = (runs: number) => `The ${runs} runs tried show no harm, but not all are decided.`;
 export const onTop = (text: string) => `On top of the old problem: ${text}`;
 export const instead = (text: string) => `Instead of the old problem: ${text}`;
-export const canHelp = 'At some times it even helps.';
+export const canHide = 'At some times it hides the run’s own problem.';
 export const quoted = (title: string) => `“${title}”`;
 export const between = (first: string, second: string) => `between ${first} and ${second}`;
 export const before = (moment: string) => `before ${moment}`;
@@ -46,8 +46,6 @@ export const atWorst = (text: string) => `At worst: ${text}`;
 export const untried = 'not tried';
 export const impossible = 'not possible';
 export const fine = 'no harm';
-export const same = 'goes wrong either way';
-export const undecided = 'undecided';
 
 export const tooCostly = 'The run is too long or its code too slow.';
 export const noMoreMessages = 'No more messages.';

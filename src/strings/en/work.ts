@@ -32,3 +32,10 @@ export const cannotHear = (process: string, names: readonly string[]) =>
 export const wouldNotAnswer = (time: string) =>
   `The planned work is done, but a new request would get no answer within ${time}.`;
 export const neverSent = (count: number) => `${count} ${count === 1 ? 'request was' : 'requests were'} not even sent.`;
+export const lost = (time: string, message: string) => `At ${time}, ${message} is lost.`;
+export const lostOnCut = (time: string, message: string) => `At ${time}, ${message} is lost on a cut link.`;
+export const lostByChance = (time: string, message: string) => `At ${time}, ${message} is lost by chance.`;
+export const lostAtCrashed = (time: string, message: string, process: string) =>
+  `At ${time}, ${process} is down, so ${message} is lost.`;
+export const answersTooLate = (process: string, words: string, wait: string, timer: string, length: string) =>
+  `The answer to “${words}” takes ${wait}, but the timer “${timer}” of ${process} fires after ${length}.`;

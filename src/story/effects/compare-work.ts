@@ -1,0 +1,127 @@
+/** Compares the jobs of two runs: which are not done, and which take longer. */
+import * as strings from '#strings/effects.ts';
+import { joined, roundedLength, timeText } from '../../core/base/words.ts';
+import { withStatus } from '../../core/sim/define/obstacles.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Job } from '../../core/sim/protocol/work.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { type Account, type Entry, isClearlyLonger, waitOf } from '../outcome/account.ts';
+import { PROBE } from '../outcome/probe.ts';
+import { tellEntries } from '../outcome/tell-account.ts';
+import type { Evidence } from '../path/path.ts';
+import type { Gist } from './effect.ts';
+
+export interface Change {
+  /** `absorbed`: it is neither better nor worse. */
+  readonly kind: 'absorbed' | 'slower' | 'faster' | 'harm' | 'better';
+  readonly name: string;
+  readonly evidence?: Evidence;
+  readonly text: string;
+  readonly gist?: Gist;
+}
+
+/** With as much undone, no answer is worse than a refusal. A run that is short of planned work was not probed. */
+export function lessDoneIn(one: Account, other: Account): readonly Entry[] {
+  const undone = (entry: Entry | undefined, statuses: readonly Job['status'][]) =>
+    entry?.status === 'short' ? countIn(entry, statuses) : 0;
+  return one.entries.filter((entry) => {
+    if (entry.work.id === PROBE) return other.status !== 'short';
+    const more = (...statuses: Job['status'][]) => undone(entry, statuses) - undone(peerOf(entry, other), statuses);
+    return (more('refused', 'abandoned', 'waiting') || more('abandoned', 'waiting')) > 0;
+  });
+}
+
+/** The entries of `other` that are short of what `now` does. A crash that just removes the process that waited does no more. */
+export function gainedIn(now: Account, other: Account): readonly Entry[] {
+  const canAsk = withStatus(passingWorld(now.run, now.run.reached), 'up', now.run.scenario.clients).length > 0;
+  return lessDoneIn(other, now).filter((one) => {
+    const peer = peerOf(one, now);
+    const hasMoreDone = countIn(peer, ['done']) > countIn(one, ['done']);
+    if (one.work.id === PROBE) return canAsk;
+    // The runs may differ only after their end.
+    if (peer !== undefined && tellEntries([peer]) === tellEntries([one])) return false;
+    return one.work.isOngoing
+      ? peer?.status !== 'short' || (goneIn(now, other).length === 0 && hasMoreDone)
+      : hasMoreDone;
+  });
+}
+
+/** The jobs that fail here and not in the other run, each with what it is there. */
+export function newFailures(entries: readonly Entry[], other: Account): readonly (readonly [Job, Job | undefined])[] {
+  return entries
+    .flatMap((entry) => [...entry.undone].map(([key, job]) => [job, peerOf(entry, other)?.jobs.get(key)] as const))
+    .filter(([job, peer]) => peer?.status !== job.status)
+    .sort(([a], [b]) => a.from - b.from);
+}
+
+/** The events at which a job ends. */
+export function endOfJob(run: Simulation, job: Job | undefined): Evidence {
+  const { trace } = run;
+  const { until = -1, process } = job ?? {};
+  const events: EventId[] = [];
+  for (let id = trace.countAt(until - 1); id < trace.countAt(until); id += 1)
+    if (['receive', 'timer', 'step', 'respond'].includes(trace.kind(id))) events.push(id);
+  const own = events.filter((id) => trace.lanes[trace.lane(id)] === process);
+  return { run, events: own.length > 0 ? own : events };
+}
+
+type JobPair = readonly [now: Job, before: Job];
+
+/** For each kind of work, the wait that has changed most. */
+export function changedWaits(now: Account, other: Account): readonly Change[] {
+  const { run } = now;
+  const growthOf = ([job, before]: JobPair) => waitOf(job) - waitOf(before);
+  const lengths = (pair: JobPair) => [roundedLength(waitOf(pair[0])), roundedLength(waitOf(pair[1]))] as const;
+  return now.entries.flatMap((entry): Change[] => {
+    const { wait, isOngoing } = entry.work;
+    const pairs = jobPairs(entry, peerOf(entry, other)).sort((a, b) => growthOf(b) - growthOf(a));
+    const longer = pairs.find(([job, before]) => isClearlyLonger(run.scenario, waitOf(job), waitOf(before)));
+    const shorter = pairs.findLast(([job, before]) => isClearlyLonger(other.run.scenario, waitOf(before), waitOf(job)));
+    const pair = longer ?? shorter;
+    if (pair === undefined) return [];
+    const name = pair[0].from > 0 && !isOngoing ? strings.countedFrom(wait, timeText(pair[0].from)) : wait;
+    const text = joined([
+      strings.insteadHere(name, ...lengths(pair)),
+      longer && shorter && strings.anotherWait(...lengths(shorter)),
+    ]);
+    const size = growthOf(pair);
+    // Jobs that swap places are no slower in all.
+    if (longer && shorter && !isClearlyLonger(run.scenario, size, -growthOf(shorter)))
+      return [{ kind: 'absorbed', name: wait, text }];
+    const gist = {
+      topic: '',
+      brief: strings.instead(wait, ...lengths(pair)),
+      size,
+      briefest: longer && strings.slowerBy(roundedLength(size)),
+    };
+    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, gist, evidence: endOfJob(run, pair[0]) }];
+  });
+}
+
+/** Of ongoing work, the longest jobs. */
+function jobPairs({ work, jobs }: Entry, peer: Entry | undefined): JobPair[] {
+  if (!work.isOngoing)
+    return [...jobs].flatMap(([key, job]) => {
+      const before = peer?.jobs.get(key);
+      return job.status === 'done' && before?.status === 'done' ? [[job, before] as const] : [];
+    });
+  const lists = [[...jobs.values()], [...(peer?.jobs.values() ?? [])]];
+  const [job, before] = lists.map((list) => list.sort((a, b) => waitOf(b) - waitOf(a))[0]);
+  // A wait that has not ended may be the longest.
+  return job && before && lists.flat().every(({ status }) => status !== 'waiting') ? [[job, before]] : [];
+}
+
+/** The processes that are down at the end of `now` alone. */
+function goneIn(now: Account, other: Account): readonly ProcessId[] {
+  const downIn = ({ run }: Account) => withStatus(passingWorld(run, run.reached), 'crashed', run.trace.lanes);
+  return downIn(now).filter((id) => !downIn(other).includes(id));
+}
+
+export function countIn(entry: Entry | undefined, statuses: readonly Job['status'][]): number {
+  return [...(entry?.jobs.values() ?? [])].filter(({ status }) => statuses.includes(status)).length;
+}
+
+export function peerOf({ work }: Entry, { entries }: Account): Entry | undefined {
+  return entries.find((one) => one.work.id === work.id);
+}

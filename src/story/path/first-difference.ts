@@ -1,0 +1,82 @@
+/** The first step of the path of a changed option, rule or seed: where the runs part. */
+import * as strings from '#strings/paths.ts';
+import { atTime } from '#strings/work.ts';
+import { asSentence, roundedLength, timeText } from '../../core/base/words.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { endsOf, handlerOf } from '../find-messages.ts';
+import { tellDifference } from '../moments/decision-telling.ts';
+import { momentOfEvent } from '../moments/moment.ts';
+import { type Alignment, shapeOf } from './alignment.ts';
+import { captionOf, messageOf, timerWords } from './message-words.ts';
+import { reactionAt } from './reactions.ts';
+import { type Point, timeOf } from './way.ts';
+
+export function firstDifference({ now, other }: Alignment): Point | undefined {
+  const points = [now, other].flatMap((side) => {
+    for (let event = side.first; event < side.run.trace.length; event += 1)
+      if (side.likeness(event) !== 'same') return [{ side, event }];
+    return [];
+  });
+  return points.sort((a, b) => timeOf(a) - timeOf(b))[0];
+}
+
+export function tellStart(
+  alignment: Alignment,
+  point: Point | undefined,
+): { readonly point: Point; readonly text: string } | undefined {
+  const text = point && (tellTiming(alignment, point) ?? tellAct(alignment, point));
+  return point && text ? { point, text } : undefined;
+}
+
+/** A message or timer that takes another time. */
+function tellTiming({ now, other }: Alignment, point: Point): string | undefined {
+  const { side, event } = point;
+  const { trace } = side.run;
+  const kind = trace.kind(event);
+  if (kind !== 'timer' && kind !== 'receive') return undefined;
+  const cause = trace.cause(event);
+  const across = (side === now ? other : now).run.trace;
+  const peer = eventsOfKind(across, kind).find(
+    (id) => across.cause(id) === side.peer(cause) && shapeOf(across, id) === shapeOf(trace, event),
+  );
+  const lengthIn = (one: Trace, id: EventId) =>
+    roundedLength(one.at(id) - (one.cause(id) < 0 ? 0 : one.at(one.cause(id))));
+  const process = trace.lanes[trace.lane(event)] ?? '';
+  const timer = timerWords(side.run, trace.word(event));
+  const own = lengthIn(trace, event);
+  if (peer === undefined)
+    return kind === 'timer'
+      ? (side === now ? strings.firesNow : strings.firedBefore)(timeText(timeOf(point)), process, timer, own)
+      : undefined;
+  const [length, before] = side === now ? [own, lengthIn(across, peer)] : [lengthIn(across, peer), own];
+  if (length === before) return undefined;
+  return kind === 'timer'
+    ? strings.timerTakes(process, timer, length, before)
+    : strings.messageTakes(messageOf(side.run, cause), length, before);
+}
+
+function tellAct(alignment: Alignment, point: Point): string | undefined {
+  const { now } = alignment;
+  const { side, event } = point;
+  const { run } = side;
+  const { trace } = run;
+  const time = timeText(timeOf(point));
+  const process = trace.lanes[trace.lane(event)] ?? '';
+  const handler = handlerOf(trace, event);
+  const own = side === now ? handler : side.peer(handler);
+  const decided = own !== undefined && own >= 0 && tellDifference(now.run, own) && momentOfEvent(now.run, own);
+  if (decided) return atTime(timeText(decided.at), decided.text);
+  const reaction = reactionAt(alignment, point);
+  if (reaction !== undefined) return reaction.text;
+  if (trace.kind(event) === 'send' && side.likeness(event) !== 'changed' && trace.to(event) !== trace.lane(event))
+    return (side === now ? strings.sendsNow : strings.sentBefore)(
+      time,
+      process,
+      captionOf(run, event),
+      endsOf(trace, event).to,
+    );
+  const said = trace.kind(event) === 'step' ? run.protocol.sentence(trace.seen(event)) : undefined;
+  return said && (side === now ? atTime : strings.wouldHappen)(time, asSentence(said));
+}

@@ -1,0 +1,247 @@
+/** The first step of a fault's path: what it hits. */
+
+import * as strings from '#strings/paths.ts';
+import { joined, timeText } from '../../core/base/words.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import { endOf } from '../../core/sim/engine/script.ts';
+import type { Fault, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { endsOf, fateOf, hasArrived, sendsOf } from '../find-messages.ts';
+import { isLostTo } from '../moments/fault-marks.ts';
+import { isRoutine } from '../notable.ts';
+import type { Alignment } from './alignment.ts';
+import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
+import { type Point, timeOf } from './way.ts';
+
+export interface Hit {
+  readonly text: string;
+  /** Ascending. The sentence is about the last. */
+  readonly events: readonly EventId[];
+  /** The message that is lost or late. */
+  readonly send?: EventId;
+  /** It is on the way to the result, and not merely the first thing that the fault hits. */
+  readonly isOnWay: boolean;
+}
+
+interface Search extends Alignment {
+  readonly fault: Fault;
+  /** The event at which the fault begins. */
+  readonly begin: EventId;
+  readonly way: readonly Point[];
+  /** A cause does not come after this time. */
+  readonly until: TrueTime;
+}
+
+export function hitOf(search: Search): Hit | undefined {
+  const { fault, begin, now, way } = search;
+  const { trace } = now.run;
+  if ('message' in fault) return ofMessage(search, findSend(trace, fault.message) ?? begin);
+  switch (fault.kind) {
+    case 'cut':
+    case 'partition':
+    case 'isolate':
+      return ofLosses(search);
+    case 'degrade':
+      return ofLosses(search) ?? ofLateMessage(search);
+    case 'crash':
+    case 'pause': {
+      const hits = [
+        fault.kind === 'crash' ? ofLosses(search) : ofLateMessage(search),
+        ofSilence(search, fault.process),
+      ];
+      const restart = way.find(
+        (one) =>
+          one.side === now &&
+          trace.kind(one.event) === 'restart' &&
+          trace.subject(trace.cause(one.event)) === trace.subject(begin),
+      );
+      const forgets = restart && {
+        text: strings.restarts(timeText(timeOf(restart)), fault.process),
+        events: [restart.event],
+        isOnWay: true,
+      };
+      return hits.find((one) => one?.isOnWay) ?? forgets ?? hits.find(Boolean);
+    }
+    case 'wipe':
+      return { text: strings.forgets(fault.process), events: [], isOnWay: true };
+    case 'drift':
+    case 'snooze':
+      return ofMovedTimer(search, fault.process);
+    case 'trigger':
+      return {
+        text: strings.isForced(fault.process, timerWords(now.run, fault.timer)),
+        events: [begin + 1],
+        isOnWay: true,
+      };
+    default:
+      return undefined;
+  }
+}
+
+function ofMessage(search: Search, send: EventId): Hit | undefined {
+  const { fault, now, other } = search;
+  const { run } = now;
+  const { trace } = run;
+  const message = messageOf(run, send);
+  const arrivals = eventsOfKind(trace, 'receive').filter((id) => trace.cause(id) === send);
+  const fate = fateOf(trace, send);
+  const hit = (text: string, last = fate): Hit => ({
+    text,
+    events: last === undefined ? [send] : [send, last],
+    send,
+    isOnWay: true,
+  });
+  const usual = usualArrival(search, send);
+  if (usual === undefined && arrivals.length === 0) return { ...hit(strings.neverArrives(message)), isOnWay: false };
+  if (fault.kind === 'duplicate') {
+    const copy = arrivals.at(-1);
+    if (copy === undefined || arrivals.length < 2) return undefined;
+    const { to } = endsOf(trace, send);
+    const [answer] = sendsOf(trace, copy);
+    const then = answer === undefined ? strings.copyUnanswered(to) : strings.copyAnswered(to, captionOf(run, answer));
+    return hit(joined([strings.arrivesAgain(timeText(trace.at(copy)), message), then]), copy);
+  }
+  if (fate === undefined) return hit(strings.arrivesAfterEnd(message));
+  if (trace.kind(fate) === 'lost')
+    return hit(joined([fault.kind === 'delay' && strings.isHeldUp, tellLost(run, fate)]));
+  return usual === undefined
+    ? undefined
+    : hit(strings.arrivesLate(message, timeText(trace.at(fate)), timeText(other.run.trace.at(usual))));
+}
+
+function ofLosses(search: Search): Hit | undefined {
+  const { now, fault, until } = search;
+  const { run } = now;
+  const { trace } = run;
+  const isHit =
+    fault.kind === 'degrade'
+      ? (id: EventId) => trace.word(id) === 'loss' && now.likeness(id) === 'new' && isOnLink(trace, fault, id)
+      : isLostTo(trace, fault);
+  const losses = eventsOfKind(trace, 'lost').filter((id) => isHit(id) && now.likeness(id) !== 'same');
+  const chosen = choose(
+    search,
+    losses.filter((id) => trace.at(id) <= until),
+  );
+  if (chosen === undefined) return undefined;
+  const send = trace.cause(chosen);
+  const more = new Set(losses.map((id) => trace.cause(id))).size - 1;
+  const text = joined([tellLost(run, chosen), more > 0 && strings.moreAreLost(more)]);
+  return { text, events: [send, chosen], send, isOnWay: isOnWay(search, send) };
+}
+
+/** A message that waits for a paused process, or crosses a slow link. */
+function ofLateMessage(search: Search): Hit | undefined {
+  const { now, other, fault, until } = search;
+  const { trace } = now.run;
+  const usual = other.run.trace;
+  const due = eventsOfKind(usual, 'receive').filter(
+    (id) =>
+      usual.at(id) >= fault.at &&
+      usual.at(id) <= Math.min(until, endOf(fault) ?? until) &&
+      other.likeness(id) !== 'same' &&
+      other.likeness(usual.cause(id)) === 'same' &&
+      isOnLink(usual, fault, id),
+  );
+  const send = choose(
+    search,
+    due.flatMap((id) => other.peer(usual.cause(id)) ?? []),
+  );
+  if (send === undefined) return undefined;
+  const fate = fateOf(trace, send);
+  const arrival = fate !== undefined && trace.kind(fate) === 'receive' ? timeText(trace.at(fate)) : undefined;
+  const before = timeText(usual.at(usualArrival(search, send) ?? 0));
+  const message = messageOf(now.run, send);
+  const text =
+    fault.kind === 'pause'
+      ? arrival
+        ? strings.waitsUntil(before, message, fault.process, arrival)
+        : strings.staysUnread(before, message, fault.process)
+      : arrival && strings.arrivesLate(message, arrival, before);
+  return text
+    ? { text, events: arrival && fate ? [send, fate] : [send], send, isOnWay: isOnWay(search, send) }
+    : undefined;
+}
+
+/** What a stopped process would have sent. */
+function ofSilence({ now, other, fault, way, until, begin }: Search, process: ProcessId): Hit | undefined {
+  const { trace } = other.run;
+  const lane = trace.lanes.indexOf(process);
+  const own = now.run.trace;
+  const back = own.landmarks(begin).find((id) => own.lane(id) === lane && ['restart', 'resume'].includes(own.kind(id)));
+  const end = Math.min(until, back === undefined ? until : own.at(back) - 1);
+  const sends = eventsOfKind(trace, 'send').filter(
+    (id) =>
+      trace.from(id) === lane &&
+      trace.to(id) !== lane &&
+      trace.at(id) >= fault.at &&
+      trace.at(id) <= end &&
+      other.likeness(id) !== 'same',
+  );
+  const onWay = sends.find((id) => way.some(({ side, event }) => event === (side === other ? id : other.peer(id))));
+  const send = onWay ?? sends.find((id) => !isRoutine(other.run, id)) ?? sends[0];
+  if (send === undefined) return undefined;
+  const text = strings.staysSilent(
+    timeText(trace.at(send)),
+    process,
+    fault.kind === 'crash',
+    captionOf(other.run, send),
+    receiversOf(other.run, send),
+  );
+  return { text, events: [], isOnWay: onWay !== undefined };
+}
+
+function ofMovedTimer({ now, other, way, until, begin }: Search, process: ProcessId): Hit | undefined {
+  const { trace } = now.run;
+  const usual = other.run.trace;
+  // Timers that repeat look alike, so a timer is known by the event that set it.
+  const usualTimers = new Map(
+    eventsOfKind(usual, 'timer').map((id) => [`${usual.lane(id)} ${usual.word(id)} ${usual.cause(id)}`, id]),
+  );
+  for (const id of eventsOfKind(trace, 'timer')) {
+    if (
+      id < begin ||
+      trace.lanes[trace.lane(id)] !== process ||
+      trace.at(id) > until ||
+      now.likeness(trace.cause(id)) !== 'same'
+    )
+      continue;
+    const peer = usualTimers.get(`${trace.lane(id)} ${trace.word(id)} ${now.peer(trace.cause(id))}`);
+    if (peer === undefined || timeText(usual.at(peer)) === timeText(trace.at(id))) continue;
+    const text = strings.timerMoves(
+      process,
+      trace.at(id) < usual.at(peer),
+      timerWords(now.run, trace.word(id)),
+      timeText(trace.at(id)),
+      timeText(usual.at(peer)),
+    );
+    return { text, events: [id], isOnWay: way.some(({ side, event }) => event === (side === now ? id : peer)) };
+  }
+  return undefined;
+}
+
+/** Of these sends or losses, the one on the way; else the first that is not routine. */
+function choose(search: Search, events: readonly EventId[]): EventId | undefined {
+  const { run } = search.now;
+  const sendOf = (id: EventId) => (run.trace.kind(id) === 'send' ? id : run.trace.cause(id));
+  return (
+    events.find((id) => isOnWay(search, sendOf(id))) ?? events.find((id) => !isRoutine(run, sendOf(id))) ?? events[0]
+  );
+}
+
+function isOnWay({ now, way }: Search, send: EventId): boolean {
+  return way.some(({ side, event }) => side.run.trace.cause(event) === (side === now ? send : now.peer(send)));
+}
+
+function isOnLink(trace: Trace, fault: Fault, message: EventId): boolean {
+  const { from, to } = endsOf(trace, message);
+  if (fault.kind !== 'degrade') return 'process' in fault && fault.process === to;
+  const joins = (a: string, b: string) => [a, '*'].includes(fault.from) && [b, '*'].includes(fault.to);
+  return joins(from, to) || (fault.bothWays && joins(to, from));
+}
+
+function usualArrival({ now, other }: Alignment, send: EventId): EventId | undefined {
+  const peer = now.peer(send);
+  return peer !== undefined && hasArrived(other.run.trace, peer) ? fateOf(other.run.trace, peer) : undefined;
+}

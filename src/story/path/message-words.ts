@@ -1,0 +1,43 @@
+/** Messages and timers in the words of the picture. */
+
+import * as work from '#strings/work.ts';
+import * as strings from '#strings/world.ts';
+import { abridged, timeText } from '../../core/base/words.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import { payloadOf } from '../../core/sim/trace/payload.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { endsOf, sendsOf } from '../find-messages.ts';
+
+export function captionOf({ trace, protocol, scenario }: Simulation, send: EventId): string {
+  const past = { scenario, trace: trace.prefix(trace.countAt(trace.at(send))) };
+  return abridged(
+    protocol.sceneCaption?.(send, past) || protocol.caption(trace.word(send), payloadOf(trace, send)),
+    40,
+  );
+}
+
+/** `“vote?” from S1 to S2`. */
+export function messageOf(run: Simulation, send: EventId): string {
+  const { from, to } = endsOf(run.trace, send);
+  return strings.message(captionOf(run, send), from, to);
+}
+
+/** All that get this message, if it is a broadcast. */
+export function receiversOf(run: Simulation, send: EventId): readonly ProcessId[] {
+  const sends = sendsOf(run.trace, send).filter((one) => captionOf(run, one) === captionOf(run, send));
+  return [...new Set(sends.map((one) => endsOf(run.trace, one).to))];
+}
+
+export function timerWords({ protocol }: Simulation, timer: string): string {
+  return protocol.timers.find(({ name }) => name === timer)?.title ?? timer;
+}
+
+export function tellLost(run: Simulation, lost: EventId): string {
+  const { trace } = run;
+  const time = timeText(trace.at(lost));
+  const message = messageOf(run, trace.cause(lost));
+  const reason = trace.word(lost);
+  if (reason === 'crashed') return work.lostAtCrashed(time, message, endsOf(trace, lost).to);
+  return (reason === 'cut' ? work.lostOnCut : reason === 'loss' ? work.lostByChance : work.lost)(time, message);
+}

@@ -1,0 +1,138 @@
+/** The middle of a path: who acts otherwise, in the protocol's own sentences where it has them. */
+import * as strings from '#strings/paths.ts';
+import { atTime } from '#strings/work.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { timeText } from '../../core/base/words.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
+import type { Weight } from '../../core/sim/protocol/telling.ts';
+import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
+import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
+import { momentOfEvent, WEIGHTS } from '../moments/moment.ts';
+import { isRoutine } from '../notable.ts';
+import { type Aligned, type Alignment, shapeOf } from './alignment.ts';
+import { captionOf, receiversOf, tellLost, timerWords } from './message-words.ts';
+import { type Point, timeOf } from './way.ts';
+
+export interface Reaction extends Point {
+  readonly text: string;
+  readonly weight: Weight;
+}
+
+/** A sentence may need a replay, so only the first few events of each shape are asked for theirs. */
+const MAX_ALIKE = 3;
+const MAX_ASKED = 120;
+const TOLD: readonly EventKind[] = ['step', 'respond', 'timer', 'receive', 'send'];
+
+/** What is told in this run and not in the opposite one. */
+export function* newsOf(alignment: Alignment, side: Aligned): Pieces<readonly Reaction[]> {
+  const { trace } = side.run;
+  const counts = new Map<string, number>();
+  const news: Reaction[] = [];
+  let asked = 0;
+  for (let event = side.first; event < trace.length && asked < MAX_ASKED; event += 1) {
+    if (!isOther(side, event) || !TOLD.includes(trace.kind(event))) continue;
+    const shape = `${side.likeness(event)} ${shapeOf(trace, event)}`;
+    counts.set(shape, (counts.get(shape) ?? 0) + 1);
+    if ((counts.get(shape) ?? 0) > (trace.kind(event) === 'step' ? MAX_ALIKE : 1)) continue;
+    if (trace.kind(event) === 'step') asked += 1;
+    const told = ownSentence(alignment, { side, event });
+    if (told !== undefined) news.push(told);
+    yield;
+  }
+  return news;
+}
+
+/** A sentence on a point of a way, if something happens there that the other run lacks. */
+export function reactionAt(alignment: Alignment, point: Point): Reaction | undefined {
+  const { side, event } = point;
+  const { run } = side;
+  const { trace } = run;
+  const kind = trace.kind(event);
+  const time = timeText(timeOf(point));
+  const process = trace.lanes[trace.lane(event)] ?? '';
+  const plain = (text: string, weight: Weight = 'detail') => ({ ...point, text, weight });
+  if (side !== alignment.now) return undefined;
+  if (kind === 'lost') return plain(tellLost(run, event), 'turn');
+  if (kind === 'send') {
+    const peer = side.likeness(event) === 'changed' ? side.peer(event) : undefined;
+    const other = alignment.other.run;
+    // Only answers to the same input are each other's alternatives.
+    if (peer === undefined || side.peer(handlerOf(trace, event)) !== handlerOf(other.trace, peer)) return undefined;
+    const [now, before] = [captionOf(run, event), captionOf(other, peer)];
+    const { to } = endsOf(trace, event);
+    return now === before || to === process || isRoutine(run, event)
+      ? undefined
+      : plain(strings.sendsInstead(time, process, to, now, before));
+  }
+  const handler = handlerOf(trace, event);
+  const told: Reaction[] = [];
+  for (let id = Math.max(handler, 0); id < trace.countAt(trace.at(event)); id += 1) {
+    const one =
+      handlerOf(trace, id) === handler &&
+      TOLD.includes(trace.kind(id)) &&
+      isOther(side, id) &&
+      ownSentence(alignment, { side, event: id });
+    if (one) told.push(one);
+  }
+  const send =
+    kind === 'timer' && side.likeness(event) === 'new'
+      ? sendsOf(trace, event).find((id) => !isRoutine(run, id))
+      : undefined;
+  if (told.length > 0 || send === undefined) return weightiest(told.reverse());
+  return plain(
+    strings.timesOut(time, process, timerWords(run, trace.word(event)), captionOf(run, send), receiversOf(run, send)),
+    'turn',
+  );
+}
+
+/** The first among equals. */
+export function weightiest(reactions: readonly Reaction[]): Reaction | undefined {
+  return reactions.toSorted((a, b) => WEIGHTS.indexOf(b.weight) - WEIGHTS.indexOf(a.weight))[0];
+}
+
+/** The arrival that makes up for a lost message: of the same words, or else of the next of its type on that link. */
+export function repairOf(side: Aligned, lost: EventId): Reaction | undefined {
+  const { run } = side;
+  const { trace } = run;
+  const send = trace.cause(lost);
+  const later = eventsOfKind(trace, 'receive')
+    .filter(
+      (id) =>
+        id > lost &&
+        trace.cause(id) >= send &&
+        trace.word(id) === trace.word(send) &&
+        trace.subject(id) === trace.subject(send),
+    )
+    .slice(0, MAX_ASKED);
+  const again = later.find((id) => isSame(trace.extra(id), trace.extra(send)));
+  const event = again ?? later[0];
+  if (
+    event === undefined ||
+    (again === undefined && !isRoutine(run, send) && captionOf(run, trace.cause(event)) !== captionOf(run, send))
+  )
+    return undefined;
+  const tell = again === undefined || isRoutine(run, send) ? strings.nextArrives : strings.resentArrives;
+  return {
+    side,
+    event,
+    text: tell(timeText(trace.at(event)), captionOf(run, trace.cause(event)), endsOf(trace, send).to),
+    weight: 'detail',
+  };
+}
+
+function isOther(side: Aligned, event: EventId): boolean {
+  return side.likeness(event) === 'new' || side.likeness(event) === 'changed';
+}
+
+/** An event that merely has other numbers than its peer is no news. */
+function ownSentence({ now, other }: Alignment, { side, event }: Point): Reaction | undefined {
+  const moment = momentOfEvent(side.run, event);
+  if (moment === undefined) return undefined;
+  const peer = side.peer(event);
+  const usual = peer === undefined ? undefined : momentOfEvent((side === now ? other : now).run, peer);
+  if (usual?.text === moment.text) return undefined;
+  const weight = usual?.weight === moment.weight ? 'detail' : moment.weight;
+  const text = (side === now ? atTime : strings.wouldHappen)(timeText(moment.at), moment.text);
+  return { side, event, weight, text };
+}

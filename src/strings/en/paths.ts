@@ -1,0 +1,46 @@
+/** The steps between an edit and its result. `message` is like “vote?” from S1 to S2, and `words` like vote?. */
+import { list } from '../language.ts';
+
+export const moreAreLost = (count: number) =>
+  count === 1 ? 'So is 1 other message.' : `So are ${count} other messages.`;
+export const neverArrives = (message: string) => `${message} does not arrive either way.`;
+export const arrivesAfterEnd = (message: string) => `${message} has not arrived when the run ends.`;
+export const isHeldUp = 'The delay keeps the message on its way for too long.';
+export const arrivesLate = (message: string, time: string, before: string) =>
+  `${message} arrives at ${time} instead of ${before}.`;
+export const arrivesAgain = (time: string, message: string) => `At ${time}, ${message} arrives again.`;
+export const copyUnanswered = (process: string) => `${process} sends nothing for the copy.`;
+export const copyAnswered = (process: string, words: string) => `For the copy, ${process} sends “${words}”.`;
+export const waitsUntil = (time: string, message: string, process: string, until: string) =>
+  `${message} lies unread from ${time} until ${process} runs again at ${until}.`;
+export const staysUnread = (time: string, message: string, process: string) =>
+  `From ${time} on, ${message} lies unread, because ${process} is paused.`;
+export const staysSilent = (time: string, process: string, isDown: boolean, words: string, names: readonly string[]) =>
+  `At ${time}, ${process} is ${isDown ? 'down' : 'paused'} and does not send “${words}” to ${list(names)}.`;
+export const restarts = (time: string, process: string) =>
+  `At ${time}, ${process} restarts without what it had in memory.`;
+export const forgets = (process: string) => `${process} loses its memory and its disk.`;
+export const isForced = (process: string, timer: string) => `The timer “${timer}” of ${process} is made to fire.`;
+export const timerMoves = (process: string, isEarly: boolean, timer: string, time: string, before: string) =>
+  `Timers of ${process} fire ${isEarly ? 'early' : 'late'}, such as “${timer}” at ${time} instead of ${before}.`;
+export const timesOut = (time: string, process: string, timer: string, words: string, names: readonly string[]) =>
+  `At ${time}, the timer “${timer}” makes ${process} send “${words}” to ${list(names)}.`;
+export const sendsInstead = (time: string, from: string, to: string, words: string, before: string) =>
+  `At ${time}, ${from} sends ${to} “${words}” instead of “${before}”.`;
+export const resentArrives = (time: string, words: string, process: string) =>
+  `“${words}” is sent again, and reaches ${process} at ${time}.`;
+export const nextArrives = (time: string, words: string, process: string) =>
+  `A later message, “${words}”, reaches ${process} at ${time}.`;
+export const wouldHappen = (time: string, text: string) => `Without it, this would happen at ${time}: “${text}”`;
+export const timerTakes = (process: string, timer: string, length: string, before: string) =>
+  `The timer “${timer}” of ${process} fires after ${length} instead of ${before}.`;
+export const firesNow = (time: string, process: string, timer: string, length: string) =>
+  `The timer “${timer}” of ${process} now fires after ${length}, at ${time}.`;
+export const firedBefore = (time: string, process: string, timer: string, length: string) =>
+  `The timer “${timer}” of ${process} no longer fires after ${length}, at ${time}.`;
+export const messageTakes = (message: string, length: string, before: string) =>
+  `${message} takes ${length} instead of ${before}.`;
+export const sendsNow = (time: string, from: string, words: string, to: string) =>
+  `At ${time}, ${from} now sends “${words}” to ${to}.`;
+export const sentBefore = (time: string, from: string, words: string, to: string) =>
+  `${from} no longer sends “${words}” to ${to} at ${time}.`;
