@@ -59,7 +59,7 @@ export function storeClients({
         const text = joined([
           `${client} gives up on ${name(operation)}.`,
           doubt,
-          tellUnreachable(call, world()) || call.loss,
+          call.loss || tellUnreachable(call, world()),
         ]);
         return { text, title: `${client} gives up`, weight: 'key', phrases: { fault: 'gives up' }, focus: NO_MESSAGES };
       }

@@ -1,7 +1,9 @@
 /** Judges how a run differs, for its users, from the run without some change, and finds where that shows. */
+
 import * as strings from '#strings/effects.ts';
+import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined } from '../../core/base/words.ts';
+import { joined, timeText } from '../../core/base/words.ts';
 import { tellWorstCut } from '../../core/sim/define/obstacles.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
@@ -34,6 +36,8 @@ export interface Comparison extends Pick<Effect, 'kind' | 'verdict' | 'result'> 
   readonly evidence?: Evidence | undefined;
   /** Why the work is undone, as the run alone shows it. */
   readonly why?: (() => Cause) | undefined;
+  /** What the other run does instead. */
+  readonly remark?: string | undefined;
   /** The other run has damage that this one lacks. */
   readonly isHiding?: boolean;
 }
@@ -63,12 +67,13 @@ export function* compareRuns(
 
   const loss = ofDamage(now, other) ?? ofUndone(now, other) ?? ofChange(now, changes, 'harm');
   if (loss !== undefined) {
-    const result = joined([loss.result, avoided && tellAvoided(now, other, avoided)]);
-    return { ...loss, verdict: loss.kind, result, isHiding: avoided !== undefined };
+    const remark = avoided ? tellAvoided(now, other, avoided) : loss.remark;
+    return { ...loss, verdict: loss.kind, remark, isHiding: avoided !== undefined };
   }
   const slower = ofChange(now, changes, 'slower');
   const gain = ofGain(now, other, avoided) ?? (slower ? undefined : ofChange(other, changes, 'better'));
   const rest = tellRest(now, other);
+  const anyway = goesWrong(now) && (avoided || !goesWrong(other) ? rest : strings.harmAnyway);
   if (gain !== undefined) {
     const result = joined([
       gain.result,
@@ -79,11 +84,10 @@ export function* compareRuns(
   }
   if (slower !== undefined) {
     const less = changes.find(({ kind }) => kind === 'better')?.text;
-    return { ...slower, verdict: 'slower', result: joined([slower.result, less, goesWrong(now) && rest]) };
+    return { ...slower, verdict: 'slower', result: joined([slower.result, less, anyway]) };
   }
   const faster = mayImprove && changes.find(({ kind }) => kind === 'faster');
-  if (faster)
-    return { ...faster, kind: 'better', verdict: 'faster', result: joined([faster.text, goesWrong(now) && rest]) };
+  if (faster) return { ...faster, kind: 'better', verdict: 'faster', result: joined([faster.text, anyway]) };
   if (changes.length === 0 && isJudgedAlike(now, other) && (yield* haveSame(ACTS_AND_INPUTS, run.trace, without.trace)))
     return { kind: 'none', verdict: 'none', result: strings.nothingChanges };
   const change = changes.find(({ kind }) => kind === 'absorbed');
@@ -135,7 +139,8 @@ function ofDamage(one: Account, other: Account): Found | undefined {
     const last = at === null || events.some((id) => run.trace.at(id) === at) ? [] : [run.trace.countAt(at) - 1];
     const evidence =
       type === 'safety' ? { run, events: [...events, ...last].sort((a, b) => a - b), isTold: true } : undone;
-    return { kind: 'broken', result: datedFinding(run, broken), gist, evidence };
+    const why = type === 'safety' ? undefined : () => causeOf(run, entries);
+    return { kind: 'broken', result: datedFinding(run, broken), gist, evidence, why };
   }
   if (told?.result !== 'harm' || other.told?.result === 'harm' || isBroken(other)) return undefined;
   const amount = tellEntries(entries);
@@ -151,9 +156,13 @@ function ofDamage(one: Account, other: Account): Found | undefined {
 function ofUndone(now: Account, other: Account): Found | undefined {
   const { run, told } = now;
   // A fault that blocks the work also excuses a claim of progress. It then stands in that claim's place.
-  const isExcused = (onlyBrokenIn(other, now)?.type ?? 'safety') !== 'safety' && gainedIn(now, other).length === 0;
+  const short = ({ entries }: Account) => entries.filter(({ status }) => status === 'short');
+  const takesOver = () =>
+    (onlyBrokenIn(other, now)?.type ?? 'safety') !== 'safety' &&
+    gainedIn(now, other).length === 0 &&
+    !causeOf(run, short(now)).text.endsWith(causeOf(other.run, short(other)).text);
   const less = lessDoneIn(now, other);
-  const entries = less.length === 0 && isExcused ? now.entries.filter(({ status }) => status === 'short') : less;
+  const entries = less.length === 0 && takesOver() ? short(now) : less;
   if (entries.length === 0) return undefined;
   const more = (...statuses: Job['status'][]) =>
     entries.reduce((sum, one) => sum + countIn(one, statuses) - countIn(peerOf(one, other), statuses), 0);
@@ -164,7 +173,8 @@ function ofUndone(now: Account, other: Account): Found | undefined {
   const [job = firstUndone(entries), peer] = newFailures(entries, other)[0] ?? [];
   return {
     kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck',
-    result: joined([amount, tellLater(now, entries), before !== '' && before !== amount && strings.withoutIt(before)]),
+    result: amount,
+    remark: before !== '' && before !== amount ? strings.withoutIt(before) : '',
     evidence: job?.status === 'refused' ? endOfJob(run, job) : endOfJob(peer ? other.run : run, peer ?? job),
     why: () => causeOf(run, entries, job),
     gist: {
@@ -223,8 +233,19 @@ function tellRest(now: Account, other: Account): string {
   const avoided = ofDamage(other, now);
   if (avoided !== undefined)
     return joined([tellAvoided(now, other, avoided), isBroken(now) ? strings.anotherBreaks : strings.stillGoesWrong]);
-  if (isBroken(now)) return strings.breaksAnyway;
-  if (now.told?.result === 'harm') return strings.harmAnyway;
+  const broken = now.run.verdicts.find(({ holds }) => holds === false);
+  if (broken !== undefined) {
+    const before = present(
+      other.run.verdicts.find(({ claim }) => claim === broken.claim),
+      'verdict',
+    );
+    const finding = datedFinding(now.run, broken);
+    if (finding === datedFinding(other.run, before)) return strings.breaksAlike(finding);
+    const [at = '', usual = ''] = [broken, before].map((one) => timeText(one.at ?? now.run.reached));
+    return at === usual ? strings.breaksAnyway : strings.breaksAtOtherTime(at, usual);
+  }
+  if (now.told?.result === 'harm')
+    return now.told.text === other.told?.text ? strings.eitherWay(now.told.text) : strings.harmAnyway;
   const [short = '', before = ''] = [now, other].map(({ entries }) =>
     tellEntries(entries.filter(({ status }) => status === 'short')),
   );

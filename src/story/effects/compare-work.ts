@@ -6,7 +6,8 @@ import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.
 import type { Job } from '../../core/sim/protocol/work.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { type Account, type Entry, isClearlyLonger, waitOf } from '../outcome/account.ts';
+import { type Account, type Entry, isClearlyLonger, longestWait, waitOf } from '../outcome/account.ts';
+import { firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';
 import { tellEntries } from '../outcome/tell-account.ts';
 import type { Evidence } from '../path/path.ts';
@@ -21,14 +22,21 @@ export interface Change {
   readonly gist?: Gist;
 }
 
-/** With as much undone, no answer is worse than a refusal. A run that is short of planned work was not probed. */
+/** With as much undone, no answer is worse than a refusal, and ongoing work is worse if it stops earlier. A run that is short of planned work was not probed. */
 export function lessDoneIn(one: Account, other: Account): readonly Entry[] {
   const undone = (entry: Entry | undefined, statuses: readonly Job['status'][]) =>
     entry?.status === 'short' ? countIn(entry, statuses) : 0;
   return one.entries.filter((entry) => {
     if (entry.work.id === PROBE) return other.status !== 'short';
     const more = (...statuses: Job['status'][]) => undone(entry, statuses) - undone(peerOf(entry, other), statuses);
-    return (more('refused', 'abandoned', 'waiting') || more('abandoned', 'waiting')) > 0;
+    const stopsAt = (some: Entry | undefined) =>
+      some?.status === 'short' && some.tally.waiting > 0 ? firstUndone([some])?.from : undefined;
+    const earlier = (stopsAt(peerOf(entry, other)) ?? 0) - (stopsAt(entry) ?? Infinity);
+    const stopsEarlier =
+      entry.work.isOngoing &&
+      isClearlyLonger(one.run.scenario, earlier, longestWait(entry.work.jobs)) &&
+      countIn(entry, ['done']) < countIn(peerOf(entry, other), ['done']);
+    return (more('refused', 'abandoned', 'waiting') || more('abandoned', 'waiting') || Number(stopsEarlier)) > 0;
   });
 }
 

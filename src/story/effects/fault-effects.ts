@@ -16,6 +16,7 @@ import { plainEffect, tellEffect, withResult } from './tell-effect.ts';
 
 /** For all the extra runs of one scenario. */
 const ALL_WORK = 6 * RUN_WORK;
+const MAX_NAMED = 2;
 const DAMAGE: readonly EffectKind[] = ['refused', 'stuck', 'harm', 'broken'];
 
 const cache = new WeakMap<Simulation, readonly FaultEffect[]>();
@@ -58,14 +59,19 @@ function* effectOf(run: Simulation, faults: readonly number[], allowance: Allowa
     if (isDamage(yield* compareWithout(run, faults, [...faults, other], allowance))) hides.push(other);
   // A short delay can push work into another fault's outage.
   const alone =
-    isDamage(compared) && others.length > 0 && faults.length === 1
+    isDamage(compared) && !compared.isHiding && others.length > 0 && faults.length === 1
       ? yield* compareWithout(run, others, [...others, ...faults], allowance)
       : undefined;
-  const hidden = hides.length > 0 ? strings.hidesFaults(labelsOf(run, hides)) : '';
+  const hidden =
+    hides.length > MAX_NAMED
+      ? strings.hidesSeveral(hides.length)
+      : hides.length > 0
+        ? strings.hidesFaults(labelsOf(run, hides))
+        : run.scenario.flaws.length > 0 && strings.hidesFlaw;
   return withResult(
     { ...effect, hides },
     effect.result,
-    effect.verdict !== 'better' && hidden,
+    effect.verdict === 'hides' && hidden,
     alone && !isDamage(alone) && strings.onlyWithOthers,
   );
 }

@@ -1,17 +1,19 @@
 /** Why a fault does no damage, where the protocol or the kernel knows. */
+
 import * as strings from '#strings/effects.ts';
 import { present } from '../../core/base/assert.ts';
-import { withStatus } from '../../core/sim/define/obstacles.ts';
+import { joined } from '../../core/base/words.ts';
+import { tellObstacles, withStatus } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Fault } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { hasArrived } from '../find-messages.ts';
+import { endsOf, fateOf, hasArrived } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-marks.ts';
-import type { EffectVerdict } from './effect.ts';
+import type { EffectKind } from './effect.ts';
 
 /** The fault must have been applied, unless its effect is unknown. */
-export function reasonFor(run: Simulation, index: number, kind: EffectVerdict): string | undefined {
+export function reasonFor(run: Simulation, index: number, kind: EffectKind): string | undefined {
   if (kind !== 'none' && kind !== 'absorbed') return undefined;
   const { scenario, protocol, trace } = run;
   const fault = present(scenario.faults[index], 'fault');
@@ -39,7 +41,9 @@ function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | unde
     case 'skew':
       return strings.timersIgnoreJumps;
     case 'drift':
-      return strings.noTimerFires(fault.process);
+      return (
+        tellObstacles(passingWorld(run, fault.at), undefined, [fault.process]) || strings.noTimerFires(fault.process)
+      );
     case 'cut':
     case 'partition':
     case 'isolate':
@@ -50,8 +54,17 @@ function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | unde
     case 'drop':
     case 'delay':
     case 'duplicate':
-      return hasArrived(run.trace, run.trace.cause(begin)) ? undefined : strings.doesNotArrive;
+      return hasArrived(run.trace, run.trace.cause(begin)) ? undefined : tellNoArrival(run, run.trace.cause(begin));
     default:
       return undefined;
   }
+}
+
+function tellNoArrival(run: Simulation, send: EventId): string {
+  const { from, to } = endsOf(run.trace, send);
+  const fate = fateOf(run.trace, send);
+  return joined([
+    strings.doesNotArrive,
+    fate !== undefined && tellObstacles(passingWorld(run, run.trace.at(fate)), from, [to]),
+  ]);
 }

@@ -66,8 +66,8 @@ export function tooCostly(): Trial {
 
 /** Both runs are finished, and the same before `at`. */
 export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pieces<Trial> {
-  const { kind, result, why, gist } = yield* compareRuns(run, without);
-  const text = joined([result, why?.().text]);
+  const { kind, result, why, remark, gist } = yield* compareRuns(run, without);
+  const text = joined([result, why?.().text, remark]);
   const trial = { kind, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
   const end = yield* gradeOfEnd(run);
   const before = yield* gradeOfEnd(without);

@@ -1,26 +1,26 @@
 /** Traces work that is not done to its cause, from the run alone: a stopped process, a lost message or a late answer. */
 
 import * as strings from '#strings/work.ts';
-import { joined, roundedLength, timeText } from '../../core/base/words.ts';
+import { joined, timeText } from '../../core/base/words.ts';
 import { isCut, tellObstacles, withStatus } from '../../core/sim/define/obstacles.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { endsOf, sendsOf } from '../find-messages.ts';
+import { endsOf } from '../find-messages.ts';
 import { isRoutine } from '../notable.ts';
-import { captionOf, tellLost, timerWords } from '../path/message-words.ts';
+import { tellLost } from '../path/message-words.ts';
 import { type Entry, longestWait } from './account.ts';
+import { tellLateAnswer } from './late-answer.ts';
 import { tellHindrance } from './tell-account.ts';
 
 export interface Cause {
   readonly text: string;
   /** The part of `text` that says what the job waits for. */
   readonly wait: string;
+  /** It still waits at the end of the run. */
+  readonly isWaiting?: boolean;
 }
-
-/** A late answer is looked for in so many events. */
-const MAX_READ = 4_000;
 
 /** The earliest job that still waits, or else the earliest that failed. */
 export function firstUndone(entries: readonly Entry[]): Job | undefined {
@@ -36,7 +36,7 @@ export function causeOf(run: Simulation, entries: readonly Entry[], job = firstU
   // Just before a job is given up, its process still waits, unless a crash of that process is what ends it.
   const hasCrashed = withStatus(passingWorld(run, until), 'crashed', own).length > 0;
   const end = hasCrashed || until === reached ? until : Math.max(from, until - 1);
-  const lost = finalLoss(run, job);
+  const lost = reason === undefined && job.status !== 'refused' ? finalLoss(run, job) : undefined;
   const usual = longestWait(entries.find(({ undone }) => [...undone.values()].includes(job))?.work.jobs ?? []);
   const onset = Math.min(end, lost === undefined ? (usual > 0 ? from + 2 * usual : end) : trace.at(lost));
   const dated = (at: TrueTime) => {
@@ -47,11 +47,13 @@ export function causeOf(run: Simulation, entries: readonly Entry[], job = firstU
   const isBlocked = after !== '' || tellObstacles(passingWorld(run, end), undefined, own) !== '';
   // What is out of order at the end is the cause only if it was so when the job began to fail.
   if (lost !== undefined && !isStillLost(run, lost, end)) {
-    const wait = reason ?? (isBlocked ? '' : dated(end));
-    return { text: joined([tellLost(run, lost), wait]), wait };
+    const wait = isBlocked || end < reached ? '' : dated(end);
+    return { text: joined([tellLost(run, lost), wait]), wait, isWaiting: end === reached };
   }
-  const wait = reason ?? (dated(lost === undefined && before !== '' && before !== after ? onset : end) || dated(from));
-  return { text: joined([!isBlocked && job.status !== 'refused' && tellLateAnswer(run, job), wait]), wait };
+  const atOnset = lost === undefined && before !== '' && before !== after && isStillSo(run, onset, end);
+  const late = !isBlocked && job.status !== 'refused' ? tellLateAnswer(run, job) : '';
+  const wait = late ? joined([late, reason]) : (reason ?? (dated(atOnset ? onset : end) || dated(from)));
+  return { text: wait, wait, isWaiting: end === reached };
 }
 
 /** The first message that is sent for the job and lost, while no later one of its type arrives from that sender. */
@@ -85,42 +87,11 @@ function isStillLost(run: Simulation, lost: EventId, at: TrueTime): boolean {
     : reason === 'crashed' && withStatus(world, 'crashed', [to]).length > 0;
 }
 
-/** A timer that is set with a request, and fires before the first answer each time. That answer then leads to nothing. */
-function tellLateAnswer(run: Simulation, { from, until = run.reached }: Job): string {
-  const { trace } = run;
-  const first = trace.countAt(from - 1);
-  /** For an event, the request of each process that led to it by messages alone. */
-  const requests = new Map<EventId, ReadonlyMap<number, EventId>>();
-  const timers = new Map<EventId, EventId>();
-  const answered = new Set<EventId>();
-  const byType = new Map<
-    string,
-    { readonly request: EventId; readonly timer: EventId; readonly answer: EventId } | undefined
-  >();
-  for (let id = first; id < Math.min(trace.length, first + MAX_READ); id += 1) {
-    const cause = trace.cause(id);
-    const kind = trace.kind(id);
-    if (kind === 'timer' && !timers.has(cause) && trace.at(id) <= until) timers.set(cause, id);
-    if (kind === 'send' && trace.to(id) !== trace.lane(id))
-      requests.set(id, new Map(requests.get(trace.cause(Math.max(cause, 0)))).set(trace.lane(id), id));
-    const request = kind === 'receive' ? requests.get(cause)?.get(trace.lane(id)) : undefined;
-    if (request === undefined || answered.has(trace.cause(request)) || isRoutine(run, request)) continue;
-    answered.add(trace.cause(request));
-    const timer = timers.get(trace.cause(request));
-    const isUsed = id + 1 < trace.length && (sendsOf(trace, id).length > 0 || trace.kind(id + 1) === 'respond');
-    const type = trace.word(request);
-    if (timer === undefined || isUsed) byType.set(type, undefined);
-    else if (!byType.has(type)) byType.set(type, { request, timer, answer: id });
-  }
-  const late = [...byType.values()].find(Boolean);
-  if (late === undefined) return '';
-  const { request, timer, answer } = late;
-  const after = (id: EventId) => roundedLength(trace.at(id) - trace.at(request));
-  return strings.answersTooLate(
-    endsOf(trace, request).from,
-    captionOf(run, request),
-    after(answer),
-    timerWords(run, trace.word(timer)),
-    after(timer),
-  );
+/** Whether each process and link that is out of order at the first time still is at the second. */
+function isStillSo(run: Simulation, first: TrueTime, second: TrueTime): boolean {
+  const [before = [], after = []] = [first, second].map((at) => {
+    const { processes, links } = passingWorld(run, at);
+    return [...processes.map(({ status }) => status !== 'up'), ...links.map(({ cut }) => cut)];
+  });
+  return before.every((isOut, index) => !isOut || after[index]);
 }

@@ -3,6 +3,7 @@ import * as strings from '#strings/paths.ts';
 import { atTime } from '#strings/work.ts';
 import { asSentence, roundedLength, timeText } from '../../core/base/words.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, handlerOf } from '../find-messages.ts';
@@ -13,21 +14,34 @@ import { captionOf, messageOf, timerWords } from './message-words.ts';
 import { reactionAt } from './reactions.ts';
 import { type Point, timeOf } from './way.ts';
 
-export function firstDifference({ now, other }: Alignment): Point | undefined {
+function firstDifference({ now, other }: Alignment): Point | undefined {
   const points = [now, other].flatMap((side) => {
     for (let event = side.first; event < side.run.trace.length; event += 1)
-      if (side.likeness(event) !== 'same') return [{ side, event }];
+      if (side.likeness(event) !== 'same' && side.run.trace.lane(event) >= 0) return [{ side, event }];
     return [];
   });
   return points.sort((a, b) => timeOf(a) - timeOf(b))[0];
 }
 
+/** `root`: where the way to the result begins. */
 export function tellStart(
   alignment: Alignment,
-  point: Point | undefined,
+  root: Point | undefined,
 ): { readonly point: Point; readonly text: string } | undefined {
-  const text = point && (tellTiming(alignment, point) ?? tellAct(alignment, point));
-  return point && text ? { point, text } : undefined;
+  const points = [root, firstDifference(alignment)].filter((one) => one !== undefined);
+  for (const tell of [tellDecision, tellTiming, tellAct])
+    for (const point of points) {
+      const text = tell(alignment, point);
+      if (text) return { point, text };
+    }
+  return undefined;
+}
+
+function tellDecision({ now }: Alignment, { side, event }: Point): string | undefined {
+  const handler = handlerOf(side.run.trace, event);
+  const own = side === now ? handler : side.peer(handler);
+  const told = own !== undefined && own >= 0 && tellDifference(now.run, own) && momentOfEvent(now.run, own);
+  return told ? atTime(timeText(told.at), told.text) : undefined;
 }
 
 /** A message or timer that takes another time. */
@@ -36,6 +50,12 @@ function tellTiming({ now, other }: Alignment, point: Point): string | undefined
   const { trace } = side.run;
   const kind = trace.kind(event);
   if (kind !== 'timer' && kind !== 'receive') return undefined;
+  // On the same network, another delay is only another draw.
+  if (
+    kind === 'receive' &&
+    (['network', 'model', 'seed'] as const).every((key) => isSame(now.run.scenario[key], other.run.scenario[key]))
+  )
+    return undefined;
   const cause = trace.cause(event);
   const across = (side === now ? other : now).run.trace;
   const peer = eventsOfKind(across, kind).find(
@@ -64,10 +84,7 @@ function tellAct(alignment: Alignment, point: Point): string | undefined {
   const { trace } = run;
   const time = timeText(timeOf(point));
   const process = trace.lanes[trace.lane(event)] ?? '';
-  const handler = handlerOf(trace, event);
-  const own = side === now ? handler : side.peer(handler);
-  const decided = own !== undefined && own >= 0 && tellDifference(now.run, own) && momentOfEvent(now.run, own);
-  if (decided) return atTime(timeText(decided.at), decided.text);
+
   const reaction = reactionAt(alignment, point);
   if (reaction !== undefined) return reaction.text;
   if (trace.kind(event) === 'send' && side.likeness(event) !== 'changed' && trace.to(event) !== trace.lane(event))

@@ -2,8 +2,10 @@
 
 import * as strings from '#strings/paths.ts';
 import { joined, timeText } from '../../core/base/words.ts';
+import { withStatus } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Fault, ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { findSend } from '../../core/sim/trace/find-send.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
@@ -11,7 +13,7 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, fateOf, hasArrived, sendsOf } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-marks.ts';
 import { isRoutine } from '../notable.ts';
-import type { Alignment } from './alignment.ts';
+import { type Alignment, shapeOf } from './alignment.ts';
 import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
 import { type Point, timeOf } from './way.ts';
 
@@ -19,8 +21,8 @@ export interface Hit {
   readonly text: string;
   /** Ascending. The sentence is about the last. */
   readonly events: readonly EventId[];
-  /** The message that is lost or late. */
-  readonly send?: EventId;
+  /** When it first matters, if that is later than its first event. No reaction comes before. */
+  readonly at?: TrueTime;
   /** It is on the way to the result, and not merely the first thing that the fault hits. */
   readonly isOnWay: boolean;
 }
@@ -90,7 +92,6 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
   const hit = (text: string, last = fate): Hit => ({
     text,
     events: last === undefined ? [send] : [send, last],
-    send,
     isOnWay: true,
   });
   const usual = usualArrival(search, send);
@@ -108,7 +109,13 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
     return hit(joined([fault.kind === 'delay' && strings.isHeldUp, tellLost(run, fate)]));
   return usual === undefined
     ? undefined
-    : hit(strings.arrivesLate(message, timeText(trace.at(fate)), timeText(other.run.trace.at(usual))));
+    : hit(
+        (fault.kind === 'drop' && trace.streams ? strings.isRetransmitted : strings.arrivesLate)(
+          message,
+          timeText(trace.at(fate)),
+          timeText(other.run.trace.at(usual)),
+        ),
+      );
 }
 
 function ofLosses(search: Search): Hit | undefined {
@@ -128,7 +135,12 @@ function ofLosses(search: Search): Hit | undefined {
   const send = trace.cause(chosen);
   const more = new Set(losses.map((id) => trace.cause(id))).size - 1;
   const text = joined([tellLost(run, chosen), more > 0 && strings.moreAreLost(more)]);
-  return { text, events: [send, chosen], send, isOnWay: isOnWay(search, send) };
+  return {
+    text,
+    events: [send, chosen],
+    at: trace.at(chosen),
+    isOnWay: losses.some((id) => isOnWay(search, trace.cause(id))),
+  };
 }
 
 /** A message that waits for a paused process, or crosses a slow link. */
@@ -151,7 +163,10 @@ function ofLateMessage(search: Search): Hit | undefined {
   if (send === undefined) return undefined;
   const fate = fateOf(trace, send);
   const arrival = fate !== undefined && trace.kind(fate) === 'receive' ? timeText(trace.at(fate)) : undefined;
-  const before = timeText(usual.at(usualArrival(search, send) ?? 0));
+  const at = usual.at(usualArrival(search, send) ?? 0);
+  if (fault.kind === 'pause' && withStatus(passingWorld(now.run, at), 'paused', [fault.process]).length === 0)
+    return undefined;
+  const before = timeText(at);
   const message = messageOf(now.run, send);
   const text =
     fault.kind === 'pause'
@@ -160,7 +175,7 @@ function ofLateMessage(search: Search): Hit | undefined {
         : strings.staysUnread(before, message, fault.process)
       : arrival && strings.arrivesLate(message, arrival, before);
   return text
-    ? { text, events: arrival && fate ? [send, fate] : [send], send, isOnWay: isOnWay(search, send) }
+    ? { text, events: arrival && fate ? [send, fate] : [send], at, isOnWay: isOnWay(search, send) }
     : undefined;
 }
 
@@ -180,7 +195,16 @@ function ofSilence({ now, other, fault, way, until, begin }: Search, process: Pr
       other.likeness(id) !== 'same',
   );
   const onWay = sends.find((id) => way.some(({ side, event }) => event === (side === other ? id : other.peer(id))));
-  const send = onWay ?? sends.find((id) => !isRoutine(other.run, id)) ?? sends[0];
+  const send = firstAlike(other.run, sends, onWay) ?? sends.find((id) => !isRoutine(other.run, id)) ?? sends[0];
+  const last = way.at(-1);
+  if (
+    onWay === undefined &&
+    last?.side === other &&
+    trace.lane(last.event) === lane &&
+    timeOf(last) <= end &&
+    timeOf(last) >= fault.at
+  )
+    return { text: strings.isStopped(timeText(fault.at), process, fault.kind === 'crash'), events: [], isOnWay: true };
   if (send === undefined) return undefined;
   const text = strings.staysSilent(
     timeText(trace.at(send)),
@@ -189,7 +213,7 @@ function ofSilence({ now, other, fault, way, until, begin }: Search, process: Pr
     captionOf(other.run, send),
     receiversOf(other.run, send),
   );
-  return { text, events: [], isOnWay: onWay !== undefined };
+  return { text, events: [], at: trace.at(send), isOnWay: onWay !== undefined };
 }
 
 function ofMovedTimer({ now, other, way, until, begin }: Search, process: ProcessId): Hit | undefined {
@@ -226,7 +250,13 @@ function choose(search: Search, events: readonly EventId[]): EventId | undefined
   const { run } = search.now;
   const sendOf = (id: EventId) => (run.trace.kind(id) === 'send' ? id : run.trace.cause(id));
   return (
-    events.find((id) => isOnWay(search, sendOf(id))) ?? events.find((id) => !isRoutine(run, sendOf(id))) ?? events[0]
+    firstAlike(
+      run,
+      events,
+      events.find((id) => isOnWay(search, sendOf(id))),
+    ) ??
+    events.find((id) => !isRoutine(run, sendOf(id))) ??
+    events[0]
   );
 }
 
@@ -244,4 +274,12 @@ function isOnLink(trace: Trace, fault: Fault, message: EventId): boolean {
 function usualArrival({ now, other }: Alignment, send: EventId): EventId | undefined {
   const peer = now.peer(send);
   return peer !== undefined && hasArrived(other.run.trace, peer) ? fateOf(other.run.trace, peer) : undefined;
+}
+
+/** Routine messages look alike, so the first of a series stands for the one that is on the way. */
+function firstAlike(run: Simulation, events: readonly EventId[], event: EventId | undefined): EventId | undefined {
+  const { trace } = run;
+  const sendOf = (id: EventId) => (trace.kind(id) === 'send' ? id : trace.cause(id));
+  if (event === undefined || !isRoutine(run, sendOf(event))) return event;
+  return events.find((id) => shapeOf(trace, sendOf(id)) === shapeOf(trace, sendOf(event)));
 }

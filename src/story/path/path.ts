@@ -6,8 +6,9 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { PathStep } from '../effects/effect.ts';
+import { handlerOf } from '../find-messages.ts';
 import { align } from './alignment.ts';
-import { firstDifference, tellStart } from './first-difference.ts';
+import { tellStart } from './first-difference.ts';
 import { hitOf } from './hit.ts';
 import { newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
 import { ownEvents, type Point, shiftOf, timeOf, traceBack } from './way.ts';
@@ -61,7 +62,7 @@ export function* pathBetween(
     );
   });
   const hit = hits.find(({ isOnWay }) => isOnWay) ?? hits[0];
-  const start = faults.length === 0 ? tellStart(alignment, way[0] ?? firstDifference(alignment)) : undefined;
+  const start = faults.length === 0 ? tellStart(alignment, way[0]) : undefined;
 
   const onWay: Reaction[] = [];
   for (const point of new Set([...way.slice(0, MAX_POINTS), ...way.slice(-MAX_POINTS)])) {
@@ -74,14 +75,25 @@ export function* pathBetween(
     yield;
   }
   const isBetween = (one: Reaction) =>
-    one.event > (hit?.events[0] ?? -1) && (evidence?.isTold ? timeOf(one) < until : timeOf(one) <= until);
+    one.event > (hit?.events[0] ?? -1) &&
+    timeOf(one) >= (hit?.at ?? (start ? timeOf(start.point) : 0)) &&
+    one.text !== start?.text &&
+    (evidence?.isTold ? timeOf(one) < until : timeOf(one) <= until);
   const inCone = news.filter(
     ({ event }) => result === undefined || side !== now || isInPast(trace, event, result.event),
   );
-  const told = chooseReactions(onWay.filter(isBetween), inCone.filter(isBetween), main);
+  // Off the way, a lesser turn belongs to the path only if it is a timeout.
+  const beside = inCone.filter(
+    (one) =>
+      isBetween(one) && (one.weight !== 'turn' || trace.kind(Math.max(handlerOf(trace, one.event), 0)) === 'timer'),
+  );
+  const told =
+    main?.side === alignment.other
+      ? [main]
+      : chooseReactions(onWay.filter(isBetween), beside, main && isBetween(main) ? main : undefined);
   const lost = hit?.events.find((id) => trace.kind(id) === 'lost');
   const repair =
-    lost !== undefined && told.length < 2 && side === now && !evidence?.isTold ? repairOf(now, lost) : undefined;
+    lost !== undefined && told.length === 0 && side === now && !evidence?.isTold ? repairOf(now, lost) : undefined;
   const reactions = [...told, ...(repair && isBetween(repair) ? [repair] : [])].sort((a, b) => timeOf(a) - timeOf(b));
 
   const isInTime = (id: EventId) => trace.at(id) <= until;

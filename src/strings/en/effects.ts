@@ -43,3 +43,19 @@ export const ofCovering = (count: number) => `${count} faults share this effect:
 export const faultAt = (title: string, time: string) => `“${title}” (${time})`;
 export const hidesFaults = (faults: readonly string[]) => `It hides the damage of ${list(faults)}.`;
 export const standsIn = (faults: readonly string[]) => `Without ${list(faults)}, it would have done the same damage.`;
+
+export const breaksAlike = (finding: string) => `The same claim breaks without it: “${finding}”`;
+export const breaksAtOtherTime = (time: string, before: string) =>
+  `The same claim breaks, at ${time} instead of ${before}.`;
+export const comesAfterWork = 'The planned work has ended by then.';
+export const delaysNoWork = 'No planned work depends on that: it ends at the same times.';
+export const hidesSeveral = (count: number) => `It hides the damage of ${count} other faults.`;
+export const hidesFlaw = 'The algorithm is still flawed.';
+export const ruleNotAsked = (rule: string) => `No process gets to use this rule: “${rule}”`;
+export const ruleAgrees = 'Each time that a process uses the rule, both versions give the same result.';
+export const ruleDoesNotShow = 'The rule gives another result, but no message or step depends on it here.';
+export const ruleNotNeeded = (rule: string) => `Nothing in this run depends on this rule: “${rule}”`;
+export const optionNeeds = (need: string) => `The option counts only with ${need}.`;
+export const optionNotNeeded = (hint: string) => `Both values lead to the same steps here. The option says: “${hint}”`;
+export const timerNeverFires = (process: string, timer: string, length: string, before: string) =>
+  `The timer “${timer}” of ${process} is set to ${length} instead of ${before}, but it does not run out either way.`;

@@ -44,3 +44,8 @@ export const sendsNow = (time: string, from: string, words: string, to: string) 
   `At ${time}, ${from} now sends “${words}” to ${to}.`;
 export const sentBefore = (time: string, from: string, words: string, to: string) =>
   `${from} no longer sends “${words}” to ${to} at ${time}.`;
+
+export const isStopped = (time: string, process: string, isDown: boolean) =>
+  `${process} is ${isDown ? 'down' : 'paused'} from ${time} on, and does nothing.`;
+export const isRetransmitted = (message: string, time: string, before: string) =>
+  `${message} is lost and sent again, so it arrives at ${time} instead of ${before}.`;

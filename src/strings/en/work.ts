@@ -38,4 +38,4 @@ export const lostByChance = (time: string, message: string) => `At ${time}, ${me
 export const lostAtCrashed = (time: string, message: string, process: string) =>
   `At ${time}, ${process} is down, so ${message} is lost.`;
 export const answersTooLate = (process: string, words: string, wait: string, timer: string, length: string) =>
-  `The answer to “${words}” takes ${wait}, but the timer “${timer}” of ${process} fires after ${length}.`;
+  `The answer to “${words}” takes ${wait}, but the timer “${timer}” of ${process} fires first, after ${length}.`;
