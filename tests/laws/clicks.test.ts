@@ -5,12 +5,18 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { printText } from '../../src/core/scenario/print.ts';
 import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { explainRun } from '../../src/node/api/explain.ts';
+import { editEffect } from '../../src/story/effects/all-effects.ts';
 import { withoutFaults } from '../../src/story/extra-run.ts';
+import { datedFinding } from '../../src/story/findings.ts';
+import { groupOf } from '../../src/story/moments/fault-marks.ts';
+import { withNames } from '../../src/story/names.ts';
 import { isAction, originOf } from '../../src/story/origin.ts';
 import { accountOf } from '../../src/story/outcome/account.ts';
+import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { tellWait } from '../../src/story/outcome/tell-account.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
+import { withSetting } from '../support/random-settings.ts';
 import { runCount } from '../support/run-count.ts';
 import { protocols } from '../support/tested-protocols.ts';
 
@@ -52,10 +58,38 @@ function expectTrueHealings(run, { moments }) {
 
 /** Checked against a run that is computed from its start. */
 function expectEffectOfLastClick(run, { effects }) {
-  const { fault, kind, together = [fault] } = effects.at(-1);
-  const without = runToEnd(withoutFaults(run.scenario, together), run.protocol);
+  const { fault, kind, together = [fault], standIns = [] } = effects.at(-1);
+  const without = runToEnd(withoutFaults(run.scenario, [...together, ...standIns]), run.protocol);
   expect(kind === 'broken').toBe(brokenClaims(run).some((claim) => !brokenClaims(without).includes(claim)));
-  if (kind === 'none') expect(run.trace.operations).toEqual(without.trace.operations);
+  if (kind === 'none') expectSameVerdictsAndWork(run, without);
+}
+
+function expectSameVerdictsAndWork(run, other) {
+  const verdictsOf = ({ verdicts }) =>
+    verdicts.flatMap(({ claim, holds }) => (claim === 'can-go-on' ? [] : [[claim, holds]]));
+  const workOf = (one) =>
+    atOnce(accountOf(one)).entries.flatMap(({ work, tally }) => (work.id === 'probe' ? [] : [tally]));
+  expect(run.trace.operations).toEqual(other.trace.operations);
+  expect(verdictsOf(run)).toEqual(verdictsOf(other));
+  expect(workOf(run)).toEqual(workOf(other));
+}
+
+function expectCausesOnPath(run, { effects }) {
+  const { trace, verdicts } = run;
+  for (const { fault, together = [fault], kind, verdict, path, steps, result, text } of effects) {
+    expect(path).toEqual([...new Set(path)].sort((a, b) => a - b));
+    expect(path.every((id) => id >= 0 && id < trace.length)).toBe(true);
+    expect(path).toEqual(expect.arrayContaining(steps.flatMap(({ event }) => event ?? [])));
+    if (verdict === 'absorbed' || verdict === 'same') expect(['fine', 'open'], text).toContain(outcomeOf(run).result);
+    if (fault === undefined || ['none', 'unknown', 'absorbed'].includes(kind) || groupOf(run, fault).length > 1)
+      continue;
+    const causes = path.filter((id) => trace.kind(id) === 'fault').map((id) => trace.subject(id));
+    expect(causes, text).toEqual(expect.arrayContaining(together));
+    const broken = verdicts.find(
+      (one) => one.holds === false && one.type === 'safety' && result.includes(withNames(run, datedFinding(run, one))),
+    );
+    if (kind === 'broken' && broken) expect(trace.at(path.at(-1)), text).toBeLessThanOrEqual(broken.at);
+  }
 }
 
 describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
@@ -64,12 +98,29 @@ describe.each(protocols)('random clicks on $id', ({ id, gallery }) => {
     const run = withClicks(galleryRun(`${id}/${pick(gallery).path}`), pick);
     try {
       const story = explainRun(run);
-      for (const law of [expectEveryFaultTold, expectColourOfAccount, expectTrueHealings, expectEffectOfLastClick])
+      for (const law of [
+        expectEveryFaultTold,
+        expectColourOfAccount,
+        expectTrueHealings,
+        expectEffectOfLastClick,
+        expectCausesOnPath,
+      ])
         law(run, story);
     } catch (error) {
       error.message += `\n${printText(run.scenario, run.protocol)}`;
       throw error;
     }
+  });
+
+  it.each([...Array(runCount(2)).keys()])('are answered for a changed setting in case %i', (number) => {
+    const pick = picker(SEED, `${id}/setting/${number}`);
+    const before = galleryRun(`${id}/${pick(gallery).path}`);
+    const run = withSetting(before, pick);
+    const edit = atOnce(editEffect(run, before.scenario));
+    if (run.status !== 'finished') return expect(edit).toBeUndefined();
+    expect(edit.text).not.toMatch(GARBLED);
+    expectCausesOnPath(run, { effects: [edit] });
+    if (edit.kind === 'none') expectSameVerdictsAndWork(run, before);
   });
 });
 

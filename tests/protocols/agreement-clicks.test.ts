@@ -42,7 +42,7 @@ it.each([
     'a failover without clients',
     'raft seed=42 duration=2s\n@1s crash S4',
     'fine',
-    /enough to elect a leader.*instead of S4/,
+    /S4 is down and does not send “heartbeat”.*enough to elect a leader.*instead of S4/,
     null,
   ],
   [

@@ -72,13 +72,13 @@ it.each([
 
 it.each([
   [LEASE, '@632ms skew S1 by=-500ms', 'none', /monotonic clock/],
-  ['lease/holder-dies', '', 'slower', /lease of Client 1 expires, and Client 2 gets a new one/],
+  ['lease/holder-dies', '', 'slower', /does not send “renew lease”.*ends its lease.*grants the lease to Client 2/],
   ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /goes wrong without it too.*not judged broken/],
   ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /goes wrong without it too.*not judged broken/],
   ['lease/store-leader-dies', '', 'absorbed', /2 of the store’s 3 members/],
   ['isolation/side-by-side', '@288ms wipe S1', 'harm', /disk is lost/],
   ['saga/no-compensation', '@900ms wipe S1', 'harm', /disk is lost/],
-  ['dns/change-seen-late', '@1.5s wipe auth', 'harm', /disk is lost instead of kept\. The number of answers from/],
+  ['dns/change-seen-late', '@1.5s wipe auth', 'harm', /does not exist.*disk is lost instead of kept\.$/],
   ['rpc/consumer-down', '@900ms crash S1\n@1s wipe B1', 'harm', /no ledger or queue is 3 instead of 0/],
   ['two-phase-commit/partition', '@140ms crash C1', 'none', /changes nothing/],
 ])('%s with %j has the effect %s', (path, more, kind, text) => {

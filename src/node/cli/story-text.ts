@@ -24,8 +24,13 @@ export function storyText(run: Simulation, withFocus = false, explanation = expl
   const faultAt = (index: number) => present(run.scenario.faults[index], 'fault');
   const answers = effects
     .filter(({ fault }) => originOf(run).ownFaults.includes(fault) || !isAction(run, faultAt(fault)))
-    .filter(({ fault, together = [fault] }) => together[0] === fault)
-    .flatMap(({ fault, together = [fault], kind, verdict, text }) => [
+    .map(({ fault, together = [fault], ...effect }) => ({
+      ...effect,
+      fault,
+      together: together.filter((one) => effects[one]?.text === effect.text),
+    }))
+    .filter(({ fault, together }) => together[0] === fault)
+    .flatMap(({ together, kind, verdict, text }) => [
       ...together.map((index) => printFaultLine(faultAt(index))),
       `   ${kind}: ${verdict === kind ? '' : `(${EFFECT_WORDS[verdict]}) `}${text}`,
     ]);

@@ -20,7 +20,7 @@ export function* allEffects(run: Simulation, before: Scenario | undefined): Piec
   return { faults: yield* faultEffects(run), edit: before && (yield* editEffect(run, before)) };
 }
 
-function* editEffect(run: Simulation, scenario: Scenario): Pieces<Effect | undefined> {
+export function* editEffect(run: Simulation, scenario: Scenario): Pieces<Effect | undefined> {
   const isTold = sameGlobalFields(scenario, run.scenario) && scenario.faults.length <= run.scenario.faults.length;
   const hasOtherClients = scenario.clients.length !== run.scenario.clients.length;
   if (isTold || hasOtherClients || run.status !== 'finished') return undefined;

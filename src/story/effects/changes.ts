@@ -5,6 +5,7 @@ import * as scene from '#strings/scene.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
 import { type OperationJob, operationJobs } from '../../core/sim/define/work.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Measure } from '../../core/sim/protocol/work.ts';
 import { operationText, resultText } from '../../core/sim/trace/operation-text.ts';
@@ -15,6 +16,7 @@ const LONGEST_VALUE = 40;
 
 export function changedMeasures(run: Simulation, without: Simulation): readonly Change[] {
   const others = measuresOf(without);
+  const isSameLoad = isSame(run.scenario.options, without.scenario.options);
   return measuresOf(run).flatMap(({ name, text, cost }): Change[] => {
     const other = others.find((one) => one.name === name);
     if (other === undefined || other.text === text) return [];
@@ -22,14 +24,18 @@ export function changedMeasures(run: Simulation, without: Simulation): readonly 
     if (cost === undefined || other.cost === undefined) return [{ kind: 'absorbed', name, text: said }];
     const more = cost.value - other.cost.value;
     const gain = cost.kind === 'harm' ? 'better' : 'faster';
-    const kind = Math.abs(more) <= (cost.tolerance ?? 0) ? 'absorbed' : more > 0 ? cost.kind : gain;
+    // Harm that both runs have counts only if it clearly grows under the same load.
+    const isShared = cost.kind === 'harm' && Math.min(cost.value, other.cost.value) > (cost.tolerance ?? 0);
+    const isClear =
+      Math.abs(more) > (cost.tolerance ?? 0) && (!isShared || (isSameLoad && more > other.cost.value / 3));
+    const kind = !isClear ? 'absorbed' : more > 0 ? cost.kind : gain;
     // Relative, because measures have different units.
     const size = more / (Math.abs(cost.value) + Math.abs(other.cost.value) || 1);
     return [
       {
         kind,
         name,
-        text: strings.insteadHere(name, text, other.text),
+        text: /\d/.test(text) ? strings.insteadHere(name, text, other.text) : said,
         gist: { topic: kind === 'harm' ? name : '', brief: said, size },
       },
     ];

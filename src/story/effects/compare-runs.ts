@@ -11,8 +11,8 @@ import type { Verdict } from '../../core/sim/protocol/claims.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
 import { type Allowance, extraRun } from '../extra-run.ts';
 import { shortened } from '../moments/moment.ts';
-import { type Account, accountOf, runOnUntil } from '../outcome/account.ts';
-import { type Cause, causeOf, firstUndone } from '../outcome/cause.ts';
+import { type Account, accountOf, type Entry, runOnUntil } from '../outcome/account.ts';
+import { causeOf, firstUndone } from '../outcome/cause.ts';
 import { PROBE } from '../outcome/probe.ts';
 import { tellEntries, tellLater } from '../outcome/tell-account.ts';
 import type { Evidence } from '../path/path.ts';
@@ -34,15 +34,15 @@ import { ACTS_AND_INPUTS, haveSame } from './reach-of-change.ts';
 export interface Comparison extends Pick<Effect, 'kind' | 'verdict' | 'result'> {
   readonly gist?: Gist | undefined;
   readonly evidence?: Evidence | undefined;
-  /** Why the work is undone, as the run alone shows it. */
-  readonly why?: (() => Cause) | undefined;
+  /** The work that only this run fails to do, and its first job. */
+  readonly undone?: { readonly entries: readonly Entry[]; readonly job: Job | undefined } | undefined;
   /** What the other run does instead. */
   readonly remark?: string | undefined;
   /** The other run has damage that this one lacks. */
   readonly isHiding?: boolean;
 }
 
-type Found = Omit<Comparison, 'verdict'>;
+type Found = Omit<Comparison, 'verdict'> & Partial<Comparison>;
 
 interface Settings {
   readonly allowance?: Allowance | undefined;
@@ -65,12 +65,15 @@ export function* compareRuns(
   const changes = [...waits, ...changedResult(run, without), ...measures];
   const avoided = ofDamage(other, now);
 
+  const slower = ofChange(now, changes, 'slower');
   const loss = ofDamage(now, other) ?? ofUndone(now, other) ?? ofChange(now, changes, 'harm');
   if (loss !== undefined) {
-    const remark = avoided ? tellAvoided(now, other, avoided) : loss.remark;
-    return { ...loss, verdict: loss.kind, remark, isHiding: avoided !== undefined };
+    const remark = avoided
+      ? tellAvoided(now, other, avoided)
+      : loss.remark || (loss.verdict === 'outage' ? slower?.result : '');
+    return { verdict: loss.kind, ...loss, remark, isHiding: avoided !== undefined };
   }
-  const slower = ofChange(now, changes, 'slower');
+
   const gain = ofGain(now, other, avoided) ?? (slower ? undefined : ofChange(other, changes, 'better'));
   const rest = tellRest(now, other);
   const anyway = goesWrong(now) && (avoided || !goesWrong(other) ? rest : strings.harmAnyway);
@@ -132,15 +135,15 @@ function ofDamage(one: Account, other: Account): Found | undefined {
   const { run, told } = one;
   const broken = onlyBrokenIn(one, other);
   const entries = lessDoneIn(one, other);
-  const undone = entries.length > 0 ? endOfJob(other.run, newFailures(entries, other)[0]?.[1]) : { run, events: [] };
+  const missed = entries.length > 0 ? endOfJob(other.run, newFailures(entries, other)[0]?.[1]) : { run, events: [] };
   if (broken !== undefined) {
     const { at, type, claim, events } = broken;
     const gist = { topic: claim, brief: shortened(findingOf(run, broken)), size: 0 };
     const last = at === null || events.some((id) => run.trace.at(id) === at) ? [] : [run.trace.countAt(at) - 1];
     const evidence =
-      type === 'safety' ? { run, events: [...events, ...last].sort((a, b) => a - b), isTold: true } : undone;
-    const why = type === 'safety' ? undefined : () => causeOf(run, entries);
-    return { kind: 'broken', result: datedFinding(run, broken), gist, evidence, why };
+      type === 'safety' ? { run, events: [...events, ...last].sort((a, b) => a - b), isTold: true } : missed;
+    const undone = type === 'safety' ? undefined : { entries, job: firstUndone(entries) };
+    return { kind: 'broken', result: datedFinding(run, broken), gist, evidence, undone };
   }
   if (told?.result !== 'harm' || other.told?.result === 'harm' || isBroken(other)) return undefined;
   const amount = tellEntries(entries);
@@ -156,11 +159,11 @@ function ofDamage(one: Account, other: Account): Found | undefined {
 function ofUndone(now: Account, other: Account): Found | undefined {
   const { run, told } = now;
   // A fault that blocks the work also excuses a claim of progress. It then stands in that claim's place.
-  const short = ({ entries }: Account) => entries.filter(({ status }) => status === 'short');
+  const short = ({ entries }: Account) => entries.filter(({ status, work }) => status === 'short' && !work.isOngoing);
   const takesOver = () =>
     (onlyBrokenIn(other, now)?.type ?? 'safety') !== 'safety' &&
     gainedIn(now, other).length === 0 &&
-    !causeOf(run, short(now)).text.endsWith(causeOf(other.run, short(other)).text);
+    causeOf(run, firstUndone(short(now))).text !== causeOf(other.run, firstUndone(short(other))).text;
   const less = lessDoneIn(now, other);
   const entries = less.length === 0 && takesOver() ? short(now) : less;
   if (entries.length === 0) return undefined;
@@ -173,10 +176,16 @@ function ofUndone(now: Account, other: Account): Found | undefined {
   const [job = firstUndone(entries), peer] = newFailures(entries, other)[0] ?? [];
   return {
     kind: more('refused') > more('waiting', 'abandoned') ? 'refused' : 'stuck',
-    result: amount,
+    result: joined([
+      amount,
+      entries.some(({ undone, jobs }) => [...undone.keys()].some((key) => jobs.get(key)?.status === 'done')) &&
+        tellLater(now, entries),
+    ]),
+    // Nobody has asked for this work yet.
+    ...(job?.from === run.reached && job.process === undefined && { verdict: 'outage' }),
     remark: before !== '' && before !== amount ? strings.withoutIt(before) : '',
     evidence: job?.status === 'refused' ? endOfJob(run, job) : endOfJob(peer ? other.run : run, peer ?? job),
-    why: () => causeOf(run, entries, job),
+    undone: { entries, job },
     gist: {
       topic: entries.map(({ work }) => work.id).join(),
       brief: entries[0]?.work.id === PROBE ? strings.outOfService : amount,
@@ -223,16 +232,28 @@ function isUnjudged(now: Account, other: Account): boolean {
 
 function tellAvoided(now: Account, other: Account, { kind, result }: Found): string {
   if (kind !== 'broken') return strings.withoutIt(result);
+  return joined([
+    strings.savesClaim(result),
+    isUnjudged(now, other) && joined([strings.onlyExcuses, tellUndecided(now, other)]),
+  ]);
+}
+
+/** Why a claim that only the other run breaks is undecided here, if it is. */
+function tellUndecided(now: Account, other: Account): string {
   const claim = onlyBrokenIn(other, now)?.claim;
   const undecided = now.run.verdicts.find((one) => one.claim === claim && one.holds === null);
-  return joined([strings.savesClaim(result), undecided?.message && strings.isUndecided(findingOf(now.run, undecided))]);
+  return undecided?.message ? findingOf(now.run, undecided) : '';
 }
 
 /** How a run ends that is no better and no worse. */
 function tellRest(now: Account, other: Account): string {
   const avoided = ofDamage(other, now);
   if (avoided !== undefined)
-    return joined([tellAvoided(now, other, avoided), isBroken(now) ? strings.anotherBreaks : strings.stillGoesWrong]);
+    return joined(
+      isBroken(now)
+        ? [tellAvoided(now, other, avoided), strings.anotherBreaks]
+        : [strings.harmAnyway, strings.onlyExcuses, tellUndecided(now, other)],
+    );
   const broken = now.run.verdicts.find(({ holds }) => holds === false);
   if (broken !== undefined) {
     const before = present(
@@ -268,7 +289,7 @@ function isJudgedAlike(now: Account, other: Account): boolean {
           other.run.verdicts.some((one) => one.claim === claim) && now.run.verdicts.some((one) => one.claim === claim),
       )
       .map(({ holds }) => holds),
-    entries.map(({ tally }) => tally),
+    entries.flatMap(({ work, tally }) => (work.id === PROBE ? [] : [tally])),
   ];
   return isSame(judged(now), judged(other));
 }

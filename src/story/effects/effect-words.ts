@@ -15,5 +15,6 @@ export const EFFECT_WORDS: Readonly<Record<EffectVerdict, string>> = {
   undecided: strings.undecided,
   same: strings.same,
   hides: strings.hides,
+  outage: strings.outage,
   faster: strings.faster,
 };

@@ -12,8 +12,8 @@ export type EffectKind =
   | 'better'
   | 'unknown';
 
-/** What the page calls an effect. It divides the kinds `absorbed` and `better`. */
-export type EffectVerdict = EffectKind | 'fails-anyway' | 'undecided' | 'same' | 'hides' | 'faster';
+/** What the page calls an effect. It divides the kinds `absorbed`, `stuck` and `better`. */
+export type EffectVerdict = EffectKind | 'fails-anyway' | 'undecided' | 'same' | 'hides' | 'faster' | 'outage';
 
 export interface PathStep {
   /** Absent for something that does not happen. */

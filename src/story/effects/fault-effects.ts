@@ -67,7 +67,7 @@ function* effectOf(run: Simulation, faults: readonly number[], allowance: Allowa
       ? strings.hidesSeveral(hides.length)
       : hides.length > 0
         ? strings.hidesFaults(labelsOf(run, hides))
-        : run.scenario.flaws.length > 0 && strings.hidesFlaw;
+        : run.scenario.flaws.length > 0 && run.verdicts.every(({ holds }) => holds !== false) && strings.hidesFlaw;
   return withResult(
     { ...effect, hides },
     effect.result,
@@ -82,9 +82,14 @@ function* blameCovering(run: Simulation, effects: Map<number, FaultEffect>, allo
     disturbances(run).filter(
       (one) => groupOf(run, one).length === 1 && kinds.some((kind) => kind === effects.get(one)?.kind),
     );
+  // Unlike faults that each cost a little time add up, and do not cover for each other.
+  const unnoticed = ofKind('none', 'absorbed');
+  const alike = unnoticed.filter(
+    (one) => run.scenario.faults[one]?.kind === run.scenario.faults[unnoticed.at(-1) ?? 0]?.kind,
+  );
   const faults =
     (yield* coveringFaults(run, ofKind('none', 'absorbed', 'slower'), DAMAGE, allowance)) ??
-    (yield* coveringFaults(run, ofKind('none', 'absorbed'), ['slower'], allowance));
+    (yield* coveringFaults(run, alike, ['slower'], allowance));
   if (faults === undefined) return;
   const { trace } = run;
   const effect = yield* effectOf(run, faults, allowance);
@@ -93,8 +98,17 @@ function* blameCovering(run: Simulation, effects: Map<number, FaultEffect>, allo
   );
   const standIns = faults.filter((one) => !causes.includes(one));
   if (causes.length === 0) return;
-  const joint = withResult(effect, effect.result, causes.length > 1 && strings.ofCovering(causes.length));
-  share(effects, causes, { ...joint, ...(standIns.length > 0 && { standIns }) });
+  for (const fault of causes) {
+    const own =
+      fault === faults[0] ? effect : yield* effectOf(run, [fault, ...faults.filter((one) => one !== fault)], allowance);
+    const joint = withResult(own, causes.length > 1 && strings.ofCovering(causes.length), own.result);
+    effects.set(fault, {
+      fault,
+      ...joint,
+      ...(causes.length > 1 && { together: causes.toSorted((a, b) => a - b) }),
+      ...(standIns.length > 0 && { standIns }),
+    });
+  }
   for (const fault of standIns) {
     const own = present(effects.get(fault), 'effect');
     share(effects, [fault], withResult(own, own.result, strings.standsIn(labelsOf(run, causes))));
@@ -160,8 +174,11 @@ function* coveringFaults(
   kinds: readonly EffectKind[],
   allowance: Allowance,
 ): Pieces<readonly number[] | undefined> {
-  const kind = harmless.length < 2 ? undefined : (yield* compareWithout(run, [], harmless, allowance))?.kind;
-  if (kind === undefined || !kinds.includes(kind)) return undefined;
+  const all = harmless.length < 2 ? undefined : yield* compareWithout(run, [], harmless, allowance);
+  // A count can grow by small steps that nobody covers for.
+  if (all === undefined || !kinds.includes(all.kind) || (all.kind === 'harm' && all.gist?.topic !== 'outcome'))
+    return undefined;
+  const { kind } = all;
   function* suffice(kept: readonly number[]): Pieces<boolean> {
     const absent = harmless.filter((one) => !kept.includes(one));
     return kept.length > 0 && (yield* compareWithout(run, absent, harmless, allowance))?.kind === kind;

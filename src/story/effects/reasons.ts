@@ -3,17 +3,18 @@
 import * as strings from '#strings/effects.ts';
 import { present } from '../../core/base/assert.ts';
 import { joined } from '../../core/base/words.ts';
-import { tellObstacles, withStatus } from '../../core/sim/define/obstacles.ts';
+import { tellObstacles } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Fault } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, fateOf, hasArrived } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-marks.ts';
+import { tellLost } from '../path/message-words.ts';
 import type { EffectKind } from './effect.ts';
 
-/** The fault must have been applied, unless its effect is unknown. */
-export function reasonFor(run: Simulation, index: number, kind: EffectKind): string | undefined {
+/** The fault must have been applied, unless its effect is unknown. A protocol's reasons hold only while its system works. */
+export function reasonFor(run: Simulation, index: number, kind: EffectKind, isWorking: boolean): string | undefined {
   if (kind !== 'none' && kind !== 'absorbed') return undefined;
   const { scenario, protocol, trace } = run;
   const fault = present(scenario.faults[index], 'fault');
@@ -26,14 +27,21 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind): str
     return kind === 'none' ? strings.isDownAlready(fault.process) : undefined;
   // A process that was stopped already would have drawn the protocol's reaction without this fault.
   const before = passingWorld(run, Math.max(trace.at(begin) - 1, 0));
-  const wasStopped =
-    fault.at > 0 &&
-    ['crash', 'pause', 'isolate'].includes(fault.kind) &&
-    'process' in fault &&
-    withStatus(before, 'up', [fault.process]).length === 0;
-  const own = wasStopped ? undefined : protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run);
+  const target = before.processes.find(({ id }) => 'process' in fault && id === fault.process);
+  if (target && target.status !== 'up' && fault.at > 0 && fault.kind !== 'restart')
+    return (target.status === 'paused' ? strings.isPausedAlready : strings.isDownAlready)(target.id);
+  const own = isWorking ? protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run) : undefined;
   if (own !== undefined || kind !== 'none') return own;
-  return eventsOfKind(trace, 'lost').some(isLostTo(trace, fault)) ? strings.noTraffic : ofNothing(run, fault, begin);
+  const lost = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault));
+  if (lost[0] === undefined) return ofNothing(run, fault, begin);
+  return joined([
+    strings.stoppedAnyway,
+    tellObstacles(
+      passingWorld(run, trace.at(lost[0])),
+      undefined,
+      lost.map((id) => endsOf(trace, id).to),
+    ),
+  ]);
 }
 
 function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | undefined {
@@ -41,9 +49,7 @@ function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | unde
     case 'skew':
       return strings.timersIgnoreJumps;
     case 'drift':
-      return (
-        tellObstacles(passingWorld(run, fault.at), undefined, [fault.process]) || strings.noTimerFires(fault.process)
-      );
+      return strings.noTimerFires(fault.process);
     case 'cut':
     case 'partition':
     case 'isolate':
@@ -61,10 +67,6 @@ function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | unde
 }
 
 function tellNoArrival(run: Simulation, send: EventId): string {
-  const { from, to } = endsOf(run.trace, send);
   const fate = fateOf(run.trace, send);
-  return joined([
-    strings.doesNotArrive,
-    fate !== undefined && tellObstacles(passingWorld(run, run.trace.at(fate)), from, [to]),
-  ]);
+  return joined([strings.doesNotArrive, fate !== undefined && tellLost(run, fate)]);
 }

@@ -3,47 +3,57 @@
 import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
-import { isSame } from '../../core/sim/engine/difference.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
 import { shortened } from '../moments/moment.ts';
 import { type Account, accountOf } from '../outcome/account.ts';
+import { firstCauseOf, lastsToEnd } from '../outcome/cause.ts';
 import { pathBetween } from '../path/path.ts';
 import type { Comparison } from './compare-runs.ts';
 import type { Effect } from './effect.ts';
 import { ACTS, haveSame } from './reach-of-change.ts';
 import { reasonFor } from './reasons.ts';
-import { whyUnused } from './unused-setting.ts';
+import { tellSetting, whyUnused } from './settings.ts';
 
-/** `faults`: those that `without` lacks; none after another kind of edit. */
+/** `faults`: those that `without` lacks, the one to tell first; none after another kind of edit. */
 export function* tellEffect(
   run: Simulation,
   without: Simulation,
   faults: readonly number[],
   comparison: Comparison,
 ): Pieces<Effect> {
-  const { kind, verdict, result, evidence, why, remark } = comparison;
-  const [only] = faults.length === 1 ? faults : [];
+  const { kind, verdict, result, evidence, undone, remark } = comparison;
+  const [index] = faults;
+  const fault = run.scenario.faults[index ?? -1];
   const account = yield* accountOf(run);
-  const isHarmless = kind === 'none' || (kind === 'absorbed' && account.status !== 'short' && verdict !== 'hides');
-  const reason = only !== undefined && isHarmless ? reasonFor(run, only, kind) : undefined;
-  if (kind === 'none')
-    return plainEffect(kind, joined([faults.length === 0 ? yield* whyUnused(run, without) : reason, result]));
-  const { path, steps } = yield* pathBetween(run, without, faults, evidence);
-  const isIgnored = kind === 'absorbed' && (yield* haveSame(ACTS, run.trace, without.trace));
-  const cause = why?.();
-  // A reaction has said what a job that has ended was waiting for.
-  const wait =
-    cause &&
-    (steps.length === 0 || faults.length === 0 ? cause.text : steps.length < 2 || cause.isWaiting ? cause.wait : '');
-  const told = steps.map(({ event, text }) => ({ ...(event !== undefined && { event }), text }));
-  const aside =
-    steps.length < 2 &&
-    (reason ??
-      (isIgnored
-        ? strings.nobodyReacts
-        : kind === 'absorbed' && tellUntouched(account, yield* accountOf(without), path[0])));
-  return withResult({ kind, verdict, path, steps: told, hides: [] }, aside, result, wait, remark);
+  const isWorking = kind === 'none' || (account.status !== 'short' && verdict !== 'hides');
+  const reason = index !== undefined && faults.length === 1 ? reasonFor(run, index, kind, isWorking) : undefined;
+  if (kind === 'none') return plainEffect(kind, joined([fault ? reason : yield* whyUnused(run, without), result]));
+
+  const { path, steps, isIdle } = yield* pathBetween(run, without, faults, evidence);
+  const meaning = fault ? undefined : tellSetting(run, without);
+  const effect = { kind, verdict, path, steps: meaning ? [{ text: meaning }, ...steps] : steps, hides: [] };
+  if (kind === 'absorbed') {
+    const isIgnored = steps.length < 2 && (yield* haveSame(ACTS, run.trace, without.trace));
+    const isLate = fault !== undefined && isOverBy(account, run.trace.at(path[0] ?? 0));
+    return withResult(
+      effect,
+      !isIdle && (reason ?? (isLate ? strings.comesAfterWork : isIgnored && strings.nobodyReacts)),
+      result,
+    );
+  }
+  const cause = undone && (yield* firstCauseOf(run, undone.entries, undone.job, faults));
+  // A reaction has said why a job has ended. What a job waits for at the end may be due to another fault.
+  const isOwn =
+    run.scenario.faults.every((one, other) => faults.includes(other) || !lastsToEnd(run, one)) ||
+    (fault && lastsToEnd(run, fault));
+  const wait = fault && steps.length > 0 ? isOwn && (steps.length < 2 || cause?.isWaiting) && cause?.wait : cause?.text;
+  return withResult(effect, result, wait, remark);
+}
+
+function isOverBy({ entries }: Account, at: TrueTime): boolean {
+  const jobs = entries.flatMap(({ work, jobs }) => (work.isOngoing ? [] : [...jobs.values()]));
+  return jobs.length > 0 && jobs.every(({ until = Infinity }) => until <= at);
 }
 
 /** An effect without a path. */
@@ -57,15 +67,4 @@ export function withResult(
 ): Effect {
   const result = shortened(joined(sentences));
   return { ...effect, result, text: joined([...effect.steps.map(({ text }) => text), result]) };
-}
-
-/** Says so if the planned work ends before the change acts, or exactly as it does without it. */
-function tellUntouched(now: Account, other: Account, first: EventId | undefined): string {
-  const [ends = [], usual] = [now, other].map(({ entries }) =>
-    entries.flatMap(({ work, jobs }) =>
-      work.isOngoing ? [] : [...jobs.values()].map(({ until = Infinity }) => until),
-    ),
-  );
-  if (first === undefined || ends.length === 0 || !isSame(ends, usual) || ends.includes(Infinity)) return '';
-  return ends.every((at) => at <= now.run.trace.at(first)) ? strings.comesAfterWork : strings.delaysNoWork;
 }

@@ -9,7 +9,8 @@ import { compareRuns } from '../effects/compare-runs.ts';
 import type { Effect, Gist } from '../effects/effect.ts';
 import { RUN_WORK } from '../extra-run.ts';
 import { accountOf, toldOutcome } from '../outcome/account.ts';
-import { findOutcome } from '../outcome/outcome.ts';
+import { causeOf } from '../outcome/cause.ts';
+import { resultOf } from '../outcome/outcome.ts';
 
 /**
  * The colours of a map, from the least to the worst. They are the kinds of effect, except that a fault which adds no
@@ -66,8 +67,8 @@ export function tooCostly(): Trial {
 
 /** Both runs are finished, and the same before `at`. */
 export function* trialOf(run: Simulation, without: Simulation, at: TrueTime): Pieces<Trial> {
-  const { kind, result, why, remark, gist } = yield* compareRuns(run, without);
-  const text = joined([result, why?.().text, remark]);
+  const { kind, result, undone, remark, gist } = yield* compareRuns(run, without);
+  const text = joined([result, causeOf(run, undone?.job).text, remark]);
   const trial = { kind, text, brief: '', topic: '', size: 0, cost: yield* costOf(run, at) };
   const end = yield* gradeOfEnd(run);
   const before = yield* gradeOfEnd(without);
@@ -95,7 +96,7 @@ export function* trialOfOutcome(run: Simulation): Pieces<Trial> {
 
 /** An outcome that only needs more time is judged by running on. */
 function* gradeOfEnd(run: Simulation): Pieces<Grade> {
-  const result = (yield* findOutcome(run))?.result;
+  const result = yield* resultOf(run);
   if (result === 'fine' || result === 'broken') return result;
   const { told, entries, later } = yield* accountOf(run);
   if (result === 'allowed') {

@@ -1,17 +1,19 @@
-/** Traces work that is not done to its cause, from the run alone: a stopped process, a lost message or a late answer. */
+/** Traces work that is not done to its cause: a stopped process, a lost message or a late answer. */
 
 import * as strings from '#strings/work.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
 import { joined, timeText } from '../../core/base/words.ts';
-import { isCut, tellObstacles, withStatus } from '../../core/sim/define/obstacles.ts';
+import { isCut, tellObstacles } from '../../core/sim/define/obstacles.ts';
+import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
+import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
 import { endsOf } from '../find-messages.ts';
-import { isRoutine } from '../notable.ts';
 import { tellLost } from '../path/message-words.ts';
-import { type Entry, longestWait } from './account.ts';
+import { accountOf, type Entry } from './account.ts';
 import { tellLateAnswer } from './late-answer.ts';
+import { type MissingMessage, missingMessages } from './missing-messages.ts';
 import { tellHindrance } from './tell-account.ts';
 
 export interface Cause {
@@ -28,70 +30,115 @@ export function firstUndone(entries: readonly Entry[]): Job | undefined {
   return jobs.find(({ status }) => status === 'waiting') ?? jobs[0];
 }
 
-export function causeOf(run: Simulation, entries: readonly Entry[], job = firstUndone(entries)): Cause {
+/**
+ * The latest faults may hit work that has failed already. If it also fails without them, that run shows the cause.
+ * `kept`: faults that are known to matter.
+ */
+export function* firstCauseOf(
+  run: Simulation,
+  entries: readonly Entry[],
+  job = firstUndone(entries),
+  kept: readonly number[] = [],
+): Pieces<Cause> {
+  const { scenario } = run;
+  const own = causeOf(run, job);
+  const entry = entries.find(({ undone }) => job && [...undone.values()].includes(job));
+  if (job === undefined || entry === undefined) return own;
+  const later = scenario.faults
+    .flatMap((fault, index) =>
+      fault.at > job.from && fault.at <= (job.until ?? run.reached) && lastsToEnd(run, fault) && !kept.includes(index)
+        ? [{ index, at: fault.at }]
+        : [],
+    )
+    .sort((a, b) => a.at - b.at)
+    .map(({ index }) => index);
+  const allowance = { left: RUN_WORK };
+  for (let first = 0; first < later.length; first += 1) {
+    const fewer = yield* extraRun(run, withoutFaults(scenario, later.slice(first)), allowance);
+    const peer =
+      fewer &&
+      (yield* accountOf(fewer, allowance)).entries.find(
+        ({ work, status }) => work.id === entry.work.id && status === 'short',
+      );
+    const same = [...(peer?.undone.values() ?? [])].find(
+      ({ from, process }) => from === job.from && (entry.work.isOngoing || process === job.process),
+    );
+    const { text } = causeOf(fewer ?? run, same);
+    if (text === '') continue;
+    const since = timeText(scenario.faults[later[first] ?? 0]?.at ?? 0);
+    return own.text.startsWith(text)
+      ? own
+      : { ...own, text: strings.evenWithout(since, text), wait: strings.evenWithout(since, text) };
+  }
+  return own;
+}
+
+export function lastsToEnd({ reached }: Simulation, fault: Fault): boolean {
+  return ['crash', 'pause', 'cut', 'partition', 'isolate'].includes(fault.kind) && (endOf(fault) ?? reached) >= reached;
+}
+
+export function causeOf(run: Simulation, job: Job | undefined): Cause {
   if (job === undefined) return { text: '', wait: '' };
   const { trace, reached } = run;
-  const { process, reason, from, until = reached } = job;
-  const own = process === undefined ? [] : [process];
-  // Just before a job is given up, its process still waits, unless a crash of that process is what ends it.
-  const hasCrashed = withStatus(passingWorld(run, until), 'crashed', own).length > 0;
-  const end = hasCrashed || until === reached ? until : Math.max(from, until - 1);
-  const lost = reason === undefined && job.status !== 'refused' ? finalLoss(run, job) : undefined;
-  const usual = longestWait(entries.find(({ undone }) => [...undone.values()].includes(job))?.work.jobs ?? []);
-  const onset = Math.min(end, lost === undefined ? (usual > 0 ? from + 2 * usual : end) : trace.at(lost));
-  const dated = (at: TrueTime) => {
-    const text = tellHindrance(run, process, at);
-    return text === '' || text === tellHindrance(run, process, reached) ? text : strings.atTime(timeText(at), text);
-  };
-  const [before, after] = [onset, end].map((at) => tellHindrance(run, undefined, at));
-  const isBlocked = after !== '' || tellObstacles(passingWorld(run, end), undefined, own) !== '';
-  // What is out of order at the end is the cause only if it was so when the job began to fail.
-  if (lost !== undefined && !isStillLost(run, lost, end)) {
-    const wait = isBlocked || end < reached ? '' : dated(end);
-    return { text: joined([tellLost(run, lost), wait]), wait, isWaiting: end === reached };
+  const { process, reason, from, until = reached, status } = job;
+  const isWaiting = until === reached;
+  const plain = (text: string): Cause => ({ text, wait: text, isWaiting });
+  const end = isWaiting ? until : Math.max(from, until - 1);
+  const stopped = (at: TrueTime) => tellObstacles(passingWorld(run, at), undefined, process ? [process] : []);
+  const isBlocked = tellHindrance(run, undefined, end) !== '' || stopped(until) !== '';
+  const late = isBlocked || status === 'refused' ? '' : tellLateAnswer(run, job);
+  if (late !== '' || reason !== undefined) return plain(joined([late, reason]));
+
+  const missing = status === 'refused' ? [] : missingMessages(run, job);
+  const blocked = missing.filter((one) => isStillBlocked(run, one, end));
+  const losses = missing.flatMap(({ loss }) => loss ?? []);
+  const lost = losses.find((id) => endsOf(trace, id).to === process) ?? losses[0];
+  const hindrance = (at: TrueTime) => tellHindrance(run, process, at);
+  const dated = (at: TrueTime) =>
+    ['', hindrance(reached)].includes(hindrance(at)) ? hindrance(at) : strings.atTime(timeText(at), hindrance(at));
+  // What is out of order at the end is no cause of an operation that never met it.
+  if (lost !== undefined && blocked.length === 0 && (!isBlocked || ('operation' in job && stopped(until) === ''))) {
+    const wait = isBlocked || !isWaiting ? '' : hindrance(end);
+    return { text: joined([tellLost(run, lost), wait]), wait, isWaiting };
   }
-  const atOnset = lost === undefined && before !== '' && before !== after && isStillSo(run, onset, end);
-  const late = !isBlocked && job.status !== 'refused' ? tellLateAnswer(run, job) : '';
-  const wait = late ? joined([late, reason]) : (reason ?? (dated(atOnset ? onset : end) || dated(from)));
-  return { text: wait, wait, isWaiting: end === reached };
+
+  const obstacles = tellBlockers(
+    run,
+    blocked.filter(({ send }) => stopped(until) === '' || endsOf(trace, send).to !== process),
+    end,
+  );
+  if (process && !isWaiting && stopped(until) !== stopped(end))
+    return plain(joined([obstacles, strings.forgetsIt(process, timeText(until))]));
+  if (stopped(end) !== '') return plain(joined([obstacles, dated(end)]));
+  const wait = dated(end) || dated(from);
+  return plain(joined([wait, isWaiting && !namesTrouble(run, wait, end) && obstacles]));
 }
 
-/** The first message that is sent for the job and lost, while no later one of its type arrives from that sender. */
-function finalLoss(run: Simulation, { process, from, until = run.reached, isUnsent }: Job): EventId | undefined {
-  const { trace } = run;
-  const first = trace.countAt(from - 1);
-  const end = isUnsent ? first : trace.countAt(until);
-  const lane = trace.lanes.indexOf(process ?? '');
-  const invoke = trace.calls(first, end).find((id) => trace.kind(id) === 'invoke' && trace.lane(id) === lane);
-  const caused = new Set([invoke]);
-  const losses = new Map<string, EventId>();
-  for (let id = first; id < end; id += 1) {
-    const cause = trace.cause(id);
-    if (caused.has(cause) || (invoke === undefined && trace.at(id) === from)) caused.add(id);
-    const kind = trace.kind(id);
-    if (kind !== 'lost' && kind !== 'receive') continue;
-    const key = `${trace.from(id) === lane && invoke !== undefined ? '' : trace.subject(id)} ${trace.word(cause)}`;
-    if (kind === 'receive' && trace.at(cause) > trace.at(trace.cause(losses.get(key) ?? id))) losses.delete(key);
-    else if (kind === 'lost' && caused.has(id) && !losses.has(key) && !isRoutine(run, cause)) losses.set(key, id);
-  }
-  const all = [...losses.values()];
-  return all.find((id) => trace.to(id) === lane) ?? all[0];
-}
-
-function isStillLost(run: Simulation, lost: EventId, at: TrueTime): boolean {
+function isStillBlocked(run: Simulation, { send, loss }: MissingMessage, at: TrueTime): boolean {
   const world = passingWorld(run, at);
-  const { from, to } = endsOf(run.trace, lost);
-  const reason = run.trace.word(lost);
+  const { from, to } = endsOf(run.trace, send);
+  const reason = loss === undefined ? 'paused' : run.trace.word(loss);
   return reason === 'cut'
     ? isCut(world, from, to)
-    : reason === 'crashed' && withStatus(world, 'crashed', [to]).length > 0;
+    : world.processes.some(({ id, status }) => id === to && status === reason);
 }
 
-/** Whether each process and link that is out of order at the first time still is at the second. */
-function isStillSo(run: Simulation, first: TrueTime, second: TrueTime): boolean {
-  const [before = [], after = []] = [first, second].map((at) => {
-    const { processes, links } = passingWorld(run, at);
-    return [...processes.map(({ status }) => status !== 'up'), ...links.map(({ cut }) => cut)];
-  });
-  return before.every((isOut, index) => !isOut || after[index]);
+/** The receivers that the first sender of these messages cannot reach. */
+function tellBlockers(run: Simulation, blocked: readonly MissingMessage[], at: TrueTime): string {
+  const links = blocked.map(({ send }) => endsOf(run.trace, send));
+  return tellObstacles(
+    passingWorld(run, at),
+    links[0]?.from,
+    links.map(({ to }) => to),
+  );
+}
+
+/** Whether a sentence names a process that is stopped, or both ends of a cut link. */
+function namesTrouble(run: Simulation, text: string, at: TrueTime): boolean {
+  const { processes, links } = passingWorld(run, at);
+  const words = new Set(text.match(/\w+/g));
+  return (
+    processes.some(({ id, status }) => status !== 'up' && words.has(id)) ||
+    links.some(({ cut, from, to }) => cut && words.has(from) && words.has(to))
+  );
 }

@@ -24,10 +24,23 @@ export function tellLateAnswer(run: Simulation, { from, until = run.reached }: J
   const { trace } = run;
   const isUsed = ({ answer }: RoundTrip) =>
     sendsOf(trace, answer).length > 0 || trace.calls(answer).some((id) => trace.cause(id) === answer);
+  const isDisturbed = trace
+    .landmarks(0, trace.countAt(until))
+    .some((id) => trace.kind(id) === 'crash' || (trace.kind(id) === 'lost' && trace.at(id) >= from));
+  if (isDisturbed) return '';
+  // A timer that sends the next message of a series sets a pace, and waits for nothing.
+  const isTimeout = ({ timer, request }: RoundTrip) =>
+    timer !== undefined &&
+    sendsOf(trace, timer).every(
+      (id) =>
+        trace.word(id) !== trace.word(request) ||
+        captionOf(run, id) === captionOf(run, request) ||
+        trace.kind(timer + 1) === 'step',
+    );
   const all = roundTripsSince(run, from).filter(({ request }) => trace.at(request) < until);
   for (const type of new Set(all.map(({ request }) => trace.word(request)))) {
     const trips = all.filter(({ request }) => trace.word(request) === type);
-    const late = trips.filter(({ timer }) => timer !== undefined);
+    const late = trips.filter(isTimeout);
     if (late[0]?.timer === undefined || 2 * late.length <= trips.length || trips.some(isUsed)) continue;
     const { request, timer, answer } = late[0];
     const after = (id: EventId) => roundedLength(trace.at(id) - trace.at(request));

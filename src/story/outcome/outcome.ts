@@ -17,7 +17,7 @@ import { type Moment, shortened } from '../moments/moment.ts';
 import { originOf } from '../origin.ts';
 import { countOf, datedFinding, shownClaims } from '../standing.ts';
 import { type Account, accountOf, toldOutcome } from './account.ts';
-import { causeOf } from './cause.ts';
+import { firstCauseOf } from './cause.ts';
 import { tellEntries, tellHindrance, tellLater, tellUnsent } from './tell-account.ts';
 import { findAssumptionNotes } from './unmet-assumptions.ts';
 
@@ -38,6 +38,11 @@ export function* findOutcome(simulation: Simulation): Pieces<Outcome | undefined
   return outcome;
 }
 
+/** The colour of a finished run, without the runs that its sentence needs. */
+export function* resultOf(run: Simulation): Pieces<Outcome['result']> {
+  return run.verdicts.some(({ holds }) => holds === false) ? 'broken' : ofAccount(yield* accountOf(run), '').result;
+}
+
 function* conclude(run: Simulation): Pieces<Outcome> {
   const told = run.status === 'finished' ? toldOutcome(run) : undefined;
   let ending: Ending = { text: strings.stoppedEarly, result: 'open' };
@@ -48,7 +53,14 @@ function* conclude(run: Simulation): Pieces<Outcome> {
     const finding = said === told && originOf(run).isEdited ? ofBroken(run) : '';
     const text = firstThatFits(run, [said.text, finding], [said.text]);
     ending = { ...said, text: joined([text, (yield* findAssumptionNotes(run)).get(broken.claim)]), result: 'broken' };
-  } else if (run.status === 'finished') ending = ofAccount(yield* accountOf(run));
+  } else if (run.status === 'finished') {
+    const account = yield* accountOf(run);
+    const cause = yield* firstCauseOf(
+      run,
+      account.entries.filter(({ status }) => status === account.status),
+    );
+    ending = ofAccount(account, cause.text);
+  }
   const { title = strings.outcome, phrases, focus, result } = ending;
   const end = { at: Math.max(run.reached, 0), event: undefined, process: undefined };
   return {
@@ -63,12 +75,12 @@ function* conclude(run: Simulation): Pieces<Outcome> {
 }
 
 /** A protocol can make the colour worse than the account's, never better. */
-function ofAccount(account: Account): Ending {
+function ofAccount(account: Account, why: string): Ending {
   const { run, told, status, later } = account;
   const entries = account.entries.filter((one) => one.status === status);
   const amount = tellEntries(entries);
   if (told?.result === 'harm') {
-    const rest = status === 'short' && !told.text.includes(amount) ? [amount, causeOf(run, entries).text] : [];
+    const rest = status === 'short' && !told.text.includes(amount) ? [amount, why] : [];
     return {
       ...told,
       text: firstThatFits(run, [told.text, ...rest], [told.text, rest[0]], [told.text]),
@@ -76,13 +88,14 @@ function ofAccount(account: Account): Ending {
     };
   }
   if (status !== 'done') {
-    const [then, why] = [tellLater(account, entries), causeOf(run, entries).text];
+    const then = tellLater(account, entries);
     const safe = told?.safe ?? (countOf(checkedClaims(run), 'holds') > 0 ? work.noClaimBroken : '');
     const text = firstThatFits(
       run,
       [amount, then, why, tellUnsent(entries), safe],
       [amount, then, why, safe],
       [amount, why, safe],
+      [amount, why],
       [amount, then, safe],
       [amount, safe],
     );

@@ -1,18 +1,20 @@
 /** The first step of the path of a changed option, rule or seed: where the runs part. */
+
 import * as strings from '#strings/paths.ts';
 import { atTime } from '#strings/work.ts';
-import { asSentence, roundedLength, timeText } from '../../core/base/words.ts';
+import { roundedLength, timeText } from '../../core/base/words.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
-import { endsOf, handlerOf } from '../find-messages.ts';
+import { handlerOf } from '../find-messages.ts';
 import { tellDifference } from '../moments/decision-telling.ts';
 import { momentOfEvent } from '../moments/moment.ts';
 import { type Alignment, shapeOf } from './alignment.ts';
-import { captionOf, messageOf, timerWords } from './message-words.ts';
+import type { Hit } from './hit.ts';
+import { messageOf, timerWords } from './message-words.ts';
 import { reactionAt } from './reactions.ts';
-import { type Point, timeOf } from './way.ts';
+import { ownEvents, type Point, timeOf } from './way.ts';
 
 function firstDifference({ now, other }: Alignment): Point | undefined {
   const points = [now, other].flatMap((side) => {
@@ -24,15 +26,12 @@ function firstDifference({ now, other }: Alignment): Point | undefined {
 }
 
 /** `root`: where the way to the result begins. */
-export function tellStart(
-  alignment: Alignment,
-  root: Point | undefined,
-): { readonly point: Point; readonly text: string } | undefined {
+export function tellStart(alignment: Alignment, root: Point | undefined): Hit | undefined {
   const points = [root, firstDifference(alignment)].filter((one) => one !== undefined);
   for (const tell of [tellDecision, tellTiming, tellAct])
     for (const point of points) {
       const text = tell(alignment, point);
-      if (text) return { point, text };
+      if (text) return { text, events: ownEvents(alignment, [point]), at: timeOf(point), isOnWay: point === root };
     }
   return undefined;
 }
@@ -78,22 +77,5 @@ function tellTiming({ now, other }: Alignment, point: Point): string | undefined
 }
 
 function tellAct(alignment: Alignment, point: Point): string | undefined {
-  const { now } = alignment;
-  const { side, event } = point;
-  const { run } = side;
-  const { trace } = run;
-  const time = timeText(timeOf(point));
-  const process = trace.lanes[trace.lane(event)] ?? '';
-
-  const reaction = reactionAt(alignment, point);
-  if (reaction !== undefined) return reaction.text;
-  if (trace.kind(event) === 'send' && side.likeness(event) !== 'changed' && trace.to(event) !== trace.lane(event))
-    return (side === now ? strings.sendsNow : strings.sentBefore)(
-      time,
-      process,
-      captionOf(run, event),
-      endsOf(trace, event).to,
-    );
-  const said = trace.kind(event) === 'step' ? run.protocol.sentence(trace.seen(event)) : undefined;
-  return said && (side === now ? atTime : strings.wouldHappen)(time, asSentence(said));
+  return reactionAt(alignment, point)?.text;
 }

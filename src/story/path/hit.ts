@@ -13,8 +13,10 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, fateOf, hasArrived, sendsOf } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-marks.ts';
 import { isRoutine } from '../notable.ts';
+import { isAction } from '../origin.ts';
 import { type Alignment, shapeOf } from './alignment.ts';
 import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
+import { changedFacts, tellRestart } from './state-change.ts';
 import { type Point, timeOf } from './way.ts';
 
 export interface Hit {
@@ -37,7 +39,7 @@ interface Search extends Alignment {
 }
 
 export function hitOf(search: Search): Hit | undefined {
-  const { fault, begin, now, way } = search;
+  const { fault, begin, now } = search;
   const { trace } = now.run;
   if ('message' in fault) return ofMessage(search, findSend(trace, fault.message) ?? begin);
   switch (fault.kind) {
@@ -48,30 +50,14 @@ export function hitOf(search: Search): Hit | undefined {
     case 'degrade':
       return ofLosses(search) ?? ofLateMessage(search);
     case 'crash':
-    case 'pause': {
-      const hits = [
-        fault.kind === 'crash' ? ofLosses(search) : ofLateMessage(search),
-        ofSilence(search, fault.process),
-      ];
-      const restart = way.find(
-        (one) =>
-          one.side === now &&
-          trace.kind(one.event) === 'restart' &&
-          trace.subject(trace.cause(one.event)) === trace.subject(begin),
-      );
-      const forgets = restart && {
-        text: strings.restarts(timeText(timeOf(restart)), fault.process),
-        events: [restart.event],
-        isOnWay: true,
-      };
-      return hits.find((one) => one?.isOnWay) ?? forgets ?? hits.find(Boolean);
-    }
+    case 'pause':
     case 'wipe':
-      return { text: strings.forgets(fault.process), events: [], isOnWay: true };
+      return ofStop(search, fault.process);
     case 'drift':
     case 'snooze':
       return ofMovedTimer(search, fault.process);
     case 'trigger':
+      if (isAction(now.run, fault)) return undefined;
       return {
         text: strings.isForced(fault.process, timerWords(now.run, fault.timer)),
         events: [begin + 1],
@@ -80,6 +66,31 @@ export function hitOf(search: Search): Hit | undefined {
     default:
       return undefined;
   }
+}
+
+function ofStop(search: Search, process: ProcessId): Hit | undefined {
+  const { fault, begin, now, way, until } = search;
+  const { trace } = now.run;
+  const hits =
+    fault.kind === 'wipe'
+      ? []
+      : [fault.kind === 'crash' ? ofLosses(search) : ofLateMessage(search), ofSilence(search, process)];
+  const restart =
+    fault.kind === 'pause'
+      ? undefined
+      : eventsOfKind(trace, 'restart').find(
+          (id) => id > begin && trace.lanes[trace.lane(id)] === process && trace.at(id) <= until,
+        );
+  const isOnWay = way.some(({ side, event }) => side === now && event === restart);
+  const hit = hits.find((one) => one?.isOnWay) ?? (isOnWay ? undefined : hits.find(Boolean));
+  if (hit !== undefined) return hit;
+  const isStoppedByIt = begin + 1 < trace.length && trace.kind(begin + 1) === fault.kind;
+  const isIdle = isStoppedByIt && !hits.some(Boolean) && until >= (endOf(fault) ?? now.run.reached);
+  const text = joined([
+    isIdle && strings.missesNothing(process),
+    restart !== undefined && tellRestart(now.run, begin, restart),
+  ]);
+  return text === '' ? undefined : { text, events: restart === undefined ? [] : [restart], isOnWay };
 }
 
 function ofMessage(search: Search, send: EventId): Hit | undefined {
@@ -133,8 +144,8 @@ function ofLosses(search: Search): Hit | undefined {
   );
   if (chosen === undefined) return undefined;
   const send = trace.cause(chosen);
-  const more = new Set(losses.map((id) => trace.cause(id))).size - 1;
-  const text = joined([tellLost(run, chosen), more > 0 && strings.moreAreLost(more)]);
+  const count = new Set(losses.map((id) => trace.cause(id))).size;
+  const text = joined([tellLost(run, chosen), count > 1 && strings.lostInAll(count)]);
   return {
     text,
     events: [send, chosen],
@@ -282,4 +293,22 @@ function firstAlike(run: Simulation, events: readonly EventId[], event: EventId 
   const sendOf = (id: EventId) => (trace.kind(id) === 'send' ? id : trace.cause(id));
   if (event === undefined || !isRoutine(run, sendOf(event))) return event;
   return events.find((id) => shapeOf(trace, sendOf(id)) === shapeOf(trace, sendOf(event)));
+}
+
+/** For a lost or late message: that its arrival in the other run neither changes a state nor causes an event. */
+export function tellNeedless(alignment: Alignment, fault: Fault | undefined): string | undefined {
+  const { run } = alignment.other;
+  const { trace } = run;
+  const send =
+    fault?.kind === 'drop' || fault?.kind === 'delay' ? findSend(alignment.now.run.trace, fault.message) : undefined;
+  const arrival = send === undefined ? undefined : usualArrival(alignment, send);
+  if (arrival === undefined) return undefined;
+  const at = trace.at(arrival);
+  const lane = trace.lane(arrival);
+  const hasEffect =
+    (arrival + 1 < trace.length && trace.cause(arrival + 1) === arrival) ||
+    passingWorld(run, at).processes[lane]?.timers.some(({ setAt }) => setAt === at);
+  return hasEffect || changedFacts(run, lane, at, at).length > 0
+    ? undefined
+    : strings.nothingNew(endsOf(trace, arrival).to);
 }

@@ -1,15 +1,17 @@
 /** The path from an edit to its result: what it hits, and who reacts (docs/effects.md). */
-import { present } from '../../core/base/assert.ts';
+
 import type { Pieces } from '../../core/base/pieces.ts';
+import { joined } from '../../core/base/words.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import type { PathStep } from '../effects/effect.ts';
 import { handlerOf } from '../find-messages.ts';
-import { align } from './alignment.ts';
+import { type Alignment, align } from './alignment.ts';
 import { tellStart } from './first-difference.ts';
-import { hitOf } from './hit.ts';
+import { type Hit, hitOf, tellNeedless } from './hit.ts';
 import { newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
 import { ownEvents, type Point, shiftOf, timeOf, traceBack } from './way.ts';
 
@@ -26,12 +28,27 @@ export interface Evidence {
 export interface Path {
   readonly path: readonly EventId[];
   readonly steps: readonly PathStep[];
+  /** The steps have said that the fault hits nothing that matters. */
+  readonly isIdle: boolean;
 }
 
 /** A long way repeats itself, so only its two ends are read. */
 const MAX_POINTS = 24;
 /** In letters. Beyond it, a path tells one reaction instead of two. */
 const MAX_REACTIONS = 260;
+
+/** The result, and the way to it. */
+interface Trail {
+  readonly alignment: Alignment;
+  readonly evidence: Evidence | undefined;
+  readonly result: Point | undefined;
+  /** The news that stands for a result without events. */
+  readonly main: Reaction | undefined;
+  readonly news: readonly Reaction[];
+  readonly way: readonly Point[];
+  /** No cause comes later. */
+  readonly until: TrueTime;
+}
 
 /** `faults`: those that `other` lacks; none after another kind of edit. Without `evidence`, no result is better or worse. */
 export function* pathBetween(
@@ -40,74 +57,87 @@ export function* pathBetween(
   faults: readonly number[],
   evidence: Evidence | undefined,
 ): Pieces<Path> {
-  const { trace } = run;
+  const { trace, scenario } = run;
   const alignment = yield* align(run, other);
-  const { now } = alignment;
-  const side = evidence?.run === other ? alignment.other : now;
-  const news = (yield* newsOf(alignment, now)).filter(({ weight }) => weight !== 'detail');
+  const trail = yield* trailOf(alignment, evidence);
+  const { way, until, main } = trail;
+  const isInTime = (id: EventId) => trace.at(id) <= until;
+  const begins = eventsOfKind(trace, 'fault').filter(
+    (id) => faults.includes(trace.subject(id)) && trace.word(id) === 'begin' && isInTime(id),
+  );
+  const begin = begins.find((id) => trace.subject(id) === faults[0]) ?? begins[0];
+  const fault = begin === undefined ? undefined : scenario.faults[trace.subject(begin)];
+  const hit =
+    fault && begin !== undefined
+      ? hitOf({ ...alignment, fault, begin, way, until: main?.side === alignment.now ? timeOf(main) : until })
+      : faults.length === 0
+        ? tellStart(alignment, way[0])
+        : undefined;
+  const needless = evidence === undefined && main === undefined ? tellNeedless(alignment, fault) : undefined;
+  const reactions = needless ? [] : yield* reactionsOn(trail, hit);
+
+  const step = (text: string, event: EventId | undefined): PathStep =>
+    event === undefined ? { text } : { event, text };
+  const steps = [
+    ...(hit ? [step(joined([hit.text, needless]), hit.events.findLast(isInTime) ?? begin)] : []),
+    ...reactions.map(({ side, event, text }) => step(text, side === alignment.now ? event : undefined)),
+  ];
+  const events = new Set([...begins, ...(hit?.events ?? []), ...ownEvents(alignment, [...way, ...reactions])]);
+  return { steps, path: [...events].filter(isInTime).sort((a, b) => a - b), isIdle: needless !== undefined };
+}
+
+function* trailOf(alignment: Alignment, evidence: Evidence | undefined): Pieces<Trail> {
+  const { now, other } = alignment;
+  const side = evidence?.run === other.run ? other : now;
+  const news = yield* newsOf(alignment, now);
   const shown = (evidence?.events ?? []).map((event) => ({ side, event }));
   const result = shown.findLast((point) => shiftOf(alignment, point) > 0) ?? shown.at(-1);
   const main = result ? undefined : weightiest(side === now ? news : yield* newsOf(alignment, side));
   const end = result ?? main;
   const way = end === undefined ? [] : yield* traceBack(alignment, end);
-  const until = result && side === now ? Math.max(...shown.map(timeOf)) : run.reached;
+  const until = result && side === now ? Math.max(...shown.map(timeOf)) : now.run.reached;
+  return { alignment, evidence, result, main, news, way, until };
+}
 
-  const begins = eventsOfKind(trace, 'fault').filter(
-    (id) => faults.includes(trace.subject(id)) && trace.word(id) === 'begin' && trace.at(id) <= until,
-  );
-  const hits = begins.slice(0, MAX_POINTS).flatMap((begin) => {
-    const fault = present(run.scenario.faults[trace.subject(begin)], 'fault');
-    return (
-      hitOf({ ...alignment, fault, begin, way, until: end?.side === now ? Math.min(until, timeOf(end)) : until }) ?? []
-    );
-  });
-  const hit = hits.find(({ isOnWay }) => isOnWay) ?? hits[0];
-  const start = faults.length === 0 ? tellStart(alignment, way[0]) : undefined;
-
+/** At most two, in order. */
+function* reactionsOn(
+  { alignment, evidence, result, main, news, way, until }: Trail,
+  hit: Hit | undefined,
+): Pieces<readonly Reaction[]> {
+  const { now, other } = alignment;
+  const { trace } = now.run;
+  if (main?.side === other) return [main];
+  const isHidden = result?.side === other && evidence?.isTold === true;
+  const lost = hit?.events.find((id) => trace.kind(id) === 'lost');
+  const last = isHidden ? timeOf(result) : until;
+  const isBetween = (one: Reaction) =>
+    (one.side === other || one.event > (hit?.events[0] ?? -1)) &&
+    timeOf(one) >= (hit?.at ?? 0) &&
+    one.text !== hit?.text &&
+    (evidence?.isTold && one.side === result?.side ? timeOf(one) < last : timeOf(one) <= last);
   const onWay: Reaction[] = [];
   for (const point of new Set([...way.slice(0, MAX_POINTS), ...way.slice(-MAX_POINTS)])) {
-    const isRepeated =
-      trace.kind(hit?.events.at(-1) ?? 0) === 'lost' &&
-      point.side === now &&
-      trace.word(point.event) === trace.word(hit?.events.at(-1) ?? 0);
-    const reaction = isRepeated || point === start?.point ? undefined : reactionAt(alignment, point);
-    if (reaction !== undefined) onWay.push(reaction);
+    const isTold = point.side === now ? lost === undefined || trace.word(point.event) !== trace.word(lost) : isHidden;
+    const reaction = isTold ? reactionAt(alignment, point) : undefined;
+    if (reaction !== undefined && isBetween(reaction)) onWay.push(reaction);
     yield;
   }
-  const isBetween = (one: Reaction) =>
-    one.event > (hit?.events[0] ?? -1) &&
-    timeOf(one) >= (hit?.at ?? (start ? timeOf(start.point) : 0)) &&
-    one.text !== start?.text &&
-    (evidence?.isTold ? timeOf(one) < until : timeOf(one) <= until);
-  const inCone = news.filter(
-    ({ event }) => result === undefined || side !== now || isInPast(trace, event, result.event),
-  );
+  const prevented = weightiest(onWay.filter(({ side }) => side === other));
+  if (prevented !== undefined) return [prevented];
   // Off the way, a lesser turn belongs to the path only if it is a timeout.
-  const beside = inCone.filter(
+  const isTimeout = ({ event }: Point) => trace.kind(Math.max(handlerOf(trace, event), 0)) === 'timer';
+  const beside = news.filter(
     (one) =>
-      isBetween(one) && (one.weight !== 'turn' || trace.kind(Math.max(handlerOf(trace, one.event), 0)) === 'timer'),
+      isBetween(one) &&
+      (one.weight !== 'turn' || isTimeout(one)) &&
+      (result?.side !== now || isInPast(trace, one.event, result.event)),
   );
-  const told =
-    main?.side === alignment.other
-      ? [main]
-      : chooseReactions(onWay.filter(isBetween), beside, main && isBetween(main) ? main : undefined);
-  const lost = hit?.events.find((id) => trace.kind(id) === 'lost');
+  const told = chooseReactions(onWay, beside, main && isBetween(main) ? main : undefined);
   const repair =
-    lost !== undefined && told.length === 0 && side === now && !evidence?.isTold ? repairOf(now, lost) : undefined;
-  const reactions = [...told, ...(repair && isBetween(repair) ? [repair] : [])].sort((a, b) => timeOf(a) - timeOf(b));
-
-  const isInTime = (id: EventId) => trace.at(id) <= until;
-  const steps = [
-    ...(hit ? [{ event: hit.events.findLast(isInTime) ?? begins[0], text: hit.text }] : []),
-    ...(start ? [{ event: start.point.side === now ? start.point.event : undefined, text: start.text }] : []),
-    ...reactions.map(({ side, event, text }) => ({ event: side === now ? event : undefined, text })),
-  ];
-  const events = [
-    ...begins,
-    ...(hit?.events ?? []),
-    ...ownEvents(alignment, [...way, ...reactions, ...(start ? [start.point] : [])]),
-  ];
-  return { steps, path: [...new Set(events)].filter(isInTime).sort((a, b) => a - b) };
+    lost !== undefined && told.length === 0 && result?.side !== other && !evidence?.isTold
+      ? repairOf(now, lost)
+      : undefined;
+  return repair && isBetween(repair) ? [repair] : told.toSorted((a, b) => a.event - b.event);
 }
 
 /** The first reaction on the way, and the weightiest that is unlike it. */

@@ -6,6 +6,7 @@ import { timeText } from '../../core/base/words.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import type { Weight } from '../../core/sim/protocol/telling.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
 import { momentOfEvent, WEIGHTS } from '../moments/moment.ts';
@@ -37,7 +38,14 @@ export function* newsOf(alignment: Alignment, side: Aligned): Pieces<readonly Re
     if ((counts.get(shape) ?? 0) > (trace.kind(event) === 'step' ? MAX_ALIKE : 1)) continue;
     if (trace.kind(event) === 'step') asked += 1;
     const told = ownSentence(alignment, { side, event });
-    if (told !== undefined) news.push(told);
+    const usual = told && countLike(side === alignment.now ? alignment.other : alignment.now, trace, event);
+    // What both runs keep doing is no news, though each time differs.
+    if (
+      told &&
+      told.weight !== 'detail' &&
+      (told.weight === 'harm' || countLike(side, trace, event) >= 2 * (usual ?? 0) || usual === 1)
+    )
+      news.push(told);
     yield;
   }
   return news;
@@ -52,14 +60,15 @@ export function reactionAt(alignment: Alignment, point: Point): Reaction | undef
   const time = timeText(timeOf(point));
   const process = trace.lanes[trace.lane(event)] ?? '';
   const plain = (text: string, weight: Weight = 'detail') => ({ ...point, text, weight });
-  if (side !== alignment.now) return undefined;
+  const isOwn = side === alignment.now;
+  if (!isOwn && (kind === 'lost' || kind === 'send')) return undefined;
   if (kind === 'lost') return plain(tellLost(run, event), 'turn');
   if (kind === 'send') {
     const peer = side.likeness(event) === 'changed' ? side.peer(event) : undefined;
     const other = alignment.other.run;
     // Only answers to the same input are each other's alternatives.
     if (peer === undefined || side.peer(handlerOf(trace, event)) !== handlerOf(other.trace, peer)) return undefined;
-    const [now, before] = [captionOf(run, event), captionOf(other, peer)];
+    const [now, before] = [captionOf(run, event), captionOf({ ...other, protocol: run.protocol }, peer)];
     const { to } = endsOf(trace, event);
     return now === before || to === process || isRoutine(run, event)
       ? undefined
@@ -76,10 +85,13 @@ export function reactionAt(alignment: Alignment, point: Point): Reaction | undef
     if (one) told.push(one);
   }
   const send =
-    kind === 'timer' && side.likeness(event) === 'new'
+    kind === 'timer' &&
+    side.likeness(event) === 'new' &&
+    countLike(side, trace, event) > countLike(alignment.other, trace, event) &&
+    sendsOf(trace, Math.max(trace.cause(event), 0)).length > 0
       ? sendsOf(trace, event).find((id) => !isRoutine(run, id))
       : undefined;
-  if (told.length > 0 || send === undefined) return weightiest(told.reverse());
+  if (told.length > 0 || send === undefined || !isOwn) return weightiest(told.reverse());
   return plain(
     strings.timesOut(time, process, timerWords(run, trace.word(event)), captionOf(run, send), receiversOf(run, send)),
     'turn',
@@ -121,6 +133,15 @@ export function repairOf(side: Aligned, lost: EventId): Reaction | undefined {
   };
 }
 
+/** How often a run has an event of this shape, since the runs parted. */
+function countLike({ run, first }: Aligned, trace: Trace, event: EventId): number {
+  const shape = shapeOf(trace, event);
+  const word = trace.word(event);
+  return eventsOfKind(run.trace, trace.kind(event)).filter(
+    (id) => id >= first && run.trace.word(id) === word && shapeOf(run.trace, id) === shape,
+  ).length;
+}
+
 function isOther(side: Aligned, event: EventId): boolean {
   return side.likeness(event) === 'new' || side.likeness(event) === 'changed';
 }
@@ -131,8 +152,9 @@ function ownSentence({ now, other }: Alignment, { side, event }: Point): Reactio
   if (moment === undefined) return undefined;
   const peer = side.peer(event);
   const usual = peer === undefined ? undefined : momentOfEvent((side === now ? other : now).run, peer);
-  if (usual?.text === moment.text) return undefined;
-  const weight = usual?.weight === moment.weight ? 'detail' : moment.weight;
+  const wordsOf = (text = '') => text.replace(/\b[\d.]+/g, '');
+  if (wordsOf(usual?.text) === wordsOf(moment.text)) return undefined;
+  const { weight } = moment;
   const text = (side === now ? atTime : strings.wouldHappen)(timeText(moment.at), moment.text);
   return { side, event, weight, text };
 }

@@ -17,3 +17,5 @@ export const unknown = 'effect unknown';
 export const effect = 'Effect';
 export const yourEdit = (label: string) => `Your edit (${label})`;
 export const moreTime = 'More time';
+
+export const outage = 'out of service';

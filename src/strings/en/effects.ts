@@ -23,7 +23,7 @@ export const isDownAlready = (process: string) => `${process} is down already.`;
 export const doesNotArrive = 'The message does not arrive either way.';
 export const timersIgnoreJumps = 'Timers use the monotonic clock, which does not jump.';
 export const noTimerFires = (process: string) => `No timer of ${process} fires at another time.`;
-export const noTraffic = 'It stops no message that a process would have received.';
+export const noTraffic = 'No message crosses those links in that time.';
 export const wouldBeIdle = (process: string) => `${process} would have done nothing in that time.`;
 export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;
 export const onlyWithOthers = 'It has this effect only together with the run’s other faults.';
@@ -38,8 +38,8 @@ export const withIt = (text: string) => `With it: ${text}`;
 export const insteadHere = (name: string, now: string, before: string) =>
   `${name} is ${now} instead of ${before} in this run.`;
 export const stillGoesWrong = 'The run still does not end well.';
-export const isUndecided = (why: string) => `With it, that claim is undecided: ${why}`;
-export const ofCovering = (count: number) => `${count} faults share this effect: taking back only one is not enough.`;
+export const ofCovering = (count: number) =>
+  `It is one of ${count} faults that cover for each other. Compared with none of them:`;
 export const faultAt = (title: string, time: string) => `“${title}” (${time})`;
 export const hidesFaults = (faults: readonly string[]) => `It hides the damage of ${list(faults)}.`;
 export const standsIn = (faults: readonly string[]) => `Without ${list(faults)}, it would have done the same damage.`;
@@ -47,8 +47,6 @@ export const standsIn = (faults: readonly string[]) => `Without ${list(faults)},
 export const breaksAlike = (finding: string) => `The same claim breaks without it: “${finding}”`;
 export const breaksAtOtherTime = (time: string, before: string) =>
   `The same claim breaks, at ${time} instead of ${before}.`;
-export const comesAfterWork = 'The planned work has ended by then.';
-export const delaysNoWork = 'No planned work depends on that: it ends at the same times.';
 export const hidesSeveral = (count: number) => `It hides the damage of ${count} other faults.`;
 export const hidesFlaw = 'The algorithm is still flawed.';
 export const ruleNotAsked = (rule: string) => `No process gets to use this rule: “${rule}”`;
@@ -57,5 +55,14 @@ export const ruleDoesNotShow = 'The rule gives another result, but no message or
 export const ruleNotNeeded = (rule: string) => `Nothing in this run depends on this rule: “${rule}”`;
 export const optionNeeds = (need: string) => `The option counts only with ${need}.`;
 export const optionNotNeeded = (hint: string) => `Both values lead to the same steps here. The option says: “${hint}”`;
-export const timerNeverFires = (process: string, timer: string, length: string, before: string) =>
-  `The timer “${timer}” of ${process} is set to ${length} instead of ${before}, but it does not run out either way.`;
+export const timerNeverFires = (time: string, process: string, timer: string, length: string, before: string) =>
+  `At ${time}, ${process} sets its timer “${timer}” to ${length} instead of ${before}. With either value, it is stopped or the run ends first.`;
+
+export const onlyExcuses = 'The fault is outside what a claim assumes, so that claim is not judged broken.';
+export const comesAfterWork = 'The planned work has ended by then.';
+export const stoppedAnyway = 'The messages that it stops are stopped without it too.';
+export const optionMeans = (title: string, hint: string) => `${title}: “${hint}”`;
+export const ruleIsOff = (rule: string) => `This rule is left out: “${rule}”`;
+export const ruleIsOn = (rule: string) => `This rule applies again: “${rule}”`;
+
+export const isPausedAlready = (process: string) => `${process} is paused already.`;

@@ -1,8 +1,6 @@
 /** The steps between an edit and its result. `message` is like “vote?” from S1 to S2, and `words` like vote?. */
 import { list } from '../language.ts';
 
-export const moreAreLost = (count: number) =>
-  count === 1 ? 'So is 1 other message.' : `So are ${count} other messages.`;
 export const neverArrives = (message: string) => `${message} does not arrive either way.`;
 export const arrivesAfterEnd = (message: string) => `${message} has not arrived when the run ends.`;
 export const isHeldUp = 'The delay keeps the message on its way for too long.';
@@ -17,9 +15,6 @@ export const staysUnread = (time: string, message: string, process: string) =>
   `From ${time} on, ${message} lies unread, because ${process} is paused.`;
 export const staysSilent = (time: string, process: string, isDown: boolean, words: string, names: readonly string[]) =>
   `At ${time}, ${process} is ${isDown ? 'down' : 'paused'} and does not send “${words}” to ${list(names)}.`;
-export const restarts = (time: string, process: string) =>
-  `At ${time}, ${process} restarts without what it had in memory.`;
-export const forgets = (process: string) => `${process} loses its memory and its disk.`;
 export const isForced = (process: string, timer: string) => `The timer “${timer}” of ${process} is made to fire.`;
 export const timerMoves = (process: string, isEarly: boolean, timer: string, time: string, before: string) =>
   `Timers of ${process} fire ${isEarly ? 'early' : 'late'}, such as “${timer}” at ${time} instead of ${before}.`;
@@ -40,12 +35,19 @@ export const firedBefore = (time: string, process: string, timer: string, length
   `The timer “${timer}” of ${process} no longer fires after ${length}, at ${time}.`;
 export const messageTakes = (message: string, length: string, before: string) =>
   `${message} takes ${length} instead of ${before}.`;
-export const sendsNow = (time: string, from: string, words: string, to: string) =>
-  `At ${time}, ${from} now sends “${words}” to ${to}.`;
-export const sentBefore = (time: string, from: string, words: string, to: string) =>
-  `${from} no longer sends “${words}” to ${to} at ${time}.`;
 
 export const isStopped = (time: string, process: string, isDown: boolean) =>
   `${process} is ${isDown ? 'down' : 'paused'} from ${time} on, and does nothing.`;
 export const isRetransmitted = (message: string, time: string, before: string) =>
   `${message} is lost and sent again, so it arrives at ${time} instead of ${before}.`;
+
+export const fact = (name: string, value: string) => `“${name}: ${value}”`;
+export const restarts = (time: string, process: string, facts: readonly string[], hasMore: boolean) =>
+  `At ${time}, ${process} restarts, and no longer has ${list(facts)}${hasMore ? ', among other things' : ''}.`;
+export const restartsAlike = (time: string, process: string) =>
+  `At ${time}, ${process} restarts, and shows the same state as before.`;
+export const lostInAll = (count: number) => `The fault stops ${count} messages in all.`;
+export const missesNothing = (process: string) =>
+  `While it is stopped, ${process} misses no message and has none to send.`;
+export const nothingNew = (process: string) =>
+  `${process} does not need it: without the fault, it does nothing on its arrival.`;

@@ -39,3 +39,8 @@ export const lostAtCrashed = (time: string, message: string, process: string) =>
   `At ${time}, ${process} is down, so ${message} is lost.`;
 export const answersTooLate = (process: string, words: string, wait: string, timer: string, length: string) =>
   `The answer to “${words}” takes ${wait}, but the timer “${timer}” of ${process} fires first, after ${length}.`;
+
+export const forgetsIt = (process: string, time: string) =>
+  `${process} crashes at ${time}, and forgets what it was waiting for.`;
+
+export const evenWithout = (time: string, text: string) => `Even without the outage from ${time}: ${text}`;

@@ -61,7 +61,7 @@ describe('the effect of a fault', () => {
 
   it('names a gain before its price', () => {
     const { effects } = story(textOf('cache/no-lease'), '@60ms drop C1-D1.1');
-    expect(effects.find(({ kind }) => kind === 'better').text).toMatch(/^Without it, a claim.* With it: The wait/);
+    expect(effects.find(({ kind }) => kind === 'better').result).toMatch(/^Without it, a claim.* With it: The wait/);
   });
 
   it('tells the wipe of a process without a disk as its restart', () => {

@@ -1,0 +1,30 @@
+/** What an instant changes in the state that a process shows. */
+import * as strings from '#strings/paths.ts';
+import { abridged, timeText } from '../../core/base/words.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
+
+const MAX_NAMED = 2;
+
+export function changedFacts(run: Simulation, lane: number, from: TrueTime, to: TrueTime): readonly string[] {
+  const [before = [], after = []] = [Math.max(from - 1, 0), to].map((at) => {
+    const process = passingWorld(run, at).processes[lane];
+    return process && run.protocol.describe(process.snapshot).facts;
+  });
+  return before.flatMap(({ name, value }) => {
+    const now = after.find((one) => one.name === name)?.value;
+    return now === value ? [] : [strings.fact(name, abridged(value, 24))];
+  });
+}
+
+/** What a process has lost between the event at which a fault begins and its restart. */
+export function tellRestart(run: Simulation, begin: EventId, restart: EventId): string {
+  const { trace } = run;
+  const lost = changedFacts(run, trace.lane(restart), trace.at(begin), trace.at(restart));
+  const time = timeText(trace.at(restart));
+  const process = trace.lanes[trace.lane(restart)] ?? '';
+  return lost.length === 0
+    ? strings.restartsAlike(time, process)
+    : strings.restarts(time, process, lost.slice(0, MAX_NAMED), lost.length > MAX_NAMED);
+}
