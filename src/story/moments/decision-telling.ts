@@ -12,7 +12,7 @@ import type { Decided, Telling } from '../../core/sim/protocol/telling.ts';
 import { compare } from '../../core/sim/trace/causality.ts';
 import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
-import { defaultTitle, takesLead } from './default-telling.ts';
+import { takesLead } from './default-telling.ts';
 import { tellHandler } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
 
@@ -55,7 +55,9 @@ export function tellChangedHandler(run: Simulation, event: TraceEvent): Telling 
   const { text, focus } = said ? { text: asSentence(said), focus: { chain: 1 } } : tellHandler(run, event, '');
   if (difference !== undefined)
     return { text: joined([text, difference]), title: strings.titleDiffers(process), weight: 'key', focus };
-  return main && { text, title: defaultTitle(run, lead ?? main), weight: lead ? 'key' : 'turn', focus };
+  // A protocol's own titles may assume the original rule, so the title is the first clause of the step's sentence.
+  const title = ((lead && protocol.sentence(lead)) ?? said)?.split(/[,:;.] | \(|[，：；（]/)[0];
+  return { text, title, weight: lead ? 'key' : 'turn', focus };
 }
 
 /** The first difference of a run is often harmless. These many, counted back from a violation, are told too. */

@@ -8,6 +8,7 @@ import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
 import { payloadOf } from '../../core/sim/trace/payload.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
+import { hasArrived } from '../find-messages.ts';
 import { isAction, originOf } from '../origin.ts';
 
 export interface FaultMark {
@@ -76,7 +77,12 @@ function marksOf(run: Simulation, id: EventId): readonly FaultMark[] {
 function firstVictim({ trace, protocol }: Simulation, fault: Fault, begin: EventId): EventId | undefined {
   const isHit = isLostTo(trace, fault);
   const isRoutine = (send: EventId) => protocol.isRoutine?.(trace.word(send), payloadOf(trace, send));
-  return firstLoss(trace, begin, (id) => isHit(id) && !isRoutine(trace.cause(id)));
+  return firstLoss(trace, begin, (id) => isHit(id) && !isRoutine(trace.cause(id)) && !isSpareCopy(trace, id));
+}
+
+/** Whether the event loses a copy of a message that has already arrived. */
+export function isSpareCopy(trace: Trace, id: EventId): boolean {
+  return trace.kind(id) === 'lost' && trace.copy(id) > 1 && hasArrived(trace.prefix(id), trace.cause(id));
 }
 
 /** Tests a `lost` event: did the message meet this crash, or one of the links that this fault cuts? */

@@ -3,6 +3,8 @@ import * as strings from '#strings/world.ts';
 import { present } from '../../core/base/assert.ts';
 import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { linksCutBy } from '../../core/sim/network/links.ts';
+import type { Fault } from '../../core/sim/scenario.ts';
 import { findSend } from '../../core/sim/trace/find-send.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { withNames } from '../names.ts';
@@ -27,7 +29,7 @@ export function faultMoment(
   const faults = faultsOf(run, marks);
   const unsaid = marks.filter((mark) => !isToldBy(run, mark, other));
   const next = other?.weight === 'detail' && unsaid.length === marks.length ? undefined : other;
-  const changes = unsaid.filter(({ phase }) => phase !== 'loss');
+  const changes = unsaid.filter((mark) => mark.phase !== 'loss' && !isSuperseded(run, mark, marks));
   const loss = unsaid.find(({ phase }) => phase === 'loss');
   const first = changes.length > 0 ? momentOfMarks(run, changes, told, !next && !loss) : undefined;
   const last = loss && momentOfMarks(run, [loss], told, false);
@@ -81,6 +83,15 @@ function listTitles(run: Simulation, marks: readonly FaultMark[]): string {
   return joined(
     [...new Set(titles)].map((title) => strings.repeated(title, titles.filter((one) => one === title).length)),
   );
+}
+
+/** A cut that gives way to the next at once does not heal: a partition to any other, or a cut to one of the same links. */
+function isSuperseded({ trace }: Simulation, { phase, fault }: FaultMark, marks: readonly FaultMark[]): boolean {
+  const links = phase === 'end' ? linksCutBy(fault, trace.lanes) : [];
+  const replaces = (next: Fault) =>
+    (fault.kind === 'partition' && next.kind === 'partition') ||
+    links.every((link) => linksCutBy(next, trace.lanes).includes(link));
+  return links.length > 0 && marks.some((one) => one.phase === 'begin' && replaces(one.fault));
 }
 
 function isStart({ phase }: FaultMark): boolean {

@@ -7,10 +7,14 @@ import { originOf } from '../origin.ts';
 /** In letters. A gallery run is a slide; any other run may take another line to explain itself. */
 const LONGEST = { gallery: 160, other: 280 } as const;
 
+export function isSlide(run: Simulation): boolean {
+  const { gallery, isEdited } = originOf(run);
+  return gallery !== undefined && !isEdited;
+}
+
 /** The first of the wordings that fits, or else the last. Each is a list of sentences. */
 export function firstThatFits(run: Simulation, ...wordings: readonly (readonly (string | undefined)[])[]): string {
-  const { gallery, isEdited } = originOf(run);
-  const longest = gallery !== undefined && !isEdited ? LONGEST.gallery : LONGEST.other;
+  const longest = isSlide(run) ? LONGEST.gallery : LONGEST.other;
   const texts = wordings.map(joined);
   return texts.find((text) => withNames(run, text).length <= longest) ?? texts.at(-1) ?? '';
 }

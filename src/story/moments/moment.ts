@@ -11,9 +11,9 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { findingOf } from '../standing.ts';
 import { decidedAt, tellChangedHandler, tellDifference } from './decision-telling.ts';
 import { defaultTelling, defaultTitle } from './default-telling.ts';
-import { marksAt } from './fault-marks.ts';
+import { isSpareCopy, marksAt } from './fault-marks.ts';
 import { faultMoment } from './fault-moment.ts';
-import { firstThatFits } from './fit.ts';
+import { firstThatFits, isSlide } from './fit.ts';
 import type { Moment } from './moment-type.ts';
 import { tellFault } from './tell-fault.ts';
 
@@ -50,18 +50,32 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
   if (at > Math.max(reached, 0)) return undefined;
   const end = trace.countAt(at);
   const marks = marksAt(simulation, at);
+  const turns: Moment[] = [];
   let best: Moment | undefined;
   for (let event = Math.max(trace.countAt(at - 1), end - MOST_LOOKED_AT); event < end; event += 1) {
     if (marks.some(({ events }) => events.includes(event))) continue;
     const isNew = !cache.get(scenario)?.has(event);
     const moment = momentOfEvent(simulation, event);
     if (moment && WEIGHTS.indexOf(moment.weight) >= WEIGHTS.indexOf(best?.weight ?? 'detail')) best = moment;
+    if (moment && moment.weight !== 'detail') turns.push(moment);
     if (isNew) yield;
   }
-  const other = withBrokenClaim(simulation, at, best);
+  const other = withBrokenClaim(simulation, at, best && withOthers(simulation, best, turns));
   return marks.length === 0
     ? other
     : faultMoment(simulation, marks, other, (event) => momentOfEvent(simulation, event));
+}
+
+/** Adds the titles of the instant's other turns, where they speak of a process that the sentence leaves out. */
+function withOthers(run: Simulation, best: Moment, turns: readonly Moment[]): Moment {
+  if (turns.length < 2 || isSlide(run)) return best;
+  const unnamed = run.trace.lanes.filter((id) => !best.text.split(/\W/).includes(id));
+  const others = turns.filter(
+    ({ process, title }) => process !== best.process && title !== best.title && unnamed.includes(title.split(' ')[0] ?? ''),
+  );
+  const titles = [...new Set(others.map(({ title }) => title))];
+  if (titles.length === 0) return best;
+  return { ...best, text: firstThatFits(run, [best.text, strings.atSameTime(titles)], [best.text]) };
 }
 
 function withBrokenClaim(run: Simulation, at: TrueTime, best: Moment | undefined): Moment | undefined {
@@ -120,7 +134,7 @@ function tell(simulation: Simulation, id: EventId): Moment | undefined {
     process: event.process,
     text: shortened(telling.text),
     title: abridged(telling.title ?? defaultTitle(simulation, event), 40),
-    weight: telling.weight ?? 'turn',
+    weight: telling.weight ?? (isSpareCopy(trace, id) ? 'detail' : 'turn'),
   };
 }
 

@@ -3,12 +3,10 @@ import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
-import { extraRun, withoutFaults } from '../extra-run.ts';
-import { isAction, originOf } from '../origin.ts';
 import { findOutcome } from '../outcome/outcome.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { chooseMoments, keyOf } from './choose-moments.ts';
-import { marksAt } from './fault-marks.ts';
+import { editMoments } from './edit-moments.ts';
 import { latestMoment, type Moment, momentOfInstant } from './moment.ts';
 
 /** A stretch of a run with its moments. Most runs are one chapter. Both ends of the span belong to it. */
@@ -98,12 +96,11 @@ export function* readChapter(simulation: Simulation, span: TimeSpan, isProvision
   const to = hasOutcome ? reached - 1 : span.to;
   const candidates = yield* sentencesIn(simulation, span.from, to);
   const isListed = simulation.protocol.momentTimes !== undefined;
-  const without =
-    isListed || isProvisional ? undefined : yield* sentencesWithoutEdit(simulation, candidates, { ...span, to });
-  const chosen = isListed ? candidates : chooseMoments(simulation, candidates, without);
+  const edit = isListed || isProvisional ? undefined : yield* editMoments(simulation, candidates, span);
+  const chosen = isListed ? candidates : chooseMoments(simulation, candidates, edit);
   const outcome = hasOutcome ? yield* findOutcome(simulation) : undefined;
   const all = [...chosen, ...(outcome === undefined ? [] : [outcome])];
-  return { ...span, moments: all, key: keyOf(simulation, all, without) };
+  return { ...span, moments: all, key: keyOf(simulation, all, edit) };
 }
 
 function* sentencesIn(simulation: Simulation, from: TrueTime, to: TrueTime): Pieces<readonly Moment[]> {
@@ -113,35 +110,6 @@ function* sentencesIn(simulation: Simulation, from: TrueTime, to: TrueTime): Pie
     if (moment !== undefined) found.push(moment);
   }
   return found;
-}
-
-/**
- * What would be told, from the first of the user's faults among `candidates` on, if they were not there. After any
- * other edit, such as a setting or a restored rule, it is what the gallery run tells.
- */
-function* sentencesWithoutEdit(
-  run: Simulation,
-  candidates: readonly Moment[],
-  { from, to }: TimeSpan,
-): Pieces<readonly Moment[] | undefined> {
-  const { ownFaults, original, isEdited } = originOf(run);
-  const own = candidates
-    .flatMap(({ at }) => marksAt(run, at))
-    .filter(({ index, fault, phase }) => phase === 'begin' && ownFaults.includes(index) && !isAction(run, fault));
-  if (own[0] === undefined) {
-    // A run under changed rules is told in other words, so all its sentences would count as new.
-    const unedited =
-      original && isEdited && from === 0 && run.scenario.rules === undefined
-        ? yield* extraRun(run, original)
-        : undefined;
-    return unedited && (yield* sentencesIn(unedited, 0, Math.min(to, unedited.reached)));
-  }
-  const scenario = withoutFaults(
-    run.scenario,
-    own.map(({ index }) => index),
-  );
-  const without = yield* extraRun(run, { ...scenario, duration: to + 1 });
-  return without && (yield* sentencesIn(without, run.trace.at(own[0].event), to));
 }
 
 function* instantsIn({ trace, protocol }: Simulation, from: TrueTime, to: TrueTime): Generator<TrueTime> {

@@ -4,6 +4,7 @@ import * as strings from '#strings/world.ts';
 import { unreachable } from '../../core/base/assert.ts';
 import { abridged, joined, lengthText } from '../../core/base/words.ts';
 import { isCut, tellObstacles, tellWorstCut } from '../../core/sim/define/obstacles.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { linksCutBy } from '../../core/sim/network/links.ts';
 import { promptNamed, promptsOf } from '../../core/sim/protocol/runtime.ts';
@@ -19,7 +20,7 @@ export interface FaultWords {
   readonly title: string;
   readonly text: string;
   /** A second sentence, for a fault that has its moment to itself. */
-  readonly remark?: string;
+  readonly remark?: string | false;
   /** Faults of one instant with the same function share a sentence. */
   readonly shared?: (names: readonly string[], count: number) => string;
   /** The fault did not do what its kind usually does, so the protocol's sentence for it is not used. */
@@ -140,17 +141,20 @@ function isPlainRestart(run: Simulation, { event }: FaultMark): boolean {
 /** Faults can overlap, so it tells what happened to the process, not what the fault asked for. */
 function ofProcess(run: Simulation, { event, phase }: FaultMark, process: ProcessId): FaultWords {
   const at = run.trace.at(event);
-  switch (run.trace.kind(event)) {
+  const kind = run.trace.kind(event);
+  // What a crash or a pause means is said once in a run.
+  const isFirst = eventsOfKind(run.trace, kind)[0] === event;
+  switch (kind) {
     case 'crash':
-      return { ...shared(titles.crashes(process), strings.crashed, process), remark: strings.crashIsSilent };
+      return { ...shared(titles.crashes(process), strings.crashed, process), remark: isFirst && strings.crashIsSilent };
     case 'pause':
-      return { ...shared(titles.pauses(process), strings.paused, process), remark: strings.pauseIsSilent };
+      return { ...shared(titles.pauses(process), strings.paused, process), remark: isFirst && strings.pauseIsSilent };
     case 'resume':
-      return { ...shared(titles.resumes(process), strings.resumed, process), remark: strings.pauseIsUnnoticed };
+      return { ...shared(titles.resumes(process), strings.resumed, process), remark: isFirst && strings.pauseIsUnnoticed };
     case 'restart':
       if (run.trace.word(event) === 'wiped')
         return { title: titles.restarts(process), text: strings.restartedEmpty(process), isUnusual: true };
-      return { ...shared(titles.restarts(process), strings.restarted, process), remark: strings.onlyDiskIsLeft };
+      return { ...shared(titles.restarts(process), strings.restarted, process), remark: isFirst && strings.onlyDiskIsLeft };
     default: {
       const state = tellObstacles(passingWorld(run, at), undefined, [process]);
       const text = joined([(phase === 'begin' ? strings.hitsAgain : strings.endsUnnoticed)(process), state]);

@@ -1,4 +1,5 @@
 /** The titles and sentences of moments that all protocols share. */
+import { list } from '../language.ts';
 
 export const crashes = (process: string) => `${process} crashes`;
 export const restarts = (process: string) => `${process} restarts`;
@@ -29,6 +30,7 @@ export const messageLost = 'A message is lost';
 export const claimBreaks = 'A claim breaks';
 export const answerTo = (request: string) => `Answer: ${request}`;
 export const requestOf = (number: string, client: string) => `request ${number} of ${client}`;
+export const atSameTime = (titles: readonly string[]) => `At the same time, ${list(titles)}.`;
 export const outcome = 'Outcome';
 export const asks = (client: string, request: string) => `${client} sends the request “${request}”.`;
 export const fails = (client: string, request: string) => `${client} learns that “${request}” failed.`;
