@@ -30,6 +30,11 @@ describe.each(languageCodes())('the lab in %s', async (code) => {
     expect(theirs[place]?.trace() === ours[place]?.trace()).toBe(true);
   });
 
+  it.each(ids)('%s stops at the same moments as in English', async (id) => {
+    const stopsOf = async (one: typeof lab) => (await one.runsOf(id)).map(({ path, stops }) => `${path} ${stops()}`);
+    expect(await stopsOf(lab)).toEqual(await stopsOf(english));
+  });
+
   // In Chinese an English word stands out, so this finds a text that never got into a file of texts.
   it.runIf(code === 'zh').each(ids)('%s says nothing in English but the names in its scenarios', async (id) => {
     // Not words: `max(a, b)`, and values that grow by appending the letters a, b and c.

@@ -7,6 +7,7 @@ import { runToEnd, type Simulation, worldAt } from '../../src/core/sim/engine/si
 import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
 import { load } from '../../src/protocols/loading.ts';
 import { decidedAt } from '../../src/story/moments/decision-telling.ts';
+import { moments } from '../../src/story/moments/moments.ts';
 
 export { isEnglishOnly } from '../../src/strings/language.ts';
 
@@ -31,6 +32,7 @@ async function compute(id: string) {
       isBroken: simulation.verdicts.some(({ holds }) => holds === false),
       events: Array.from({ length: Math.min(simulation.trace.length, EVENTS) }, (_, id) => simulation.trace.event(id)),
       trace: () => printTrace(simulation, toJson(parsed.value, protocol)),
+      stops: () => moments(simulation).map(({ at }) => at),
       words: () => wordsOf(simulation),
     };
   });

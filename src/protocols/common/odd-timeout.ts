@@ -2,18 +2,17 @@
 
 import * as strings from '#strings/detection.ts';
 import type { ProcessId, RunSoFar, TraceEvent, World } from '../../core/sim/define.ts';
-import { hasJustResumed } from './past-events.ts';
+import { hasJustResumed, isForced } from './past-events.ts';
 
-type Happening = Pick<TraceEvent, 'id' | 'at' | 'process'>;
+type Happening = Pick<TraceEvent, 'id' | 'process'>;
 
 /** Less drift, in ppm, does not show in a sentence's numbers. */
 const VISIBLE_DRIFT = 5000;
 
 /** Why the timer that caused `event` did not run for its usual time; undefined if it did. */
-export function tellOddTimeout(event: Happening, world: World, { scenario, trace }: RunSoFar): string | undefined {
-  const { process = '', at } = event;
-  if (scenario.faults.some((fault) => fault.kind === 'trigger' && fault.process === process && fault.at === at))
-    return strings.forced(process);
+export function tellOddTimeout(event: Happening, world: World, { trace }: RunSoFar): string | undefined {
+  const { process = '' } = event;
+  if (isForced(trace, event.id)) return strings.forced(process);
   if (hasJustResumed(trace, event.process)) return strings.overdue(process);
   return hasDrifted(process, world) ? strings.drifted(process) : undefined;
 }

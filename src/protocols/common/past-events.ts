@@ -19,6 +19,14 @@ export function isCausedByTimer(trace: Trace, event: EventId, timer: string): bo
   return trigger?.kind === 'timer' && trigger.timer === timer;
 }
 
+/** Whether the event is a timer that a fault has fired, or a step or send of its handler. */
+export function isForced(trace: Trace, event: EventId): boolean {
+  const cause = trace.cause(event);
+  if (cause < 0) return false;
+  if (trace.kind(event) === 'timer') return trace.kind(cause) === 'fault';
+  return ['step', 'send', 'respond'].includes(trace.kind(event)) && isForced(trace, cause);
+}
+
 /** The messages of one type that the process has received from `since` on. */
 export function receivedSince(trace: Trace, process: ProcessId, type: string, since: TrueTime) {
   const found: { readonly id: EventId; readonly from: ProcessId }[] = [];

@@ -221,6 +221,13 @@ function ofAccepted(who: ProcessId, { ballot, value }: Proposal, run: RunSoFar):
   const replaced =
     other === undefined ? tellReplacement(voters.length < quorum ? [who] : voters, { ballot, value }, run) : undefined;
   if (voters.length < quorum && replaced) return { text: replaced, title: 'A value is replaced', focus };
+  if (voters.length < quorum && other !== undefined && run.scenario.flaws.length === 0)
+    return {
+      text: `${listOf(voters)} ${voters.length === 1 ? 'has' : 'have'} accepted ${value}, although ${other.value} is chosen. Accepted is not chosen: that takes ${quorum} acceptors in one ballot.`,
+      title: 'Another value is accepted',
+      weight: 'key',
+      focus,
+    };
   if (voters.length < quorum)
     return {
       text: `${who} accepts ${value}. It needs ${quorum} acceptors in one ballot, and has ${voters.length}.`,

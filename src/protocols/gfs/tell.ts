@@ -10,7 +10,7 @@ import {
   type TraceEvent,
   type World,
 } from '../../core/sim/define.ts';
-import { type FileRecord, holds, isSame, isSamePlace, type Placed, quoted, sift, TAIL } from './chunk.ts';
+import { type FileRecord, holds, isSame, isSamePlace, type Placed, quoted, sift, slotsOf, TAIL } from './chunk.ts';
 import { chunkserver } from './chunkserver.ts';
 import { missedByRead, recentSuccesses, successOf, wasDownFor } from './history.ts';
 import { type Mutation, type Refusal, type StepNamed, stepAt, stepOf, stepsIn } from './messages.ts';
@@ -38,7 +38,7 @@ const REFUSALS: Readonly<Record<Refusal, string>> = {
 export function tell(event: TraceEvent, world: () => World, scenario: Scenario, trace: Trace): Telling | undefined {
   const run = { scenario, trace };
   if (event.kind === 'step' && event.name === 'give-up')
-    return { text: `${event.process} has no attempt left, and gives up.`, title: `${event.process} gives up` };
+    return ofGiveUp(event.process ?? '', event.detail.request, world());
   if (event.kind === 'respond') return ofResult(event, run);
   if (event.kind === 'timer' && ['lease', 'recovery'].includes(event.timer)) return ofForcedExpiry(event, run);
   const step = stepOf(event);
@@ -101,6 +101,19 @@ function replyFor({ record, offset }: Placed): MessageQuery {
     to: record.client,
     where: (reply: { readonly offset: number }) => reply.offset === offset,
   };
+}
+
+function ofGiveUp(client: string, request: unknown, world: World): Telling {
+  const copies = statesIn(chunkserver, world).map(({ id, chunk }) => ({
+    id,
+    times: slotsOf(chunk, 0).filter((slot) => slot?.client === client && slot.request === request).length,
+  }));
+  const most = Math.max(0, ...copies.map(({ times }) => times));
+  const holders = copies.filter(({ times }) => times === most).map(({ id }) => id);
+  const left =
+    most > 0 &&
+    `Yet the record is stored ${most > 1 ? `${most} times ` : ''}on ${holders.length > 1 ? 'each of ' : ''}${listOf(holders)}.`;
+  return { text: joined([`${client} has no attempt left, and gives up.`, left]), title: `${client} gives up` };
 }
 
 function ofPush({ detail: { record, chain } }: StepNamed<'buffer'>): Telling {

@@ -181,13 +181,17 @@ function tellBreaker(change: PhaseChange, world: World, run: RunSoFar, oddTimer:
   }
   const first = flaws.includes('unlimited-probes') ? 'the first ' : '';
   const all = first + count(results, probes === results ? 'probe' : 'request');
+  const early =
+    results === options.minimumNumberOfCalls &&
+    results < options.permittedNumberOfCallsInHalfOpenState &&
+    `It decides after ${count(results, 'result')}, its minimumNumberOfCalls.`;
   if (phase === 'open') {
     const fault = `${failures} of ${all} failed`;
-    const text = `${fault}, so the breaker for ${server} opens again.`;
+    const text = joined([`${fault}, so the breaker for ${server} opens again.`, early]);
     return { text, title: `${server}: open again`, phrases: { fault }, focus };
   }
   const settled = `${results - failures} of ${all} ${flaws.includes('ignore-errors') ? 'got an answer' : 'succeeded'}`;
-  const text = `${settled}, so the breaker closes: ${server} is back in use.`;
+  const text = joined([`${settled}, so the breaker closes: ${server} is back in use.`, early]);
   return { text, title: `${server}: breaker closes`, weight: 'key', phrases: { settled }, focus };
 }
 

@@ -39,7 +39,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
         past,
       );
     case 'store':
-      return ofStored(who, detail, triggerOf(past, event.id));
+      return ofStored(who, detail, triggerOf(past, event.id), past);
     case 'undo':
       return ofUndone(who, detail, scenario, past);
     case 'fetch':
@@ -244,10 +244,26 @@ function ofSecretBlock(who: ProcessId, { block, lead }: Mined): Telling {
     : { text, title: `${who} hides ${block.id}` };
 }
 
+/** A payment to the shop on the branch that it leaves. */
+function tellLeftPayment(old: string, tip: string, past: Trace): string | undefined {
+  const blocks = new Map(stepsIn('mine', past).map(({ detail }) => [detail.block.id, detail.block]));
+  const paymentsUpTo = (id: string) => {
+    const found = new Map<ProcessId, string>();
+    for (let block = blocks.get(id); block !== undefined; block = blocks.get(block.parent))
+      for (const { payer, payee } of block.payments) if (payee === SHOP) found.set(payer, block.id);
+    return found;
+  };
+  const now = paymentsUpTo(tip);
+  const [payer, left] = [...paymentsUpTo(old)].find(([one, block]) => now.get(one) !== block) ?? [];
+  if (payer === undefined) return undefined;
+  return `${payer}’s payment in ${left} no longer counts${now.has(payer) ? `, but counts again from ${now.get(payer)}` : ''}.`;
+}
+
 function ofStored(
   who: ProcessId,
   { block, old, lead, choice, secretLead }: Stored,
   cause: TraceEvent | undefined,
+  past: Trace,
 ): Telling {
   const arrival = cause?.kind === 'receive' ? cause : undefined;
   const gets = `${who} gets block ${block}`;
@@ -259,12 +275,13 @@ function ofStored(
       weight: secretLead === -1 ? 'detail' : 'turn',
       focus,
     };
+  const payment = choice === 'switch' && who === SHOP ? tellLeftPayment(old, block, past) : undefined;
   if (choice === 'switch')
     return {
-      text: `Block ${block} is on a longer branch, so ${who} leaves ${old} and switches to ${block}. The longest chain wins.`,
+      text: `Block ${block} is on a longer branch, so ${who} leaves ${old} and switches to ${block}. ${payment ?? 'The longest chain wins.'}`,
       title: `${who} switches to ${block}`,
       weight: 'key',
-      phrases: { now: `Block ${block}`, settled: 'The longest chain wins' },
+      phrases: { now: `Block ${block}`, ...(payment ? {} : { settled: 'The longest chain wins' }) },
       focus,
     };
   if (choice === 'stay') {

@@ -287,6 +287,8 @@ function ofRead(
     };
   }
   const title = `${who} gets ${result === null ? 'nothing' : `v${result.version}`}`;
+  const abandoned = result && tellAbandoned(result, past);
+  if (abandoned) return { text: `${got}. ${abandoned}`, title, weight: 'key', phrases: { now }, focus };
   if (isUnanimous) return { text: `${got}.`, title, phrases: { now }, focus };
   const { readQuorum = 0, writeQuorum = 0 } = stateIn(client, world, who)?.setup ?? {};
   const replicas = replicasOf(scenario.processes).length;
@@ -299,10 +301,8 @@ function ofRead(
       phrases: { now },
       focus,
     };
-  const [settled, asked] = [
-    `${written.writer} has acks from ${writeQuorum} of ${replicas} replicas`,
-    `${who} reads ${readQuorum} of ${replicas}`,
-  ];
+  const settled = `${written.writer} has acks from ${writeQuorum} of ${replicas} replicas`;
+  const asked = `${who} reads ${readQuorum} of ${replicas}`;
   return {
     text: `${settled} and ${asked}. Since ${writeQuorum}+${readQuorum}>${replicas}, the two sets overlap, and ${who} finds ${entryText(result)}.`,
     title,
@@ -310,6 +310,16 @@ function ofRead(
     phrases: { settled, now: asked },
     focus: { ...focus, also },
   };
+}
+
+/** undefined unless the writer gave up before it began its next operation. */
+function tellAbandoned(entry: Entry, past: Trace): string | undefined {
+  const own = { process: entry.writer, latest: RECENT };
+  const sent = stepsIn('version', past, own).findLast(({ detail }) => entryText(detail.entry) === entryText(entry));
+  if (sent === undefined) return undefined;
+  const next = stepsIn('begin', past, own).find(({ id }) => id > sent.id)?.id ?? Infinity;
+  const gaveUp = past.steps('give-up', sent.id).some((id) => id < next && past.lane(id) === past.lane(sent.id));
+  return gaveUp ? `${entry.writer} gave up on that write, but no replica undoes it.` : undefined;
 }
 
 function whyStale(

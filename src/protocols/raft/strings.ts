@@ -265,6 +265,12 @@ export const winsWithout = (process: string, count: number, all: number, index: 
   `${process} is elected by ${count} of its ${all} voters, although its log lacks the committed entry ${index} of term ${term}. As leader, it may overwrite that entry.`;
 export const deposes = (candidate: string, fast: boolean, term: number, process: string) =>
   `${candidate} heard from no leader in time${fast ? ' by its fast clock' : ''}, and asks for votes in term ${term}. The leader ${process} sees the newer term and must step down.`;
+export const deposesEarly = (candidate: string, term: number, process: string) =>
+  `${candidate} was made to time out, and asks for votes in term ${term}. The leader ${process} sees the newer term and must step down.`;
+export const hasVoted = (voter: string, candidate: string) => `${voter} has voted for ${candidate}.`;
+export const votesAreSplit = (term: number, counts: string, needed: number) =>
+  `The votes of term ${term} are split ${counts}, and a majority takes ${needed}.`;
+export const titleVotesSplit = 'A split vote';
 export const forgetsVote = (process: string, first: string, second: string) =>
   `${process} voted for ${first}, forgot that in a crash, and votes for ${second} in the same term. It now counts for two majorities.`;
 export const skipsCheck = (process: string, index: number, before: number) =>

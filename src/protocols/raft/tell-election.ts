@@ -8,6 +8,7 @@ import type { Decided, EventNote } from '../../core/sim/protocol/telling.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import { isInForce, partitionedLinks } from '../../draw/scene/partitions.ts';
 import { lackOfMajority, roleIn } from '../common/leader.ts';
+import { isForced } from '../common/past-events.ts';
 import { votesOf } from './describe.ts';
 import { hasEnoughVotes, isCurrentCandidate, isFreeToVote, isUpToDate, voteCounts } from './election.ts';
 import { hasEntry, lastIndex, termAt } from './log.ts';
@@ -129,7 +130,9 @@ function ofNewerTerm(told: Told, old: number, term: number): Telling {
     (one) => one.kind === 'drift' && one.process === from && one.ppm > 0 && isInForce(one, past.at(send)),
   );
   return {
-    text: strings.deposes(from, isFast, term, process),
+    text: isForced(past, send)
+      ? strings.deposesEarly(from, term, process)
+      : strings.deposes(from, isFast, term, process),
     phrases: { now: strings.phraseAsks },
     focus: {
       ...NO_CHAIN,
@@ -182,6 +185,26 @@ export function ofSecondVote(told: Told, term: unknown, candidate: ProcessId): T
   };
 }
 
+/** The last running server gives its vote to another, and no candidate has a majority. */
+export function ofLastVote(told: Told, term: number): Telling | undefined {
+  const { past, world } = told;
+  const votes = new Map<ProcessId, ProcessId>();
+  for (const id of past.steps('vote').slice(-MOST_CHANGES)) {
+    const vote = Object(past.extra(id));
+    if (vote.term === term) votes.set(past.lanes[past.lane(id)] ?? '', vote.candidate);
+  }
+  const chosen = [...votes.values()];
+  const counts = [...new Set(chosen)].map((candidate) => chosen.filter((one) => one === candidate).length);
+  if (counts.length < 2 || votes.get(told.process) === told.process) return undefined;
+  const { voters, old } = configurationOf(serverOf(told));
+  const { needed } = votesOf(serverOf(told));
+  const isOpen = withStatus(world(), 'up', voters).some((id) => !votes.has(id));
+  if (old || isOpen || Math.max(...counts) >= needed) return undefined;
+  const given = [...votes].flatMap(([voter, to]) => (voter === to ? [] : [strings.hasVoted(voter, to)]));
+  const text = joined([...given.slice(-3), strings.votesAreSplit(term, counts.join(':'), needed)]);
+  return { text, title: strings.titleVotesSplit, focus: { chain: 1 } };
+}
+
 function ofCandidate(told: Told, term: number): Telling {
   const { process, world, past, scenario } = told;
   const state = serverOf(told);
@@ -207,8 +230,12 @@ function ofCandidate(told: Told, term: number): Telling {
   if (rivals.length === 0 || last.some(({ role }) => role === 'leader')) {
     const covers = (fault: Fault) =>
       fault.kind === 'trigger' && fault.process === process && fault.at === told.event.at;
-    const isForced = !world().isHeld && scenario.faults.some(covers);
-    const text = strings.asksForVotes(process, isForced, term, votesOf(state).needed);
+    const text = strings.asksForVotes(
+      process,
+      !world().isHeld && isForced(past, told.event.id),
+      term,
+      votesOf(state).needed,
+    );
     return { ...asks, text, title: strings.titleTimesOut(process), covers };
   }
   if (!isSplit(past, rivals, votesOf(state).needed))

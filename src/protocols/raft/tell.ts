@@ -23,6 +23,7 @@ import {
   minorityOf,
   NO_CHAIN,
   ofHeartbeat,
+  ofLastVote,
   ofRefusal,
   ofRole,
   ofSecondVote,
@@ -89,7 +90,7 @@ function ofStep(told: Told, name: string, detail: Detail): Telling | undefined {
     case 'truncate':
       return hasJustSteppedDown(told) ? undefined : ofTruncation(told, Number(detail.from));
     case 'vote':
-      return ofSecondVote(told, detail.term, String(detail.candidate));
+      return ofSecondVote(told, detail.term, String(detail.candidate)) ?? ofLastVote(told, Number(detail.term));
     case 'commit':
       return isFromLeader(told) ? undefined : ofCommit(told, Number(detail.index));
     case 'append':

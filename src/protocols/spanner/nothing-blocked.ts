@@ -9,16 +9,17 @@ import {
   type Micros,
   MS,
   type ProcessId,
+  rangeOf,
   stateOf,
   type TrueTime,
   undecided,
   upheld,
 } from '../../core/sim/define.ts';
 import { ACCOUNTS, accountOf, GROUPS } from './accounts.ts';
-import { PAPER } from './options.ts';
+import { options, PAPER } from './options.ts';
 import { server } from './server.ts';
 
-/** Enough for several split votes. */
+/** Enough for several split votes, at the default election timeout. */
 const ELECTIONS = 2000 * MS;
 /** Well below Raft's shortest election timeout. */
 const LONGEST_ROUND_TRIP = 60 * MS;
@@ -42,7 +43,7 @@ export const nothingBlocked = whileTimely<Waits>(
     start: { lastFault: { id: 0, at: 0 }, starts: PersistentMap.empty() },
     observe(waits, world, event) {
       const { id, at, process = '' } = event;
-      const isWipe = event.kind === 'fault' && world.isWipe?.(event.fault);
+      const isWipe = event.kind === 'fault' && world.faultKind?.(event.fault) === 'wipe';
       const failedPremise = waits.failedPremise ?? (isWipe ? 'a server lost its disk' : wrongClock(world));
       if (event.kind === 'fault')
         return [{ lastFault: { id, at }, starts: PersistentMap.empty(), failedPremise }, undefined];
@@ -90,5 +91,9 @@ function wrongClock(world: LiveWorld): string | undefined {
 function longestWait(world: LiveWorld): Micros {
   const option = (id: string) => Number(world.option(id));
   const turn = option('lockTimeout') + option('requestTimeout') + 4 * option('epsilon');
-  return ELECTIONS + (world.clients.length + 1) * turn;
+  const [shortest, longest] = rangeOf(world.option('electionTimeout'));
+  const [usualShortest, usualLongest] = options.electionTimeout.fallback;
+  // Timeouts from a narrower range can split the votes for ever.
+  if (longest - shortest < usualLongest - usualShortest) return Infinity;
+  return (ELECTIONS * longest) / usualLongest + (world.clients.length + 1) * turn;
 }

@@ -34,6 +34,12 @@ export const options = defineOptions({
     fallback: 300 * MS,
     min: 10 * MS,
   },
+  electionTimeout: {
+    title: 'Election timeout',
+    hint: 'How long a server waits for a leader, or for votes, before it starts an election. It must exceed a round trip.',
+    fallback: [150 * MS, 300 * MS],
+    min: 150 * MS,
+  },
 });
 
 export type SpannerInput<Stable = unknown> = ProcessInput<OptionsOf<typeof options>, Stable>;

@@ -51,7 +51,8 @@ export type Next = Reaction<Server>;
 export function createServer(input: SpannerInput<MemberStorage>): Server {
   const { id, options, flaws, stable } = input;
   const account = accountOf(id);
-  const [member, opening] = startWithElection(input, GROUPS[account], stable);
+  const { electionTimeout } = input.options;
+  const [member, opening] = startWithElection(input, GROUPS[account], stable, { electionTimeout });
   const ledger = openLedger(account === 'Alice' ? options.alice : options.bob);
   const [peer] = GROUPS[otherThan(account)];
   return { id, options, flaws, account, member, opening, ledger, lock: null, waiting: [], reads: [], highest: 0, peer };

@@ -35,14 +35,14 @@ export const tellAlike = (clients: number, time: string) =>
   `${clients} clients see the same thing: no reply for ${time}. None can tell why, or whether its request was executed.`;
 export const endTimeouts = (late: number, all: number, executed: number) =>
   `${late} of ${all} requests timed out, with ${executed} of them executed anyway.`;
-export const tellRequest = (process: string, server: string) =>
-  `${process} sends a request to ${server} and waits for the reply.`;
+export const tellRequest = (process: string, request: number, server: string) =>
+  `${process} sends request ${request} to ${server} and waits for the reply.`;
 export const tellFailure = (time: string, process: string) =>
   `No reply for ${time}: ${process} reports a failure. That is only a guess.`;
 export const tellUnknown = (time: string, process: string) =>
   `No reply for ${time}: ${process} gives up. It cannot know whether the request was executed.`;
-export const tellExecuted = (process: string, client: string) =>
-  `${process} executes the request of ${client} and replies.`;
+export const tellExecuted = (process: string, request: number, client: string) =>
+  `${process} executes request ${request} of ${client} and replies.`;
 export const tellTrust = (server: string, process: string) =>
   `A reply from ${server} arrives, so ${process} trusts it again.`;
 

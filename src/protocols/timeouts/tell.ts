@@ -24,7 +24,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
   if (event.kind === 'send' && event.type === 'Request')
     return {
       title: strings.titleRequest,
-      text: strings.tellRequest(process, event.to),
+      text: strings.tellRequest(process, Object(event.payload).request, event.to),
       focus: { context: [{ type: 'Request', since: at }] },
     };
   const step = stepOf(event);
@@ -72,7 +72,7 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       const isCopy = earlier !== undefined && past.next('restart', earlier.id) === past.length;
       return isCopy
         ? { title: strings.titleTwice, text: strings.tellTwice(process, sender) }
-        : { title: strings.titleExecuted, text: strings.tellExecuted(process, sender) };
+        : { title: strings.titleExecuted, text: strings.tellExecuted(process, request, sender) };
     }
     case 'trust':
       return { title: strings.titleReply, text: strings.tellTrust(step.detail.process, process) };

@@ -93,7 +93,7 @@ export const lockGranted = whileTimely<Disturbance>(
     on: ['fault', 'invoke', 'release', 'disconnect'],
     start: { id: 0, at: 0, wasWiped: false },
     observe(last, world, event) {
-      const wasWiped = last.wasWiped || (event.kind === 'fault' && world.isWipe?.(event.fault) === true);
+      const wasWiped = last.wasWiped || (event.kind === 'fault' && world.faultKind?.(event.fault) === 'wipe');
       return [{ id: event.id, at: event.at, wasWiped }, undefined];
     },
     conclude({ id, at, wasWiped }, world) {

@@ -1,17 +1,7 @@
 /** Sentences about the queue: who joins it, who wakes, and who has the lock. */
 import { listOf } from '../../core/base/words.ts';
-import type {
-  Fault,
-  FocusSpec,
-  FoundStep,
-  ProcessId,
-  RunSoFar,
-  Scenario,
-  Telling,
-  Trace,
-  World,
-} from '../../core/sim/define.ts';
-import { triggerOf } from '../common/past-events.ts';
+import type { Fault, FocusSpec, FoundStep, ProcessId, RunSoFar, Telling, Trace, World } from '../../core/sim/define.ts';
+import { isForced, triggerOf } from '../common/past-events.ts';
 import { type Expiry, type Grant, type Reply, stepsIn, type Watch } from './messages.ts';
 import { believesItHolds, clientIn, clientsIn, newestTree } from './overview.ts';
 import { hasExpired } from './tree.ts';
@@ -68,18 +58,13 @@ export function isTriggerAt(process: ProcessId): (fault: Fault) => boolean {
   return (fault) => fault.kind === 'trigger' && fault.process === process;
 }
 
-/** Whether a fault fired the timer behind this step. */
-export function isForced({ process, at }: FoundStep<unknown>, { faults }: Scenario): boolean {
-  return faults.filter(isTriggerAt(process)).some((fault) => fault.at === at);
-}
-
 export function ofExpiry(
   { process: leader, detail: { client, session, nodes } }: FoundStep<Expiry>,
   world: World,
-  { scenario, trace }: RunSoFar,
+  { trace }: RunSoFar,
 ): Telling {
   const timeout = stepsIn('time-out', trace, RECENT).findLast(({ detail }) => detail.session === session);
-  const isEarly = timeout !== undefined && isForced(timeout, scenario);
+  const isEarly = timeout !== undefined && isForced(trace, timeout.id);
   const isCurrent = clientIn(world, client)?.session === session;
   const silence = isCurrent ? `No heartbeat from ${client}` : `No heartbeat for an old session of ${client}`;
   const fault = isEarly ? `${client}’s session timeout was cut short` : silence;
@@ -143,11 +128,12 @@ export function ofAcquire(step: FoundStep<Grant>, world: World, trace: Trace): T
   const hasWaited = stepsIn('watch', trace, { process: who, latest: 1 })[0]?.detail.own === node;
   const reason =
     isAgain || hasWaited
-      ? `${who} checks the queue again: ${node} is the lowest node`
+      ? `${who} ${isAgain ? 'has kept the session, and ' : ''}checks the queue again: ${node} is the lowest node`
       : `${who} has added ${node} to the queue. It is the lowest node`;
   return {
     text: isBlind ? `The watched node is gone. Without checking the queue, ${settled}.` : `${reason}, so ${settled}.`,
     title: settled,
+    weight: isAgain ? 'key' : 'turn',
     phrases: { settled },
     focus: { ...LAST_MESSAGE, settled: { type: 'Reply', to: who } },
   };

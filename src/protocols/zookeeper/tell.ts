@@ -3,7 +3,7 @@ import { unreachable } from '../../core/base/assert.ts';
 import { abridged, count } from '../../core/base/words.ts';
 import type { FoundStep, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../core/sim/define.ts';
 import { tellOddTimeout } from '../common/odd-timeout.ts';
-import { isCausedByTimer, triggerOf } from '../common/past-events.ts';
+import { isCausedByTimer, isForced, triggerOf } from '../common/past-events.ts';
 import {
   type Access,
   type Call,
@@ -18,7 +18,7 @@ import {
   stepsIn,
 } from './messages.ts';
 import { clientIn, isOrphan, newestTree } from './overview.ts';
-import { isForced, isTriggerAt, LAST_MESSAGE, ofAcquire, ofExpiry, ofWake, ofWatch } from './tell-lock.ts';
+import { isTriggerAt, LAST_MESSAGE, ofAcquire, ofExpiry, ofWake, ofWatch } from './tell-lock.ts';
 import { dataOf, hasExpired, hasNode } from './tree.ts';
 
 const NO_MESSAGES = { chain: 0, effects: false };
@@ -260,9 +260,10 @@ function ofDisconnect(step: FoundStep<Disconnection>, world: () => World, run: R
       };
     case 'silence':
       return {
-        text: `${isForced(step, run.scenario) ? `${who}’s wait for ${server} is cut short` : `${who} has heard nothing from ${server} for too long`}. ${reaction}.`,
+        text: `${isForced(run.trace, step.id) ? `${who}’s wait for ${server} is cut short` : `${who} has heard nothing from ${server} for too long`}. ${reaction}.`,
         covers: isTriggerAt(who),
         title: `${who} changes server`,
+        weight: wasHolder ? 'key' : 'turn',
         focus: { chain: 0 },
       };
     default:

@@ -57,7 +57,8 @@ export function recordEvent(
   world: LiveWorld,
   event: TraceEvent,
 ): ClaimMemory {
-  if (event.kind === 'fault' && !world.isWipe?.(event.fault) && eventsFor(access) === STATE_EVENTS) return memory;
+  if (event.kind === 'fault' && world.faultKind?.(event.fault) !== 'wipe' && eventsFor(access) === STATE_EVENTS)
+    return memory;
   const { checkedStates, checkedHistory, reads } = memory;
   const history = withEvent(memory.history, world, event);
   return { history, pending: { event, history, previous: memory.pending }, checkedStates, checkedHistory, reads };

@@ -13,25 +13,30 @@ import { ownCalls } from './own-calls.ts';
 const ROOM = { usual: 8, free: 4, least: 3, seen: 2 };
 const SCORES = { detail: 1, turn: 10, key: 30, harm: 60 };
 /** What a moment's place multiplies its score by. */
-const FACTORS = { onPath: 4, new: 2, afterFault: 1.2 };
+const FACTORS = { onPath: 2.5, new: 2, afterFault: 1.2 };
 
 export function chooseMoments(run: Simulation, all: readonly Moment[], edit?: EditMoments): readonly Moment[] {
   const { ownFaults, isEdited, keyAt } = originOf(run);
   const stops = all.filter(({ at }) => isOwnCall(run, at) || marksAt(run, at).some((mark) => isRequired(run, mark)));
   const chosen = new Set([...stops, ...all.filter(({ at }) => at === keyAt), ...evidenceAmong(run, all)]);
   // In a gallery run, that the same happens again can be the point.
-  const isSaid = ({ text }: Moment) => !isSlide(run) && [...chosen].some((one) => one.text === text);
+  const isSaid = ({ title, text }: Moment) =>
+    !isSlide(run) && [...chosen].some((one) => one.text === text && one.title === title);
   const fill = (size: number, moments: readonly Moment[]) => {
-    for (const moment of moments)
-      if (chosen.size < size && !isSaid(moment)) chosen.add(moment);
+    for (const moment of moments) if (chosen.size < size && !isSaid(moment)) chosen.add(moment);
   };
   fill(Infinity, edit?.required ?? []);
 
   const [turns = [], fillers = []] = rank(run, all, edit).map((list) => list.filter((one) => !chosen.has(one)));
-  const first = stops.find(({ at }) => isOwnCall(run, at) || marksAt(run, at).some((one) => ownFaults.includes(one.index)));
+  const first = stops.find(
+    ({ at }) => isOwnCall(run, at) || marksAt(run, at).some((one) => ownFaults.includes(one.index)),
+  );
   const isSeen = ({ at, result }: Moment) => isEdited && at < (first?.at ?? 0) && result === undefined;
   const left = new Set(turns.filter(isSeen).slice(ROOM.seen + stops.filter((one) => one.at > 0 && isSeen(one)).length));
-  fill(Math.max(ROOM.usual, chosen.size + ROOM.free), turns.filter((one) => !left.has(one)));
+  fill(
+    Math.max(ROOM.usual, chosen.size + ROOM.free),
+    turns.filter((one) => !left.has(one)),
+  );
   fill(ROOM.least, fillers);
   return all.filter((one) => chosen.has(one));
 }
@@ -45,7 +50,7 @@ export function keyOf(run: Simulation, moments: readonly Moment[], edit?: EditMo
   return (
     moments.find(({ at }) => at === keyAt) ??
     (isEndKey ? outcome : events.find(({ result }) => result === 'broken')) ??
-    events.find(({ at }) => at === (edit?.keyAt ?? gallery?.keyAt)) ??
+    events.find((one) => one.at === gallery?.keyAt || one === edit?.key) ??
     (outcome?.weight === 'key' ? outcome : events.find(({ weight }) => weight === 'harm')) ??
     events.findLast(({ weight }) => weight === 'key') ??
     events.at(-1) ??
@@ -66,16 +71,19 @@ function rank(run: Simulation, all: readonly Moment[], edit?: EditMoments) {
   };
   let faults = 0;
   const rated = all.map((moment) => {
-    const { at, title, weight, result } = moment;
+    const { at, title, text, weight, result } = moment;
     const marks = marksAt(run, at);
     const isFault = isOwnCall(run, at) || marks.some(({ fault, phase }) => phase !== 'loss' && !isAction(run, fault));
     if (isFault) faults += 1;
-    const isMereLoss = weight === 'turn' && marks.some(({ phase, event }) => phase === 'loss' && event === moment.event);
+    const isMereLoss =
+      weight === 'turn' && marks.some(({ phase, event }) => phase === 'loss' && event === moment.event);
     // A protocol marks a repetition by the same title, and a variant by one that differs only in its numbers.
-    const isFiller = weight === 'detail' || isMereLoss || (countOf(faults, title) > 0 && result === undefined);
+    const isRepeated = () => countOf(faults, title) > 0 || (countOf(title, text) > 0 && !isSlide(run));
+    const isFiller = weight === 'detail' || isMereLoss || (isRepeated() && result === undefined);
     const kind = [weight, isFiller, title.replace(/\d+/g, '')];
     const place = edit?.path.has(at) ? FACTORS.onPath : isFault || edit?.news.has(moment) ? FACTORS.new : 1;
-    const worth = result === 'broken' ? Number.MAX_VALUE : SCORES[weight] * place * (faults > 0 ? FACTORS.afterFault : 1);
+    const worth =
+      result === 'broken' ? Number.MAX_VALUE : SCORES[weight] * place * (faults > 0 ? FACTORS.afterFault : 1);
     return { moment, isFiller, score: worth / (1 + countOf(faults, kind) + countOf(kind) / 4) };
   });
   rated.sort((a, b) => b.score - a.score);

@@ -56,7 +56,7 @@ export function tellChangedHandler(run: Simulation, event: TraceEvent): Telling 
   if (difference !== undefined)
     return { text: joined([text, difference]), title: strings.titleDiffers(process), weight: 'key', focus };
   // A protocol's own titles may assume the original rule, so the title is the first clause of the step's sentence.
-  const title = ((lead && protocol.sentence(lead)) ?? said)?.split(/[,:;.] | \(|[，：；（]/)[0];
+  const title = said?.split(/[,:;.] | \(|[，：；（]/)[0]?.replace(/^(?=.{36})(.{1,30}) .*/, '$1…');
   return { text, title, weight: lead ? 'key' : 'turn', focus };
 }
 

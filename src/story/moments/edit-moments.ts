@@ -4,7 +4,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { extraRun, withoutFaults } from '../extra-run.ts';
 import { isAction, originOf } from '../origin.ts';
-import { type Alignment, align } from '../path/alignment.ts';
+import { type Alignment, align, shapeOf } from '../path/alignment.ts';
 import { ownEvents, traceBack } from '../path/way.ts';
 import type { TimeSpan } from '../view/time-span.ts';
 import { isRequired, marksAt } from './fault-marks.ts';
@@ -13,12 +13,12 @@ import { type Moment, momentOfInstant } from './moment.ts';
 export interface EditMoments {
   /** The times of the events by which the edit led to its worst result. */
   readonly path: ReadonlySet<TrueTime>;
-  /** The other run lacks their events, or has them with other content. */
+  /** The other run lacks their events, or has them with other content. Of each kind at each process, the first. */
   readonly news: ReadonlySet<Moment>;
   /** The first reactions to each added fault, the first harm and the key moment. */
   readonly required: readonly Moment[];
-  /** Where the event that the gallery run's header names has moved to. */
-  readonly keyAt: TrueTime | undefined;
+  /** The moment that the gallery run's header names, wherever it has moved to. */
+  readonly key: Moment | undefined;
 }
 
 /** The edit is the user's faults among `all`. If there are none, it is whatever differs from the gallery run. */
@@ -33,13 +33,17 @@ export function* editMoments(run: Simulation, all: readonly Moment[], span: Time
   const alignment = yield* align(run, other);
   const { now } = alignment;
 
-  const reactions = all.filter(({ at }) => marksAt(run, at).length === 0);
   const isNew = ({ event = 0 }: Moment) => now.likeness(event) === 'new';
-  const news = reactions.filter((one) => isNew(one) || now.likeness(one.event ?? 0) === 'changed');
+  const shapes = new Set<string>();
+  const news = all.filter(({ at, event = 0, weight }) => {
+    const likeness = now.likeness(event);
+    if (likeness === 'same' || likeness === 'moved' || marksAt(run, at).length > 0) return false;
+    const shape = `${weight} ${likeness} ${shapeOf(trace, event)}`;
+    return !shapes.has(shape) && shapes.add(shape);
+  });
   const result =
     all.find(({ result, event = 0 }) => result === 'broken' && event >= now.first) ??
-    news.find(({ weight }) => weight === 'harm') ??
-    news.find(({ weight }) => weight === 'key');
+    news.find(({ weight }) => weight === 'harm');
   const way = result ? yield* traceBack(alignment, { side: now, event: result.event ?? 0 }) : [];
   const path = new Set(ownEvents(alignment, way).map((event) => trace.at(event)));
 
@@ -49,19 +53,20 @@ export function* editMoments(run: Simulation, all: readonly Moment[], span: Time
     const later = news.filter(({ at }) => at > click);
     const turns = later.filter(({ weight }) => weight !== 'detail');
     return [
-      turns.find((one) => isNew(one) || path.has(one.at)) ?? turns[0] ?? later.find(isNew),
+      turns.find((one) => isNew(one) || path.has(one.at)) ?? turns[0] ?? later[0],
       turns.find(({ weight }) => weight !== 'turn') ?? losses.find(({ at }) => at >= click),
     ];
   });
-  const keyAt = yield* movedKey(alignment);
+  const key = yield* movedKey(alignment, all);
   const harm = all.find(({ weight }) => weight === 'harm');
-  const required = all.filter((one) => one === harm || one.at === keyAt || firsts.includes(one));
-  return { path, news: new Set(news), required, keyAt };
+  const required = all.filter(
+    (one) => one === harm || (one === key && one.at > (clicks[0] ?? Infinity)) || firsts.includes(one),
+  );
+  return { path, news: new Set(news), required, key };
 }
 
-function* movedKey({ now, other }: Alignment): Pieces<TrueTime | undefined> {
+function* movedKey({ now, other }: Alignment, all: readonly Moment[]): Pieces<Moment | undefined> {
   const at = originOf(now.run).gallery?.keyAt;
-  const event = at === undefined ? undefined : (yield* momentOfInstant(other.run, at))?.event;
-  const peer = event === undefined ? undefined : other.peer(event);
-  return peer === undefined ? undefined : now.run.trace.at(peer);
+  const named = at === undefined ? undefined : yield* momentOfInstant(other.run, at);
+  return named && all.find(({ event, weight }) => event === other.peer(named.event ?? 0) && weight === named.weight);
 }

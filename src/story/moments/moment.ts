@@ -71,7 +71,11 @@ function withOthers(run: Simulation, best: Moment, turns: readonly Moment[]): Mo
   if (turns.length < 2 || isSlide(run)) return best;
   const unnamed = run.trace.lanes.filter((id) => !best.text.split(/\W/).includes(id));
   const others = turns.filter(
-    ({ process, title }) => process !== best.process && title !== best.title && unnamed.includes(title.split(' ')[0] ?? ''),
+    ({ process, title }) =>
+      process !== best.process &&
+      title !== best.title &&
+      !/[!?]$/.test(title) &&
+      unnamed.includes(title.split(' ')[0] ?? ''),
   );
   const titles = [...new Set(others.map(({ title }) => title))];
   if (titles.length === 0) return best;

@@ -150,11 +150,17 @@ function ofProcess(run: Simulation, { event, phase }: FaultMark, process: Proces
     case 'pause':
       return { ...shared(titles.pauses(process), strings.paused, process), remark: isFirst && strings.pauseIsSilent };
     case 'resume':
-      return { ...shared(titles.resumes(process), strings.resumed, process), remark: isFirst && strings.pauseIsUnnoticed };
+      return {
+        ...shared(titles.resumes(process), strings.resumed, process),
+        remark: isFirst && strings.pauseIsUnnoticed,
+      };
     case 'restart':
       if (run.trace.word(event) === 'wiped')
         return { title: titles.restarts(process), text: strings.restartedEmpty(process), isUnusual: true };
-      return { ...shared(titles.restarts(process), strings.restarted, process), remark: isFirst && strings.onlyDiskIsLeft };
+      return {
+        ...shared(titles.restarts(process), strings.restarted, process),
+        remark: isFirst && strings.onlyDiskIsLeft,
+      };
     default: {
       const state = tellObstacles(passingWorld(run, at), undefined, [process]);
       const text = joined([(phase === 'begin' ? strings.hitsAgain : strings.endsUnnoticed)(process), state]);

@@ -40,7 +40,7 @@ export function liveWorld(state: SimulationState, writer: TraceWriter): LiveWorl
     processes: state.scenario.processes,
     clients: state.scenario.clients,
     statusOf: (process) => record(process)?.status ?? 'crashed',
-    isWipe: (fault) => state.scenario.faults[fault]?.kind === 'wipe',
+    faultKind: (fault) => state.scenario.faults[fault]?.kind,
     isCorrupt: (process) => (record(process)?.corrupting.length ?? 0) > 0,
     snapshotOf: (process) => (record(process) as ProcessRecord).snapshot,
     connected: (from, to) => state.links.open[linkOf(from, to)] ?? false,

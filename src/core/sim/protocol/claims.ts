@@ -2,7 +2,17 @@
 
 import type { RuleChanges } from '../../rules/rule.ts';
 import type { Figures } from '../network/links.ts';
-import type { Address, Micros, Network, OptionValue, ProcessId, Scenario, SystemModel, TrueTime } from '../scenario.ts';
+import type {
+  Address,
+  FaultKind,
+  Micros,
+  Network,
+  OptionValue,
+  ProcessId,
+  Scenario,
+  SystemModel,
+  TrueTime,
+} from '../scenario.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 import type { EventId, Operation, TraceEvent } from '../trace/trace-event.ts';
 import type { InFlightMessage, Judgement, ProcessView, ReadSet } from './any-order.ts';
@@ -127,8 +137,8 @@ export interface LiveWorld {
   statusOf(process: ProcessId): 'up' | 'paused' | 'crashed';
   /** Whether a `corrupt` fault is active on the process, so that it may lie. */
   isCorrupt(process: ProcessId): boolean;
-  /** Whether the scenario's fault with this index is a `wipe`. Absent in `verify`, which has none. */
-  isWipe?(fault: number): boolean;
+  /** The kind of the scenario's fault with this index. Absent in `verify`, which has none. */
+  faultKind?(fault: number): FaultKind | undefined;
   snapshotOf(process: ProcessId): Snapshot;
   /** Whether the link is not cut. Ignores random loss. */
   connected(from: ProcessId, to: ProcessId): boolean;
