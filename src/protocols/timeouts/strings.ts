@@ -39,8 +39,8 @@ export const tellRequest = (process: string, request: number, server: string) =>
   `${process} sends request ${request} to ${server} and waits for the reply.`;
 export const tellFailure = (time: string, process: string) =>
   `No reply for ${time}: ${process} reports a failure. That is only a guess.`;
-export const tellUnknown = (time: string, process: string) =>
-  `No reply for ${time}: ${process} gives up. It cannot know whether the request was executed.`;
+export const tellUnknown = (time: string, process: string, request: number) =>
+  `No reply for ${time}: ${process} gives up. It cannot know whether request ${request} was executed.`;
 export const tellExecuted = (process: string, request: number, client: string) =>
   `${process} executes request ${request} of ${client} and replies.`;
 export const tellTrust = (server: string, process: string) =>

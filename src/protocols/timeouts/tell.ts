@@ -60,7 +60,10 @@ export function tell(event: TraceEvent, world: () => World, scenario: Scenario, 
       if (step.detail.outcome === 'failed') return { ...told, text: strings.tellFailure(time, process) };
       return {
         ...told,
-        text: clients.length > 1 ? strings.tellAlike(clients.length, time) : strings.tellUnknown(time, process),
+        text:
+          clients.length > 1
+            ? strings.tellAlike(clients.length, time)
+            : strings.tellUnknown(time, process, step.detail.request),
       };
     }
     case 'apply': {
