@@ -7,13 +7,13 @@ import { passingWorld, runToEnd } from '../../src/core/sim/engine/simulation.ts'
 import { explainRun } from '../../src/node/api/explain.ts';
 import { editEffect } from '../../src/story/effects/all-effects.ts';
 import { withoutFaults } from '../../src/story/extra-run.ts';
-import { datedFinding } from '../../src/story/findings.ts';
 import { groupOf } from '../../src/story/moments/fault-marks.ts';
 import { withNames } from '../../src/story/names.ts';
 import { isAction, originOf } from '../../src/story/origin.ts';
 import { accountOf } from '../../src/story/outcome/account.ts';
 import { outcomeOf } from '../../src/story/outcome/outcome.ts';
 import { tellWait } from '../../src/story/outcome/tell-account.ts';
+import { datedFinding } from '../../src/story/standing.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 import { picker, withClicks } from '../support/random-clicks.ts';
 import { withSetting } from '../support/random-settings.ts';

@@ -17,7 +17,7 @@ import {
 import { type ClockValue, clockText } from '../../core/sim/trace/logical-clock.ts';
 import { lastStampOf, type Stamped, stampAt } from './recent-stamps.ts';
 import { sentBy } from './stamped-events.ts';
-import { countMeasure, harmMeasure, runningWork } from './upkeep.ts';
+import { harmMeasure, runningWork } from './upkeep.ts';
 
 export function clockIn({ processes }: World, lane: number): ClockValue {
   return Object(processes[lane]?.snapshot.context).counter;
@@ -121,8 +121,7 @@ export function measures(world: World, { scenario, trace }: EndedRun): readonly 
   const wrong = misordered(trace).length;
   return [
     harmMeasure(strings.misorderedEvents, wrong),
-    // Where `whyHarmless` is silent, the lab counts the losses.
-    ...(wrong > 0 ? [] : [countMeasure(strings.lostMessages, lost.length)]),
+
     ...clocks.sort((a, b) => b.hits - a.hits),
   ];
 }

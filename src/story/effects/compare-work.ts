@@ -1,10 +1,12 @@
 /** Compares the jobs of two runs: which are not done, and which take longer. */
+
 import * as strings from '#strings/effects.ts';
 import { joined, roundedLength, timeText } from '../../core/base/words.ts';
 import { withStatus } from '../../core/sim/define/obstacles.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import type { ProcessId } from '../../core/sim/scenario.ts';
+import type { Micros, ProcessId } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { type Account, type Entry, isClearlyLonger, longestWait, waitOf } from '../outcome/account.ts';
 import { firstUndone } from '../outcome/cause.ts';
@@ -79,13 +81,17 @@ type JobPair = readonly [now: Job, before: Job];
 /** For each kind of work, the wait that has changed most. */
 export function changedWaits(now: Account, other: Account): readonly Change[] {
   const { run } = now;
+  // Where the delays are what has changed, they are no noise.
+  const isSameNetwork = isSame(run.scenario.network.delay, other.run.scenario.network.delay);
+  const isLonger = (wait: Micros, usual: Micros) =>
+    isSameNetwork ? isClearlyLonger(run.scenario, wait, usual) : wait - usual > usual / 3;
   const growthOf = ([job, before]: JobPair) => waitOf(job) - waitOf(before);
   const lengths = (pair: JobPair) => [roundedLength(waitOf(pair[0])), roundedLength(waitOf(pair[1]))] as const;
   return now.entries.flatMap((entry): Change[] => {
     const { wait, isOngoing } = entry.work;
     const pairs = jobPairs(entry, peerOf(entry, other)).sort((a, b) => growthOf(b) - growthOf(a));
-    const longer = pairs.find(([job, before]) => isClearlyLonger(run.scenario, waitOf(job), waitOf(before)));
-    const shorter = pairs.findLast(([job, before]) => isClearlyLonger(other.run.scenario, waitOf(before), waitOf(job)));
+    const longer = pairs.find(([job, before]) => isLonger(waitOf(job), waitOf(before)));
+    const shorter = pairs.findLast(([job, before]) => isLonger(waitOf(before), waitOf(job)));
     const pair = longer ?? shorter;
     if (pair === undefined) return [];
     const name = pair[0].from > 0 && !isOngoing ? strings.countedFrom(wait, timeText(pair[0].from)) : wait;

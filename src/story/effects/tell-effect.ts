@@ -7,7 +7,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import { shortened } from '../moments/moment.ts';
 import { type Account, accountOf } from '../outcome/account.ts';
-import { firstCauseOf, lastsToEnd } from '../outcome/cause.ts';
+import { firstCauseOf, lastsToEnd, namesTrouble } from '../outcome/cause.ts';
 import { pathBetween } from '../path/path.ts';
 import type { Comparison } from './compare-runs.ts';
 import type { Effect } from './effect.ts';
@@ -44,9 +44,7 @@ export function* tellEffect(
   }
   const cause = undone && (yield* firstCauseOf(run, undone.entries, undone.job, faults));
   // A reaction has said why a job has ended. What a job waits for at the end may be due to another fault.
-  const isOwn =
-    run.scenario.faults.every((one, other) => faults.includes(other) || !lastsToEnd(run, one)) ||
-    (fault && lastsToEnd(run, fault));
+  const isOwn = (fault && lastsToEnd(run, fault)) || !namesTrouble(run, cause?.wait ?? '', run.reached);
   const wait = fault && steps.length > 0 ? isOwn && (steps.length < 2 || cause?.isWaiting) && cause?.wait : cause?.text;
   return withResult(effect, result, wait, remark);
 }

@@ -8,8 +8,9 @@ import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
 import type { Fault, TrueTime } from '../../core/sim/scenario.ts';
-import { extraRun, RUN_WORK, withoutFaults } from '../extra-run.ts';
+import { extraRun, RUN_WORK } from '../extra-run.ts';
 import { endsOf } from '../find-messages.ts';
+import { isAction } from '../origin.ts';
 import { tellLost } from '../path/message-words.ts';
 import { accountOf, type Entry } from './account.ts';
 import { tellLateAnswer } from './late-answer.ts';
@@ -44,17 +45,14 @@ export function* firstCauseOf(
   const own = causeOf(run, job);
   const entry = entries.find(({ undone }) => job && [...undone.values()].includes(job));
   if (job === undefined || entry === undefined) return own;
-  const later = scenario.faults
-    .flatMap((fault, index) =>
-      fault.at > job.from && fault.at <= (job.until ?? run.reached) && lastsToEnd(run, fault) && !kept.includes(index)
-        ? [{ index, at: fault.at }]
-        : [],
-    )
-    .sort((a, b) => a.at - b.at)
-    .map(({ index }) => index);
+  const starts = scenario.faults
+    .filter((fault) => fault.at > job.from && fault.at <= (job.until ?? run.reached) && lastsToEnd(run, fault))
+    .map(({ at }) => at);
   const allowance = { left: RUN_WORK };
-  for (let first = 0; first < later.length; first += 1) {
-    const fewer = yield* extraRun(run, withoutFaults(scenario, later.slice(first)), allowance);
+  for (const start of new Set(starts.sort((a, b) => a - b))) {
+    const faults = scenario.faults.filter((fault) => fault.at < start || isAction(run, fault));
+    if (kept.some((index) => (scenario.faults[index]?.at ?? 0) >= start)) continue;
+    const fewer = yield* extraRun(run, { ...scenario, faults }, allowance);
     const peer =
       fewer &&
       (yield* accountOf(fewer, allowance)).entries.find(
@@ -65,7 +63,7 @@ export function* firstCauseOf(
     );
     const { text } = causeOf(fewer ?? run, same);
     if (text === '') continue;
-    const since = timeText(scenario.faults[later[first] ?? 0]?.at ?? 0);
+    const since = timeText(start);
     return own.text.startsWith(text)
       ? own
       : { ...own, text: strings.evenWithout(since, text), wait: strings.evenWithout(since, text) };
@@ -134,7 +132,7 @@ function tellBlockers(run: Simulation, blocked: readonly MissingMessage[], at: T
 }
 
 /** Whether a sentence names a process that is stopped, or both ends of a cut link. */
-function namesTrouble(run: Simulation, text: string, at: TrueTime): boolean {
+export function namesTrouble(run: Simulation, text: string, at: TrueTime): boolean {
   const { processes, links } = passingWorld(run, at);
   const words = new Set(text.match(/\w+/g));
   return (

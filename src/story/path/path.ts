@@ -132,7 +132,14 @@ function* reactionsOn(
       (one.weight !== 'turn' || isTimeout(one)) &&
       (result?.side !== now || isInPast(trace, one.event, result.event)),
   );
-  const told = chooseReactions(onWay, beside, main && isBetween(main) ? main : undefined);
+  // That the work ends is no reason why it ends late.
+  const isCause = (one: Reaction) =>
+    result?.side !== now || one.weight === 'harm' || timeOf(one) < until || one === onWay[0];
+  const told = chooseReactions(
+    onWay.filter(isCause),
+    beside.filter(isCause),
+    main && isBetween(main) ? main : undefined,
+  );
   const repair =
     lost !== undefined && told.length === 0 && result?.side !== other && !evidence?.isTold
       ? repairOf(now, lost)

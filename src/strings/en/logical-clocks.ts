@@ -26,7 +26,6 @@ export const wrongOrder = (cause: string, stamp: string, process: string) =>
 export const nobodyCounts = 'At the end, no process counts events.';
 export const finalClock = (process: string) => `The final clock of ${process}`;
 export const misorderedEvents = 'The number of timestamps that fail to exceed a direct cause';
-export const lostMessages = 'The number of lost messages';
 export const countsNoTime = 'A logical clock counts events and never reads the time.';
 export const driftMovesEvents = (process: string) =>
   `The drift changes when ${process} acts, but not how events are counted.`;

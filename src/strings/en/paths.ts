@@ -45,7 +45,7 @@ export const fact = (name: string, value: string) => `“${name}: ${value}”`;
 export const restarts = (time: string, process: string, facts: readonly string[], hasMore: boolean) =>
   `At ${time}, ${process} restarts, and no longer has ${list(facts)}${hasMore ? ', among other things' : ''}.`;
 export const restartsAlike = (time: string, process: string) =>
-  `At ${time}, ${process} restarts, and shows the same state as before.`;
+  `At ${time}, ${process} restarts, and still has all the values that it showed.`;
 export const lostInAll = (count: number) => `The fault stops ${count} messages in all.`;
 export const missesNothing = (process: string) =>
   `While it is stopped, ${process} misses no message and has none to send.`;

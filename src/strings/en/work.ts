@@ -43,4 +43,4 @@ export const answersTooLate = (process: string, words: string, wait: string, tim
 export const forgetsIt = (process: string, time: string) =>
   `${process} crashes at ${time}, and forgets what it was waiting for.`;
 
-export const evenWithout = (time: string, text: string) => `Even without the outage from ${time}: ${text}`;
+export const evenWithout = (time: string, text: string) => `Even without the faults from ${time} on: ${text}`;

@@ -212,6 +212,6 @@ describe('a crash', () => {
   });
 
   it('of the only server is more than a delay, even in a run that collapses anyway', () => {
-    expect(kindsOf(story(textOf('retry-storm/collapse'), '@1s crash port')).at(-1)).toBe('harm');
+    expect(kindsOf(story(textOf('retry-storm/collapse'), '@1s crash port')).at(-1)).toBe('stuck');
   });
 });

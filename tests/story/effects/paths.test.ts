@@ -113,9 +113,9 @@ network delay=30ms
 @1.542s..2.022s crash S4
 @2.496s partition S1,S2,S3/S4`,
     ],
-    ['outage', 0, `${textOf('consensus/two-proposers')}\n@990ms crash P1\n@990ms crash P2`],
+    ['outage', -1, `${textOf('consensus/two-proposers')}\n@990ms crash P1\n@990ms crash P2`],
   ])('is %s for fault %i', (verdict, index, text) => {
-    expect(story(text).effects[index].verdict).toBe(verdict);
+    expect(story(text).effects.at(index).verdict).toBe(verdict);
   });
 
   it('calls a faster network faster', () => {
@@ -126,7 +126,9 @@ network delay=30ms
   });
 
   it('does not take more items for more harm', () => {
-    expect(edit(textOf('links/fair-loss'), 'set interval=15ms').verdict).toBe('fails-anyway');
+    expect(edit(textOf('links/fair-loss'), 'set interval=15ms').result).toMatch(
+      /^The number of received items is 90 instead of 47/,
+    );
   });
 
   it.each([
