@@ -55,8 +55,9 @@ function countStale(operations: readonly Operation[]): number {
   const ends = new Map<unknown, number>(writes.map((one) => [one.value, endOf(one)]));
   const latestStarts = [-1];
   for (const { invoke } of writes) latestStarts.push(Math.max(invoke, latestStarts.at(-1) ?? -1));
-  return operations.filter(({ op, status, invoke, result }) => {
-    const finished = countWhile(writes, (write) => endOf(write) < invoke);
+  return operations.filter(({ client, op, status, invoke, result }) => {
+    // A client’s next operation can begin in the instant in which its write ends.
+    const finished = countWhile(writes, (write) => endOf(write) < invoke + Number(write.client === client));
     return op === 'read' && status === 'ok' && (latestStarts[finished] ?? -1) >= (ends.get(result) ?? 0);
   }).length;
 }

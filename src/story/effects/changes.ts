@@ -4,7 +4,7 @@ import * as strings from '#strings/effects.ts';
 import * as scene from '#strings/scene.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
 import { isNarrated } from '../../core/sim/changes/changed-protocol.ts';
-import { type OperationJob, operationJobs } from '../../core/sim/define/work.ts';
+import { eventsOfKind, type OperationJob, operationJobs } from '../../core/sim/define/work.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Measure } from '../../core/sim/protocol/work.ts';
@@ -16,6 +16,7 @@ const LONGEST_VALUE = 40;
 
 export function changedMeasures(run: Simulation, without: Simulation): readonly Change[] {
   const others = measuresOf(without);
+  const hasCrashMore = eventsOfKind(run.trace, 'crash').length > eventsOfKind(without.trace, 'crash').length;
   const isSameLoad = isSame(run.scenario.options, without.scenario.options);
   return measuresOf(run).flatMap(({ name, text, cost }): Change[] => {
     const other = others.find((one) => one.name === name);
@@ -24,11 +25,11 @@ export function changedMeasures(run: Simulation, without: Simulation): readonly 
     if (cost === undefined || other.cost === undefined) return [{ kind: 'absorbed', name, text: said }];
     const more = cost.value - other.cost.value;
     const gain = cost.kind === 'harm' ? 'better' : 'faster';
-    // Harm that both runs have counts only if it clearly grows under the same load.
+    // Harm that both runs have counts only if it doubles under the same load.
     const isShared = cost.kind === 'harm' && Math.min(cost.value, other.cost.value) > (cost.tolerance ?? 0);
-    const isClear =
-      Math.abs(more) > (cost.tolerance ?? 0) && (!isShared || (isSameLoad && more > other.cost.value / 3));
-    const kind = !isClear ? 'absorbed' : more > 0 ? cost.kind : gain;
+    const isClear = Math.abs(more) > (cost.tolerance ?? 0) && (!isShared || (isSameLoad && more >= other.cost.value));
+    // A negative cost counts finished work, of which there is less if a process that asked for it is gone.
+    const kind = !isClear || (cost.value < 0 && hasCrashMore) ? 'absorbed' : more > 0 ? cost.kind : gain;
     // Relative, because measures have different units.
     const size = more / (Math.abs(cost.value) + Math.abs(other.cost.value) || 1);
     return [

@@ -272,6 +272,8 @@ function tellRest(now: Account, other: Account): string {
   );
   if (short !== before) return joined([short, before !== '' && strings.withoutIt(before)]);
   if (short !== '') return strings.eitherWay(short);
+  if (now.status === 'pending' && tellEntries(now.entries) === tellEntries(other.entries))
+    return joined([strings.eitherWay(tellEntries(now.entries)), tellLater(now, now.entries)]);
   if (now.told?.result === 'open') return now.told.text;
   const planned = now.entries.filter(({ work }) => !work.isOngoing);
   if (planned.length > 1 && now.status === 'done') return strings.allDone;

@@ -93,7 +93,16 @@ function* blameCovering(run: Simulation, effects: Map<number, FaultEffect>, allo
   if (faults === undefined) return;
   const { trace } = run;
   const effect = yield* effectOf(run, faults, allowance);
-  const causes = faults.filter((one) =>
+  // The gallery's faults come before the user's, and each in the order of time. The first that suffice are the cause.
+  const rankOf = (one: number) =>
+    (run.scenario.faults[one]?.at ?? 0) + (originOf(run).ownFaults.includes(one) ? run.reached : 0);
+  let enough = faults;
+  for (const rank of [...new Set(faults.map(rankOf))].sort((a, b) => b - a).slice(1)) {
+    const later = faults.filter((one) => rankOf(one) > rank);
+    if ((yield* compareWithout(run, later, faults, allowance))?.kind !== effect.kind) break;
+    enough = faults.filter((one) => !later.includes(one));
+  }
+  const causes = enough.filter((one) =>
     effect.path.some((id) => trace.kind(id) === 'fault' && trace.subject(id) === one),
   );
   const standIns = faults.filter((one) => !causes.includes(one));

@@ -60,7 +60,11 @@ function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | unde
     case 'drop':
     case 'delay':
     case 'duplicate':
-      return hasArrived(run.trace, run.trace.cause(begin)) ? undefined : tellNoArrival(run, run.trace.cause(begin));
+      return hasArrived(run.trace, run.trace.cause(begin))
+        ? fault.kind === 'drop' && run.trace.streams
+          ? strings.lostAnyway
+          : undefined
+        : tellNoArrival(run, run.trace.cause(begin));
     default:
       return undefined;
   }

@@ -1,26 +1,40 @@
 /** What a changed flaw or option means, and why one of them or a changed rule leaves a run exactly as it was. */
 
 import * as strings from '#strings/effects.ts';
+import { partitionPoint } from '../../core/base/count-while.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { asSentence, roundedLength, timeText } from '../../core/base/words.ts';
+import { asSentence, joined, roundedLength, timeText } from '../../core/base/words.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
+import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
 import { type RuleDefinition, type RuleUse, usesIn, versionOf } from '../../core/rules/rule.ts';
+import { printField } from '../../core/scenario/fields.ts';
 import { unmetNeed } from '../../core/scenario/option-fit.ts';
+import { OPTION_FIELDS } from '../../core/scenario/shapes.ts';
 import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { Flaw } from '../../core/sim/protocol/syntax.ts';
+import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { timerWords } from '../path/message-words.ts';
 
 /** A longer run is not replayed for this. */
 const MAX_EVENTS = 10_000;
 /** The timers are compared at so many instants. */
-const SAMPLES = 12;
+const SAMPLES = 40;
 
 export function tellSetting(run: Simulation, before: Simulation): string | undefined {
   const { flaw, option } = changedSetting(run, before);
-  if (flaw === undefined) return option && strings.optionMeans(option.title, option.hint);
+  if (flaw === undefined)
+    return (
+      option &&
+      strings.optionMeans(
+        option.title,
+        printField(OPTION_FIELDS[option.kind], run.scenario.options[option.id] ?? option.fallback),
+        option.hint,
+      )
+    );
   return (run.scenario.flaws.includes(flaw.id) ? strings.ruleIsOff : strings.ruleIsOn)(asSentence(flaw.rule));
 }
 
@@ -40,9 +54,11 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
   const texts = changesIn(scenario, protocol);
   const oldTexts = changesIn(before.scenario, protocol);
   const rule = rulesOf(protocol).find(({ id }) => texts[id] !== oldTexts[id]);
-  if (rule !== undefined) return yield* ofRule(run, rule, oldTexts[rule.id]);
   const { flaw, option } = changedSetting(run, before);
-  if (flaw !== undefined) return strings.ruleNotNeeded(asSentence(flaw.rule));
+  const title = /^title "(.*)"/m.exec(protocol.gallery.find(({ path }) => path === flaw?.exposedBy)?.text ?? '')?.[1];
+  const elsewhere = title !== undefined && title !== scenario.title && strings.mattersIn(title);
+  if (rule !== undefined) return joined([yield* ofRule(run, rule, oldTexts[rule.id]), elsewhere]);
+  if (flaw !== undefined) return joined([strings.ruleNotNeeded(asSentence(flaw.rule)), elsewhere]);
 
   const need = option && unmetNeed(option, scenario, protocol);
   return (
@@ -65,29 +81,43 @@ function* ofRule(
     uses.push(...all.filter((one) => one.rule.id === rule.id && one.rule.source === rule.source));
     yield;
   }
-  if (uses.length === 0) return strings.ruleNotAsked(rule.says);
-  const isAlike = uses.every(({ facts, result }) => isSame(versionOf(rule, oldText).evaluate(facts), result));
-  return isAlike ? strings.ruleAgrees : strings.ruleDoesNotShow;
+  const last = uses.at(-1);
+  const section = protocol.listing?.find(({ lines }) => lines.includes(rule));
+  if (last === undefined) return strings.ruleNotAsked(rule.says, section?.heading ?? '');
+  const { evaluate, expression } = versionOf(rule, oldText);
+  if (uses.some(({ facts, result }) => !isSame(evaluate(facts), result))) return strings.ruleDoesNotShow;
+  const reason =
+    rule.gives === 'condition' &&
+    uses.every(({ result }) => result === last.result) &&
+    reasonOf({ ...last, expression });
+  const old = oldText ?? rule.is;
+  return reason
+    ? strings.ruleAlwaysSays(old, last.result === true, reason)
+    : strings.ruleAgrees(old, printValue(last.result, rule.gives));
 }
 
 function* ofTimers(run: Simulation, before: Simulation): Pieces<string | undefined> {
   const { trace } = run;
-  for (let event = 0; event < trace.length; event += Math.ceil(trace.length / SAMPLES)) {
-    const timersIn = (one: Simulation) =>
-      passingWorld(one, trace.at(event)).processes.flatMap(({ id, timers }) =>
-        timers.map((timer) => ({ ...timer, id })),
-      );
-    const usual = timersIn(before);
-    for (const { id, name, setAt, dueAt } of timersIn(run)) {
-      const peers = usual.filter((one) => one.id === id && one.name === name && one.setAt === setAt);
-      if (peers[0] && peers.every((one) => one.dueAt !== dueAt))
-        return strings.timerNeverFires(
-          timeText(setAt),
-          id,
-          timerWords(run, name),
-          roundedLength(dueAt - setAt),
-          roundedLength(peers[0].dueAt - setAt),
-        );
+  const timersAt = (one: Simulation, event: EventId) =>
+    passingWorld(one, trace.at(event)).processes.flatMap(({ id, timers }) => timers.map((timer) => ({ ...timer, id })));
+  const spread = Array.from({ length: Math.min(SAMPLES, trace.length) }, (_, index) =>
+    Math.floor((index * trace.length) / SAMPLES),
+  );
+  for (const event of [...trace.calls().slice(0, 1), ...spread]) {
+    const usual = timersAt(before, event);
+    for (const timer of timersAt(run, event)) {
+      const { id, name, setAt, dueAt } = timer;
+      const isIt = (one: typeof timer) => one.id === id && one.name === name && one.setAt === setAt;
+      const peer = usual.find(isIt);
+      if (peer === undefined || usual.some((one) => isIt(one) && one.dueAt === dueAt)) continue;
+      const end = partitionPoint(trace.length, (other) => other <= event || timersAt(run, other).some(isIt));
+      const lengthTo = (at: TrueTime) => roundedLength(at - setAt);
+      return joined([
+        strings.timerIsSet(timeText(setAt), id, timerWords(run, name), lengthTo(dueAt), lengthTo(peer.dueAt)),
+        end === trace.length
+          ? strings.timerOutlastsRun
+          : trace.at(end) <= Math.min(dueAt, peer.dueAt) && strings.timerIsStopped(lengthTo(trace.at(end))),
+      ]);
     }
     yield;
   }

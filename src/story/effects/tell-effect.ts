@@ -1,17 +1,15 @@
 /** Puts an effect together from the comparison of two runs and the path between them. */
 
-import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
 import { shortened } from '../moments/moment.ts';
-import { type Account, accountOf } from '../outcome/account.ts';
-import { firstCauseOf, lastsToEnd, namesTrouble } from '../outcome/cause.ts';
+import { accountOf } from '../outcome/account.ts';
+import { firstCauseOf, isOutageAt, namesTrouble } from '../outcome/cause.ts';
 import { pathBetween } from '../path/path.ts';
 import type { Comparison } from './compare-runs.ts';
 import type { Effect } from './effect.ts';
-import { ACTS, haveSame } from './reach-of-change.ts';
+import { tellReach } from './reach-of-change.ts';
 import { reasonFor } from './reasons.ts';
 import { tellSetting, whyUnused } from './settings.ts';
 
@@ -34,24 +32,14 @@ export function* tellEffect(
   const meaning = fault ? undefined : tellSetting(run, without);
   const effect = { kind, verdict, path, steps: meaning ? [{ text: meaning }, ...steps] : steps, hides: [] };
   if (kind === 'absorbed') {
-    const isIgnored = steps.length < 2 && (yield* haveSame(ACTS, run.trace, without.trace));
-    const isLate = fault !== undefined && isOverBy(account, run.trace.at(path[0] ?? 0));
-    return withResult(
-      effect,
-      !isIdle && (reason ?? (isLate ? strings.comesAfterWork : isIgnored && strings.nobodyReacts)),
-      result,
-    );
+    const aside = !isIdle && (reason ?? (steps.length < 2 && (yield* tellReach(run, without, fault))));
+    return withResult(effect, aside, result);
   }
   const cause = undone && (yield* firstCauseOf(run, undone.entries, undone.job, faults));
   // A reaction has said why a job has ended. What a job waits for at the end may be due to another fault.
-  const isOwn = (fault && lastsToEnd(run, fault)) || !namesTrouble(run, cause?.wait ?? '', run.reached);
+  const isOwn = (fault && isOutageAt(fault, run.reached)) || !namesTrouble(run, cause?.wait ?? '', run.reached);
   const wait = fault && steps.length > 0 ? isOwn && (steps.length < 2 || cause?.isWaiting) && cause?.wait : cause?.text;
   return withResult(effect, result, wait, remark);
-}
-
-function isOverBy({ entries }: Account, at: TrueTime): boolean {
-  const jobs = entries.flatMap(({ work, jobs }) => (work.isOngoing ? [] : [...jobs.values()]));
-  return jobs.length > 0 && jobs.every(({ until = Infinity }) => until <= at);
 }
 
 /** An effect without a path. */

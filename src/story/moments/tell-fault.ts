@@ -1,8 +1,9 @@
 /** The sentences and titles of faults, whatever the protocol. */
+
 import * as titles from '#strings/moments.ts';
 import * as strings from '#strings/world.ts';
 import { unreachable } from '../../core/base/assert.ts';
-import { abridged, joined, lengthText } from '../../core/base/words.ts';
+import { joined, lengthText } from '../../core/base/words.ts';
 import { isCut, tellObstacles, tellWorstCut } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
@@ -10,10 +11,10 @@ import { linksCutBy } from '../../core/sim/network/links.ts';
 import { promptNamed, promptsOf } from '../../core/sim/protocol/runtime.ts';
 import type { Fault, ProcessId } from '../../core/sim/scenario.ts';
 import { findSend } from '../../core/sim/trace/find-send.ts';
-import { payloadOf } from '../../core/sim/trace/payload.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { endsOf } from '../find-messages.ts';
 import { isAction } from '../origin.ts';
+import { messageOf } from '../path/message-words.ts';
 import type { FaultMark } from './fault-marks.ts';
 
 export interface FaultWords {
@@ -229,11 +230,7 @@ function timerTitle(
 }
 
 /** `“vote?” from S1 to S2`. */
-function messageAt({ trace, protocol, scenario }: Simulation, address: string): string {
-  const send = findSend(trace, address);
-  if (send === undefined) return address;
-  const { from, to } = endsOf(trace, send);
-  const past = { scenario, trace: trace.prefix(trace.countAt(trace.at(send))) };
-  const words = protocol.sceneCaption?.(send, past) || protocol.caption(trace.word(send), payloadOf(trace, send));
-  return strings.message(abridged(words, 40), from, to);
+function messageAt(run: Simulation, address: string): string {
+  const send = findSend(run.trace, address);
+  return send === undefined ? address : messageOf(run, send);
 }

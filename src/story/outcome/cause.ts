@@ -3,7 +3,8 @@
 import * as strings from '#strings/work.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined, timeText } from '../../core/base/words.ts';
-import { isCut, tellObstacles } from '../../core/sim/define/obstacles.ts';
+import { isCut, tellObstacles, tellWorstCut } from '../../core/sim/define/obstacles.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
@@ -46,7 +47,7 @@ export function* firstCauseOf(
   const entry = entries.find(({ undone }) => job && [...undone.values()].includes(job));
   if (job === undefined || entry === undefined) return own;
   const starts = scenario.faults
-    .filter((fault) => fault.at > job.from && fault.at <= (job.until ?? run.reached) && lastsToEnd(run, fault))
+    .filter((fault) => fault.at > job.from && isOutageAt(fault, job.until ?? run.reached))
     .map(({ at }) => at);
   const allowance = { left: RUN_WORK };
   for (const start of new Set(starts.sort((a, b) => a - b))) {
@@ -71,8 +72,12 @@ export function* firstCauseOf(
   return own;
 }
 
-export function lastsToEnd({ reached }: Simulation, fault: Fault): boolean {
-  return ['crash', 'pause', 'cut', 'partition', 'isolate'].includes(fault.kind) && (endOf(fault) ?? reached) >= reached;
+export function isOutageAt(fault: Fault, at: TrueTime): boolean {
+  return (
+    ['crash', 'pause', 'cut', 'partition', 'isolate'].includes(fault.kind) &&
+    fault.at <= at &&
+    at <= (endOf(fault) ?? at)
+  );
 }
 
 export function causeOf(run: Simulation, job: Job | undefined): Cause {
@@ -91,7 +96,11 @@ export function causeOf(run: Simulation, job: Job | undefined): Cause {
   const blocked = missing.filter((one) => isStillBlocked(run, one, end));
   const losses = missing.flatMap(({ loss }) => loss ?? []);
   const lost = losses.find((id) => endsOf(trace, id).to === process) ?? losses[0];
-  const hindrance = (at: TrueTime) => tellHindrance(run, process, at);
+  const meetsCut = eventsOfKind(trace, 'lost').some((id) => trace.word(id) === 'cut' && trace.at(id) >= from);
+  const hindrance = (at: TrueTime) => {
+    const text = tellHindrance(run, process, at);
+    return !meetsCut && text === tellWorstCut(passingWorld(run, at)) ? '' : text;
+  };
   const dated = (at: TrueTime) =>
     ['', hindrance(reached)].includes(hindrance(at)) ? hindrance(at) : strings.atTime(timeText(at), hindrance(at));
   // What is out of order at the end is no cause of an operation that never met it.

@@ -12,7 +12,7 @@ import { handlerOf } from '../find-messages.ts';
 import { type Alignment, align } from './alignment.ts';
 import { tellStart } from './first-difference.ts';
 import { type Hit, hitOf, tellNeedless } from './hit.ts';
-import { newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
+import { lastMessageOn, newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
 import { ownEvents, type Point, shiftOf, timeOf, traceBack } from './way.ts';
 
 /** Where a result shows. */
@@ -123,7 +123,12 @@ function* reactionsOn(
     yield;
   }
   const prevented = weightiest(onWay.filter(({ side }) => side === other));
-  if (prevented !== undefined) return [prevented];
+  const message = lastMessageOn(
+    alignment,
+    way,
+    (send) => hit?.events.some((id) => id === send || trace.cause(id) === send) === true,
+  );
+  if (prevented !== undefined) return message?.side === now ? [message, prevented] : [prevented];
   // Off the way, a lesser turn belongs to the path only if it is a timeout.
   const isTimeout = ({ event }: Point) => trace.kind(Math.max(handlerOf(trace, event), 0)) === 'timer';
   const beside = news.filter(
@@ -144,7 +149,10 @@ function* reactionsOn(
     lost !== undefined && told.length === 0 && result?.side !== other && !evidence?.isTold
       ? repairOf(now, lost)
       : undefined;
-  return repair && isBetween(repair) ? [repair] : told.toSorted((a, b) => a.event - b.event);
+  if (repair && isBetween(repair)) return [repair];
+  return told.length === 0 && message && result && (isHidden || result.side === now) && timeOf(message) <= until
+    ? [message]
+    : told.toSorted((a, b) => a.event - b.event);
 }
 
 /** The first reaction on the way, and the weightiest that is unlike it. */

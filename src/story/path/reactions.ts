@@ -12,7 +12,7 @@ import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
 import { momentOfEvent, WEIGHTS } from '../moments/moment.ts';
 import { isRoutine } from '../notable.ts';
 import { type Aligned, type Alignment, shapeOf } from './alignment.ts';
-import { captionOf, receiversOf, tellLost, timerWords } from './message-words.ts';
+import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
 import { type Point, timeOf } from './way.ts';
 
 export interface Reaction extends Point {
@@ -157,4 +157,39 @@ function ownSentence({ now, other }: Alignment, { side, event }: Point): Reactio
   const { weight } = moment;
   const text = (side === now ? atTime : strings.wouldHappen)(timeText(moment.at), moment.text);
   return { side, event, weight, text };
+}
+
+/** For a way on which nobody has a sentence: the last message that comes at another time, or in only one run. */
+export function lastMessageOn(
+  { now, other }: Alignment,
+  way: readonly Point[],
+  isTold: (send: EventId | undefined) => boolean,
+): Reaction | undefined {
+  const point = way.findLast(({ side, event }) => {
+    const { trace } = side.run;
+    return (
+      trace.kind(event) === 'receive' &&
+      trace.from(event) !== trace.to(event) &&
+      side.likeness(event) !== 'changed' &&
+      !isRoutine(side.run, event)
+    );
+  });
+  if (point === undefined) return undefined;
+  const { side, event } = point;
+  const send = side.run.trace.cause(event);
+  if (isTold(side === now ? send : side.peer(send))) return undefined;
+  const message = messageOf(side.run, send);
+  const time = timeText(timeOf(point));
+  const peer = side.peer(event);
+  if (peer === undefined)
+    return {
+      ...point,
+      weight: 'detail',
+      text: (side === now ? strings.arrivesOnlyHere : strings.wouldArrive)(message, time),
+    };
+  const [own, usual] = side === now ? [event, peer] : [peer, event];
+  const [at, before] = [timeText(now.run.trace.at(own)), timeText(other.run.trace.at(usual))];
+  return at === before
+    ? undefined
+    : { side: now, event: own, weight: 'detail', text: strings.arrivesLate(message, at, before) };
 }

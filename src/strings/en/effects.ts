@@ -39,30 +39,41 @@ export const insteadHere = (name: string, now: string, before: string) =>
   `${name} is ${now} instead of ${before} in this run.`;
 export const stillGoesWrong = 'The run still does not end well.';
 export const ofCovering = (count: number) =>
-  `It is one of ${count} faults that cover for each other. Compared with none of them:`;
+  `Taking back only this fault is not enough. Together, ${count} faults do this:`;
 export const faultAt = (title: string, time: string) => `“${title}” (${time})`;
 export const hidesFaults = (faults: readonly string[]) => `It hides the damage of ${list(faults)}.`;
-export const standsIn = (faults: readonly string[]) => `Without ${list(faults)}, it would have done the same damage.`;
+export const standsIn = (faults: readonly string[]) =>
+  `Without ${list(faults)}, it would have done the same kind of damage.`;
 
 export const breaksAlike = (finding: string) => `The same claim breaks without it: “${finding}”`;
 export const breaksAtOtherTime = (time: string, before: string) =>
   `The same claim breaks, at ${time} instead of ${before}.`;
 export const hidesSeveral = (count: number) => `It hides the damage of ${count} other faults.`;
 export const hidesFlaw = 'The algorithm is still flawed.';
-export const ruleNotAsked = (rule: string) => `No process gets to use this rule: “${rule}”`;
-export const ruleAgrees = 'Each time that a process uses the rule, both versions give the same result.';
 export const ruleDoesNotShow = 'The rule gives another result, but no message or step depends on it here.';
-export const ruleNotNeeded = (rule: string) => `Nothing in this run depends on this rule: “${rule}”`;
 export const optionNeeds = (need: string) => `The option counts only with ${need}.`;
 export const optionNotNeeded = (hint: string) => `Both values lead to the same steps here. The option says: “${hint}”`;
-export const timerNeverFires = (time: string, process: string, timer: string, length: string, before: string) =>
-  `At ${time}, ${process} sets its timer “${timer}” to ${length} instead of ${before}. With either value, it is stopped or the run ends first.`;
 
 export const onlyExcuses = 'The fault is outside what a claim assumes, so that claim is not judged broken.';
-export const comesAfterWork = 'The planned work has ended by then.';
+export const comesAfterWork = 'Every request has been answered by then.';
 export const stoppedAnyway = 'The messages that it stops are stopped without it too.';
-export const optionMeans = (title: string, hint: string) => `${title}: “${hint}”`;
 export const ruleIsOff = (rule: string) => `This rule is left out: “${rule}”`;
 export const ruleIsOn = (rule: string) => `This rule applies again: “${rule}”`;
 
 export const isPausedAlready = (process: string) => `${process} is paused already.`;
+
+export const onlyTiming = 'Only the timing changes: it brings no new kind of timeout, message or step.';
+export const lostAnyway = 'That copy is lost without the fault too.';
+export const optionMeans = (title: string, value: string, hint: string) => `“${title}” is now ${value}. (${hint})`;
+export const ruleAgrees = (old: string, result: string) =>
+  `The rule was “${old}”. At each use both versions give the same result, such as ${result}.`;
+export const ruleAlwaysSays = (old: string, isYes: boolean, reason: string) =>
+  `The rule was “${old}”. At each use both versions say ${isYes ? 'yes' : 'no'}, as with ${reason}.`;
+export const ruleNotAsked = (rule: string, section: string) =>
+  `No process gets to use this rule, from the part “${section}”: “${rule}”`;
+export const ruleNotNeeded = (rule: string) => `Nothing in this run depends on this rule: “${rule}”`;
+export const mattersIn = (title: string) => `It matters in the run “${title}”. `;
+export const timerIsSet = (time: string, process: string, timer: string, length: string, before: string) =>
+  `At ${time}, ${process} sets its timer “${timer}” to ${length} instead of ${before}.`;
+export const timerIsStopped = (length: string) => `That wait is over after ${length}, before either value.`;
+export const timerOutlastsRun = 'With either value, it has not fired when the run ends.';

@@ -51,3 +51,8 @@ export const missesNothing = (process: string) =>
   `While it is stopped, ${process} misses no message and has none to send.`;
 export const nothingNew = (process: string) =>
   `${process} does not need it: without the fault, it does nothing on its arrival.`;
+
+export const arrivesOnlyHere = (message: string, time: string) =>
+  `It takes a further message: ${message} arrives at ${time}.`;
+export const wouldArrive = (message: string, time: string) =>
+  `Only in the run without it does ${message} arrive at ${time}.`;

@@ -43,4 +43,5 @@ export const answersTooLate = (process: string, words: string, wait: string, tim
 export const forgetsIt = (process: string, time: string) =>
   `${process} crashes at ${time}, and forgets what it was waiting for.`;
 
-export const evenWithout = (time: string, text: string) => `Even without the faults from ${time} on: ${text}`;
+export const evenWithout = (time: string, text: string) =>
+  `Without the faults from ${time} on, it would fail too: ${text}`;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
+import { countStaleReads } from '../../../src/protocols/common/store-work.ts';
 import { editEffect } from '../../../src/story/effects/all-effects.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 
@@ -125,14 +126,22 @@ network delay=30ms
     });
   });
 
+  it('counts a stale read that begins as its client’s write ends', () => {
+    const { trace } = runText(textOf('primary-backup/lagging-backup').replace('delay=20ms', 'delay=80ms'));
+    expect(countStaleReads(trace)).toBe(1);
+  });
+
+  it('does not blame a click for what the gallery run’s fault does anyway', () => {
+    const { effects } = story(`${textOf('process-models/crash-stop')}\n@1.5s crash S1`);
+    expect(effects.map(({ kind }) => kind)).toEqual(['stuck', 'none']);
+  });
+
   it('does not take more items for more harm', () => {
-    expect(edit(textOf('links/fair-loss'), 'set interval=15ms').result).toMatch(
-      /^The number of received items is 90 instead of 47/,
-    );
+    expect(edit(textOf('links/fair-loss'), 'set interval=15ms').verdict).toBe('faster');
   });
 
   it.each([
-    ['rule up-to-date "true"', /both versions give the same result/],
+    ['rule up-to-date "true"', /both versions say yes/],
     ['break forget-vote', /No process gets to use this rule/],
     ['set requestTimeout=2s', /sets its timer “request timeout” to 2 s/],
   ])('says why %s has no effect', (line, text) => {
