@@ -20,6 +20,8 @@ const CONTENT_TYPES = new Map([
   ['.webmanifest', 'application/manifest+json'],
   ['.png', 'image/png'],
 ]);
+/** Its name changes with its content, so a browser may keep it, and the code that it compiled from it. */
+const HASHED_ASSET = /^\/assets\/[^/]+-[\w-]{8}\.(js|css|woff2)$/;
 const PLAIN_TEXT = { 'content-type': 'text/plain' };
 
 /** Called with the path of each request, before its file is read. Bytes that it returns are served instead. */
@@ -59,7 +61,8 @@ async function respond(
   const content = file === undefined ? undefined : (given ?? (await readFile(file).catch(() => undefined)));
   if (file === undefined || content === undefined) return void response.writeHead(404, PLAIN_TEXT).end('not found');
   const type = CONTENT_TYPES.get(extname(file)) ?? 'application/octet-stream';
-  response.writeHead(200, { 'content-type': type, 'cache-control': 'no-cache' }).end(content);
+  const cache = HASHED_ASSET.test(pathname) ? 'max-age=31536000' : 'no-cache';
+  response.writeHead(200, { 'content-type': type, 'cache-control': cache }).end(content);
 }
 
 /** undefined: the path is malformed, or leads outside the folder. */

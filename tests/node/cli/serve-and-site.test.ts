@@ -22,7 +22,12 @@ function folderWith(name: string, files: Record<string, string>): string {
 }
 
 const INDEX = '<title>Lightcone</title>';
-const lab = folderWith('lab', { 'index.html': INDEX, 'sw.js': 'new', 'assets/a b.js': 'code' });
+const lab = folderWith('lab', {
+  'index.html': INDEX,
+  'sw.js': 'new',
+  'assets/a b.js': 'code',
+  'assets/lab-Cj3H9uRh.js': '',
+});
 
 describe('serve', () => {
   it('serves its folder and nothing beside it, and says when its port is taken', async () => {
@@ -34,6 +39,9 @@ describe('serve', () => {
     expect(hash).toBe('#/raft/start-up');
     expect(await (await fetch(`${origin}/?lang=es`)).text()).toBe(INDEX);
     expect((await fetch(`${origin}/assets/a%20b.js`)).headers.get('content-type')).toMatch(/^text\/javascript/);
+    const cacheOf = async (path: string) => (await fetch(`${origin}/${path}`)).headers.get('cache-control');
+    expect(await cacheOf('assets/lab-Cj3H9uRh.js')).toBe('max-age=31536000');
+    for (const path of ['', 'sw.js', 'assets/a%20b.js']) expect(await cacheOf(path), path).toBe('no-cache');
     for (const path of ['missing.js', 'assets', '%E0', '..%2Flab-private%2Fnotes.txt'])
       expect((await fetch(`${origin}/${path}`)).status, path).toBe(404);
     expect(lightcone(['serve', '--port', port, '--folder', lab])).toMatchObject({
