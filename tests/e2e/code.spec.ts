@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { eventCount, expect, expectClean, hash, known, onStage, openSettings, test, time, tool } from './lab.ts';
+import { pageElsewhere } from './screen.ts';
 
 /** Editor and interpreter are a megabyte that is fetched and compiled when first asked for, and a busy machine takes long. */
 const FETCHED = { timeout: 30_000 };
@@ -141,12 +142,11 @@ test('a token ring, written by keyboard while the run plays, breaks in a crash a
   const link = await page.getByTestId('link').inputValue();
   await page.keyboard.press('Escape');
   const here = await hash(page);
-  const elsewhere = await browser.newContext();
-  const friend = await elsewhere.newPage();
+  const friend = await pageElsewhere(browser);
   await friend.goto(link);
   await expect(friend.getByTestId('claims-summary')).toContainText('broken', FETCHED);
   expect(await hash(friend)).toBe(here);
-  await elsewhere.close();
+  await friend.close();
 });
 
 const MISTAKES = [

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, expectClean, test } from './lab.ts';
+import { pageElsewhere } from './screen.ts';
 
 const LESSON = 'lesson: Our warm-up\n---\nrun: raft/start-up\n\nFive servers start.\n---\nOne of them leads.\n';
 const RUN = 'raft seed=7 duration=1s\ntitle "Our example"\n';
@@ -72,7 +73,7 @@ test('a map of three lectures is made, shared, and opens whole in another browse
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a file').click()]);
 
-  const student = await (await browser.newContext()).newPage();
+  const student = await pageElsewhere(browser);
   await student.goto(link);
   await expect(student.getByRole('heading', { level: 1 })).toHaveText('Systems <b>101</b>');
   const lectures = ['Lecture 1 Raft', 'Lecture 2 Locks', 'Lecture 3 Time'];

@@ -1,10 +1,10 @@
 // Not the `test` of the lab: what does not arrive stands in the console.
 import { expect, type Page } from '@playwright/test';
 import { CLUSTER, known, linkOf, openSettings, showFigure } from './lab.ts';
-import { test } from './screen.ts';
+import { test } from './warm-tab.ts';
 
 // The service worker would hide what the network does.
-test.use({ serviceWorkers: 'block' });
+test.use({ serviceWorkers: 'block', isFirstVisit: true });
 
 /** Opens a run where files whose names match do not arrive; the returned function brings the network back. */
 async function openWithout(page: Page, names: RegExp): Promise<() => Promise<void>> {

@@ -2,6 +2,8 @@ import { gzipSync } from 'node:zlib';
 import { parse } from 'acorn';
 import { expect, test } from './lab.ts';
 
+test.use({ isFirstVisit: true });
+
 /** The front page's JavaScript, bytes of gzip. It catches accidents, such as a static import of the editor (docs/adr/responsiveness.md). */
 const BUDGET = 320_000;
 /** More for a reader of another language: its texts, and the library that formats them. */

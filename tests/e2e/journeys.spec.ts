@@ -17,6 +17,7 @@ import {
   test,
   time,
 } from './lab.ts';
+import { pageElsewhere } from './screen.ts';
 
 test('a first visit to the workbench shows a run that plays, and leads from one thing to the next', async ({
   page,
@@ -172,12 +173,11 @@ test('dragging a clip changes the run, which its link opens in a fresh browser, 
   await page.getByRole('button', { name: 'Share' }).click();
   const link = await page.getByTestId('link').inputValue();
   await page.keyboard.press('Escape');
-  const elsewhere = await browser.newContext();
-  const friend = await elsewhere.newPage();
+  const friend = await pageElsewhere(browser);
   await friend.goto(link);
   await known(friend);
   expect(await hash(friend)).toBe(changed);
-  await elsewhere.close();
+  await friend.close();
 
   await page.getByRole('button', { name: 'Undo' }).first().click();
   expect(await hash(page)).toBe(before);

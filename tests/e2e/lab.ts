@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { objections } from './axe.ts';
 import { linkOf } from './links.ts';
-import { test as base } from './screen.ts';
+import { test as base } from './warm-tab.ts';
 
 /** What the test runner itself writes: only the journeys offline keep a copy of the lab. */
 const BLOCKED = 'Service Worker registration blocked by Playwright';
@@ -22,6 +22,7 @@ export const test = base.extend<Fixtures>({
       });
       page.on('pageerror', (error) => complaints.push(error.message));
       await use(undefined);
+      page.removeAllListeners('console').removeAllListeners('pageerror');
       expect(complaints).toEqual([]);
     },
     { auto: true },

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 // Not the `test` of the lab: what is gone stands in the console.
 import { expect, type Page } from '@playwright/test';
 import { CLUSTER, linkOf } from './links.ts';
-import { test } from './screen.ts';
+import { test } from './warm-tab.ts';
 
 // The service worker would have kept the parts: here the first visit has just begun.
-test.use({ serviceWorkers: 'block' });
+test.use({ serviceWorkers: 'block', isFirstVisit: true });
 
 let folder = '';
 let server: ChildProcess;

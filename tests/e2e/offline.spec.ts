@@ -31,7 +31,7 @@ test('in a frame there is the picture, one button that plays, and the way into t
 });
 
 test.describe('kept for offline use', () => {
-  test.use({ serviceWorkers: 'allow' });
+  test.use({ serviceWorkers: 'allow', isFirstVisit: true });
 
   test('after the first visit the lab opens without a network', async ({ page, context }) => {
     // Nothing plays here while the lab is kept, one part after the other.

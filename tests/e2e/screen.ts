@@ -1,22 +1,15 @@
 /** Pages that paint as seldom as on the laptops the lab is made for: at 60 frames a second two of them leave each other no time. */
-import { test as base } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 
 /** Real ms between two frames. */
 const FRAME_MS = 60;
 
-interface Options {
-  /** Off where the page is to paint as often as it can. */
-  readonly paintsSeldom: boolean;
+/** A page in a browser that has never seen the lab. */
+export async function pageElsewhere(browser: Browser, paintsSeldom = true): Promise<Page> {
+  const context = await browser.newContext();
+  if (paintsSeldom) await context.addInitScript(paintSeldom, FRAME_MS);
+  return context.newPage();
 }
-
-/** The `test` of Playwright, where what stands in the console is no failure. */
-export const test = base.extend<Options>({
-  paintsSeldom: [true, { option: true }],
-  context: async ({ context, paintsSeldom }, use) => {
-    if (paintsSeldom) await context.addInitScript(paintSeldom, FRAME_MS);
-    await use(context);
-  },
-});
 
 /** In the page: a frame comes no sooner than so many ms after the one before. */
 function paintSeldom(rest: number): void {

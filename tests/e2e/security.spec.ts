@@ -1,7 +1,7 @@
 /** The page allows itself what it needs and nothing more: no page and no dialog is refused anything by its own policy. */
 import type { Page } from '@playwright/test';
 import { CLUSTER, expect, known, linkOf, test } from './lab.ts';
-import { test as plain } from './screen.ts';
+import { test as plain } from './warm-tab.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.addInitScript(() => {

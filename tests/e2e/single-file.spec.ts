@@ -18,7 +18,7 @@ until: 150ms
 Five processes "start" & wait.
 `;
 
-test.use({ offline: true });
+test.use({ offline: true, isFirstVisit: true });
 
 test('plays from disk, with its links, other protocols and background threads', async ({ page }) => {
   await page.goto(`${LAB}#/two-phase-commit/all-vote-yes`);
