@@ -105,7 +105,16 @@ export function lessonAfter(name: string): OurLesson | undefined {
 function read(file: string, text: string): OurLesson {
   const [, folder, own, id] = present(/([^/]+)\/lessons\/(?:([^/]+)\/)?([^/]+)\.lesson$/.exec(file), file);
   const protocol = own ?? folder ?? '';
-  return { name: `${protocol}/${id}`, protocol, lesson: valueOrThrow(parseLesson(text), file) };
+  let lesson: Lesson | undefined;
+  return {
+    name: `${protocol}/${id}`,
+    protocol,
+    // To open one lesson, the page need not parse them all.
+    get lesson() {
+      lesson ??= valueOrThrow(parseLesson(text), file);
+      return lesson;
+    },
+  };
 }
 
 function placeOf(name: string): number {
