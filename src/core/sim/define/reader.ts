@@ -46,7 +46,7 @@ interface StepFilter {
 }
 
 /** Events searched per block, going backwards from the end. */
-const BLOCK = 4096;
+const BLOCK = 256;
 
 function idsIn(
   name: string,

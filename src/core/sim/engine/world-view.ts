@@ -1,6 +1,7 @@
 /** Converts a simulation state into the `World` that views draw. */
 
 import { partitionPoint } from '../../base/count-while.ts';
+import { lazyFields } from '../../base/lazy-fields.ts';
 import type { Figures } from '../network/links.ts';
 import type { MessageInFlight } from '../network/message.ts';
 import { acknowledgementOf, carriesMessage, isSuperfluous, waitingMessages } from '../network/transport/describe.ts';
@@ -26,56 +27,41 @@ export function describeWorld(state: SimulationState, trace: Trace, at: TrueTime
     state.scenario.network.transport === 'datagram' ? past.inFlight : past.inFlight.filter(carriesMessage);
   let drawnOneIn = 1;
   while (carried.length > drawnOneIn * MAX_DRAWN) drawnOneIn *= 2;
-  const inOrder = (predicate: (message: MessageInFlight) => boolean) =>
-    past.inFlight.filter(predicate).sort((a, b) => a.sequence - b.sequence);
-  const described = (message: MessageInFlight) =>
-    past.holds > 0 ? { ...flightOf(past, message), waitsAt: 'link' as const } : flightOf(past, message);
-  const links = once(() => linkStates(past));
-  const flights = once(() => inOrder(carriesMessage).map(described));
-  const drawnFlights = once(() =>
-    inOrder((one) => carriesMessage(one) && isDrawn(one.send, drawnOneIn)).map(described),
-  );
-  const undelivered = once(() => waitingMessages(past));
-  const acknowledgements = once(() =>
-    inOrder((one) => !carriesMessage(one)).flatMap((message) => acknowledgementOf(past, message)),
-  );
-  return {
-    at,
-    events,
-    isHeld: past.holds > 0,
-    processes: past.records.map((record) => processState(past, record, trace, at)),
-    get links() {
-      return links();
-    },
-    get flights() {
-      return flights();
-    },
-    get drawnFlights() {
-      return drawnFlights();
-    },
-    drawnOneIn,
-    get undelivered() {
-      return undelivered();
-    },
-    get acknowledgements() {
-      return acknowledgements();
-    },
-  };
+  const processes = past.records.map((record) => processState(past, record, trace, at));
+  return withNetwork({ past, drawnOneIn }, { at, events, isHeld: past.holds > 0, processes, drawnOneIn });
 }
 
-function once<Value extends object>(make: () => Value): () => Value {
-  let value: Value | undefined;
-  return () => {
-    value ??= make();
-    return value;
-  };
+const withNetwork = lazyFields<
+  { readonly past: PastState; readonly drawnOneIn: number },
+  Pick<World, 'links' | 'flights' | 'drawnFlights' | 'undelivered' | 'acknowledgements'>
+>({
+  links: ({ past }) => linkStates(past),
+  flights: ({ past }) => flightsWhere(past, carriesMessage),
+  drawnFlights: ({ past, drawnOneIn }) =>
+    flightsWhere(past, (one) => carriesMessage(one) && isDrawn(one.send, drawnOneIn)),
+  undelivered: ({ past }) => waitingMessages(past),
+  acknowledgements: ({ past }) =>
+    inOrder(past, (one) => !carriesMessage(one)).flatMap((message) => acknowledgementOf(past, message)),
+});
+
+const withInbox = lazyFields<readonly [PastState, ProcessRecord['inbox']], Pick<ProcessState, 'inbox'>>({
+  inbox: ([past, inbox]) => [...inbox].filter(carriesMessage).map((message) => flightOf(past, message)),
+});
+
+function inOrder(past: PastState, predicate: (message: MessageInFlight) => boolean): MessageInFlight[] {
+  return past.inFlight.filter(predicate).sort((a, b) => a.sequence - b.sequence);
+}
+
+function flightsWhere(past: PastState, predicate: (message: MessageInFlight) => boolean): Flight[] {
+  return inOrder(past, predicate).map((message) =>
+    past.holds > 0 ? { ...flightOf(past, message), waitsAt: 'link' } : flightOf(past, message),
+  );
 }
 
 function processState(state: PastState, record: Readonly<ProcessRecord>, trace: Trace, at: TrueTime): ProcessState {
   const { id, lane, status, snapshot, lastEvent, snapshotBefore, clock } = record;
   const last = lastTick(trace, lane, state.events);
-  const inbox = once(() => [...record.inbox].filter(carriesMessage).map((message) => flightOf(state, message)));
-  return {
+  return withInbox([state, record.inbox], {
     id,
     lane,
     client: lane >= state.scenario.processes.length,
@@ -93,10 +79,7 @@ function processState(state: PastState, record: Readonly<ProcessRecord>, trace: 
     timers: record.timers.list().map((timer) => timerState(timer, state.lanes)),
     lamport: last < 0 ? 0 : trace.lamport(last),
     vector: trace.lanes.map((_, other) => (last < 0 ? 0 : trace.vector(last, other))),
-    get inbox() {
-      return inbox();
-    },
-  };
+  });
 }
 
 function timerState({ id, name, event, setAt, dueAt }: LocalTimer, lanes: readonly ProcessId[]): TimerState {

@@ -121,8 +121,10 @@ export function withWord(chunks: readonly Chunk[], wanted: string, first: number
   for (let start = first & ~MASK; start < end; start += CHUNK) {
     const { word, words } = chunks[start >> CHUNK_BITS] as Chunk;
     const number = words.find(wanted);
-    for (let slot = word.indexOf(number); slot >= 0 && start + slot < end; slot = word.indexOf(number, slot + 1))
-      if (start + slot >= first) found.push(start + slot);
+    if (number < 0) continue;
+    const from = Math.max(first - start, 0);
+    for (let slot = word.indexOf(number, from); slot >= 0 && start + slot < end; slot = word.indexOf(number, slot + 1))
+      found.push(start + slot);
   }
   return found;
 }
