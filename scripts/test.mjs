@@ -30,9 +30,13 @@ const reports = 'node_modules/.cache/lightcone';
 mkdirSync(reports, { recursive: true });
 const counts = { passed: 0, failed: 0, flaky: 0 };
 
+// tsc is a Go program. With one checker instead of four, and fewer garbage collections, it does half the work.
+process.env.GOGC ??= '400';
+const tsc = ['tsc', '--noEmit', '--checkers', '1'];
+
 await phase(
-  ['types of src and scripts', 'tsc', '--noEmit', '-p', 'tsconfig.json'],
-  ['types of the core, without DOM or Node', 'tsc', '--noEmit', '-p', 'tsconfig.core.json'],
+  ['types of src and scripts', ...tsc, '-p', 'tsconfig.json'],
+  ['types of the core, without DOM or Node', ...tsc, '-p', 'tsconfig.core.json'],
   ['lint, tests included', 'biome', 'check', '.'],
 );
 await phase(

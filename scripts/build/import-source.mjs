@@ -16,7 +16,8 @@ export async function importSource(entry) {
   const hash = createHash('sha256').update(JSON.stringify(statSources([entry, ...SOURCES])));
   const folder = join(CACHE, `${name}-${hash.digest('hex').slice(0, 16)}`);
   if (!existsSync(folder)) await bundle(entry, folder);
-  process.setSourceMapsEnabled(true);
+  // Reading source maps is a third of a command's start, and the tests start hundreds.
+  if (process.env.VITEST === undefined) process.setSourceMapsEnabled(true);
   return import(pathToFileURL(join(folder, `${name}.mjs`)).href);
 }
 
