@@ -28,6 +28,7 @@ export function momentTimes(simulation: Simulation): readonly number[] {
 
 interface Surveyed {
   readonly room: Room;
+  stillAt(at: number): Still;
   drawer(size: Size): (still: Still) => Picture;
 }
 
@@ -35,16 +36,21 @@ let last: { readonly simulation?: Simulation; readonly scenes: Map<string | unde
   scenes: new Map(),
 };
 
-/** A scene's room and its layouts, which take most of a check's time. Checks of one run in a row share them. */
+/** A scene's room, layouts and pictures take most of a check's time. Checks of one run in a row share them. */
 export function sceneOf(simulation: Simulation, figure?: string): Surveyed {
   if (last.simulation !== simulation) last = { simulation, scenes: new Map() };
   if (!last.scenes.has(figure)) {
     const room = atOnce(survey(simulation, figure));
-    const drawers = new Map();
-    const drawer = (size: Size) => drawers.get(size) ?? drawers.set(size, arrangeScene(room, size)).get(size);
-    last.scenes.set(figure, { room, drawer });
+    const stillAt = remembered((at: number) => stillOf(simulation, passingWorld(simulation, at), figure));
+    const drawer = remembered((size: Size) => remembered(arrangeScene(room, size)));
+    last.scenes.set(figure, { room, stillAt, drawer });
   }
   return present(last.scenes.get(figure), 'scene');
+}
+
+function remembered<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const known = new Map();
+  return (key) => known.get(key) ?? known.set(key, compute(key)).get(key);
 }
 
 interface Options {
@@ -60,12 +66,13 @@ export function defectsOf(
   times: readonly number[],
   { figure, strictAt = [] }: Options = {},
 ): readonly string[] {
-  const room = sceneOf(simulation, figure).room;
-  const stills = [...new Set(times)].map((at) => stillOf(simulation, passingWorld(simulation, at), figure));
+  const { room, stillAt, drawer } = sceneOf(simulation, figure);
+  const roomWith = remembered((still: Still) => withRoomFor(room, still));
+  const stills = [...new Set(times)].map(stillAt);
   return sizes.flatMap((size) => {
-    const draw = sceneOf(simulation, figure).drawer(size);
+    const draw = drawer(size);
     return stills.flatMap((still) => {
-      const needed = withRoomFor(room, still);
+      const needed = roomWith(still);
       const picture = draw(still);
       const moves = needed !== room && placesOf(arrangeScene(needed, size)(still)) !== placesOf(picture);
       return [

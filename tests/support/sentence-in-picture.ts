@@ -7,7 +7,7 @@ import type { Drawing } from '../../src/draw/drawing.ts';
 import { contentOf } from '../../src/draw/scene/content.ts';
 import type { Picture } from '../../src/draw/scene/picture.ts';
 import { sceneDrawing } from '../../src/draw/scene/scene-drawing.ts';
-import { type Still, stillOf } from '../../src/draw/scene/still.ts';
+import type { Still } from '../../src/draw/scene/still.ts';
 import { plainText, sentenceParts } from '../../src/draw/sentence.ts';
 import { figureDrawer } from '../../src/media/illustrator.ts';
 import { figureTitles, isScene } from '../../src/protocols/figure-titles.ts';
@@ -50,10 +50,10 @@ function shower(run: Simulation, figure: string, size: Size): (at: number) => Sh
     const draw = atOnce(figureDrawer(run, figure, size, {}));
     return (at) => ({ drawing: draw({ at }) });
   }
-  const draw = sceneOf(run, figure).drawer(size);
+  const { stillAt, drawer } = sceneOf(run, figure);
   return (at) => {
-    const still = stillOf(run, passingWorld(run, at), figure);
-    const picture = draw(still);
+    const still = stillAt(at);
+    const picture = drawer(size)(still);
     return { drawing: sceneDrawing(picture, at, size), picture, still };
   };
 }
@@ -64,7 +64,7 @@ function missingAt(
   moment: Moment,
   { drawing, picture, still }: Shown,
 ): readonly string[] {
-  const world = passingWorld(run, moment.at);
+  const world = still?.world ?? passingWorld(run, moment.at);
   const { named } = still?.content ?? contentOf(run, world);
   const parts = sentenceParts(run, world, moment, figure);
   const sentence = plainText(parts);
