@@ -10,7 +10,6 @@ import { build, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import lab from '../vite.config.ts';
-import { quickSpreads } from './build/quick-spreads.ts';
 import { sourcePlugins } from './build/source-plugins.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -42,7 +41,7 @@ const whereSourcesLie: Plugin = {
 
 await build({
   ...{ root, configFile: false, mode: 'test', logLevel: 'error' },
-  plugins: [whereSourcesLie, ...sourcePlugins, quickSpreads],
+  plugins: [whereSourcesLie, ...sourcePlugins],
   resolve: lab.resolve ?? {},
   build: {
     ...{ ssr: true, target: 'node20', outDir, emptyOutDir: true, copyPublicDir: false, minify: false, sourcemap: true },

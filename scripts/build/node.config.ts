@@ -1,14 +1,13 @@
 /** Bundles TypeScript for Node, dependencies included. The entry and the output folder come from the caller. */
 import { join } from 'node:path';
 import { defineConfig } from 'vite';
-import { quickSpreads } from './quick-spreads.ts';
 import { sourcePlugins } from './source-plugins.ts';
 
 export default defineConfig({
   root: join(import.meta.dirname, '../..'),
   logLevel: 'error',
   publicDir: false,
-  plugins: [...sourcePlugins, quickSpreads],
+  plugins: sourcePlugins,
   ssr: { noExternal: true, target: 'node' },
   build: {
     target: 'node20',
