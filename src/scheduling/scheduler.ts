@@ -74,7 +74,16 @@ export function hasUrgentWork(): boolean {
 
 /** For `catch`: a cancellation is not a failure. */
 export function ignoreAbort(error: unknown): undefined {
-  if (!(error instanceof DOMException && error.name === 'AbortError')) throw error;
+  if (!isAbort(error)) throw error;
+}
+
+/** For `catch`, where the page can go on without the result. */
+export function logFailure(error: unknown): undefined {
+  if (!isAbort(error)) reportError(error);
+}
+
+function isAbort(error: unknown): boolean {
+  return error instanceof DOMException && error.name === 'AbortError';
 }
 
 /** The slice is a task of its own after the paint, so input is handled between drawing and computing. */

@@ -1,8 +1,9 @@
 /** Says what the user's edits did: in the outcome, under the picture, and in a fault's controls. */
+
 import * as strings from '#strings/effect-labels.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
-import type { Scenario } from '../../core/sim/scenario.ts';
 import { faultLabels } from '../../draw/timeline/fault-label.ts';
+import type { UndoEntry } from '../../store/undo.ts';
 import type { Effect } from '../../story/effects/effect.ts';
 import { EFFECT_WORDS } from '../../story/effects/effect-words.ts';
 import { isAction, originOf } from '../../story/origin.ts';
@@ -57,21 +58,21 @@ function EffectText({ label, kind, verdict, text }: Answer) {
 
 function useAnswers(): readonly Answer[] {
   const effects = useEffects();
-  const before = useSession(({ past }) => past.at(-1)?.scenario);
+  const before = useSession(({ past }) => past.at(-1));
   return effects === undefined ? [] : answersOf(effects, before);
 }
 
 /** The latest edit comes first. */
-function answersOf({ run, faults, edit }: Effects, before: Scenario | undefined): readonly Answer[] {
+function answersOf({ run, faults, edit }: Effects, before: UndoEntry | undefined): readonly Answer[] {
   const labelOf = faultLabels(run.protocol, run.scenario);
-  const isOld = (index: number) => Number(isSame(before?.faults[index], run.scenario.faults[index]));
+  const isOld = (index: number) => Number(isSame(before?.scenario.faults[index], run.scenario.faults[index]));
   const answers = ownFaultsOf(run)
     .toSorted((a, b) => isOld(a) - isOld(b) || b - a)
     .flatMap((index) => {
       const [fault, effect] = [run.scenario.faults[index], faults[index]];
       return fault && effect ? [{ ...effect, label: labelOf(fault) }] : [];
     });
-  return edit === undefined ? answers : [{ ...edit, label: strings.yourEdit(edit.label) }, ...answers];
+  return !edit || !before ? answers : [{ ...edit, label: strings.yourEdit(before.label) }, ...answers];
 }
 
 function ownFaultsOf(run: Effects['run']): readonly number[] {

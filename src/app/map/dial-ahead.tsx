@@ -1,14 +1,16 @@
 /** Colours a slider by how the run ends with each value, and says in words where it goes wrong. */
+
 import { useMemo } from 'react';
 import * as strings from '#strings/map.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import { GRADE_STYLES } from '../../draw/map/grade-styles.ts';
+import { useDerived } from '../../scheduling/derived.ts';
 import type { Settings } from '../../store/foresight.ts';
 import { setOption } from '../../store/option-edits.ts';
 import { GRADE_WORDS, type Span, spansOf } from '../../story/map/spans.ts';
 import { GRADES, isDamage } from '../../story/map/trial.ts';
-import { session, useScenario, useSession } from '../state/session.ts';
-import { useAnswer } from '../worker/use-answer.ts';
+import { useScenario, useSession } from '../state/session.ts';
+import { answersTo } from '../worker/answers-to.ts';
 import styles from './map.module.css';
 import { isShortRun } from './short-run.ts';
 
@@ -25,6 +27,8 @@ const DELAY_MS = 400;
 /** A typed value can stretch a slider to any number of steps. It then has no colours. */
 const MAX_STEPS = 5000;
 
+const samplesOf = answersTo('settings', DELAY_MS);
+
 export function DialAhead({ option: { id, fallback }, min, max, step, textOf }: DialAheadProps) {
   const scenario = useScenario();
   const others = useMemo(() => JSON.stringify(setOption(id, fallback, fallback)(scenario)), [id, fallback, scenario]);
@@ -34,9 +38,8 @@ export function DialAhead({ option: { id, fallback }, min, max, step, textOf }: 
     const place = (_: unknown, index: number) => ({ from: min + index * step, to: min + (index + 1) * step });
     return length > 1 && length <= MAX_STEPS ? { id, fallback, places: Array.from({ length }, place) } : undefined;
   }, [others, id, fallback, min, max, step]);
-  const { dragBase, simulation } = session.getState();
   const isShort = useSession((state) => isShortRun(state.dragBase ?? state.simulation));
-  const samples = useAnswer(dragBase ?? simulation, 'settings', isShort ? settings : undefined, DELAY_MS);
+  const samples = useDerived(isShort ? settings && samplesOf(settings) : undefined);
   if (samples === undefined) return null;
   const spans = spansOf(samples, { from: min, to: max }, (a, b) => a.grade === b.grade);
   const percent = (value: number) => `${(100 * (value - step / 2 - min)) / (max - min)}%`;

@@ -1,6 +1,5 @@
 /** The fault map in the player. After a press the new run plays above the map, or in its place if room is short. */
 import { type CSSProperties, type ReactNode, useCallback, useEffect, useLayoutEffect, useRef } from 'react';
-import { create } from 'zustand';
 import * as strings from '#strings/map.ts';
 import type { Fault } from '../../core/sim/scenario.ts';
 import { mapSentence } from '../../draw/map/draw-map.ts';
@@ -21,15 +20,12 @@ import { stopWatching, useIsWatching, useWatched } from './watching.ts';
 
 export { FaultChoice } from './fault-choice.tsx';
 
-/** For the heading, which stands in another part of the player. */
-const useShared = create<{ readonly shown?: RunMap | undefined }>(() => ({}));
-
 /** A figure and a map need this much, px. */
 const ROOM_FOR_BOTH = { width: 620, height: 560 };
 
 interface PlayerMapProps {
   readonly fault: MapFault;
-  /** The run's figure. */
+  /** The run's figure, or its sentence. */
   readonly children: ReactNode;
 }
 
@@ -38,20 +34,12 @@ export function PlayerMap({ fault, children }: PlayerMapProps) {
   const { width = 0, height = 0 } = useSize(box) ?? {};
   const isWatching = useIsWatching();
   const hasMap = !isWatching || (width >= ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
-  const run = useSession(({ simulation, dragBase }) =>
-    hasMap && (dragBase ?? simulation).status !== 'running' ? (dragBase ?? simulation) : undefined,
-  );
-  const chapterStart = useSession(({ chapter }) => chapter?.from);
-  const shown = useFaultMap(run, fault, chapterStart);
-  useLayoutEffect(() => useShared.setState({ shown }), [shown]);
+  const shown = useSessionMap(fault, hasMap);
   useLayoutEffect(() => useWatched.setState({ hidesMap: !hasMap }), [hasMap]);
   useEffect(() => {
     // The map does not tell the run, so its moments would pass unseen.
     session.play(false);
-    return () => {
-      useShared.setState({}, true);
-      stopWatching();
-    };
+    return stopWatching;
   }, []);
   // What was pressed goes away, and the keyboard must not lose its place.
   const keepFocus = useCallback(() => box.current?.focus({ preventScroll: true }), []);
@@ -81,6 +69,12 @@ export function PlayerMap({ fault, children }: PlayerMapProps) {
   );
 }
 
+function useSessionMap(fault: MapFault, isShown: boolean): RunMap | undefined {
+  const run = useSession(({ simulation, dragBase: run = simulation }) => (run.status === 'running' ? undefined : run));
+  const chapterStart = useSession(({ chapter }) => chapter?.from);
+  return useFaultMap(isShown ? run : undefined, fault, chapterStart);
+}
+
 /** The run keeps its duration, so it is the very run that the map has tried. */
 function play(fault: Fault): void {
   const { simulation, opening } = session.getState();
@@ -96,9 +90,10 @@ function takeBack(): void {
 }
 
 /** The map's sentence, or `children` while a run is watched. */
-export function MapHeading({ children }: { readonly children: ReactNode }) {
-  const shown = useShared((state) => state.shown);
-  if (useIsWatching()) return children;
+export function MapHeading({ fault, children }: PlayerMapProps) {
+  const isWatching = useIsWatching();
+  const shown = useSessionMap(fault, !isWatching);
+  if (isWatching) return children;
   const ems = textWidth(shown ? plainText(mapSentence(shown.run, shown.map)) : ' ', FONTS.name) / FONTS.name.size;
   return (
     <p

@@ -1,14 +1,16 @@
 /** Colours a dragged fault's track by what the fault would do with its dragged end at each place. */
+
 import { useMemo, useState } from 'react';
 import { GRADE_STYLES } from '../../draw/map/grade-styles.ts';
 import { FONTS, textWidth } from '../../draw/text.ts';
 import { xOf } from '../../draw/timeline/scale.ts';
+import { useDerived } from '../../scheduling/derived.ts';
 import type { Moves } from '../../store/foresight.ts';
 import { GRADE_WORDS, spansOf } from '../../story/map/spans.ts';
 import type { TrackAheadProps } from '../../views/timeline/fault-track/clip-effect.ts';
 import { draggedFault } from '../../views/timeline/fault-track/fault-moves.ts';
 import { session } from '../state/session.ts';
-import { useAnswer } from '../worker/use-answer.ts';
+import { answersTo } from '../worker/answers-to.ts';
 import styles from './map.module.css';
 import { isShortRun } from './short-run.ts';
 
@@ -17,10 +19,12 @@ const PLACE_PX = 3;
 const STEADY_MS = 60;
 const FONT = { ...FONTS.strong, size: 12 };
 
+const samplesOf = answersTo('moves', STEADY_MS);
+
 export function TrackAhead({ index, drag, scale }: TrackAheadProps) {
   const [run] = useState(() => session.getState().dragBase ?? session.getState().simulation);
   const moves = useMemo(() => movesOf({ index, drag, scale }, run.scenario.duration), [index, drag, scale, run]);
-  const samples = useAnswer(run, 'moves', isShortRun(run) ? moves : undefined, STEADY_MS) ?? [];
+  const samples = useDerived(isShortRun(run) ? samplesOf(moves) : undefined) ?? [];
   const spans = spansOf(samples, { from: 0, to: 0 }, (a, b) => a.grade === b.grade);
   return (
     <div className={styles.track} aria-hidden="true" data-ahead>

@@ -1,9 +1,11 @@
 /** Names the rules that the run changes or leaves out, and finds where that first matters. */
-import { Fragment, useEffect } from 'react';
-import { create } from 'zustand';
+
+import { Fragment } from 'react';
 import * as strings from '#strings/claims.ts';
 import { isUnchanged } from '../../core/sim/changes/rule-changes.ts';
-import { useTask } from '../../scheduling/use-task.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { derived, type Job, useDerived } from '../../scheduling/derived.ts';
+import { schedule } from '../../scheduling/scheduler.ts';
 import type { Session } from '../../store/session.ts';
 import { groupedDepartures } from '../../story/departures.ts';
 import { type FlawPlace, findFlawPlace, tellFlawPlace } from '../../story/flaw-place.ts';
@@ -13,15 +15,14 @@ import { session, useScenario, useSession } from '../state/session.ts';
 import { useUi } from '../state/ui.ts';
 import styles from './flaw-band.module.css';
 
-/** For the figure and the timeline, which mark it. */
-export const useFlawPlace = create<{ readonly place?: FlawPlace | undefined }>(() => ({}));
+const flawPlaceOf = derived((job: Job, run: Simulation) => schedule(findFlawPlace(run), job));
 
 export function FlawBand() {
   const scenario = useScenario();
   const protocol = useSession(({ simulation }) => simulation.protocol);
   // The rule could be the answer to a question.
   const isAsked = useUi(({ hidesNotes }) => hidesNotes);
-  const place = useFoundPlace();
+  const place = useFlawPlace();
   const rules = groupedDepartures({ protocol, scenario });
   if (rules.length === 0 || isAsked) return null;
   const show = () => {
@@ -51,22 +52,10 @@ export function FlawBand() {
   );
 }
 
-function useFoundPlace(): FlawPlace | undefined {
+export function useFlawPlace(): FlawPlace | undefined {
   const isHidden = useHidesEffects();
   const run = useSession((state) => (isHidden || !isDue(state) ? undefined : state.simulation));
-  const found = useTask(
-    run,
-    function* (flawed) {
-      return flawed && (yield* findFlawPlace(flawed));
-    },
-    { priority: 'low' },
-  );
-  const place = found?.input === run ? found?.value : undefined;
-  useEffect(() => {
-    useFlawPlace.setState({ place });
-    return () => useFlawPlace.setState({ place: undefined });
-  }, [place]);
-  return place;
+  return useDerived(run && flawPlaceOf(run));
 }
 
 /** The search computes a second run, so it waits for the moments, which the player needs first. */

@@ -79,7 +79,7 @@ function Parts(props: PlayerProps) {
   const isAsked = useUi((state) => state.hidesNotes);
   const opening = useSession((state) => state.opening);
   const told = sentence ?? (!isAsked && <Sentence figure={view.pane === 'timeline' ? undefined : view.figure?.id} />);
-  const words = view.map && !picture ? <MapHeading>{told}</MapHeading> : told;
+  const words = view.map && !picture ? <MapHeading fault={view.map}>{told}</MapHeading> : told;
   const hasTimeline = !picture && view.pane !== 'stage';
   const drawn = picture || <Picture {...view} hasFaults={hasFaults} />;
   return (

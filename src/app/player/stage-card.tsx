@@ -35,7 +35,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
   const only = useUi((state) => state.shownOnly);
   const hidesNotes = useUi((state) => state.hidesNotes);
   const moment = usePlayingMoment();
-  const { place } = useFlawPlace();
+  const place = useFlawPlace();
   const atPlayhead = useAtPlayhead();
   // A lesson's own questions are answered by a press on the scene.
   const isStory = useLesson(({ open }) => open !== undefined && open.place !== 'lab');

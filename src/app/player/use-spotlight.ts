@@ -21,7 +21,7 @@ export function useSpotlight(simulation: Simulation, cursor: TrueTime): Spotligh
   });
   const moment = found?.input?.simulation === simulation && (found.value?.at ?? 0) <= cursor ? found.value : undefined;
   const hidesNotes = useUi((state) => state.hidesNotes);
-  const { place } = useFlawPlace();
+  const place = useFlawPlace();
   const spotlight = useMemo(() => {
     const lit = moment && spotlightOf(simulation, moment);
     return lit && (hidesNotes ? withoutNotes(lit) : spotlightWithFlaw(withValues(simulation, lit), place));
