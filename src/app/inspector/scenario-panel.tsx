@@ -197,7 +197,7 @@ export function BreakARule() {
             className={controls.switch}
             checked={flaws.includes(flaw.id)}
             onCheckedChange={() =>
-              session.edit(toggleFlaw(flaw.id), `${flaws.includes(flaw.id) ? 'keep' : 'break'} ${flaw.id}`)
+              session.edit(toggleFlaw(flaw.id), (flaws.includes(flaw.id) ? strings.flawOff : strings.flawOn)(flaw.id))
             }
           >
             <Switch.Thumb className={controls.switchThumb} />

@@ -3,6 +3,7 @@
 import { useMemo } from 'react';
 import * as strings from '#strings/map.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
 import { GRADE_STYLES } from '../../draw/map/grade-styles.ts';
 import { useDerived } from '../../scheduling/derived.ts';
 import type { Settings } from '../../store/foresight.ts';
@@ -29,9 +30,10 @@ const MAX_STEPS = 5000;
 
 const samplesOf = answersTo('settings', DELAY_MS);
 
-export function DialAhead({ option: { id, fallback }, min, max, step, textOf }: DialAheadProps) {
+export function DialAhead({ option, min, max, step, textOf }: DialAheadProps) {
+  const { id, fallback } = option;
   const scenario = useScenario();
-  const others = useMemo(() => JSON.stringify(setOption(id, fallback, fallback)(scenario)), [id, fallback, scenario]);
+  const others = useMemo(() => othersOf(scenario, option), [option, scenario]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the colours depend on all of the scenario but this option
   const settings = useMemo((): Settings | undefined => {
     const length = Math.floor((max - min) / step) + 1;
@@ -40,7 +42,10 @@ export function DialAhead({ option: { id, fallback }, min, max, step, textOf }: 
   }, [others, id, fallback, min, max, step]);
   const isShort = useSession((state) => isShortRun(state.dragBase ?? state.simulation));
   const samples = useDerived(isShort ? settings && samplesOf(settings) : undefined);
-  if (samples === undefined) return null;
+  const isOutdated = useSession(
+    ({ dragBase, simulation }) => dragBase !== undefined && othersOf(simulation.scenario, option) !== others,
+  );
+  if (samples === undefined || isOutdated) return null;
   const spans = spansOf(samples, { from: min, to: max }, (a, b) => a.grade === b.grade);
   const percent = (value: number) => `${(100 * (value - step / 2 - min)) / (max - min)}%`;
   const stops = spans.map(
@@ -55,6 +60,10 @@ export function DialAhead({ option: { id, fallback }, min, max, step, textOf }: 
       </span>
     </>
   );
+}
+
+function othersOf(scenario: Scenario, { id, fallback }: OptionDefinition): string {
+  return JSON.stringify(setOption(id, fallback, fallback)(scenario));
 }
 
 /** Names the values with the worst result, or else those without harm. */

@@ -5,13 +5,11 @@ import * as strings from '#strings/popover.ts';
 import { lengthText } from '../../core/base/words.ts';
 import { boundedFrom, MAX_DRIFT_PPM } from '../../core/scenario/check-model.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
-import { addFault } from '../../store/edits.ts';
-import { fittedToModel } from '../../story/excluded-fault.ts';
 import styles from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { Slider } from '../controls/slider.tsx';
-import { session, useSession } from '../state/session.ts';
-import { editAt, now } from './fault-actions.ts';
+import { useSession } from '../state/session.ts';
+import { add, now } from './fault-actions.ts';
 
 const SLIDER_SKEW_MS = 500;
 const SLIDER_DRIFT_PPM = 500_000;
@@ -52,8 +50,7 @@ function Skew({
     setDragged(settled ? undefined : ms);
     setEditedSkew(settled ? ms : settledSkew);
     const by = Math.round((ms - settledSkew) * 1000);
-    const at = now();
-    editAt(at, addFault({ kind: 'skew', process, by, at }), `skew ${process} ${by / 1000} ms`, settled);
+    add({ kind: 'skew', process, by, at: now() }, settled);
   };
   return (
     <div className={styles.row}>
@@ -87,9 +84,7 @@ function Drift({ process, drift, isBounded }: Omit<ClockControlsProps, 'offset'>
   const ppm = editedDrift ?? drift;
   const driftAt = (value: number, settled: boolean) => {
     setEditedDrift(value);
-    const at = now();
-    const fault = fittedToModel({ kind: 'drift', process, ppm: value, at }, session.getState().simulation.scenario);
-    editAt(at, addFault(fault), `drift ${process} ${value} ppm`, settled);
+    add({ kind: 'drift', process, ppm: value, at: now() }, settled);
   };
   return (
     <div className={styles.row}>

@@ -18,9 +18,9 @@ export function now(): TrueTime {
   return holdAt(run.scenario, cursor) ? lastMoveAt(run.scenario, cursor) + STEP : editMoment(run, cursor);
 }
 
-export function add(wanted: Fault): void {
+export function add(wanted: Fault, settled = true): void {
   const fault = fittedToModel(wanted, session.getState().simulation.scenario);
-  editAt(fault.at, addFault(fault), titleOf(session.getState().simulation, fault));
+  editAt(fault.at, addFault(fault), titleOf(session.getState().simulation, fault), settled);
 }
 
 /**

@@ -2,16 +2,16 @@
 
 import { useEffect, useId, useState } from 'react';
 import * as strings from '#strings/popover.ts';
-import { describeFault } from '../../core/scenario/describe.ts';
 import { printFaultLine } from '../../core/scenario/print.ts';
 import { endOf } from '../../core/sim/engine/script.ts';
 import type { Fault } from '../../core/sim/scenario.ts';
-import { addFault, changeFault, removeFault, startingAt } from '../../store/edits.ts';
+import { addFault, changeFault, startingAt } from '../../store/edits.ts';
 import { whyExcluded } from '../../story/excluded-fault.ts';
 import { showing } from '../../story/view/view.ts';
 import styles from '../../views/ui/controls.module.css';
 import { session, useLiveSimulation } from '../state/session.ts';
 import { closePopover } from '../state/ui.ts';
+import { dropFault } from './fault-actions.ts';
 import { parseFault } from './fault-line.ts';
 import { titleOf } from './fault-title.ts';
 
@@ -31,7 +31,7 @@ export function FaultControls({ index }: { readonly index: number }) {
         key={index}
         line={printFaultLine(fault)}
         action={strings.change}
-        onFault={(next) => session.edit(changeFault(index, next), strings.changeFault(describeFault(next)))}
+        onFault={(next) => session.edit(changeFault(index, next), strings.changeFault(titleOf(simulation, next)))}
       />
       <div className={styles.row}>
         <button
@@ -39,7 +39,7 @@ export function FaultControls({ index }: { readonly index: number }) {
           className={styles.button}
           disabled={noCopy !== undefined}
           onClick={() => {
-            session.edit(addFault(later(fault)), strings.copyFault(describeFault(fault)));
+            session.edit(addFault(later(fault)), strings.copyFault(titleOf(simulation, fault)));
             bringIntoView(later(fault));
           }}
         >
@@ -50,8 +50,7 @@ export function FaultControls({ index }: { readonly index: number }) {
           className={`${styles.button} ${styles.danger}`}
           onClick={() => {
             closePopover();
-            session.select(undefined);
-            session.edit(removeFault(index), strings.removeFault(describeFault(fault)));
+            dropFault(index);
           }}
         >
           {strings.deleteLabel}

@@ -92,5 +92,5 @@ export const takeBack = 'Undo';
 export const onlyTheMap = 'Show only the map';
 export const secondFault = 'Map of one more fault';
 
-export const atAllValues = (result: string) => `This run: ${result} at all values tried`;
-export const atValues = (result: string, values: string) => `This run: ${result} at ${values}`;
+export const atAllValues = (result: string) => `All values tried: ${result}`;
+export const atValues = (result: string, values: string) => `If set to ${values}: ${result}`;

@@ -38,3 +38,5 @@ export const processesNamed = (count: number) => `${count} processes`;
 export const msLong = (ms: number) => `${ms} ms long`;
 export const drops = (rule: string, source: string) => `Leaves out: ${rule} (${source})`;
 export const warning = (text: string) => `Warning: ${text}`;
+export const flawOn = (flaw: string) => `Flaw “${flaw}” on`;
+export const flawOff = (flaw: string) => `Flaw “${flaw}” off`;
