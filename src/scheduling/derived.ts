@@ -1,7 +1,7 @@
 /** Results that need more runs, such as effects and maps: computed once for all views, and cancelled when none is left. */
 import { useSyncExternalStore } from 'react';
 
-export interface Job<Value = never> {
+export interface Job<Value> {
   readonly signal: AbortSignal;
   readonly onPartial: (value: Value) => void;
 }

@@ -44,4 +44,30 @@ test('on a phone the front page answers a press, and a server says what it waits
   await expect(page.getByTestId('effect')).toContainText('instead of');
   await expect(page.getByRole('button', { name: /S[1235] is leader/ })).toBeVisible();
   await expectClean(page);
+  await page.getByTestId('effect').click();
+  await expect(page.getByRole('application')).toBeInViewport();
+  await page.getByRole('button', { name: 'Close', exact: true }).click();
+  await expect(onStage(page, 'S4')).toBeVisible();
+});
+
+test('an effect shows its path, and the outcome stands once', async ({ page }) => {
+  await open(page, ['chain clients=2 duration=3s', '@300ms..2.7s every=300ms C1 write x', '@341ms cut S2-S3'], 100);
+  const effect = page.getByTestId('effect');
+  const path = page.getByRole('region', { name: 'Path of the effect' });
+  await effect.press('Enter');
+  await expect(path).toBeFocused();
+  await expect(path.locator('svg').getByText('1', { exact: true })).toBeVisible();
+  await expectClean(page);
+  await page.keyboard.press('Escape');
+  await expect(effect).toBeFocused();
+  await expect(page.getByTestId('time')).toHaveText('0.100 s');
+  await expect(page.getByTestId('outcome')).toBeVisible();
+  await page.locator('[data-fault="0"]').click();
+  await page.getByRole('dialog').getByTestId('effect').click();
+  await expect(path).toBeFocused();
+  await page.keyboard.press('Home');
+  await expect(path).toHaveCount(0);
+  await page.keyboard.press('End');
+  await expect(page.getByTestId('moment')).toHaveAttribute('data-result', 'allowed');
+  await expect(page.getByTestId('outcome')).toHaveCount(0);
 });

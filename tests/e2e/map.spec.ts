@@ -71,6 +71,16 @@ test('a dragged fault and a slider show what they would do', async ({ page }) =>
       .filter({ hasText: /does harm/ })
       .first(),
   ).toBeVisible();
+  // Only the dragged slider's colours stay true.
+  const words = page.getByTestId('dial-ahead');
+  await expect(words.nth(1)).toBeVisible();
+  await words
+    .first()
+    .locator('..')
+    .getByRole('slider')
+    .hover({ position: { x: 4, y: 8 } });
+  await page.mouse.down();
+  await expect(words).toHaveCount(1);
 });
 
 test('Compare shows two maps, and Back returns to them after a press', async ({ page }) => {

@@ -16,16 +16,18 @@ export type Effects = AllEffects & { readonly run: Simulation };
 const WORKER_EVENTS = 2000;
 const REST_POLL_MS = 100;
 
-const effectsOf = derived(async ({ signal }: Job, run: Simulation, before: Scenario | undefined) => {
-  // The work takes frames from a moving picture, so unless it answers an edit it starts at a rest.
-  while (!before && session.getState().playing && !session.getState().isResting) await delay(REST_POLL_MS, signal);
-  const here = () => schedule(allEffects(run, before), { signal, priority: before ? 'high' : 'low' });
-  const found =
-    isLarge(run) && (before !== undefined || run.scenario.faults.length > 0)
-      ? import('../worker/ask.ts').then(({ ask }) => ask(run, 'effects', before, { signal }), here)
-      : here();
-  return found.then((effects): Effects => ({ ...effects, run }), logFailure);
-});
+const effectsOf = derived(
+  async ({ signal }: Job<Effects | undefined>, run: Simulation, before: Scenario | undefined) => {
+    // The work takes frames from a moving picture, so unless it answers an edit it starts at a rest.
+    while (!before && session.getState().playing && !session.getState().isResting) await delay(REST_POLL_MS, signal);
+    const here = () => schedule(allEffects(run, before), { signal, priority: before ? 'high' : 'low' });
+    const found =
+      isLarge(run) && (before !== undefined || run.scenario.faults.length > 0)
+        ? import('../worker/ask.ts').then(({ ask }) => ask(run, 'effects', before, { signal }), here)
+        : here();
+    return found.then((effects) => ({ ...effects, run }), logFailure);
+  },
+);
 
 /** undefined until they are known, and while the run's future is hidden. */
 export function useEffects(): Effects | undefined {

@@ -9,7 +9,7 @@ import { classes } from '../../views/ui/classes.ts';
 import controls from '../../views/ui/controls.module.css';
 import { extra } from '../../views/ui/lazy.tsx';
 import { useGrown } from '../../views/ui/use-grown.ts';
-import { EditAnswer } from '../effects/edit-answer.tsx';
+import { EditAnswer, PathView } from '../effects/edit-answer.tsx';
 import { PictureFooter } from '../player/picture-footer.tsx';
 import player from '../player/player.module.css';
 import { playOn, startRun } from '../player/playing.ts';
@@ -23,6 +23,7 @@ import { FailureBoundary } from '../shell/failure-boundary.tsx';
 import { borrowSession, useBorrower } from '../state/borrowed-session.ts';
 import { currentLink } from '../state/current-run.ts';
 import { session, useSession } from '../state/session.ts';
+import { useUi } from '../state/ui.ts';
 import styles from './front-player.module.css';
 import { crashLeader, frontRun } from './front-run.ts';
 
@@ -35,6 +36,7 @@ export function FrontPlayer() {
   const isTold = useSession(({ chapter, cursor, playing }) => chapter !== undefined && (cursor > 0 || !playing));
   const hasBegun = useGrown((before?: boolean) => before === true || isTold);
   const lanes = useSession(({ simulation }) => simulation.trace.lanes.length);
+  const path = useUi((state) => state.path);
   const isOpen = useBorrower(({ run }) => run !== undefined);
   // Each navigation returns the session, even one that stays on this page.
   useLayoutEffect(() => {
@@ -46,17 +48,17 @@ export function FrontPlayer() {
         <FailureBoundary what={strings.runTitle}>
           <div className={styles.head}>
             <h2>{strings.runTitle}</h2>
-            <div className={player.words}>
+            <div className={player.words} hidden={!!path}>
               <Sentence figure={undefined} />
             </div>
           </div>
           <div className={player.picture} data-figure>
-            <Scene />
+            {path ? <PathView answer={path} /> : <Scene />}
           </div>
           <EditAnswer /> <PictureFooter />
           <Buttons />
-          <div className={styles.timeline} style={{ height: 32 + 18 * lanes }}>
-            {hasBegun && <FrontTimeline />}
+          <div className={styles.timeline} hidden={!!path} style={{ height: 32 + 18 * lanes }}>
+            {hasBegun && !path && <FrontTimeline />}
           </div>
           <ChapterStrip />
         </FailureBoundary>

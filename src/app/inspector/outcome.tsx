@@ -1,4 +1,5 @@
-/** The inspector's footer: the run's outcome and a summary of its claims. Pressing it opens the Claims tab. */
+/** The inspector's footer: the run's outcome and a summary of its claims. Pressing the summary opens the Claims tab. */
+
 import { ChevronRight } from 'lucide-react';
 import * as strings from '#strings/inspector.ts';
 import { timeText } from '../../core/base/words.ts';
@@ -7,6 +8,7 @@ import type { Findings } from '../../story/findings.ts';
 import { findOutcome } from '../../story/outcome/outcome.ts';
 import { countOf, type ShownClaim } from '../../story/standing.ts';
 import { EffectList } from '../effects/effect-list.tsx';
+import { useToldOutcome } from '../effects/told-outcome.ts';
 import { OutcomeAhead, useDragged } from '../map/drag-outcome.tsx';
 import { useSession, useSimulation } from '../state/session.ts';
 import { showView, useUi } from '../state/ui.ts';
@@ -31,21 +33,28 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   const addsNews = outcome?.result === 'broken' || simulation.protocol.outcome !== undefined;
   const needsRoom = useUi(({ tab }) => tab === 'rules') && simulation.scenario.rules !== undefined;
   const isAhead = useDragged() !== undefined;
-  const isShown = !isAhead && outcome !== undefined && (isAllowed || (addsNews && !isBrief));
+  const told = useToldOutcome();
+  const isShown = !isAhead && told === undefined && outcome !== undefined && (isAllowed || (addsNews && !isBrief));
   return (
-    <button type="button" className={styles.outcome} onClick={() => showView('claims')}>
+    <div className={styles.outcome}>
       {isAhead && <OutcomeAhead />}
       {isShown && (
         <span className={styles.ending} data-result={outcome.result} data-testid="outcome">
           <strong>{strings.inTheEnd}</strong> {named(outcome.text)}
         </span>
-      )}{' '}
-      {!needsRoom && <EffectList outcome={isShown ? outcome.text : ''} />}
-      <span className={styles.summary} data-result={isAllowed ? 'open' : result} data-testid="claims-summary">
+      )}
+      {!needsRoom && <EffectList outcome={isShown ? outcome.text : told} />}
+      <button
+        type="button"
+        onClick={() => showView('claims')}
+        className={styles.summary}
+        data-result={isAllowed ? 'open' : result}
+        data-testid="claims-summary"
+      >
         {isAllowed && !isGoalReached ? `– ${strings.noClaimForbids}` : text}
         <ChevronRight size={15} aria-hidden="true" />
-      </span>
-    </button>
+      </button>
+    </div>
   );
 }
 
@@ -64,10 +73,6 @@ function summaryOf(claims: readonly ShownClaim[], { status, reached }: Findings)
       result: 'open',
       text: awaited > 0 ? `… ${strings.undecided(strings.countClaims(awaited))}` : `– ${strings.noClaimApplies}`,
     };
-  const held = `✓ ${strings.hold(strings.countClaims(holding), holding === 1)}`;
-  if (awaited === 0) return { result: 'fine', text: `${held} ${extent}` };
-  return {
-    result: 'fine',
-    text: `${status === 'finished' ? held : `${held} ${extent}`}, ${strings.undecided(String(awaited))}`,
-  };
+  // An awaited claim is no bad news, and the Claims tab lists it.
+  return { result: 'fine', text: `✓ ${strings.hold(strings.countClaims(holding), holding === 1)} ${extent}` };
 }

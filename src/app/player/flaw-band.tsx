@@ -15,7 +15,7 @@ import { session, useScenario, useSession } from '../state/session.ts';
 import { useUi } from '../state/ui.ts';
 import styles from './flaw-band.module.css';
 
-const flawPlaceOf = derived((job: Job, run: Simulation) => schedule(findFlawPlace(run), job));
+const flawPlaceOf = derived((job: Job<FlawPlace | undefined>, run: Simulation) => schedule(findFlawPlace(run), job));
 
 export function FlawBand() {
   const scenario = useScenario();

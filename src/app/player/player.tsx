@@ -9,7 +9,7 @@ import { Enlarged } from '../../views/ui/enlarged.tsx';
 import { extra, lazy } from '../../views/ui/lazy.tsx';
 import { useSize } from '../../views/ui/use-size.ts';
 import { WithClipEffects } from '../effects/clip-effects.tsx';
-import { EditAnswer } from '../effects/edit-answer.tsx';
+import { EditAnswer, PathView } from '../effects/edit-answer.tsx';
 import { OutcomeAhead, useDragged } from '../map/drag-outcome.tsx';
 import { FailureBoundary } from '../shell/failure-boundary.tsx';
 import { useSession } from '../state/session.ts';
@@ -66,7 +66,9 @@ export function Player(props: PlayerProps) {
 }
 
 function Parts(props: PlayerProps) {
-  const { className, aside, divider, picture, pictureScale, sentence, tools, hasFaults = true } = props;
+  const { className, aside, divider, pictureScale, sentence, tools, hasFaults = true } = props;
+  const path = useUi((state) => state.path);
+  const picture = path ? <PathView answer={path} /> : props.picture;
   useShownPlayer();
   const box = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(box) ?? {};
@@ -80,13 +82,17 @@ function Parts(props: PlayerProps) {
   const opening = useSession((state) => state.opening);
   const told = sentence ?? (!isAsked && <Sentence figure={view.pane === 'timeline' ? undefined : view.figure?.id} />);
   const words = view.map && !picture ? <MapHeading fault={view.map}>{told}</MapHeading> : told;
-  const hasTimeline = !picture && view.pane !== 'stage';
+  const hasTimeline = path !== undefined || (!picture && view.pane !== 'stage');
   const drawn = picture || <Picture {...view} hasFaults={hasFaults} />;
   return (
     <div ref={box} className={classes(styles.player, className)}>
-      <div className={styles.parts} data-has-aside={Boolean(aside)} data-pane={view.map ? 'map' : view.pane}>
+      <div
+        className={styles.parts}
+        data-has-aside={Boolean(aside)}
+        data-pane={path ? 'both' : view.map ? 'map' : view.pane}
+      >
         <section className={classes(controls.card, styles.card)} aria-label={strings.figure}>
-          <div className={styles.head}>
+          <div className={styles.head} hidden={path !== undefined}>
             {words && (
               <div className={styles.words}>
                 <FailureBoundary key={opening} what={strings.figurePart}>

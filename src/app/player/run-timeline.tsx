@@ -7,6 +7,7 @@ import { strokesOf } from '../../core/sim/trace/strokes.ts';
 import { captionerOf } from '../../draw/timeline/captions.ts';
 import type { Change } from '../../draw/timeline/change.ts';
 import { firstRolesOf } from '../../draw/timeline/first-roles.ts';
+import type { Spotlight } from '../../draw/timeline/spotlight.ts';
 import { chapterOf } from '../../store/chapter.ts';
 import type { FoldedAxis } from '../../story/view/view.ts';
 import { Timeline } from '../../views/timeline/timeline.tsx';
@@ -35,16 +36,18 @@ interface RunTimelineProps {
   readonly change?: Change | undefined;
   /** Without the track of faults and the switches. */
   readonly isBare?: boolean;
+  /** An effect's path, which takes the place of the moments. */
+  readonly path?: Spotlight;
 }
 
-export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) {
+export function RunTimeline({ name, change, isBare = false, path }: RunTimelineProps) {
   useShownTimeline();
   const simulation = useLiveSimulation();
   const opening = useSession((state) => state.opening);
   const { trace, protocol, reached } = simulation;
   const scenario = useSession(({ recording }) => recording?.draft) ?? simulation.scenario;
   const { verdicts, matches } = useFindings(simulation);
-  const folding = useFolding(simulation);
+  const folding = useFolding(simulation, path);
   const window = useSession((state) => (folding && !state.isWindowChosen ? undefined : state.window));
   const say = useMemo(() => captionerOf(simulation), [simulation]);
   const forked = useSession((state) => state.reference !== undefined);
@@ -59,7 +62,7 @@ export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) 
   const isAsked = asking !== undefined && asking !== 'event';
   // While the run is held, the user chooses what happens next, and moves are listed elsewhere.
   const isHeld = useIsHeld() && !isBare;
-  const sheet = useSheet(simulation, !isBare && !isHeld);
+  const sheet = useSheet(simulation, !isBare && !isHeld && !path);
   return (
     <Timeline
       key={opening}
@@ -75,7 +78,8 @@ export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) 
       window={window}
       folding={folding}
       say={say}
-      spotlight={spotlight}
+      spotlight={path ?? spotlight}
+      frozen={path !== undefined}
       onTrueTime={forked ? undefined : session.showTrueTime}
       onAxis={reportAxis}
       cursor={cursor}
@@ -104,11 +108,12 @@ export function RunTimeline({ name, change, isBare = false }: RunTimelineProps) 
 }
 
 /** The two runs of a what-if are aligned by true time. */
-function useFolding(run: Simulation): Folding | undefined {
+function useFolding(run: Simulation, path: Spotlight | undefined): Folding | undefined {
   // The event that a lesson asks for must not be folded away.
   const isPicking = useUi(({ asking }) => asking === 'event') && !run.protocol.logicalClock;
-  const isFolded = useSession(({ isTrueTime, reference }) => !isTrueTime && reference === undefined) && !isPicking;
-  const chapter = useSession((state) => chapterOf(run, state.chapter));
+  const isFolded = useSession(({ isTrueTime, reference }) => !isTrueTime && (!reference || !!path)) && !isPicking;
+  const ofPath = useMemo(() => path && { ...path.span, moments: [] }, [path]);
+  const chapter = useSession((state) => ofPath ?? chapterOf(run, state.chapter));
   const isHeld = useSession(({ dragBase, isAxisKept }) => dragBase !== undefined || isAxisKept);
   const isAsked = useUi(({ asking }) => asking !== undefined && asking !== 'event');
   const hiddenFrom = useSession(({ playing, cursor }) => (isAsked && !playing ? Math.floor(cursor) : undefined));

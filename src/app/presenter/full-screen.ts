@@ -10,12 +10,13 @@ let isFullScreen = false;
 /** Handles Escape: closes the topmost overlay, or ends the presentation if there is none. */
 export function closeTop(): void {
   const { blank, code, pen } = usePresenting.getState();
-  const { dialog, popover } = useUi.getState();
+  const { dialog, popover, path } = useUi.getState();
   if (dialog !== undefined) openDialog(undefined);
   else if (popover !== undefined) closePopover();
   else if (blank) usePresenting.setState({ blank: false });
   else if (code) usePresenting.setState({ code: false });
   else if (pen) usePresenting.setState({ pen: false });
+  else if (path) useUi.setState({ path: undefined });
   else stopPresenting();
 }
 

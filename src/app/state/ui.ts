@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import type { ClockKind } from '../../core/sim/trace/logical-clock.ts';
 import { figureNamed, figureTitles } from '../../protocols/figure-titles.ts';
+import type { Effect } from '../../story/effects/effect.ts';
 import type { Selection, Target } from '../../story/view/selection.ts';
 import type { Anchor } from '../../views/intents.ts';
 import { keep, kept } from '../browser/storage.ts';
@@ -15,6 +16,9 @@ export type Dialog = 'share' | 'keys' | 'palette' | 'explore' | 'import';
 export type ShareTab = 'link' | 'embed' | 'slides' | 'handout' | 'film' | 'more';
 /** What the player shows. `stage`: a figure. `both`: the figure above the timeline. */
 export type Pane = 'stage' | 'timeline' | 'both';
+
+/** An effect, and the fault or edit that has it. */
+export type Answer = Effect & { readonly label: string };
 
 interface Ui {
   readonly dialog: Dialog | undefined;
@@ -34,6 +38,8 @@ interface Ui {
   readonly shownPane: Pane;
   /** The chosen figure. If the protocol has none of that name, its first is shown. */
   readonly figure: string | undefined;
+  /** The effect whose path is shown in place of the picture. */
+  readonly path?: Answer | undefined;
   readonly statechartOf: ProcessId | undefined;
   readonly theme: ThemeChoice;
   /** Single-letter keys can be switched off (WCAG 2.1.4). */

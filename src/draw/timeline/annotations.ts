@@ -20,6 +20,7 @@ import { drawOperations } from './draw-operations.ts';
 import { drawLitReason, drawWaits, litArrows, litNotes } from './draw-spotlight.ts';
 import { drawComparison, drawHeads, drawOmissions, drawStamps } from './draw-stamps.ts';
 import { drawValues } from './draw-values.ts';
+import { drawSteps } from './effect-path.ts';
 import type { Flight } from './endings.ts';
 import { drawBand } from './epochs.ts';
 import { describeFault } from './fault-label.ts';
@@ -52,6 +53,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
   const taken = freePlot(input);
   const clocks = clocksOf(known);
   const fixed = drawFixed({ ...known, until }, clocks, taken);
+  const steps = spotlight ? drawSteps(input, spotlight, taken) : [];
   const barriers = barriersOf(known, (fault) => withNames(input.named, describeFault(fault)));
   const routed = spotlight ? litArrows({ ...input, clocks }, spotlight, now) : [];
   const others = linesOf(input, flightsOf(known)).filter(({ sends }) => !sends.some((send) => isLit(spotlight, send)));
@@ -109,7 +111,7 @@ export function drawAnnotations(input: AnnotationInput): Annotations {
     ],
     words: [...band, ...fixed.words, ...marks, ...words],
     focus: [...arrows.flatMap(({ shapes }) => shapes), ...notes, ...values, ...reason],
-    stamps: drawStamps(trace, clocks, hues, now),
+    stamps: [...drawStamps(trace, clocks, hues, now), ...steps],
   };
   return { arrows, layers };
 }

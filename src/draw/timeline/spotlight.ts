@@ -44,6 +44,8 @@ export interface Spotlight {
   readonly values: readonly LaneValues[];
   /** It also comes from `withValues`. */
   readonly reason?: Reason | undefined;
+  /** On an effect's path: the event of each told step, which gets that step's number. */
+  readonly steps?: readonly (EventId | undefined)[];
   /** Its words could answer an open question. */
   readonly isSilent?: boolean;
   /** The part of the run that must be in view. */

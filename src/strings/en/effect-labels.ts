@@ -19,3 +19,6 @@ export const yourEdit = (label: string) => `Your edit (${label})`;
 export const moreTime = 'More time';
 
 export const outage = 'out of service';
+export const showPath = 'Show how';
+export const pathOfEffect = 'Path of the effect';
+export const closePath = 'Close';

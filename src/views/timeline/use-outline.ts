@@ -15,7 +15,7 @@ import { type Spacing, spacingOf } from '../../story/view/spacing.ts';
 export interface Folding extends Pick<OutlineOptions, 'hiddenFrom'> {
   readonly run: Simulation;
   /** undefined: the run's moments are not known yet. */
-  readonly chapter: Chapter | undefined;
+  readonly chapter: Pick<Chapter, 'from' | 'to' | 'moments'> | undefined;
   /** The axis must not move, as during a drag. */
   readonly isHeld: boolean;
   readonly glides: boolean;

@@ -43,7 +43,7 @@ export interface Story {
 }
 
 /** In ems. */
-const ROOM = { fault: 7, allFaults: 30, led: 7, vacant: 4.4, role: 3.5, wait: 7 } as const;
+const ROOM = { fault: 7, allFaults: 30, led: 7, vacant: 4.4, role: 3.5, wait: 7, step: 2 } as const;
 /** More messages than these bury a story. */
 export const MAX_FLIGHTS = 32;
 /** More spans of one kind get no room of their own. */
@@ -119,6 +119,8 @@ export function partOf(run: Simulation, spotlight: Spotlight, isCurrent: boolean
         isCurrent,
       })),
     );
+  for (const event of spotlight.steps ?? [])
+    if (event !== undefined) needs.push({ from: trace.at(event), to: trace.at(event), room: ROOM.step, isCurrent });
   if (isCurrent && wait) needs.push({ ...wait, room: ROOM.wait, isCurrent });
   const events = [moment.event ?? [], isCurrent ? [...notes.map(({ event }) => event), ...evidence] : []].flat();
   return { flights, events, needs, moment };
