@@ -49,7 +49,7 @@ export function Verdict({ label, verdict }: Pick<Answer, 'label' | 'verdict'>) {
 /** Its events belong to this run, so any other run closes it, as does playing. */
 function showPath(path: Answer): void {
   session.play(false);
-  session.select(undefined);
+  session.setState({ selection: undefined, notice: undefined });
   useUi.setState({ path, popover: undefined });
   const stop = session.subscribe(({ simulation, playing }, before) => {
     if (simulation === before.simulation && !playing) return;

@@ -47,8 +47,7 @@ export function PathView({ answer }: { readonly answer: Answer }) {
           {strings.closePath}
         </button>
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long path scrolls */}
-      <div className={styles.words} tabIndex={0}>
+      <div className={styles.words}>
         <ol>
           {answer.steps.map(({ event, text }) => (
             <li key={text} data-drawn={event !== undefined}>

@@ -34,7 +34,10 @@ export function Outcome({ isBrief }: { readonly isBrief: boolean }) {
   const needsRoom = useUi(({ tab }) => tab === 'rules') && simulation.scenario.rules !== undefined;
   const isAhead = useDragged() !== undefined;
   const told = useToldOutcome();
-  const isShown = !isAhead && told === undefined && outcome !== undefined && (isAllowed || (addsNews && !isBrief));
+  // A path ends with its own result.
+  const hasPath = useUi(({ path }) => path !== undefined);
+  const isShown =
+    !isAhead && !hasPath && told === undefined && outcome !== undefined && (isAllowed || (addsNews && !isBrief));
   return (
     <div className={styles.outcome}>
       {isAhead && <OutcomeAhead />}

@@ -116,7 +116,7 @@ function Parts(props: PlayerProps) {
               </Enlarged>
             )}
           </div>
-          {!picture && !view.chosenMap && <FlawBand />}
+          {!props.picture && !view.chosenMap && <FlawBand />}
           <EditAnswer />
           <DragAnswer />
           {props.view === undefined && !picture && !view.chosenMap && pictureScale === undefined && (
