@@ -73,10 +73,7 @@ function Parts(props: PlayerProps) {
   const box = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(box) ?? {};
   const view = useView(props.view, width > ROOM_FOR_BOTH.width && height >= ROOM_FOR_BOTH.height);
-  useEffect(() => {
-    useUi.setState({ shownPane: view.pane });
-    return () => useUi.setState({ shownPane: 'stage' });
-  }, [view.pane]);
+  useEffect(() => reportPane(view.pane), [view.pane]);
   // The sentence could give away the answer to a question.
   const isAsked = useUi((state) => state.hidesNotes);
   const opening = useSession((state) => state.opening);
@@ -138,6 +135,11 @@ function Parts(props: PlayerProps) {
       </div>
     </div>
   );
+}
+
+function reportPane(shownPane: View['pane']): () => void {
+  useUi.setState({ shownPane });
+  return () => useUi.setState({ shownPane: 'stage' });
 }
 
 /** For a player without the outcome beside it. It covers the sentence, so that nothing moves under the pointer. */
