@@ -7,7 +7,7 @@ import { changeView, placeOf } from '../../story/view/spacing.ts';
 import { pan, type TimeSpan, fit as whole, zoom } from '../../story/view/time-span.ts';
 import { shownWindow } from '../../story/view/view.ts';
 import { goToMoment } from '../player/playing.ts';
-import { selectedProcess } from '../popover/fault-actions.ts';
+import { selectedProcess } from '../popover/edit-at.ts';
 import { currentPage } from '../routing/page.ts';
 import { applyTheme, nextTheme } from '../shell/theme.ts';
 import { present } from '../state/presenting.ts';

@@ -6,6 +6,7 @@ import { StatechartFigure } from '../../views/statechart/statechart-figure.tsx';
 import controls from '../../views/ui/controls.module.css';
 import { lazy } from '../../views/ui/lazy.tsx';
 import { useLesson } from '../lessons/open-lesson.ts';
+import { moveFaultTo } from '../popover/fault-actions.ts';
 import { useHasHold } from '../state/session.ts';
 import { chooseRule, useUi } from '../state/ui.ts';
 import { useFlawPlace } from './flaw-band.tsx';
@@ -46,6 +47,7 @@ export function SceneCard({ figure }: { readonly figure?: string }) {
         {...atPlayhead}
         figure={figure}
         isMain
+        onMoveFault={moveFaultTo}
         hasKey={!isStory}
         moment={moment}
         annotate={(picture) => pictureWithFlaw(picture, place, atPlayhead.world.at)}

@@ -1,10 +1,13 @@
+import * as strings from '#strings/faults.ts';
 import { worldAt } from '../../core/sim/engine/simulation.ts';
-import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
-import { startingAt } from '../../store/edits.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
+import { addFault } from '../../store/edits.ts';
 import { rateOf } from '../../store/tempo.ts';
 import { upcoming } from '../../store/upcoming.ts';
+import { fittedToModel } from '../../story/excluded-fault.ts';
+import { withNames } from '../../story/names.ts';
 import { usePrefersReducedMotion } from '../browser/use-reduced-motion.ts';
-import { add, moveFault, now } from '../popover/fault-actions.ts';
+import { editAt, now } from '../popover/edit-at.ts';
 import { knownPlayhead, session, useCursor, useSession, useSimulation } from '../state/session.ts';
 import { openPopover, useUi } from '../state/ui.ts';
 
@@ -26,18 +29,12 @@ export function useAtPlayhead() {
     onOpen: openPopover,
     onSeek: session.seek,
     onCutAcross: partition,
-    onMoveFault: moveFaultTo,
   };
 }
 
 function partition(groups: readonly (readonly ProcessId[])[]): void {
-  add({ kind: 'partition', at: now(), groups });
-}
-
-/** The fault keeps its length. A figure shows only the past, so the playhead follows a fault that moves beyond it. */
-function moveFaultTo(index: number, at: TrueTime): void {
-  const fault = session.getState().simulation.scenario.faults[index];
-  if (fault === undefined || fault.at === at) return;
-  if (at > session.getState().cursor) session.seek(at);
-  moveFault(index, startingAt(fault, at), true);
+  const run = session.getState().simulation;
+  const fault = fittedToModel({ kind: 'partition', at: now(), groups }, run.scenario);
+  const sides = groups.map((group) => group.join(', ')).join(' | ');
+  editAt(fault.at, addFault(fault), withNames(run, strings.partition(sides)));
 }

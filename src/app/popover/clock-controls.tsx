@@ -9,7 +9,8 @@ import styles from '../../views/ui/controls.module.css';
 import { NumberField } from '../controls/number-field.tsx';
 import { Slider } from '../controls/slider.tsx';
 import { useSession } from '../state/session.ts';
-import { add, now } from './fault-actions.ts';
+import { now } from './edit-at.ts';
+import { add } from './fault-actions.ts';
 
 const SLIDER_SKEW_MS = 500;
 const SLIDER_DRIFT_PPM = 500_000;

@@ -2,7 +2,7 @@
 import { worldAt } from '../../core/sim/engine/simulation.ts';
 import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
 import { session } from '../state/session.ts';
-import { editAt, now } from './fault-actions.ts';
+import { editAt, now } from './edit-at.ts';
 import { type EditPoint, faultOffer, type Offer } from './offers/offer.ts';
 import { cutOffer, isolateOffer, pauseOffer } from './offers/target-offers.ts';
 

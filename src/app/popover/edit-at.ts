@@ -1,0 +1,35 @@
+/** When and where an edit takes effect. Unlike `fault-actions.ts`, this is in the first load. */
+import { holdAt, lastMoveAt, STEP, withRoomForMove } from '../../core/hand/play.ts';
+import type { ProcessId, TrueTime } from '../../core/sim/scenario.ts';
+import { editMoment } from '../../store/edit-moment.ts';
+import type { Edit } from '../../store/edits.ts';
+import { session } from '../state/session.ts';
+
+/**
+ * The time at which an edit at the playhead takes effect, in µs. During a drag it uses the run from before the drag.
+ */
+export function now(): TrueTime {
+  const { simulation, dragBase, cursor } = session.getState();
+  const run = dragBase ?? simulation;
+  return holdAt(run.scenario, cursor) ? lastMoveAt(run.scenario, cursor) + STEP : editMoment(run, cursor);
+}
+
+/**
+ * Applies an edit that takes effect at `at`. If `at` is `now()`, the playhead advances to it so that the effect is
+ * visible. While the run is held, such an edit becomes the next move.
+ */
+export function editAt(at: TrueTime, edit: Edit, label: string, settled = true): void {
+  const last = at - STEP;
+  const isMove = at === now() && holdAt(session.getState().simulation.scenario, last) !== undefined;
+  session.edit(isMove ? (scenario) => edit(withRoomForMove(scenario, last, at)) : edit, label, settled);
+  const ahead = at - session.getState().cursor;
+  if (ahead > 0 && ahead <= 1000) session.seek(at);
+}
+
+export function selectedProcess(): ProcessId | undefined {
+  const { selection, simulation } = session.getState();
+  if (selection?.kind === 'process') return selection.process;
+  if (selection?.kind !== 'event') return undefined;
+  const lane = simulation.trace.lane(selection.event);
+  return lane < 0 ? undefined : simulation.trace.lanes[lane];
+}
