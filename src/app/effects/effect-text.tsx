@@ -4,7 +4,7 @@ import { ChevronRight } from 'lucide-react';
 import * as strings from '#strings/effect-labels.ts';
 import { EFFECT_WORDS } from '../../story/effects/effect-words.ts';
 import { session } from '../state/session.ts';
-import { type Answer, useUi } from '../state/ui.ts';
+import { type Answer, closePath, useUi } from '../state/ui.ts';
 import { useNames } from '../state/use-names.ts';
 import { type Extent, summaryOf } from './effect-summary.ts';
 import styles from './effects.module.css';
@@ -56,8 +56,4 @@ function showPath(path: Answer): void {
     stop();
     closePath();
   });
-}
-
-export function closePath(): void {
-  useUi.setState({ path: undefined });
 }

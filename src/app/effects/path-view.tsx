@@ -7,9 +7,9 @@ import type { TimeSpan } from '../../story/view/time-span.ts';
 import controls from '../../views/ui/controls.module.css';
 import { RunTimeline } from '../player/run-timeline.tsx';
 import { session, useSession } from '../state/session.ts';
-import { type Answer, useUi } from '../state/ui.ts';
+import { type Answer, closePath, useUi } from '../state/ui.ts';
 import { useNames } from '../state/use-names.ts';
-import { closePath, Verdict } from './effect-text.tsx';
+import { Verdict } from './effect-text.tsx';
 import styles from './path-view.module.css';
 
 export function PathView({ answer }: { readonly answer: Answer }) {

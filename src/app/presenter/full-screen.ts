@@ -2,7 +2,7 @@
 
 import { pageAddress } from '../routing/page-address.ts';
 import { stopPresenting, usePresenting } from '../state/presenting.ts';
-import { closePopover, openDialog, useUi } from '../state/ui.ts';
+import { closePath, closePopover, openDialog, useUi } from '../state/ui.ts';
 
 /** While true, leaving full screen is treated as a press of Escape. */
 let isFullScreen = false;
@@ -16,7 +16,7 @@ export function closeTop(): void {
   else if (blank) usePresenting.setState({ blank: false });
   else if (code) usePresenting.setState({ code: false });
   else if (pen) usePresenting.setState({ pen: false });
-  else if (path) useUi.setState({ path: undefined });
+  else if (path) closePath();
   else stopPresenting();
 }
 

@@ -172,6 +172,10 @@ export function retargetPopover(target: PopoverTarget): void {
   useUi.setState(({ popover }) => ({ popover: popover && { ...popover, target } }));
 }
 
+export function closePath(): void {
+  useUi.setState({ path: undefined });
+}
+
 export function closePopover(): void {
   useUi.setState({ popover: undefined });
 }
