@@ -66,7 +66,7 @@ export function Player(props: PlayerProps) {
 }
 
 function Parts(props: PlayerProps) {
-  const { className, aside, divider, pictureScale, sentence, tools, hasFaults = true } = props;
+  const { className, aside, divider, pictureScale, sentence, tools, span, actions, onStep, hasFaults = true } = props;
   const path = useUi((state) => state.path);
   const picture = path ? <PathView answer={path} /> : props.picture;
   useShownPlayer();
@@ -123,12 +123,7 @@ function Parts(props: PlayerProps) {
         </section>
         <div className={styles.strip} data-strip>
           {/* The timeline has the fault track above its lanes. */}
-          <Strip
-            span={props.span}
-            actions={props.actions}
-            onStep={props.onStep}
-            faults={hasFaults && !hasTimeline ? FAULTS : undefined}
-          />
+          <Strip {...{ span, actions, onStep }} faults={hasFaults && !hasTimeline ? FAULTS : undefined} />
         </div>
         {divider}
         {aside && <div className={styles.aside}>{aside}</div>}
