@@ -99,7 +99,10 @@ function* blameCovering(run: Simulation, effects: Map<number, FaultEffect>, allo
   let enough = faults;
   for (const rank of [...new Set(faults.map(rankOf))].sort((a, b) => b - a).slice(1)) {
     const later = faults.filter((one) => rankOf(one) > rank);
-    if ((yield* compareWithout(run, later, faults, allowance))?.kind !== effect.kind) break;
+    const fewer = yield* compareWithout(run, later, faults, allowance);
+    if (fewer?.kind !== effect.kind) break;
+    // The later faults do other damage in its place, so the run fails either way.
+    if (['broken', 'harm'].includes(fewer.kind) && !effect.result.includes(fewer.result)) return;
     enough = faults.filter((one) => !later.includes(one));
   }
   const causes = enough.filter((one) =>

@@ -60,6 +60,8 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
   if (rule !== undefined) return joined([yield* ofRule(run, rule, oldTexts[rule.id]), elsewhere]);
   if (flaw !== undefined) return joined([strings.ruleNotNeeded(asSentence(flaw.rule)), elsewhere]);
 
+  if (option?.id === 'maxTries' && trace.calls().length > 0 && trace.operations.every(({ status }) => status === 'ok'))
+    return strings.nobodyGivesUp;
   const need = option && unmetNeed(option, scenario, protocol);
   return (
     option &&

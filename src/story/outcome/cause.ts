@@ -46,13 +46,15 @@ export function* firstCauseOf(
   const own = causeOf(run, job);
   const entry = entries.find(({ undone }) => job && [...undone.values()].includes(job));
   if (job === undefined || entry === undefined) return own;
-  const starts = scenario.faults
-    .filter((fault) => fault.at > job.from && isOutageAt(fault, job.until ?? run.reached))
-    .map(({ at }) => at);
+  const since = Math.max(job.from, ...kept.map((index) => scenario.faults[index]?.at ?? 0));
+  const outages = scenario.faults
+    .filter((fault) => fault.at > since && isOutageAt(fault, job.until ?? run.reached))
+    .sort((a, b) => a.at - b.at);
   const allowance = { left: RUN_WORK };
-  for (const start of new Set(starts.sort((a, b) => a - b))) {
-    const faults = scenario.faults.filter((fault) => fault.at < start || isAction(run, fault));
-    if (kept.some((index) => (scenario.faults[index]?.at ?? 0) >= start)) continue;
+  let { faults } = scenario;
+  let text = '';
+  for (const outage of outages.toReversed()) {
+    faults = faults.filter((fault) => (fault !== outage && fault.at <= outage.at) || isAction(run, fault));
     const fewer = yield* extraRun(run, { ...scenario, faults }, allowance);
     const peer =
       fewer &&
@@ -62,14 +64,11 @@ export function* firstCauseOf(
     const same = [...(peer?.undone.values() ?? [])].find(
       ({ from, process }) => from === job.from && (entry.work.isOngoing || process === job.process),
     );
-    const { text } = causeOf(fewer ?? run, same);
-    if (text === '') continue;
-    const since = timeText(start);
-    return own.text.startsWith(text)
-      ? own
-      : { ...own, text: strings.evenWithout(since, text), wait: strings.evenWithout(since, text) };
+    if (fewer === undefined || same === undefined) return own;
+    text = causeOf(fewer, same).text;
   }
-  return own;
+  const wait = strings.evenWithout(timeText(outages[0]?.at ?? 0), text);
+  return own.text.startsWith(text) ? own : { ...own, text: wait, wait };
 }
 
 export function isOutageAt(fault: Fault, at: TrueTime): boolean {
@@ -104,7 +103,12 @@ export function causeOf(run: Simulation, job: Job | undefined): Cause {
   const dated = (at: TrueTime) =>
     ['', hindrance(reached)].includes(hindrance(at)) ? hindrance(at) : strings.atTime(timeText(at), hindrance(at));
   // What is out of order at the end is no cause of an operation that never met it.
-  if (lost !== undefined && blocked.length === 0 && (!isBlocked || ('operation' in job && stopped(until) === ''))) {
+  if (
+    lost !== undefined &&
+    blocked.length === 0 &&
+    (!isBlocked ||
+      ('operation' in job && Object.values(endsOf(trace, lost)).some((id) => id === process) && stopped(until) === ''))
+  ) {
     const wait = isBlocked || !isWaiting ? '' : hindrance(end);
     return { text: joined([tellLost(run, lost), wait]), wait, isWaiting };
   }

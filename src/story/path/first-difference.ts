@@ -10,7 +10,7 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
 import { tellDifference } from '../moments/decision-telling.ts';
 import { momentOfEvent } from '../moments/moment.ts';
-import { type Alignment, shapeOf } from './alignment.ts';
+import { type Aligned, type Alignment, shapeOf } from './alignment.ts';
 import type { Hit } from './hit.ts';
 import { messageOf, timerWords } from './message-words.ts';
 import { reactionAt } from './reactions.ts';
@@ -33,7 +33,17 @@ export function tellStart(alignment: Alignment, root: Point | undefined): Hit | 
       const text = tell(alignment, point);
       if (text) return { text, events: ownEvents(alignment, [point]), at: timeOf(point), isOnWay: point === root };
     }
-  return undefined;
+  return tellOwnType(alignment, alignment.other) ?? tellOwnType(alignment, alignment.now);
+}
+
+/** The first message of a type that only this side sends. */
+function tellOwnType({ now, other }: Alignment, side: Aligned): Hit | undefined {
+  const { trace } = (side === now ? other : now).run;
+  const types = new Set(eventsOfKind(trace, 'send').map((id) => trace.word(id)));
+  const send = eventsOfKind(side.run.trace, 'send').find((id) => !types.has(side.run.trace.word(id)));
+  if (send === undefined) return undefined;
+  const text = (side === now ? strings.newMessage : strings.goneMessage)(messageOf(side.run, send));
+  return { text, events: side === now ? [send] : [], isOnWay: false };
 }
 
 function tellDecision({ now }: Alignment, { side, event }: Point): string | undefined {

@@ -106,7 +106,7 @@ function* reactionsOn(
 ): Pieces<readonly Reaction[]> {
   const { now, other } = alignment;
   const { trace } = now.run;
-  if (main?.side === other) return [main];
+  if (main?.side === other) return main.text === hit?.text ? [] : [main];
   const isHidden = result?.side === other && evidence?.isTold === true;
   const lost = hit?.events.find((id) => trace.kind(id) === 'lost');
   const last = isHidden ? timeOf(result) : until;

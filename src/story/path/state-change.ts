@@ -1,6 +1,8 @@
 /** What an instant changes in the state that a process shows. */
+
 import * as strings from '#strings/paths.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
@@ -24,7 +26,13 @@ export function tellRestart(run: Simulation, begin: EventId, restart: EventId): 
   const lost = changedFacts(run, trace.lane(restart), trace.at(begin), trace.at(restart));
   const time = timeText(trace.at(restart));
   const process = trace.lanes[trace.lane(restart)] ?? '';
-  return lost.length === 0
-    ? strings.restartsAlike(time, process)
-    : strings.restarts(time, process, lost.slice(0, MAX_NAMED), lost.length > MAX_NAMED);
+  if (lost.length > 0) return strings.restarts(time, process, lost.slice(0, MAX_NAMED), lost.length > MAX_NAMED);
+  // Not all of a state is shown, so the disks are compared.
+  const [before, after] = [Math.max(trace.at(begin) - 1, 0), trace.at(restart)].map(
+    (at) => passingWorld(run, at).processes[trace.lane(restart)]?.stable,
+  );
+  const isQuiet = restart + 1 === trace.length || trace.cause(restart + 1) !== restart;
+  if (trace.word(restart) === 'wiped')
+    return (isSame(before, after) ? strings.hadNothingOnDisk : strings.restartsEmpty)(time, process);
+  return isQuiet ? strings.restartsAlike(time, process) : '';
 }

@@ -72,8 +72,10 @@ export const ruleAlwaysSays = (old: string, isYes: boolean, reason: string) =>
 export const ruleNotAsked = (rule: string, section: string) =>
   `No process gets to use this rule, from the part “${section}”: “${rule}”`;
 export const ruleNotNeeded = (rule: string) => `Nothing in this run depends on this rule: “${rule}”`;
-export const mattersIn = (title: string) => `It matters in the run “${title}”. `;
+export const mattersIn = (title: string) => `It matters in the run “${title}”.`;
 export const timerIsSet = (time: string, process: string, timer: string, length: string, before: string) =>
   `At ${time}, ${process} sets its timer “${timer}” to ${length} instead of ${before}.`;
 export const timerIsStopped = (length: string) => `That wait is over after ${length}, before either value.`;
 export const timerOutlastsRun = 'With either value, it has not fired when the run ends.';
+
+export const nobodyGivesUp = 'No client uses up its tries, with either value.';

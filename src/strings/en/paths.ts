@@ -54,5 +54,10 @@ export const nothingNew = (process: string) =>
 
 export const arrivesOnlyHere = (message: string, time: string) =>
   `It takes a further message: ${message} arrives at ${time}.`;
-export const wouldArrive = (message: string, time: string) =>
-  `Only in the run without it does ${message} arrive at ${time}.`;
+export const wouldArrive = (message: string, time: string) => `Without it, ${message} would arrive at ${time}.`;
+
+export const hadNothingOnDisk = (time: string, process: string) =>
+  `At ${time}, ${process} restarts. Its disk held nothing that a fresh start lacks.`;
+export const restartsEmpty = (time: string, process: string) => `At ${time}, ${process} restarts with an empty disk.`;
+export const newMessage = (message: string) => `There is now a new kind of message, such as ${message}.`;
+export const goneMessage = (message: string) => `No message like ${message} is sent any more.`;
