@@ -72,7 +72,7 @@ it.each([
 
 it.each([
   [LEASE, '@632ms skew S1 by=-500ms', 'none', /monotonic clock/],
-  ['lease/holder-dies', '', 'slower', /does not send “renew lease”.*ends its lease.*grants the lease to Client 2/],
+  ['lease/holder-dies', '', 'slower', /does not send “renew lease”.*ends its lease.*Client 2 writes with token 2/],
   ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /goes wrong without it too.*not judged broken/],
   ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /goes wrong without it too.*not judged broken/],
   ['lease/store-leader-dies', '', 'absorbed', /2 of the store’s 3 members/],

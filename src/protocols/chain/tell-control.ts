@@ -115,7 +115,7 @@ export function ofConfiguration(
       phrases: { now },
       focus,
     };
-  const before = earlier.findLast(({ detail }) => detail.epoch === epoch - 1)?.detail.chain ?? [];
+  const before = chainBefore(earlier, epoch, chain) ?? [];
   const out = before.filter((id) => !chain.includes(id));
   return ofRemoval({ process, controller, out, now, focus }, world, scenario);
 }
@@ -209,8 +209,7 @@ export function ofSync(
   const state = serverIn(world, process);
   if (state?.configuration.epoch !== detail.epoch) return undefined;
   const chain = chainOf(state.configuration);
-  const old =
-    stepsIn('configure', past).findLast((one) => one.detail.epoch === detail.epoch - 1)?.detail.chain ?? chain;
+  const old = chainBefore(stepsIn('configure', past), detail.epoch, chain) ?? chain;
   const out = old.filter((one) => !chain.includes(one));
   const cause = out.length > 0 && `The chain goes on without ${listOf(out)}.`;
   const before = predecessorOf(state.configuration, process);
@@ -270,4 +269,14 @@ export function ofSync(
     title: `${process} is ready`,
     focus,
   };
+}
+
+/** A flaw can give the epoch before two chains. A chain comes from the one that shares a server with it. */
+function chainBefore(
+  configured: readonly { readonly detail: { readonly epoch: number; readonly chain: readonly string[] } }[],
+  epoch: number,
+  chain: readonly string[],
+): readonly string[] | undefined {
+  const chains = configured.flatMap(({ detail }) => (detail.epoch === epoch - 1 ? [detail.chain] : []));
+  return chains.findLast((one) => one.some((id) => chain.includes(id))) ?? chains.at(-1);
 }

@@ -47,12 +47,3 @@ export function missedType(fault: Fault, { trace }: RunSoFar): string {
   const send = fault.kind === 'drop' || fault.kind === 'delay' ? findSend(trace, fault.message) : undefined;
   return send === undefined ? '' : trace.word(send);
 }
-
-/** Why a lost request or reply only costs time. */
-export function whyRetried(fault: Fault, effect: string, run: RunSoFar): string | undefined {
-  return fault.kind === 'drop' &&
-    effect === 'slower' &&
-    ['Request', 'Reply', 'Redirect'].includes(missedType(fault, run))
-    ? strings.clientsRetry
-    : undefined;
-}

@@ -13,7 +13,7 @@ import {
   withStatus,
 } from '../../core/sim/define.ts';
 import { roleIn, takesAway } from '../common/leader.ts';
-import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
+import { currentOperation, missedType } from '../common/retries.ts';
 import { ballotText } from './ballot.ts';
 import { those } from './cast.ts';
 import { chosenValues } from './chosen.ts';
@@ -81,5 +81,5 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
   const fewest = Math.min(...reaches);
   if (takesAway(fault, acceptors) && fewest >= quorum && fewest < acceptors.length)
     return `It leaves each running proposer at least ${fewest} of ${acceptors.length} acceptors, and a ballot needs ${quorum}.`;
-  return whyRetried(fault, effect, run);
+  return undefined;
 }

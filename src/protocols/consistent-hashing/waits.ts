@@ -55,7 +55,5 @@ export function whyHarmless(fault: Fault, effect: string, world: World, { trace 
     if (fault.kind === 'drop') return 'The controller repeats its order until the handover is reported done.';
   }
   const isIdle = stateIn(controller, world, stoppedBy(fault)?.process)?.givers.length === 0;
-  return isIdle && effect !== 'slower'
-    ? 'The controller holds no keys: it only changes the list of servers.'
-    : undefined;
+  return isIdle ? 'The controller holds no keys: it only changes the list of servers.' : undefined;
 }

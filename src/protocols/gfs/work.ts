@@ -248,7 +248,5 @@ export function whyHarmless(fault: Fault, effect: string, _: World, run: RunSoFa
     return 'The master keeps listing a replica until it has missed three heartbeats in a row.';
   if (fault.kind === 'drop' && isVersionRepeated(fault.message, trace))
     return 'The master repeats a new version that is not confirmed.';
-  return ['Locate', 'Locations', 'Push', 'Pushed', 'Append'].includes(type ?? '') && effect === 'slower'
-    ? 'That attempt had written nothing, and the client tries again.'
-    : undefined;
+  return undefined;
 }

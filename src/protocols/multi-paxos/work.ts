@@ -18,7 +18,7 @@ import {
 } from '../../core/sim/define.ts';
 import { hasWipe } from '../common/has-wipe.ts';
 import { type Cluster, clusterWait, leaderWork, roleIn, whyMajority, workingLeader } from '../common/leader.ts';
-import { missedType, whyRetried } from '../common/retries.ts';
+import { missedType } from '../common/retries.ts';
 import { compareBallots } from '../consensus/ballot.ts';
 import { votesFor } from './leader.ts';
 import { commandText, stepsIn } from './messages.ts';
@@ -108,5 +108,5 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
     return 'A slot needs only a majority, and a leader repeats a proposal that stays open.';
   if (type === 'Chosen') return 'A server that misses a chosen value asks for it when it gets a heartbeat.';
   if (type === 'Prepare' || type === 'Promise') return 'Phase 1 needs only a majority, and is repeated if it fails.';
-  return whyRetried(fault, effect, run) ?? whyMajority(clusterOf(world), fault);
+  return whyMajority(clusterOf(world), fault);
 }

@@ -16,7 +16,7 @@ import {
 } from '../../core/sim/define.ts';
 import { takesAway } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';
-import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
+import { currentOperation, missedType } from '../common/retries.ts';
 import { liarsAt } from './lies.ts';
 import { commandText, stepsIn } from './messages.ts';
 import { votesFor } from './phases.ts';
@@ -97,7 +97,7 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
   const liars = liarsAt(run.scenario, world.at);
   const type = missedType(fault, run);
   if (fault.kind === 'duplicate') return 'Each request, vote and reply counts only once.';
-  if (type === 'Request') return whyRetried(fault, effect, run);
+  if (type === 'Request') return undefined;
   if (effect === 'absorbed' && type === 'Reply')
     return `A client needs only ${replyQuorumOf(all, flaws)} of ${all} replies.`;
   if (effect === 'absorbed' && type !== '' && quorum < all && keepsUp(fault, run))

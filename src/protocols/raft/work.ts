@@ -17,7 +17,7 @@ import {
   type World,
 } from '../../core/sim/define.ts';
 import { type Cluster, clusterWait, type Groups, leaderWork, roleIn, whyMajority } from '../common/leader.ts';
-import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
+import { currentOperation, missedType } from '../common/retries.ts';
 import { votesOf } from './describe.ts';
 import { compactedIndex, lastIndex, termAt } from './log.ts';
 import { raftProcess } from './machine.ts';
@@ -95,5 +95,5 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
   const type = missedType(fault, run);
   if (type.startsWith('Append')) return strings.leaderRepeats;
   if (type.includes('Vote')) return strings.candidateRepeats;
-  return whyRetried(fault, effect, run) ?? whyMajority(clusterOf(world), fault);
+  return whyMajority(clusterOf(world), fault);
 }

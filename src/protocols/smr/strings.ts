@@ -48,7 +48,7 @@ export const readsOwnClock = (process: string) =>
 export const putsAtIndex = (process: string, command: string, index: number) =>
   `${process}, the sequencer, puts ${command} at index ${index}. That is its place for every replica.`;
 export const changesNothing = (process: string, command: string, index: number) =>
-  `A repeated request puts ${command} into the log again. ${process} has applied it before, so at index ${index} it changes nothing.`;
+  `${process} gets ${command} a second time. It has applied that request before, so at index ${index} it changes nothing.`;
 export const replays = (process: string, index: number) =>
   `${process} restarts with an empty memory. It replays its log from index 1 to ${index}: that restores its state.`;
 export const ordersDiffer = (names: readonly string[], count: number) =>

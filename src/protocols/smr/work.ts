@@ -24,7 +24,7 @@ import {
 import { hasWipe } from '../common/has-wipe.ts';
 import { takesAway } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';
-import { currentOperation, missedType, whyRetried } from '../common/retries.ts';
+import { currentOperation, missedType } from '../common/retries.ts';
 import { stepsIn } from './messages.ts';
 import { replica } from './replica.ts';
 import { digestOf } from './state-machine.ts';
@@ -149,5 +149,5 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
     )
   )
     return strings.needsNoReplica;
-  return whyRetried(fault, effect, run);
+  return undefined;
 }

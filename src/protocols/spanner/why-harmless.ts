@@ -1,13 +1,10 @@
-/** Why a fault did little. */
-import { listOf } from '../../core/base/words.ts';
 import { type Fault, inReach, type RunSoFar, type Trace, type World } from '../../core/sim/define.ts';
 import { findSend } from '../../core/sim/trace/find-send.ts';
 import { ACCOUNTS, accountOf, GROUPS } from './accounts.ts';
-import { isAbout, leaderOf, oldLeaderAsked, RECENT } from './history.ts';
+import { isAbout, leaderOf } from './history.ts';
 import { stepsIn } from './messages.ts';
 
 export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  if (effect === 'slower') return whyClientsWait(fault, run);
   if (fault.kind === 'trigger' && fault.timer === 'heartbeat' && effect !== 'none')
     return 'An early heartbeat only tells the followers sooner what is in the leader’s log.';
   if ('message' in fault) return whyMessageIsHarmless(fault, run.trace);
@@ -16,19 +13,6 @@ export function whyHarmless(fault: Fault, effect: string, world: World, run: Run
     whySlowClockIsHarmless(fault, run) ??
     (effect === 'none' ? undefined : whyOutageIsHarmless(fault, world, run))
   );
-}
-
-function whyClientsWait(fault: Fault, { scenario, trace }: RunSoFar): string | undefined {
-  if (!('process' in fault)) return undefined;
-  const isElection = fault.kind === 'trigger' && fault.timer === 'electionTimeout';
-  const old = leaderOf(trace.prefix(trace.countAt(fault.at)), accountOf(fault.process));
-  if (!isElection && !(fault.process === old && ['crash', 'pause', 'isolate'].includes(fault.kind))) return undefined;
-  const misled = scenario.clients.filter((process) =>
-    stepsIn('ask-again', trace, { process, ...RECENT }).some(
-      ({ id, at, detail }) => at > fault.at && oldLeaderAsked(trace, id, detail.silent) === old,
-    ),
-  );
-  return misled.length > 0 ? `${listOf(misled)} asked the old leader, and waited for a timeout.` : undefined;
 }
 
 function whySlowClockIsHarmless(fault: Fault, { trace }: RunSoFar): string | undefined {

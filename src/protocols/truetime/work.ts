@@ -71,7 +71,7 @@ export function whyHarmless(
   { scenario, trace }: EndedRun,
 ): string | undefined {
   const { processes } = scenario;
-  if (effect === 'slower') return undefined;
+
   const ends =
     'message' in fault
       ? fault.message.split(/[-.]/, 2)

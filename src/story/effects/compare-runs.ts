@@ -86,7 +86,7 @@ export function* compareRuns(
     return { ...gain, verdict: mayImprove ? 'better' : 'hides', result, isHiding: true };
   }
   if (slower !== undefined) {
-    const less = changes.find(({ kind }) => kind === 'better')?.text;
+    const less = measures.find(({ gist }) => gist?.topic)?.text;
     return { ...slower, verdict: 'slower', result: joined([slower.result, less, anyway]) };
   }
   const faster = mayImprove && changes.find(({ kind }) => kind === 'faster');
@@ -171,7 +171,7 @@ function ofUndone(now: Account, other: Account): Found | undefined {
     entries.reduce((sum, one) => sum + countIn(one, statuses) - countIn(peerOf(one, other), statuses), 0);
   const amount = tellEntries(entries);
   const before = tellEntries(
-    entries.flatMap((one) => peerOf(one, other) ?? []).filter(({ status }) => status === 'short'),
+    entries.flatMap((one) => peerOf(one, other) ?? []).filter(({ status }) => status !== 'done'),
   );
   const [job = firstUndone(entries), peer] = newFailures(entries, other)[0] ?? [];
   return {

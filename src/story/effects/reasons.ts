@@ -14,7 +14,7 @@ import { tellLost } from '../path/message-words.ts';
 import type { EffectKind } from './effect.ts';
 
 /** The fault must have been applied, unless its effect is unknown. A protocol's reasons hold only while its system works. */
-export function reasonFor(run: Simulation, index: number, kind: EffectKind, isWorking: boolean): string | undefined {
+export function reasonFor(run: Simulation, index: number, kind: EffectKind, isWorking = true): string | undefined {
   if (kind !== 'none' && kind !== 'absorbed') return undefined;
   const { scenario, protocol, trace } = run;
   const fault = present(scenario.faults[index], 'fault');

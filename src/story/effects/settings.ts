@@ -3,19 +3,17 @@
 import * as strings from '#strings/effects.ts';
 import { partitionPoint } from '../../core/base/count-while.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { asSentence, joined, roundedLength, timeText } from '../../core/base/words.ts';
+import { asSentence, joined, lengthText, roundedLength, timeText } from '../../core/base/words.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
 import { type RuleDefinition, type RuleUse, usesIn, versionOf } from '../../core/rules/rule.ts';
-import { printField } from '../../core/scenario/fields.ts';
 import { unmetNeed } from '../../core/scenario/option-fit.ts';
-import { OPTION_FIELDS } from '../../core/scenario/shapes.ts';
 import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { OptionDefinition } from '../../core/sim/protocol/options.ts';
 import type { Flaw } from '../../core/sim/protocol/syntax.ts';
-import type { TrueTime } from '../../core/sim/scenario.ts';
+import type { OptionValue, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { timerWords } from '../path/message-words.ts';
 
@@ -31,7 +29,7 @@ export function tellSetting(run: Simulation, before: Simulation): string | undef
       option &&
       strings.optionMeans(
         option.title,
-        printField(OPTION_FIELDS[option.kind], run.scenario.options[option.id] ?? option.fallback),
+        valueText(option, run.scenario.options[option.id] ?? option.fallback),
         option.hint,
       )
     );
@@ -124,4 +122,16 @@ function* ofTimers(run: Simulation, before: Simulation): Pieces<string | undefin
     yield;
   }
   return undefined;
+}
+
+function valueText({ kind }: OptionDefinition, value: OptionValue): string {
+  if (kind === 'duration' || kind === 'durations')
+    return [value]
+      .flat()
+      .map((one) => lengthText(Number(one)))
+      .join(' – ');
+  return [value]
+    .flat()
+    .map((one) => (kind === 'number' || kind === 'numbers' ? Number(one) / 1000 : one))
+    .join(' – ');
 }

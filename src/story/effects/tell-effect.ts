@@ -1,10 +1,11 @@
 /** Puts an effect together from the comparison of two runs and the path between them. */
 
+import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined } from '../../core/base/words.ts';
+import { joined, timeText } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { shortened } from '../moments/moment.ts';
-import { accountOf } from '../outcome/account.ts';
+import { accountOf, lastDoneAt } from '../outcome/account.ts';
 import { firstCauseOf, isOutageAt, namesTrouble } from '../outcome/cause.ts';
 import { pathBetween } from '../path/path.ts';
 import type { Comparison } from './compare-runs.ts';
@@ -28,18 +29,30 @@ export function* tellEffect(
   const reason = index !== undefined && faults.length === 1 ? reasonFor(run, index, kind, isWorking) : undefined;
   if (kind === 'none') return plainEffect(kind, joined([fault ? reason : yield* whyUnused(run, without), result]));
 
-  const { path, steps, isIdle } = yield* pathBetween(run, without, faults, evidence);
+  const { path, steps } = yield* pathBetween(run, without, faults, evidence);
   const meaning = fault ? undefined : tellSetting(run, without);
   const effect = { kind, verdict, path, steps: meaning ? [{ text: meaning }, ...steps] : steps, hides: [] };
   if (kind === 'absorbed') {
-    const aside = !isIdle && (reason ?? (steps.length < 2 && (yield* tellReach(run, without, fault))));
-    return withResult(effect, aside, result);
+    const doneAt = lastDoneAt({ ...account, entries: account.entries.filter(({ work }) => !work.isOngoing) });
+    const isLate =
+      verdict === 'absorbed' &&
+      fault !== undefined &&
+      account.status === 'done' &&
+      doneAt > 0 &&
+      doneAt <= run.trace.at(path[0] ?? 0);
+    const aside = isLate && 'message' in fault ? undefined : reason;
+    return withResult(
+      effect,
+      aside ?? (!isLate && steps.length < 2 && (yield* tellReach(run, without, fault))),
+      result,
+      isLate && strings.wasDoneBy(timeText(doneAt)),
+    );
   }
   const cause = undone && (yield* firstCauseOf(run, undone.entries, undone.job, faults));
   // A reaction has said why a job has ended. What a job waits for at the end may be due to another fault.
   const isOwn = (fault && isOutageAt(fault, run.reached)) || !namesTrouble(run, cause?.wait ?? '', run.reached);
   const wait = fault && steps.length > 0 ? isOwn && (steps.length < 2 || cause?.isWaiting) && cause?.wait : cause?.text;
-  return withResult(effect, result, wait, remark);
+  return withResult(effect, result, wait && !steps.some(({ text }) => text.includes(wait)) && wait, remark);
 }
 
 /** An effect without a path. */

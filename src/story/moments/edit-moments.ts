@@ -66,7 +66,8 @@ export function* editMoments(run: Simulation, all: readonly Moment[], span: Time
 }
 
 function* movedKey({ now, other }: Alignment, all: readonly Moment[]): Pieces<Moment | undefined> {
-  const at = originOf(now.run).gallery?.keyAt;
+  // The header names one of the protocol's sentences, which a run under changed rules lacks.
+  const at = now.run.scenario.rules ? undefined : originOf(now.run).gallery?.keyAt;
   const named = at === undefined ? undefined : yield* momentOfInstant(other.run, at);
   return named && all.find(({ event, weight }) => event === other.peer(named.event ?? 0) && weight === named.weight);
 }

@@ -52,7 +52,7 @@ export function* firstCauseOf(
     .sort((a, b) => a.at - b.at);
   const allowance = { left: RUN_WORK };
   let { faults } = scenario;
-  let text = '';
+  let cause = own;
   for (const outage of outages.toReversed()) {
     faults = faults.filter((fault) => (fault !== outage && fault.at <= outage.at) || isAction(run, fault));
     const fewer = yield* extraRun(run, { ...scenario, faults }, allowance);
@@ -64,11 +64,13 @@ export function* firstCauseOf(
     const same = [...(peer?.undone.values() ?? [])].find(
       ({ from, process }) => from === job.from && (entry.work.isOngoing || process === job.process),
     );
-    if (fewer === undefined || same === undefined) return own;
-    text = causeOf(fewer, same).text;
+    if (fewer === undefined || same === undefined) break;
+    const { text, wait } = causeOf(fewer, same);
+    const supposed = (said: string) => strings.evenWithout(timeText(outage.at), said);
+    if (!own.text.startsWith(text))
+      cause = { ...own, text: supposed(text), wait: own.wait.startsWith(wait) ? wait : supposed(wait) };
   }
-  const wait = strings.evenWithout(timeText(outages[0]?.at ?? 0), text);
-  return own.text.startsWith(text) ? own : { ...own, text: wait, wait };
+  return cause;
 }
 
 export function isOutageAt(fault: Fault, at: TrueTime): boolean {
@@ -121,7 +123,7 @@ export function causeOf(run: Simulation, job: Job | undefined): Cause {
   if (process && !isWaiting && stopped(until) !== stopped(end))
     return plain(joined([obstacles, strings.forgetsIt(process, timeText(until))]));
   if (stopped(end) !== '') return plain(joined([obstacles, dated(end)]));
-  const wait = dated(end) || dated(from);
+  const wait = dated(end) || (run.scenario.rules === undefined ? dated(from) : '');
   return plain(joined([wait, isWaiting && !namesTrouble(run, wait, end) && obstacles]));
 }
 

@@ -16,7 +16,7 @@ import { isRoutine } from '../notable.ts';
 import { isAction } from '../origin.ts';
 import { type Alignment, shapeOf } from './alignment.ts';
 import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
-import { changedFacts, tellRestart } from './state-change.ts';
+import { tellRestart } from './state-change.ts';
 import { type Point, timeOf } from './way.ts';
 
 export interface Hit {
@@ -34,6 +34,8 @@ interface Search extends Alignment {
   /** The event at which the fault begins. */
   readonly begin: EventId;
   readonly way: readonly Point[];
+  /** The way leads to a result, so that a hit beside it would be a false lead. */
+  readonly hasResult: boolean;
   /** A cause does not come after this time. */
   readonly until: TrueTime;
 }
@@ -53,7 +55,16 @@ export function hitOf(search: Search): Hit | undefined {
     case 'pause':
     case 'wipe':
       return ofStop(search, fault.process);
-    case 'drift':
+    case 'drift': {
+      const percent = String(Math.round(100 / (1 + fault.ppm / 1_000_000)));
+      return (
+        ofMovedTimer(search, fault.process) ?? {
+          text: strings.timersTake(fault.process, percent),
+          events: [],
+          isOnWay: true,
+        }
+      );
+    }
     case 'snooze':
       return ofMovedTimer(search, fault.process);
     case 'trigger':
@@ -145,6 +156,12 @@ function ofLosses(search: Search): Hit | undefined {
   if (chosen === undefined) return undefined;
   const send = trace.cause(chosen);
   const count = new Set(losses.map((id) => trace.cause(id))).size;
+  if (search.hasResult && count > 1 && fault.kind === 'crash' && !losses.some((id) => isOnWay(search, trace.cause(id))))
+    return {
+      text: joined([strings.isStopped(timeText(fault.at), fault.process, true), strings.lostInAll(count)]),
+      events: [],
+      isOnWay: false,
+    };
   const text = joined([tellLost(run, chosen), count > 1 && strings.lostInAll(count)]);
   return {
     text,
@@ -260,15 +277,10 @@ function ofMovedTimer({ now, other, way, until, begin }: Search, process: Proces
 function choose(search: Search, events: readonly EventId[]): EventId | undefined {
   const { run } = search.now;
   const sendOf = (id: EventId) => (run.trace.kind(id) === 'send' ? id : run.trace.cause(id));
-  return (
-    firstAlike(
-      run,
-      events,
-      events.find((id) => isOnWay(search, sendOf(id))),
-    ) ??
-    events.find((id) => !isRoutine(run, sendOf(id))) ??
-    events[0]
-  );
+  const end = search.way.at(-1);
+  const onWay = events.filter((id) => isOnWay(search, sendOf(id)));
+  const own = onWay.find((id) => run.trace.from(id) === end?.side.run.trace.lane(end.event));
+  return firstAlike(run, events, own ?? onWay[0]) ?? events.find((id) => !isRoutine(run, sendOf(id))) ?? events[0];
 }
 
 function isOnWay({ now, way }: Search, send: EventId): boolean {
@@ -293,22 +305,4 @@ function firstAlike(run: Simulation, events: readonly EventId[], event: EventId 
   const sendOf = (id: EventId) => (trace.kind(id) === 'send' ? id : trace.cause(id));
   if (event === undefined || !isRoutine(run, sendOf(event))) return event;
   return events.find((id) => shapeOf(trace, sendOf(id)) === shapeOf(trace, sendOf(event)));
-}
-
-/** For a lost or late message: that its arrival in the other run neither changes a state nor causes an event. */
-export function tellNeedless(alignment: Alignment, fault: Fault | undefined): string | undefined {
-  const { run } = alignment.other;
-  const { trace } = run;
-  const send =
-    fault?.kind === 'drop' || fault?.kind === 'delay' ? findSend(alignment.now.run.trace, fault.message) : undefined;
-  const arrival = send === undefined ? undefined : usualArrival(alignment, send);
-  if (arrival === undefined) return undefined;
-  const at = trace.at(arrival);
-  const lane = trace.lane(arrival);
-  const hasEffect =
-    (arrival + 1 < trace.length && trace.cause(arrival + 1) === arrival) ||
-    passingWorld(run, at).processes[lane]?.timers.some(({ setAt }) => setAt === at);
-  return hasEffect || changedFacts(run, lane, at, at).length > 0
-    ? undefined
-    : strings.nothingNew(endsOf(trace, arrival).to);
 }

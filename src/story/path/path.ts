@@ -1,7 +1,6 @@
 /** The path from an edit to its result: what it hits, and who reacts (docs/effects.md). */
 
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined } from '../../core/base/words.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import type { TrueTime } from '../../core/sim/scenario.ts';
@@ -11,8 +10,8 @@ import type { PathStep } from '../effects/effect.ts';
 import { handlerOf } from '../find-messages.ts';
 import { type Alignment, align } from './alignment.ts';
 import { tellStart } from './first-difference.ts';
-import { type Hit, hitOf, tellNeedless } from './hit.ts';
-import { lastMessageOn, newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
+import { type Hit, hitOf } from './hit.ts';
+import { firstReflex, lastMessageOn, newsOf, type Reaction, reactionAt, repairOf, weightiest } from './reactions.ts';
 import { ownEvents, type Point, shiftOf, timeOf, traceBack } from './way.ts';
 
 /** Where a result shows. */
@@ -28,8 +27,6 @@ export interface Evidence {
 export interface Path {
   readonly path: readonly EventId[];
   readonly steps: readonly PathStep[];
-  /** The steps have said that the fault hits nothing that matters. */
-  readonly isIdle: boolean;
 }
 
 /** A long way repeats itself, so only its two ends are read. */
@@ -69,21 +66,28 @@ export function* pathBetween(
   const fault = begin === undefined ? undefined : scenario.faults[trace.subject(begin)];
   const hit =
     fault && begin !== undefined
-      ? hitOf({ ...alignment, fault, begin, way, until: main?.side === alignment.now ? timeOf(main) : until })
+      ? hitOf({
+          ...alignment,
+          fault,
+          begin,
+          way,
+          hasResult: trail.result !== undefined,
+          until: main?.side === alignment.now ? timeOf(main) : until,
+        })
       : faults.length === 0
         ? tellStart(alignment, way[0])
         : undefined;
-  const needless = evidence === undefined && main === undefined ? tellNeedless(alignment, fault) : undefined;
-  const reactions = needless ? [] : yield* reactionsOn(trail, hit);
+
+  const reactions = yield* reactionsOn(trail, hit);
 
   const step = (text: string, event: EventId | undefined): PathStep =>
     event === undefined ? { text } : { event, text };
   const steps = [
-    ...(hit ? [step(joined([hit.text, needless]), hit.events.findLast(isInTime) ?? begin)] : []),
+    ...(hit ? [step(hit.text, hit.events.findLast(isInTime) ?? begin)] : []),
     ...reactions.map(({ side, event, text }) => step(text, side === alignment.now ? event : undefined)),
   ];
   const events = new Set([...begins, ...(hit?.events ?? []), ...ownEvents(alignment, [...way, ...reactions])]);
-  return { steps, path: [...events].filter(isInTime).sort((a, b) => a - b), isIdle: needless !== undefined };
+  return { steps, path: [...events].filter(isInTime).sort((a, b) => a - b) };
 }
 
 function* trailOf(alignment: Alignment, evidence: Evidence | undefined): Pieces<Trail> {
@@ -106,10 +110,11 @@ function* reactionsOn(
 ): Pieces<readonly Reaction[]> {
   const { now, other } = alignment;
   const { trace } = now.run;
-  if (main?.side === other) return main.text === hit?.text ? [] : [main];
-  const isHidden = result?.side === other && evidence?.isTold === true;
+
+  const hidden = main?.side === other ? main : result?.side === other && evidence?.isTold ? result : undefined;
+  const isHidden = hidden !== undefined;
   const lost = hit?.events.find((id) => trace.kind(id) === 'lost');
-  const last = isHidden ? timeOf(result) : until;
+  const last = isHidden ? timeOf(hidden) : until;
   const isBetween = (one: Reaction) =>
     (one.side === other || one.event > (hit?.events[0] ?? -1)) &&
     timeOf(one) >= (hit?.at ?? 0) &&
@@ -122,13 +127,15 @@ function* reactionsOn(
     if (reaction !== undefined && isBetween(reaction)) onWay.push(reaction);
     yield;
   }
-  const prevented = weightiest(onWay.filter(({ side }) => side === other));
+  const missed = onWay.filter(({ side }) => side === other);
+  const prevented = weightiest(missed);
   const message = lastMessageOn(
     alignment,
     way,
     (send) => hit?.events.some((id) => id === send || trace.cause(id) === send) === true,
   );
-  if (prevented !== undefined) return message?.side === now ? [message, prevented] : [prevented];
+  if (prevented !== undefined)
+    return [...new Set([message?.side === now ? message : (missed[0] ?? prevented), prevented])];
   // Off the way, a lesser turn belongs to the path only if it is a timeout.
   const isTimeout = ({ event }: Point) => trace.kind(Math.max(handlerOf(trace, event), 0)) === 'timer';
   const beside = news.filter(
@@ -149,6 +156,8 @@ function* reactionsOn(
     lost !== undefined && told.length === 0 && result?.side !== other && !evidence?.isTold
       ? repairOf(now, lost)
       : undefined;
+  const retry = told.length === 0 && evidence === undefined && hit?.events.length ? firstReflex(alignment) : undefined;
+  if (retry && isBetween(retry)) return [retry];
   if (repair && isBetween(repair)) return [repair];
   return told.length === 0 && message && result && (isHidden || result.side === now) && timeOf(message) <= until
     ? [message]
@@ -164,7 +173,7 @@ function chooseReactions(
   const kindOf = ({ side, event }: Point) => side.run.trace.word(event);
   const first = onWay.find(({ weight }) => weight !== 'detail') ?? onWay[0] ?? main ?? news[0];
   if (first === undefined) return [];
-  const rest = [...(main ? [main] : []), ...onWay.toReversed(), ...news.filter(({ weight }) => weight !== 'turn')];
+  const rest = [...(main ? [main] : []), ...onWay, ...news.filter(({ weight }) => weight !== 'turn')];
   const second = weightiest(
     rest.filter(
       (one) => timeOf(one) !== timeOf(first) && (kindOf(one) !== kindOf(first) || one.weight !== first.weight),

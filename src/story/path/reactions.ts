@@ -2,7 +2,7 @@
 import * as strings from '#strings/paths.ts';
 import { atTime } from '#strings/work.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { timeText } from '../../core/base/words.ts';
+import { asSentence, timeText } from '../../core/base/words.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import type { Weight } from '../../core/sim/protocol/telling.ts';
@@ -11,7 +11,7 @@ import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
 import { momentOfEvent, WEIGHTS } from '../moments/moment.ts';
 import { isRoutine } from '../notable.ts';
-import { type Aligned, type Alignment, shapeOf } from './alignment.ts';
+import { type Aligned, type Alignment, contentOf, shapeOf } from './alignment.ts';
 import { captionOf, messageOf, receiversOf, tellLost, timerWords } from './message-words.ts';
 import { type Point, timeOf } from './way.ts';
 
@@ -61,8 +61,9 @@ export function reactionAt(alignment: Alignment, point: Point): Reaction | undef
   const process = trace.lanes[trace.lane(event)] ?? '';
   const plain = (text: string, weight: Weight = 'detail') => ({ ...point, text, weight });
   const isOwn = side === alignment.now;
-  if (!isOwn && (kind === 'lost' || kind === 'send')) return undefined;
-  if (kind === 'lost') return plain(tellLost(run, event), 'turn');
+  if (!isOwn && kind === 'send') return undefined;
+  if (kind === 'lost')
+    return plain(isOwn ? tellLost(run, event) : strings.wouldBeLost(messageOf(run, trace.cause(event)), time), 'turn');
   if (kind === 'send') {
     const peer = side.likeness(event) === 'changed' ? side.peer(event) : undefined;
     const other = alignment.other.run;
@@ -96,6 +97,33 @@ export function reactionAt(alignment: Alignment, point: Point): Reaction | undef
     strings.timesOut(time, process, timerWords(run, trace.word(event)), captionOf(run, send), receiversOf(run, send)),
     'turn',
   );
+}
+
+/** Where a protocol tells nothing new: the first change of role, or timeout that repeats a message, that the other run lacks. */
+export function firstReflex(alignment: Alignment): Reaction | undefined {
+  const { now: side, other } = alignment;
+  const { run } = side;
+  const { trace } = run;
+  const repeats = (timer: EventId) =>
+    sendsOf(trace, timer).some(
+      (send) =>
+        side.likeness(send) === 'new' &&
+        !isRoutine(run, send) &&
+        sendsOf(trace, Math.max(trace.cause(timer), 0)).some((one) => contentOf(trace, one) === contentOf(trace, send)),
+    );
+  const timer = eventsOfKind(trace, 'timer')
+    .filter((id) => side.likeness(id) === 'new')
+    .slice(0, MAX_ASKED)
+    .find(repeats);
+  if (timer !== undefined) return reactionAt(alignment, { side, event: timer });
+  const event = trace
+    .steps('role', side.first)
+    .slice(0, MAX_ASKED)
+    .find((id) => side.likeness(id) === 'new' && countLike(other, trace, id) === 0);
+  const said = event === undefined ? undefined : run.protocol.sentence(trace.seen(event));
+  return event !== undefined && said
+    ? { side, event, weight: 'detail', text: atTime(timeText(trace.at(event)), asSentence(said)) }
+    : undefined;
 }
 
 /** The first among equals. */

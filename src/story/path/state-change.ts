@@ -1,4 +1,4 @@
-/** What an instant changes in the state that a process shows. */
+/** What a process loses in a crash. */
 
 import * as strings from '#strings/paths.ts';
 import { abridged, timeText } from '../../core/base/words.ts';
@@ -9,7 +9,7 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 
 const MAX_NAMED = 2;
 
-export function changedFacts(run: Simulation, lane: number, from: TrueTime, to: TrueTime): readonly string[] {
+function changedFacts(run: Simulation, lane: number, from: TrueTime, to: TrueTime): readonly string[] {
   const [before = [], after = []] = [Math.max(from - 1, 0), to].map((at) => {
     const process = passingWorld(run, at).processes[lane];
     return process && run.protocol.describe(process.snapshot).facts;

@@ -19,4 +19,3 @@ export const retries = (process: string, operation: string) =>
   `${process} times out without a result for ${operation}, and asks again.`;
 export const titleRetries = (process: string) => `${process} retries`;
 export const titleGivesUp = (process: string) => `${process} gives up`;
-export const clientsRetry = 'A client that gets no answer asks again.';

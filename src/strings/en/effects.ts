@@ -79,3 +79,5 @@ export const timerIsStopped = (length: string) => `That wait is over after ${len
 export const timerOutlastsRun = 'With either value, it has not fired when the run ends.';
 
 export const nobodyGivesUp = 'No client uses up its tries, with either value.';
+
+export const wasDoneBy = (time: string) => `That was so at ${time} already, before the fault.`;

@@ -37,7 +37,7 @@ export const messageTakes = (message: string, length: string, before: string) =>
   `${message} takes ${length} instead of ${before}.`;
 
 export const isStopped = (time: string, process: string, isDown: boolean) =>
-  `${process} is ${isDown ? 'down' : 'paused'} from ${time} on, and does nothing.`;
+  `${process} is ${isDown ? 'down' : 'paused'} from ${time}, and does nothing meanwhile.`;
 export const isRetransmitted = (message: string, time: string, before: string) =>
   `${message} is lost and sent again, so it arrives at ${time} instead of ${before}.`;
 
@@ -49,8 +49,6 @@ export const restartsAlike = (time: string, process: string) =>
 export const lostInAll = (count: number) => `The fault stops ${count} messages in all.`;
 export const missesNothing = (process: string) =>
   `While it is stopped, ${process} misses no message and has none to send.`;
-export const nothingNew = (process: string) =>
-  `${process} does not need it: without the fault, it does nothing on its arrival.`;
 
 export const arrivesOnlyHere = (message: string, time: string) =>
   `It takes a further message: ${message} arrives at ${time}.`;
@@ -61,3 +59,7 @@ export const hadNothingOnDisk = (time: string, process: string) =>
 export const restartsEmpty = (time: string, process: string) => `At ${time}, ${process} restarts with an empty disk.`;
 export const newMessage = (message: string) => `There is now a new kind of message, such as ${message}.`;
 export const goneMessage = (message: string) => `No message like ${message} is sent any more.`;
+
+export const wouldBeLost = (message: string, time: string) => `Without it, ${message} would be lost at ${time}.`;
+export const timersTake = (process: string, percent: string) =>
+  `Each wait of ${process} now takes ${percent} % of its time.`;

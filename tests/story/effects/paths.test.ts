@@ -63,6 +63,16 @@ break forget-values`);
     for (const [index, id] of ids.entries()) expect(effects[index].steps[0].text).toContain(`${id} is down`);
   });
 
+  it('names the server that leaves a chain, where its epoch has two chains', () => {
+    const { moments } = story(`${textOf('chain/two-configurations')}\n@1.3s isolate S2`);
+    expect(moments.find(({ title }) => title.endsWith('epoch 3')).text).toContain('no heartbeat from Server 2');
+  });
+
+  it('tells the retry after a lost ack', () => {
+    const [{ text }] = story('two-phase-commit\nnetwork delay=10ms\n@100ms C1 write x=1\n@0s drop S1-T1.2').effects;
+    expect(text).toMatch(/“ack” .* is lost.*(again|makes Coordinator send)/);
+  });
+
   it('says that a wiped node learns again, and not that it waits less', () => {
     const [{ kind, text }] = story(`gossip seed=9 duration=1.4s
 network delay=40ms
@@ -117,6 +127,13 @@ network delay=30ms
     ['outage', -1, `${textOf('consensus/two-proposers')}\n@990ms crash P1\n@990ms crash P2`],
   ])('is %s for fault %i', (verdict, index, text) => {
     expect(story(text).effects.at(index).verdict).toBe(verdict);
+  });
+
+  it.each([
+    ['smr/replay', 'catchUp=500ms', '500 ms'],
+    ['phi-accrual/slow-link', 'threshold=32', '32'],
+  ])('names the new value of an option of %s with its unit', (path, setting, value) => {
+    expect(edit(textOf(path), `set ${setting}`).text).toContain(`is now ${value}.`);
   });
 
   it('calls a faster network faster', () => {

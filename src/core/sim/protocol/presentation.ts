@@ -98,8 +98,8 @@ export interface ProtocolPresentation {
   measures?(world: World, run: EndedRun): readonly Measure[];
   /** What a process that is up waits for now; undefined if nothing. */
   waitsFor?(process: ProcessId, world: World, run: RunSoFar): Wait | undefined;
-  /** A sentence on why a fault did no more damage than `effect`. `world` is that just after the fault began. */
-  whyHarmless?(fault: Fault, effect: 'none' | 'absorbed' | 'slower', world: World, run: EndedRun): string | undefined;
+  /** A sentence on why a fault cost no work and no time. `world` is that just after the fault began. */
+  whyHarmless?(fault: Fault, effect: 'none' | 'absorbed', world: World, run: EndedRun): string | undefined;
   describe(snapshot: Snapshot): ProcessDescription;
   /** The process's current values of the fields that `initial` accepts. Claims in user code can read these. */
   initialOf?(snapshot: Snapshot): Readonly<Record<string, Json>>;
