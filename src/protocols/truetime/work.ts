@@ -66,7 +66,7 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
 
 export function whyHarmless(
   fault: Fault,
-  effect: string,
+  _effect: string,
   world: World,
   { scenario, trace }: EndedRun,
 ): string | undefined {

@@ -70,7 +70,7 @@ break forget-values`);
 
   it('tells the retry after a lost ack', () => {
     const [{ text }] = story('two-phase-commit\nnetwork delay=10ms\n@100ms C1 write x=1\n@0s drop S1-T1.2').effects;
-    expect(text).toMatch(/“ack” .* is lost.*(again|makes Coordinator send)/);
+    expect(text).toMatch(/“done” .* is lost. “done” is sent again/);
   });
 
   it('says that a wiped node learns again, and not that it waits less', () => {
