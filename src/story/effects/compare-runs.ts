@@ -5,6 +5,7 @@ import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { joined, timeText } from '../../core/base/words.ts';
 import { tellWorstCut } from '../../core/sim/define/obstacles.ts';
+import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Verdict } from '../../core/sim/protocol/claims.ts';
@@ -83,7 +84,12 @@ export function* compareRuns(
       slower && strings.withIt(slower.result),
       goesWrong(now) && strings.stillGoesWrong,
     ]);
-    return { ...gain, verdict: mayImprove ? 'better' : 'hides', result, isHiding: true };
+    const isStillFlawed =
+      avoided?.kind === 'broken' &&
+      run.scenario.flaws.length > 0 &&
+      isSame(run.scenario.flaws, without.scenario.flaws) &&
+      isSame(run.scenario.rules, without.scenario.rules);
+    return { ...gain, verdict: mayImprove && !isStillFlawed ? 'better' : 'hides', result, isHiding: true };
   }
   if (slower !== undefined) {
     const less = measures.find(({ gist }) => gist?.topic)?.text;
@@ -93,7 +99,7 @@ export function* compareRuns(
   if (faster) return { ...faster, kind: 'better', verdict: 'faster', result: joined([faster.text, anyway]) };
   if (changes.length === 0 && isJudgedAlike(now, other) && (yield* haveSame(ACTS_AND_INPUTS, run.trace, without.trace)))
     return { kind: 'none', verdict: 'none', result: strings.nothingChanges };
-  const change = changes.find(({ kind }) => kind === 'absorbed');
+  const change = changes.find(({ kind }) => kind === 'absorbed' || kind === 'faster');
   return {
     kind: 'absorbed',
     verdict: verdictOfEqual(now, other, mayImprove),
@@ -163,6 +169,7 @@ function ofUndone(now: Account, other: Account): Found | undefined {
   const takesOver = () =>
     (onlyBrokenIn(other, now)?.type ?? 'safety') !== 'safety' &&
     gainedIn(now, other).length === 0 &&
+    eventsOfKind(run.trace, 'lost').length > eventsOfKind(other.run.trace, 'lost').length &&
     causeOf(run, firstUndone(short(now))).text !== causeOf(other.run, firstUndone(short(other))).text;
   const less = lessDoneIn(now, other);
   const entries = less.length === 0 && takesOver() ? short(now) : less;
@@ -195,11 +202,14 @@ function ofUndone(now: Account, other: Account): Found | undefined {
   };
 }
 
-/** The first change of this kind, which shows in the run of `account`. */
+/** The main change of this kind, which shows in the run of `account`. */
 function ofChange({ run }: Account, changes: readonly Change[], kind: 'harm' | 'slower' | 'better'): Found | undefined {
+  const sizeOf = ({ gist }: Change) => Math.abs(gist?.size ?? 0);
   const all = changes.filter((one) => one.kind === kind);
-  const [gist] = all.flatMap((one) => one.gist ?? []).sort((a, b) => Math.abs(b.size) - Math.abs(a.size));
-  return all[0] && { kind, result: all[0].text, gist, evidence: all[0].evidence ?? { run, events: [] } };
+  const [largest] = all.toSorted((a, b) => sizeOf(b) - sizeOf(a));
+  // A protocol lists its most telling harm first.
+  const told = kind === 'slower' ? largest : all[0];
+  return told && { kind, result: told.text, gist: largest?.gist, evidence: told.evidence ?? { run, events: [] } };
 }
 
 function ofGain(now: Account, other: Account, avoided: Found | undefined): Found | undefined {

@@ -92,7 +92,8 @@ export function changedWaits(now: Account, other: Account): readonly Change[] {
     const pairs = jobPairs(entry, peerOf(entry, other)).sort((a, b) => growthOf(b) - growthOf(a));
     const longer = pairs.find(([job, before]) => isLonger(waitOf(job), waitOf(before)));
     const shorter = pairs.findLast(([job, before]) => isLonger(waitOf(before), waitOf(job)));
-    const pair = longer ?? shorter;
+    const slight = pairs.find((one) => !isOngoing && isClearlyLonger(run.scenario, growthOf(one), 0));
+    const pair = longer ?? shorter ?? slight;
     if (pair === undefined) return [];
     const name = pair[0].from > 0 && !isOngoing ? strings.countedFrom(wait, timeText(pair[0].from)) : wait;
     const text = joined([
@@ -101,15 +102,19 @@ export function changedWaits(now: Account, other: Account): readonly Change[] {
     ]);
     const size = growthOf(pair);
     // Jobs that swap places are no slower in all.
-    if (longer && shorter && !isClearlyLonger(run.scenario, size, -growthOf(shorter)))
-      return [{ kind: 'absorbed', name: wait, text }];
+    const [most = 0, usual = 0] = ([0, 1] as const).map((side) => longestWait(pairs.map((one) => one[side])));
+    const isSwap = longer && shorter && !isLonger(size, -growthOf(shorter)) && !isLonger(most, usual);
+    const evidence = endOfJob(run, pair[0]);
+    if (isSwap || !(longer ?? shorter)) return [{ kind: 'absorbed', name: wait, text, evidence }];
+    // A wait is no shorter just because its process is gone.
+    if (!longer && goneIn(now, other).length > 0) return [];
     const gist = {
       topic: '',
       brief: strings.instead(wait, ...lengths(pair)),
       size,
       briefest: longer && strings.slowerBy(roundedLength(size)),
     };
-    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, gist, evidence: endOfJob(run, pair[0]) }];
+    return [{ kind: longer ? 'slower' : 'faster', name: wait, text, gist, evidence }];
   });
 }
 

@@ -59,7 +59,7 @@ function* effectOf(run: Simulation, faults: readonly number[], allowance: Allowa
     if (isDamage(yield* compareWithout(run, faults, [...faults, other], allowance))) hides.push(other);
   // A short delay can push work into another fault's outage.
   const alone =
-    isDamage(compared) && !compared.isHiding && others.length > 0 && faults.length === 1
+    isDamage(compared) && compared.kind !== 'harm' && !compared.isHiding && others.length > 0 && faults.length === 1
       ? yield* compareWithout(run, others, [...others, ...faults], allowance)
       : undefined;
   const hidden =

@@ -7,7 +7,7 @@ import { tellObstacles } from '../../core/sim/define/obstacles.ts';
 import { eventsOfKind } from '../../core/sim/define/work.ts';
 import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import type { Fault } from '../../core/sim/scenario.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { findSend } from '../../core/sim/trace/find-send.ts';
 import { endsOf, fateOf, hasArrived } from '../find-messages.ts';
 import { isLostTo } from '../moments/fault-marks.ts';
 import { tellLost } from '../path/message-words.ts';
@@ -33,7 +33,7 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind, isWo
   const own = isWorking ? protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run) : undefined;
   if (own !== undefined || kind !== 'none') return own;
   const lost = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault));
-  if (lost[0] === undefined) return ofNothing(run, fault, begin);
+  if (lost[0] === undefined) return ofNothing(run, fault);
   return joined([
     strings.stoppedAnyway,
     tellObstacles(
@@ -44,7 +44,7 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind, isWo
   ]);
 }
 
-function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | undefined {
+function ofNothing(run: Simulation, fault: Fault): string | undefined {
   switch (fault.kind) {
     case 'skew':
       return strings.timersIgnoreJumps;
@@ -58,19 +58,16 @@ function ofNothing(run: Simulation, fault: Fault, begin: EventId): string | unde
     case 'pause':
       return strings.wouldBeIdle(fault.process);
     case 'drop':
-    case 'delay':
-    case 'duplicate':
-      return hasArrived(run.trace, run.trace.cause(begin))
-        ? fault.kind === 'drop' && run.trace.streams
-          ? strings.lostAnyway
-          : undefined
-        : tellNoArrival(run, run.trace.cause(begin));
+      return run.trace.streams ? strings.lostAnyway : undefined;
     default:
       return undefined;
   }
 }
 
-function tellNoArrival(run: Simulation, send: EventId): string {
-  const fate = fateOf(run.trace, send);
-  return joined([strings.doesNotArrive, fate !== undefined && tellLost(run, fate)]);
+/** What becomes of a fault's message in the run without the fault, unless it arrives. */
+export function tellNoArrival(without: Simulation, fault: Fault): string | undefined {
+  const send = 'message' in fault ? findSend(without.trace, fault.message) : undefined;
+  if (send === undefined || hasArrived(without.trace, send)) return undefined;
+  const fate = fateOf(without.trace, send);
+  return joined([strings.doesNotArrive, fate !== undefined && strings.withoutIt(tellLost(without, fate))]);
 }

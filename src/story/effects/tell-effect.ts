@@ -11,7 +11,7 @@ import { pathBetween } from '../path/path.ts';
 import type { Comparison } from './compare-runs.ts';
 import type { Effect } from './effect.ts';
 import { tellReach } from './reach-of-change.ts';
-import { reasonFor } from './reasons.ts';
+import { reasonFor, tellNoArrival } from './reasons.ts';
 import { tellSetting, whyUnused } from './settings.ts';
 
 /** `faults`: those that `without` lacks, the one to tell first; none after another kind of edit. */
@@ -25,9 +25,13 @@ export function* tellEffect(
   const [index] = faults;
   const fault = run.scenario.faults[index ?? -1];
   const account = yield* accountOf(run);
-  const isWorking = kind === 'none' || (account.status !== 'short' && verdict !== 'hides');
+  const isWorking = kind === 'none' || (account.status !== 'short' && verdict !== 'hides' && evidence === undefined);
   const reason = index !== undefined && faults.length === 1 ? reasonFor(run, index, kind, isWorking) : undefined;
-  if (kind === 'none') return plainEffect(kind, joined([fault ? reason : yield* whyUnused(run, without), result]));
+  if (kind === 'none')
+    return plainEffect(
+      kind,
+      joined([fault ? (tellNoArrival(without, fault) ?? reason) : yield* whyUnused(run, without), result]),
+    );
 
   const { path, steps } = yield* pathBetween(run, without, faults, evidence);
   const meaning = fault ? undefined : tellSetting(run, without);

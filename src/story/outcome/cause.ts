@@ -33,7 +33,7 @@ export function firstUndone(entries: readonly Entry[]): Job | undefined {
 }
 
 /**
- * The latest faults may hit work that has failed already. If it also fails without them, that run shows the cause.
+ * Faults may hit work that has failed already. If it also fails without them, that run shows the cause.
  * `kept`: faults that are known to matter.
  */
 export function* firstCauseOf(
@@ -45,30 +45,37 @@ export function* firstCauseOf(
   const { scenario } = run;
   const own = causeOf(run, job);
   const entry = entries.find(({ undone }) => job && [...undone.values()].includes(job));
-  if (job === undefined || entry === undefined) return own;
+  if (job === undefined || entry === undefined || own.text === '') return own;
   const since = Math.max(job.from, ...kept.map((index) => scenario.faults[index]?.at ?? 0));
   const outages = scenario.faults
     .filter((fault) => fault.at > since && isOutageAt(fault, job.until ?? run.reached))
     .sort((a, b) => a.at - b.at);
   const allowance = { left: RUN_WORK };
-  let { faults } = scenario;
-  let cause = own;
-  for (const outage of outages.toReversed()) {
-    faults = faults.filter((fault) => (fault !== outage && fault.at <= outage.at) || isAction(run, fault));
-    const fewer = yield* extraRun(run, { ...scenario, faults }, allowance);
+  const { work } = entry;
+  function* causeWith(isKept: (fault: Fault) => boolean): Pieces<Cause | undefined> {
+    const faults = scenario.faults.filter((fault) => isKept(fault) || isAction(run, fault));
+    const fewer =
+      faults.length < scenario.faults.length ? yield* extraRun(run, { ...scenario, faults }, allowance) : undefined;
     const peer =
       fewer &&
-      (yield* accountOf(fewer, allowance)).entries.find(
-        ({ work, status }) => work.id === entry.work.id && status === 'short',
-      );
+      (yield* accountOf(fewer, allowance)).entries.find((one) => one.work.id === work.id && one.status !== 'done');
     const same = [...(peer?.undone.values() ?? [])].find(
-      ({ from, process }) => from === job.from && (entry.work.isOngoing || process === job.process),
+      ({ from, process }) => from === job?.from && (work.isOngoing || process === job.process),
     );
-    if (fewer === undefined || same === undefined) break;
-    const { text, wait } = causeOf(fewer, same);
-    const supposed = (said: string) => strings.evenWithout(timeText(outage.at), said);
-    if (!own.text.startsWith(text))
-      cause = { ...own, text: supposed(text), wait: own.wait.startsWith(wait) ? wait : supposed(wait) };
+    return fewer && same && peer?.status === entry?.status ? causeOf(fewer, same) : undefined;
+  }
+  const supposed = ({ text, wait }: Cause, tell: (text: string) => string): Cause =>
+    text !== '' && own.text.startsWith(text)
+      ? own
+      : { ...own, text: tell(text), wait: own.wait.startsWith(wait) ? wait : tell(wait) };
+
+  const faultless = kept.length === 0 ? yield* causeWith(() => false) : undefined;
+  if (faultless !== undefined) return supposed(faultless, (text) => joined([strings.notDueToFaults, text]));
+  let cause = own;
+  for (const [index, { at }] of [...outages.entries()].reverse()) {
+    const earlier = yield* causeWith((fault) => fault.at <= at && !outages.includes(fault, index));
+    if (!earlier?.text) break;
+    cause = supposed(earlier, (text) => strings.evenWithout(timeText(at), text));
   }
   return cause;
 }

@@ -16,6 +16,8 @@ import { messageOf, timerWords } from './message-words.ts';
 import { reactionAt } from './reactions.ts';
 import { ownEvents, type Point, timeOf } from './way.ts';
 
+const MAX_REPLAYED = 40;
+
 function firstDifference({ now, other }: Alignment): Point | undefined {
   const points = [now, other].flatMap((side) => {
     for (let event = side.first; event < side.run.trace.length; event += 1)
@@ -25,11 +27,12 @@ function firstDifference({ now, other }: Alignment): Point | undefined {
   return points.sort((a, b) => timeOf(a) - timeOf(b))[0];
 }
 
-/** `root`: where the way to the result begins. */
-export function tellStart(alignment: Alignment, root: Point | undefined): Hit | undefined {
+/** Of the decisions that differ, the last on the way is the one that counts. */
+export function tellStart(alignment: Alignment, way: readonly Point[]): Hit | undefined {
+  const [root] = way;
   const points = [root, firstDifference(alignment)].filter((one) => one !== undefined);
   for (const tell of [tellDecision, tellTiming, tellAct])
-    for (const point of points) {
+    for (const point of tell === tellDecision ? [...way.slice(-MAX_REPLAYED).reverse(), ...points] : points) {
       const text = tell(alignment, point);
       if (text) return { text, events: ownEvents(alignment, [point]), at: timeOf(point), isOnWay: point === root };
     }

@@ -55,18 +55,12 @@ export function hitOf(search: Search): Hit | undefined {
     case 'pause':
     case 'wipe':
       return ofStop(search, fault.process);
-    case 'drift': {
-      const percent = String(Math.round(100 / (1 + fault.ppm / 1_000_000)));
-      return (
-        ofMovedTimer(search, fault.process) ?? {
-          text: strings.timersTake(fault.process, percent),
-          events: [],
-          isOnWay: true,
-        }
-      );
-    }
-    case 'snooze':
-      return ofMovedTimer(search, fault.process);
+    case 'drift':
+      return {
+        text: strings.timersTake(fault.process, String(Math.round(100 / (1 + fault.ppm / 1_000_000)))),
+        events: [],
+        isOnWay: true,
+      };
     case 'trigger':
       if (isAction(now.run, fault)) return undefined;
       return {
@@ -117,7 +111,13 @@ function ofMessage(search: Search, send: EventId): Hit | undefined {
     isOnWay: true,
   });
   const usual = usualArrival(search, send);
-  if (usual === undefined && arrivals.length === 0) return { ...hit(strings.neverArrives(message)), isOnWay: false };
+  const peer = now.peer(send);
+  const loss = peer === undefined ? undefined : fateOf(other.run.trace, peer);
+  if (usual === undefined && arrivals.length === 0)
+    return {
+      ...hit(loss === undefined ? strings.neverArrives(message) : strings.lostAnyway(tellLost(other.run, loss))),
+      isOnWay: false,
+    };
   if (fault.kind === 'duplicate') {
     const copy = arrivals.at(-1);
     if (copy === undefined || arrivals.length < 2) return undefined;
@@ -242,35 +242,6 @@ function ofSilence({ now, other, fault, way, until, begin }: Search, process: Pr
     receiversOf(other.run, send),
   );
   return { text, events: [], at: trace.at(send), isOnWay: onWay !== undefined };
-}
-
-function ofMovedTimer({ now, other, way, until, begin }: Search, process: ProcessId): Hit | undefined {
-  const { trace } = now.run;
-  const usual = other.run.trace;
-  // Timers that repeat look alike, so a timer is known by the event that set it.
-  const usualTimers = new Map(
-    eventsOfKind(usual, 'timer').map((id) => [`${usual.lane(id)} ${usual.word(id)} ${usual.cause(id)}`, id]),
-  );
-  for (const id of eventsOfKind(trace, 'timer')) {
-    if (
-      id < begin ||
-      trace.lanes[trace.lane(id)] !== process ||
-      trace.at(id) > until ||
-      now.likeness(trace.cause(id)) !== 'same'
-    )
-      continue;
-    const peer = usualTimers.get(`${trace.lane(id)} ${trace.word(id)} ${now.peer(trace.cause(id))}`);
-    if (peer === undefined || timeText(usual.at(peer)) === timeText(trace.at(id))) continue;
-    const text = strings.timerMoves(
-      process,
-      trace.at(id) < usual.at(peer),
-      timerWords(now.run, trace.word(id)),
-      timeText(trace.at(id)),
-      timeText(usual.at(peer)),
-    );
-    return { text, events: [id], isOnWay: way.some(({ side, event }) => event === (side === now ? id : peer)) };
-  }
-  return undefined;
 }
 
 /** Of these sends or losses, the one on the way; else the first that is not routine. */

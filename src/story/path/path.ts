@@ -75,7 +75,7 @@ export function* pathBetween(
           until: main?.side === alignment.now ? timeOf(main) : until,
         })
       : faults.length === 0
-        ? tellStart(alignment, way[0])
+        ? tellStart(alignment, way)
         : undefined;
 
   const reactions = yield* reactionsOn(trail, hit);

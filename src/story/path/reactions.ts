@@ -9,6 +9,7 @@ import type { Weight } from '../../core/sim/protocol/telling.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { EventId, EventKind } from '../../core/sim/trace/trace-event.ts';
 import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
+import { takesLead } from '../moments/default-telling.ts';
 import { momentOfEvent, WEIGHTS } from '../moments/moment.ts';
 import { isRoutine } from '../notable.ts';
 import { type Aligned, type Alignment, contentOf, shapeOf } from './alignment.ts';
@@ -99,7 +100,7 @@ export function reactionAt(alignment: Alignment, point: Point): Reaction | undef
   );
 }
 
-/** Where a protocol tells nothing new: the first change of role, or timeout that repeats a message, that the other run lacks. */
+/** Where a protocol tells nothing new: the first new leader, or timeout that repeats a message, that the other run lacks. */
 export function firstReflex(alignment: Alignment): Reaction | undefined {
   const { now: side, other } = alignment;
   const { run } = side;
@@ -119,7 +120,10 @@ export function firstReflex(alignment: Alignment): Reaction | undefined {
   const event = trace
     .steps('role', side.first)
     .slice(0, MAX_ASKED)
-    .find((id) => side.likeness(id) === 'new' && countLike(other, trace, id) === 0);
+    .find(
+      (id) =>
+        side.likeness(id) === 'new' && takesLead(run.protocol, trace.seen(id)) && countLike(other, trace, id) === 0,
+    );
   const said = event === undefined ? undefined : run.protocol.sentence(trace.seen(event));
   return event !== undefined && said
     ? { side, event, weight: 'detail', text: atTime(timeText(trace.at(event)), asSentence(said)) }
@@ -175,9 +179,14 @@ function isOther(side: Aligned, event: EventId): boolean {
 }
 
 /** An event that merely has other numbers than its peer is no news. */
-function ownSentence({ now, other }: Alignment, { side, event }: Point): Reaction | undefined {
-  const moment = momentOfEvent(side.run, event);
+function ownSentence({ now, other }: Alignment, { side, event: first }: Point): Reaction | undefined {
+  const { trace } = side.run;
+  let moment = momentOfEvent(side.run, first);
   if (moment === undefined) return undefined;
+  // A sentence reads the state after its instant, so of several alike only the last is right.
+  for (let id = first + 1; id < trace.countAt(moment.at); id += 1)
+    if (shapeOf(trace, id) === shapeOf(trace, first)) moment = momentOfEvent(side.run, id) ?? moment;
+  const { event = first } = moment;
   const peer = side.peer(event);
   const usual = peer === undefined ? undefined : momentOfEvent((side === now ? other : now).run, peer);
   const wordsOf = (text = '') => text.replace(/\b[\d.]+/g, '');

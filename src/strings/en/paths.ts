@@ -16,8 +16,6 @@ export const staysUnread = (time: string, message: string, process: string) =>
 export const staysSilent = (time: string, process: string, isDown: boolean, words: string, names: readonly string[]) =>
   `At ${time}, ${process} is ${isDown ? 'down' : 'paused'} and does not send “${words}” to ${list(names)}.`;
 export const isForced = (process: string, timer: string) => `The timer “${timer}” of ${process} is made to fire.`;
-export const timerMoves = (process: string, isEarly: boolean, timer: string, time: string, before: string) =>
-  `Timers of ${process} fire ${isEarly ? 'early' : 'late'}, such as “${timer}” at ${time} instead of ${before}.`;
 export const timesOut = (time: string, process: string, timer: string, words: string, names: readonly string[]) =>
   `At ${time}, the timer “${timer}” makes ${process} send “${words}” to ${list(names)}.`;
 export const sendsInstead = (time: string, from: string, to: string, words: string, before: string) =>
@@ -26,7 +24,8 @@ export const resentArrives = (time: string, words: string, process: string) =>
   `“${words}” is sent again, and reaches ${process} at ${time}.`;
 export const nextArrives = (time: string, words: string, process: string) =>
   `A later message, “${words}”, reaches ${process} at ${time}.`;
-export const wouldHappen = (time: string, text: string) => `Without it, this would happen at ${time}: “${text}”`;
+export const wouldHappen = (time: string, text: string) =>
+  `Without this change, the following would happen at ${time}: “${text}”`;
 export const timerTakes = (process: string, timer: string, length: string, before: string) =>
   `The timer “${timer}” of ${process} fires after ${length} instead of ${before}.`;
 export const firesNow = (time: string, process: string, timer: string, length: string) =>
@@ -52,7 +51,8 @@ export const missesNothing = (process: string) =>
 
 export const arrivesOnlyHere = (message: string, time: string) =>
   `It takes a further message: ${message} arrives at ${time}.`;
-export const wouldArrive = (message: string, time: string) => `Without it, ${message} would arrive at ${time}.`;
+export const wouldArrive = (message: string, time: string) =>
+  `Without this change, ${message} would arrive at ${time}.`;
 
 export const hadNothingOnDisk = (time: string, process: string) =>
   `At ${time}, ${process} restarts. Its disk held nothing that a fresh start lacks.`;
@@ -60,6 +60,9 @@ export const restartsEmpty = (time: string, process: string) => `At ${time}, ${p
 export const newMessage = (message: string) => `There is now a new kind of message, such as ${message}.`;
 export const goneMessage = (message: string) => `No message like ${message} is sent any more.`;
 
-export const wouldBeLost = (message: string, time: string) => `Without it, ${message} would be lost at ${time}.`;
+export const wouldBeLost = (message: string, time: string) =>
+  `Without this change, ${message} would be lost at ${time}.`;
 export const timersTake = (process: string, percent: string) =>
-  `Each wait of ${process} now takes ${percent} % of its time.`;
+  `The timers of ${process} now take ${percent} % of their set time.`;
+
+export const lostAnyway = (text: string) => `The message is lost without this fault too: ${text}`;

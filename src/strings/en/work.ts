@@ -45,3 +45,5 @@ export const forgetsIt = (process: string, time: string) =>
 
 export const evenWithout = (time: string, text: string) =>
   `Without the faults from ${time} on, it would fail too: ${text}`;
+
+export const notDueToFaults = 'Work stays undone without any fault too.';

@@ -136,6 +136,12 @@ network delay=30ms
     expect(edit(textOf(path), `set ${setting}`).text).toContain(`is now ${value}.`);
   });
 
+  it('calls a mode slower whose longest wait grows, although another shrinks', () => {
+    const pull = runText(textOf('gossip/pull'));
+    const push = runText(textOf('gossip/pull').replace('\nset mode=pull', '\nset mode=push'));
+    expect(atOnce(editEffect(push, pull.scenario)).verdict).toBe('slower');
+  });
+
   it('calls a faster network faster', () => {
     expect(edit('smr\n@100ms C1 write x=1', 'network delay=100us')).toMatchObject({
       kind: 'better',
@@ -167,6 +173,18 @@ network delay=30ms
 });
 
 describe('undone work', () => {
+  it('is not blamed on a fault if it fails without any', () => {
+    expect(
+      story(`pbft duration=350ms
+network delay=80ms
+model process=arbitrary
+set checkpointEvery=2
+@10ms C1 write x=red
+@120ms C1 write x=blue
+@5ms..210ms crash S4`).outcome.text,
+    ).not.toContain('is down');
+  });
+
   it('is not blamed on a later outage', () => {
     const { outcome, effects } = story(`lease seed=3 duration=12s
 @2s crash S1
