@@ -92,7 +92,7 @@ export function* compareRuns(
     return { ...gain, verdict: mayImprove && !isStillFlawed ? 'better' : 'hides', result, isHiding: true };
   }
   if (slower !== undefined) {
-    const less = measures.find(({ gist }) => gist?.topic)?.text;
+    const less = measures.find(({ gist }) => gist?.topic && gist.size < 0)?.text;
     return { ...slower, verdict: 'slower', result: joined([slower.result, less, anyway]) };
   }
   const faster = mayImprove && changes.find(({ kind }) => kind === 'faster');

@@ -137,7 +137,7 @@ function* reactionsOn(
   if (prevented !== undefined)
     return [...new Set([message?.side === now ? message : (missed[0] ?? prevented), prevented])];
   // Off the way, a lesser turn belongs to the path only if it is a timeout.
-  const isTimeout = ({ event }: Point) => trace.kind(Math.max(handlerOf(trace, event), 0)) === 'timer';
+
   const beside = news.filter(
     (one) =>
       isBetween(one) &&
@@ -171,13 +171,13 @@ function chooseReactions(
   main: Reaction | undefined,
 ): readonly Reaction[] {
   const kindOf = ({ side, event }: Point) => side.run.trace.word(event);
-  const first = onWay.find(({ weight }) => weight !== 'detail') ?? onWay[0] ?? main ?? news[0];
+  const first = onWay.find((one) => one.weight !== 'detail' || isTimeout(one)) ?? onWay[0] ?? main ?? news[0];
   if (first === undefined) return [];
   const rest = [...(main ? [main] : []), ...onWay, ...news.filter(({ weight }) => weight !== 'turn')];
   const second = weightiest(
-    rest.filter(
-      (one) => timeOf(one) !== timeOf(first) && (kindOf(one) !== kindOf(first) || one.weight !== first.weight),
-    ),
+    rest
+      .sort((a, b) => Number(b === main) - Number(a === main) || timeOf(a) - timeOf(b))
+      .filter((one) => timeOf(one) !== timeOf(first) && (kindOf(one) !== kindOf(first) || one.weight !== first.weight)),
   );
   if (second === undefined) return [first];
   return first.text.length + second.text.length <= MAX_REACTIONS
@@ -188,4 +188,8 @@ function chooseReactions(
 function isInPast(trace: Trace, event: EventId, result: EventId): boolean {
   const lane = trace.lane(event);
   return event <= result && trace.vector(event, lane) <= trace.vector(result, lane);
+}
+
+function isTimeout({ side: { run }, event }: Point): boolean {
+  return run.trace.kind(Math.max(handlerOf(run.trace, event), 0)) === 'timer';
 }
