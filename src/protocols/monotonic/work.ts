@@ -26,7 +26,7 @@ export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
   const largest = jumped.reduce((most, { wall, monotonic }) => Math.max(most, Math.abs(wall - monotonic)), 0);
   return [
     harmMeasure(
-      'The number of durations that are wrong by 1 ms or more',
+      'The number of durations that a clock jump makes wrong by 1 ms or more',
       jumped.filter(({ duration, wall }) => duration === wall).length,
     ),
     countMeasure('The number of jobs that time out', jobs.filter(({ tooLong }) => tooLong).length),

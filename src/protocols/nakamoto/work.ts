@@ -166,7 +166,7 @@ function staleBlocks({ chains, best }: Node, { trace }: RunSoFar): readonly stri
 function raceText(attacker: ProcessId, lead: number): string {
   return lead > 0
     ? `${attacker}’s secret chain is ahead, and ${attacker} waits to see the payment confirmed.`
-    : `${attacker}’s secret chain needs ${count(1 - lead, 'more block')} to be longer than the public one.`;
+    : `${attacker}’s secret chain needs ${count(1 - lead, 'more block')} to be longer than the public one that ${attacker} knows.`;
 }
 
 /**

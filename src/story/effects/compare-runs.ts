@@ -57,8 +57,12 @@ export function* compareRuns(
   without: Simulation,
   { allowance, mayImprove = false }: Settings = {},
 ): Pieces<Comparison> {
-  const now = yield* accountOf(run);
-  const other = yield* accountOf(without, allowance);
+  // Under a changed rule a protocol does not judge its outcome. Harm that only one run can report is no difference.
+  const untold = (run.protocol.outcome === undefined) !== (without.protocol.outcome === undefined) && {
+    told: undefined,
+  };
+  const now = { ...(yield* accountOf(run)), ...untold };
+  const other = { ...(yield* accountOf(without, allowance)), ...untold };
   const waits = changedWaits(now, other);
   const measures = (yield* lastingChanges(now, other, allowance)).filter(({ name }) =>
     waits.every((one) => one.name !== name),
@@ -84,11 +88,7 @@ export function* compareRuns(
       slower && strings.withIt(slower.result),
       goesWrong(now) && strings.stillGoesWrong,
     ]);
-    const isStillFlawed =
-      avoided?.kind === 'broken' &&
-      run.scenario.flaws.length > 0 &&
-      isSame(run.scenario.flaws, without.scenario.flaws) &&
-      isSame(run.scenario.rules, without.scenario.rules);
+    const isStillFlawed = avoided?.kind === 'broken' && keepsFlaws(run, without);
     return { ...gain, verdict: mayImprove && !isStillFlawed ? 'better' : 'hides', result, isHiding: true };
   }
   if (slower !== undefined) {
@@ -280,7 +280,8 @@ function tellRest(now: Account, other: Account): string {
   const [short = '', before = ''] = [now, other].map(({ entries }) =>
     tellEntries(entries.filter(({ status }) => status === 'short')),
   );
-  if (short !== before) return joined([short, before !== '' && strings.withoutIt(before)]);
+  if (short !== before)
+    return joined([short, before !== '' && strings.withoutIt(before), short === '' && strings.workIsDropped]);
   if (short !== '') return strings.eitherWay(short);
   if (now.status === 'pending' && tellEntries(now.entries) === tellEntries(other.entries))
     return joined([strings.eitherWay(tellEntries(now.entries)), tellLater(now, now.entries)]);
@@ -317,4 +318,16 @@ function isBroken({ run }: Account): boolean {
 function onlyBrokenIn({ run }: Account, other: Account): Verdict | undefined {
   const isShared = (claim: string) => other.run.verdicts.some((one) => one.claim === claim && one.holds === false);
   return run.verdicts.find(({ claim, holds }) => holds === false && !isShared(claim));
+}
+
+/** Whether the other run has flaws, and this one has neither dropped one nor replaced its rule. */
+function keepsFlaws({ scenario, protocol }: Simulation, without: Simulation): boolean {
+  const flaws = protocol.flaws.filter(({ id }) => without.scenario.flaws.includes(id));
+  return (
+    flaws.length > 0 &&
+    flaws.every(
+      ({ id, changes = {} }) =>
+        scenario.flaws.includes(id) && Object.keys(changes).every((rule) => !scenario.rules?.[rule]),
+    )
+  );
 }

@@ -58,6 +58,7 @@ function ofNothing(run: Simulation, fault: Fault): string | undefined {
     case 'pause':
       return strings.wouldBeIdle(fault.process);
     case 'drop':
+    case 'delay':
       return run.trace.streams ? strings.lostAnyway : undefined;
     default:
       return undefined;

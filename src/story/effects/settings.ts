@@ -7,7 +7,7 @@ import { asSentence, joined, lengthText, roundedLength, timeText } from '../../c
 import { rulesOf } from '../../core/rules/listing.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
 import { type RuleDefinition, type RuleUse, usesIn, versionOf } from '../../core/rules/rule.ts';
-import { unmetNeed } from '../../core/scenario/option-fit.ts';
+import { ceilingOf, unmetNeed } from '../../core/scenario/option-fit.ts';
 import { changesIn } from '../../core/sim/changes/rule-changes.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import { advance, begin, passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
@@ -60,6 +60,9 @@ export function* whyUnused(run: Simulation, before: Simulation): Pieces<string |
 
   if (option?.id === 'maxTries' && trace.calls().length > 0 && trace.operations.every(({ status }) => status === 'ok'))
     return strings.nobodyGivesUp;
+  const limit = option && ceilingOf(option, scenario.processes);
+  if (limit && [run, before].every((one) => Number(one.scenario.options[option.id] ?? option.fallback) >= limit))
+    return strings.optionIsCapped(limit);
   const need = option && unmetNeed(option, scenario, protocol);
   return (
     option &&

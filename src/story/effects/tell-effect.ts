@@ -44,7 +44,10 @@ export function* tellEffect(
       account.status === 'done' &&
       doneAt > 0 &&
       doneAt <= run.trace.at(path[0] ?? 0);
-    const aside = isLate && 'message' in fault ? undefined : reason;
+    // A protocol's reason for a message is a rule of thumb. It yields to what the run shows.
+    const isShown =
+      isLate || steps.length > 1 || run.scenario.faults.some((one) => isOutageAt(one, run.trace.at(path.at(-1) ?? 0)));
+    const aside = fault && 'message' in fault && isShown ? undefined : reason;
     return withResult(
       effect,
       aside ?? (!isLate && steps.length < 2 && (yield* tellReach(run, without, fault))),
@@ -56,7 +59,12 @@ export function* tellEffect(
   // A reaction has said why a job has ended. What a job waits for at the end may be due to another fault.
   const isOwn = (fault && isOutageAt(fault, run.reached)) || !namesTrouble(run, cause?.wait ?? '', run.reached);
   const wait = fault && steps.length > 0 ? isOwn && (steps.length < 2 || cause?.isWaiting) && cause?.wait : cause?.text;
-  return withResult(effect, result, wait && !steps.some(({ text }) => text.includes(wait)) && wait, remark);
+  return withResult(
+    effect,
+    result,
+    wait && !steps.some(({ text }) => text.includes(wait)) && wait,
+    faults.length < 2 && remark,
+  );
 }
 
 /** An effect without a path. */

@@ -50,7 +50,7 @@ function* pairEvents(run: Simulation, other: Simulation): Pieces<Alignment> {
   function* unpairedBy(keyOf: (trace: Trace, id: EventId) => string | number): Pieces<Iterable<Lists>> {
     const groups = new Map<string | number, Lists>();
     for (const side of [0, 1] as const)
-      yield* walk(first, traces[side].length, (id) => {
+      yield* walk(first, traces[side].countAt(Math.min(run.reached, other.reached)), (id) => {
         if (peers[side][id] !== -1) return;
         const key = keyOf(traces[side], id);
         if (!groups.has(key)) groups.set(key, [[], []]);

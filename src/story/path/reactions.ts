@@ -156,7 +156,7 @@ export function repairOf(side: Aligned, lost: EventId): Reaction | undefined {
     (again === undefined && !isRoutine(run, send) && captionOf(run, trace.cause(event)) !== captionOf(run, send))
   )
     return undefined;
-  const tell = again === undefined || isRoutine(run, send) ? strings.nextArrives : strings.resentArrives;
+  const tell = trace.cause(event) !== send || !trace.streams ? strings.nextArrives : strings.resentArrives;
   return {
     side,
     event,

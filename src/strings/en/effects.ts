@@ -57,13 +57,13 @@ export const optionNotNeeded = (hint: string) => `Both values lead to the same s
 export const onlyExcuses = 'The fault is outside what a claim assumes, so that claim is not judged broken.';
 export const comesAfterWork = 'Every request has been answered by then.';
 export const stoppedAnyway = 'The messages that it stops are stopped without it too.';
-export const ruleIsOff = (rule: string) => `This rule is left out: “${rule}”`;
-export const ruleIsOn = (rule: string) => `This rule applies again: “${rule}”`;
+export const ruleIsOff = (rule: string) => `The edit leaves out this rule: “${rule}”`;
+export const ruleIsOn = (rule: string) => `The edit brings back this rule: “${rule}”`;
 
 export const isPausedAlready = (process: string) => `${process} is paused already.`;
 
 export const onlyTiming = 'Only the timing changes: it brings no new kind of timeout, message or step.';
-export const lostAnyway = 'That copy is lost without the fault too.';
+export const lostAnyway = 'The link delivers the message at the same time without the fault.';
 export const optionMeans = (title: string, value: string, hint: string) => `“${title}” is now ${value}. (${hint})`;
 export const ruleAgrees = (old: string, result: string) =>
   `The rule was “${old}”. At each use both versions give the same result, such as ${result}.`;
@@ -81,3 +81,7 @@ export const timerOutlastsRun = 'With either value, it has not fired when the ru
 export const nobodyGivesUp = 'No client uses up its tries, with either value.';
 
 export const wasDoneBy = (time: string) => `That was so at ${time} already, before the fault.`;
+
+export const workIsDropped = 'No more of that work is done here by the end of the run.';
+export const optionIsCapped = (limit: number) =>
+  `Both values count as ${limit}, the most that this run’s processes allow.`;

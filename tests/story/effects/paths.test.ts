@@ -70,7 +70,7 @@ break forget-values`);
 
   it('tells the retry after a lost ack', () => {
     const [{ text }] = story('two-phase-commit\nnetwork delay=10ms\n@100ms C1 write x=1\n@0s drop S1-T1.2').effects;
-    expect(text).toMatch(/“done” .* is lost. “done” is sent again/);
+    expect(text).toMatch(/“done” .* is lost. A later message, “done”, reaches/);
   });
 
   it('says that a wiped node learns again, and not that it waits less', () => {
@@ -140,6 +140,10 @@ network delay=30ms
     const pull = runText(textOf('gossip/pull'));
     const push = runText(textOf('gossip/pull').replace('\nset mode=pull', '\nset mode=push'));
     expect(atOnce(editEffect(push, pull.scenario)).verdict).toBe('slower');
+  });
+
+  it('does not take a changed rule for the end of harm that is only no longer told', () => {
+    expect(edit(textOf('raft/any-follower'), 'rule keeps-term "false"').kind).toBe('none');
   });
 
   it('calls a faster network faster', () => {
