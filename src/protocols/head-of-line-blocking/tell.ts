@@ -154,7 +154,7 @@ function ofFlaw({ rows, client }: Waterfall, { flaws }: Scenario): Telling | und
   const fault = `${count(stuck, 'resource')} ${stuck === 1 ? 'stays' : 'stay'} blocked`;
   return {
     title: 'The page does not load',
-    text: `A lost packet is never sent again. The packets behind it wait in vain, so ${fault}. The page is not loaded.`,
+    text: `A lost packet is never sent again. The packets behind it wait in vain, so ${fault} at ${client}. The page is not loaded.`,
     phrases: { fault },
   };
 }

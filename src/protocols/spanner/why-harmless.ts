@@ -6,7 +6,7 @@ import { stepsIn } from './messages.ts';
 
 export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
   if (fault.kind === 'trigger' && fault.timer === 'heartbeat' && effect !== 'none')
-    return 'An early heartbeat only tells the followers sooner what is in the leader’s log.';
+    return 'An early heartbeat tells the followers sooner what is in the leader’s log.';
   if ('message' in fault) return whyMessageIsHarmless(fault, run.trace);
   return (
     whyFollowerIsHarmless(fault, world, run) ??

@@ -99,7 +99,8 @@ export function* compareRuns(
   if (faster) return { ...faster, kind: 'better', verdict: 'faster', result: joined([faster.text, anyway]) };
   if (changes.length === 0 && isJudgedAlike(now, other) && (yield* haveSame(ACTS_AND_INPUTS, run.trace, without.trace)))
     return { kind: 'none', verdict: 'none', result: strings.nothingChanges };
-  const change = changes.find(({ kind }) => kind === 'absorbed' || kind === 'faster');
+  // A count of harm that differs too little for a verdict would read as one.
+  const change = changes.find(({ kind, gist }) => (kind === 'absorbed' && !gist?.topic) || kind === 'faster');
   return {
     kind: 'absorbed',
     verdict: verdictOfEqual(now, other, mayImprove),

@@ -1,8 +1,7 @@
 /** Puts an effect together from the comparison of two runs and the path between them. */
 
-import * as strings from '#strings/effects.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
-import { joined, timeText } from '../../core/base/words.ts';
+import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { shortened } from '../moments/moment.ts';
 import { accountOf, lastDoneAt } from '../outcome/account.ts';
@@ -48,12 +47,7 @@ export function* tellEffect(
     const isShown =
       isLate || steps.length > 1 || run.scenario.faults.some((one) => isOutageAt(one, run.trace.at(path.at(-1) ?? 0)));
     const aside = fault && 'message' in fault && isShown ? undefined : reason;
-    return withResult(
-      effect,
-      aside ?? (!isLate && steps.length < 2 && (yield* tellReach(run, without, fault))),
-      result,
-      isLate && strings.wasDoneBy(timeText(doneAt)),
-    );
+    return withResult(effect, aside ?? (steps.length < 2 && (yield* tellReach(run, without, fault))), result);
   }
   const cause = undone && (yield* firstCauseOf(run, undone.entries, undone.job, faults));
   // A reaction has said why a job has ended. What a job waits for at the end may be due to another fault.

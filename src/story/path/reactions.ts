@@ -68,8 +68,13 @@ export function reactionAt(alignment: Alignment, point: Point): Reaction | undef
   if (kind === 'send') {
     const peer = side.likeness(event) === 'changed' ? side.peer(event) : undefined;
     const other = alignment.other.run;
-    // Only answers to the same input are each other's alternatives.
-    if (peer === undefined || side.peer(handlerOf(trace, event)) !== handlerOf(other.trace, peer)) return undefined;
+    // Only answers to the same input at the same time are each other's alternatives.
+    if (
+      peer === undefined ||
+      other.trace.at(peer) !== timeOf(point) ||
+      side.peer(handlerOf(trace, event)) !== handlerOf(other.trace, peer)
+    )
+      return undefined;
     const [now, before] = [captionOf(run, event), captionOf({ ...other, protocol: run.protocol }, peer)];
     const { to } = endsOf(trace, event);
     return now === before || to === process || isRoutine(run, event)

@@ -22,7 +22,8 @@ export const atTheEnd = 'The run ends at that instant.';
 export const isDownAlready = (process: string) => `${process} is down already.`;
 export const doesNotArrive = 'The message does not arrive either way.';
 export const timersIgnoreJumps = 'Timers use the monotonic clock, which does not jump.';
-export const noTimerFires = (process: string) => `No timer of ${process} fires at another time.`;
+export const noTimerFires = (process: string) =>
+  `No timer of ${process} fires at another time, and its clock changes none of its messages.`;
 export const noTraffic = 'No message crosses those links in that time.';
 export const wouldBeIdle = (process: string) => `${process} would have done nothing in that time.`;
 export const timesInRole = (role: string) => `The number of times that a process becomes ${role}`;
@@ -79,8 +80,6 @@ export const timerIsStopped = (length: string) => `That wait is over after ${len
 export const timerOutlastsRun = 'With either value, it has not fired when the run ends.';
 
 export const nobodyGivesUp = 'No client uses up its tries, with either value.';
-
-export const wasDoneBy = (time: string) => `That was so at ${time} already, before the fault.`;
 
 export const workIsDropped = 'No more of that work is done here by the end of the run.';
 export const optionIsCapped = (limit: number) =>
