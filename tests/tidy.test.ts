@@ -18,7 +18,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   analysis: ['core', 'valibot', 'fflate'],
   teach: ['core', 'story', 'protocols', 'analysis'],
   interop: ['core', 'teach'],
-  media: ['core', 'story', 'draw', 'protocols', 'fflate', 'gifenc', 'mediabunny', 'pptxgenjs'],
+  media: ['core', 'story', 'draw', 'protocols', 'teach', 'fflate', 'gifenc', 'mediabunny', 'pptxgenjs'],
   scheduling: ['react', 'comlink'],
   store: ['core', 'story', 'interop', 'scheduling', 'zustand'],
   views: ['core', 'story', 'draw', 'scheduling', 'react', 'comlink', 'd3', 'lucide-react', 'radix-ui'],

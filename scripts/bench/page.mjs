@@ -99,6 +99,25 @@ export async function effect({ browser, address, isCurrent }) {
   return { [figure]: ms };
 }
 
+/** The student reads the explanation for a second, in which the next question is drawn. Only in the current checkout. */
+export async function practice({ browser, address, isCurrent }) {
+  if (!isCurrent) return {};
+  const times = [];
+  for (const topic of ['raft', 'consensus', 'quorum', 'vector', 'fencing', 'craq']) {
+    const page = await newPage(browser);
+    await page.goto(`${address}#/practice/${topic}`);
+    await slowDown(page);
+    for (let question = 0; question < 8; question += 1) {
+      await page.getByRole('button', { name: 'Show the answer' }).click();
+      await page.waitForTimeout(1000);
+      const next = () => page.keyboard.press('Enter');
+      times.push(await untilPainted(page, 'keydown', 'form [role="status"]', next));
+    }
+    await page.close();
+  }
+  return { 'Another one, median, ms': median(times), 'Another one, slowest, ms': Math.max(...times) };
+}
+
 /** At the CPU's full speed, because Chromium cannot slow a worker down. Only in the current checkout. */
 export async function map({ browser, address, isCurrent }) {
   if (!isCurrent) return {};

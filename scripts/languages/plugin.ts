@@ -9,8 +9,8 @@ import { filesIn, languageCodes, readText, SRC, STRINGS, sourceOf } from './fold
 const CATALOG = /\/src\/strings\/catalog\.ts$/;
 /** It names the built file too, and by that name the service worker tells the languages apart. */
 const TEXTS = /language\.([^.]+)\.texts(\.lessons)?$/;
-/** Topics go with the lessons: the built page reads them from its contents, which are translated already. */
-const LESSON = /\/lessons\/.+\.lesson$|\/.+\.topic$/;
+/** Practice goes with the lessons. So do topics: the built page reads them from its contents, which are translated already. */
+const LESSON = /\/lessons\/.+\.lesson$|\/.+\.topic$|^practice/;
 const IMPORT = "import { localized } from '#language';\n";
 
 /** For the page: a language and its lessons are two files, each loaded when needed. Builds for Node stay English. */

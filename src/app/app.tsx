@@ -49,6 +49,7 @@ const FailurePage = lazy(async () => (await import('./failures/failure-page.tsx'
 const TapePage = lazy(async () => (await import('./test-programs/tape-page.tsx')).TapePage);
 const GlomersPage = lazy(async () => (await import('./test-programs/glomers-page.tsx')).GlomersPage);
 const PuzzlesPage = lazy(async () => (await import('./puzzles/puzzles-page.tsx')).PuzzlesPage);
+const PracticePage = lazy(async () => (await import('./practice/load-practice.ts')).loadPracticePage());
 
 /** These pages render the header themselves, with their title and actions in it. */
 const FILL_THE_HEADER = ['workbench', 'compare', 'log'];
@@ -60,7 +61,7 @@ export function App() {
   const page = usePage();
   // While a page plays runs of its own, the workbench's run waits.
   const isBorrowed = useBorrower(({ run }) => run !== undefined);
-  const waits = ['front', 'compare', 'topic', 'failure', 'tape'].includes(page.kind) && !isBorrowed;
+  const waits = ['front', 'compare', 'topic', 'failure', 'tape', 'practice'].includes(page.kind) && !isBorrowed;
   useEffect(() => (waits ? undefined : runPlayback(shownPlayer())), [waits]);
   useEffect(() => (page.kind === 'workbench' && !EMBEDDED ? preloadControls() : undefined), [page.kind]);
   // A link on a slide, or Back, may lead to a page that cannot be presented.
@@ -89,6 +90,7 @@ export function App() {
         {page.kind === 'failures' && <FailuresPage />}
         {page.kind === 'failure' && <FailurePage id={page.id} />}
         {page.kind === 'puzzles' && <PuzzlesPage />}
+        {page.kind === 'practice' && <PracticePage hash={page.hash} />}
         {page.kind === 'yours' && <YoursPage />}
         {page.kind === 'log' && <LogPage />}
         {page.kind === 'history' && <HistoryPage />}

@@ -18,5 +18,5 @@ export const languages: readonly string[] = [];
 /** In the page's build, this sets `catalog` to the reader's language. */
 export async function loadLanguage(): Promise<void> {}
 
-/** In the page's build, this adds the translated lessons to `catalog`. Await it before importing the lessons. */
+/** In the page's build, this adds the translated lessons and practice to `catalog`. Await it before importing them. */
 export async function loadLessonTexts(): Promise<void> {}

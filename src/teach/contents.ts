@@ -20,10 +20,13 @@ import { type OurFailure, ourFailures } from './lesson/our-failures.ts';
 import { ourLessons } from './lesson/our-lessons.ts';
 import { stepIds } from './lesson/step-ids.ts';
 import { runTextAt } from './lesson/step-run.ts';
+import { loadPractice, practiceTopics } from './practice/topics.ts';
 
 export interface ProtocolContents extends Pick<ProtocolDefinition, 'id' | 'title' | 'summary'> {
   readonly runs: readonly RunContents[];
   readonly listing: readonly PrintedSection[];
+  /** The kinds of practice question. */
+  readonly practice: readonly { readonly id: string; readonly title: string }[];
   readonly flaws: readonly Pick<ProtocolDefinition['flaws'][number], 'id' | 'title' | 'rule' | 'exposedBy'>[];
   readonly claims: readonly Pick<ProtocolDefinition['monitors'][number], 'id' | 'claim' | 'source'>[];
 }
@@ -58,6 +61,7 @@ export type FailureContents = Pick<OurFailure, 'id' | 'title' | 'kind' | 'after'
 export type IdeaContents = Pick<OurIdea, 'id' | 'title' | 'aliases' | 'words' | 'definition' | 'topics'>;
 
 const protocols = await loadAll();
+const practices = await Promise.all(practiceTopics.map(loadPractice));
 
 export const contents: {
   readonly protocols: readonly ProtocolContents[];
@@ -102,6 +106,7 @@ function contentsOf({ id, title, summary, gallery, listing, flaws, monitors }: P
       title: translated ?? /^title "(.*)"$/m.exec(text)?.[1] ?? path,
     })),
     listing: printedListing(listing),
+    practice: (practices.find((one) => one?.protocol.id === id)?.kinds ?? []).map(({ id, title }) => ({ id, title })),
     flaws: flaws.map(({ id, title, rule, exposedBy }) => ({ id, title, rule, exposedBy })),
     claims: monitors.map(({ id, claim, source }) => ({ id, claim, source })),
   };

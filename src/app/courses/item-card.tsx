@@ -4,6 +4,7 @@ import * as strings from '#strings/courses.ts';
 import { type Chapter, type Item, isOwn, itemAddress } from '../../teach/course/course.ts';
 import controls from '../../views/ui/controls.module.css';
 import { EnglishOnly, langOf } from '../../views/ui/english-only.tsx';
+import { PracticeLink } from '../practice/practice-link.tsx';
 import { type AllProgress, lessonFacts } from '../topics/lesson-facts.ts';
 import styles from './course.module.css';
 import { kindName } from './course-names.ts';
@@ -43,6 +44,7 @@ export function ItemCard({ item, chapter, progress }: ItemCardProps) {
           <LessonState lesson={lesson} progress={progress} />
         </a>
       ))}
+      {item.kind === 'topic' && <PracticeLink topic={current(item).name} className={styles.lesson} />}
     </li>
   );
 }

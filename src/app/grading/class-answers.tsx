@@ -8,7 +8,7 @@ import sheet from '../check-history/history-page.module.css';
 import { FilePicker } from '../controls/file-picker.tsx';
 import { save } from '../files/download.ts';
 import { type ClassTable, cellText, classTables, tablesToCsv } from '../lessons/answers/answer-sheet.ts';
-import { collect, collectFiles, useCollected } from '../lessons/answers/collected.ts';
+import { clearCollected, collect, collectFiles, useCollected } from '../lessons/answers/collected.ts';
 import { AnswersForm } from './answers-form.tsx';
 import styles from './grade-page.module.css';
 
@@ -35,7 +35,7 @@ export function ClassAnswers() {
         add={strings.addTheseAnswers}
         onAdd={collect}
         remove={strings.removeTheseAnswers}
-        onRemove={tables.length > 0 ? () => useCollected.setState({ sheets: [], note: '' }) : undefined}
+        onRemove={tables.length > 0 ? clearCollected : undefined}
         note={note}
       >
         <FilePicker multiple onFiles={collectFiles}>

@@ -173,6 +173,7 @@ function openHash(
   if (plain !== undefined) return show({ kind: plain });
   if (path.startsWith('failure/')) return show({ kind: 'failure', id: path.slice('failure/'.length) });
   if (path.startsWith('course/')) return show({ kind: 'course', hash });
+  if (path.split('/')[0] === 'practice') return show({ kind: 'practice', hash });
   const place = manualPlace(hash);
   if (place !== undefined) return show({ kind: 'manual', place });
   if (openCompared !== undefined) return showCompared(hash, openCompared());

@@ -34,7 +34,7 @@ export type Page =
   | { readonly kind: 'failure'; readonly id: string }
   /** Two runs side by side. */
   | { readonly kind: 'compare' }
-  | { readonly kind: 'course'; readonly hash: string }
+  | { readonly kind: 'course' | 'practice'; readonly hash: string }
   | { readonly kind: 'manual'; readonly place: ManualPlace }
   | { readonly kind: 'broken'; readonly failure: LinkFailure; readonly hash: string };
 

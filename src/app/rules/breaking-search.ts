@@ -38,6 +38,9 @@ const BATCH = 4;
 
 export const useBreakingSearch = create<BreakingSearch>(() => IDLE);
 
+/** Set before a run is opened for the sake of its breaking run, which is then shown unasked. */
+export const useWantsBreakingRun = create<boolean>(() => false);
+
 let running: AbortController | undefined;
 
 /** The same for all scenarios that run the same changed rules; undefined if no rule is changed. */

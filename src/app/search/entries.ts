@@ -7,11 +7,13 @@ import * as strings from '#strings/palette.ts';
 import * as puzzleStrings from '#strings/puzzles.ts';
 import { canThisHappen } from '#strings/question.ts';
 import { FIELD_TERMS } from '#strings/synonyms.ts';
+import * as practiceStrings from '#strings/to-practice.ts';
 import { addressOf, questionsOf } from '../../protocols/questions.ts';
 import { synonymsOf } from '../../protocols/synonyms.ts';
 import { contents, type FailureContents, type IdeaContents, type ProtocolContents } from '../../teach/contents.ts';
 import type { Course } from '../../teach/course/course.ts';
 import { ourCourses } from '../../teach/course/our-courses.ts';
+import { practiceAddress } from '../../teach/practice/addresses.ts';
 import type { BuiltInScenario } from '../code/open-text.ts';
 import { chapterName } from '../courses/course-names.ts';
 import { EXERCISES } from '../exercises/exercises.ts';
@@ -37,6 +39,7 @@ export const KIND_NAMES: Readonly<Record<Entry['kind'], string>> = {
   chapter: strings.chapter,
   exercise: strings.exercise,
   puzzle: puzzleStrings.puzzle,
+  practice: practiceStrings.practice,
   question: canThisHappen,
   flaw: strings.flaw,
   rule: listingStrings.rule,
@@ -51,6 +54,7 @@ export const CONTENT_ENTRIES: readonly Entry[] = [
   ...[...ourCourses].flatMap(([id, course]) => courseEntries(id, course)),
   ...Object.entries(EXERCISES).map(([id, text]) => codeEntry('exercise', id, text)),
   ...puzzleEntries(),
+  ...practiceEntries(),
   ...Object.entries(TEMPLATES).map(([id, text]) => codeEntry('template', id, text)),
   ...manualEntries(),
 ].map(withTranslatedTerms);
@@ -180,6 +184,25 @@ function puzzleEntries(): readonly Entry[] {
         topic,
       };
     }),
+  ];
+}
+
+function practiceEntries(): readonly Entry[] {
+  const { practice: title, introduction, searchWords } = practiceStrings;
+  const words = `practice, practise, ${searchWords}`;
+  const all = { kind: 'practice', title, of: '', about: introduction, words, related: '' } as const;
+  return [
+    { ...all, id: 'practice', target: practiceAddress() },
+    ...contents.protocols
+      .filter(({ practice }) => practice.length > 0)
+      .map(({ id, title: of, practice }) => ({
+        ...all,
+        id: `practice ${id}`,
+        title: practiceStrings.practiceOf(of),
+        related: `${id}, ${synonymsOf(id)}, ${practice.map((kind) => kind.title).join(', ')}`,
+        target: practiceAddress(id),
+        topic: id,
+      })),
   ];
 }
 

@@ -34,6 +34,7 @@ export type Kind =
   | 'exercise'
   | 'template'
   | 'puzzle'
+  | 'practice'
   | 'question'
   | 'flaw'
   | 'rule'

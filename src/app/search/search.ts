@@ -25,6 +25,7 @@ const KIND_WEIGHTS: Readonly<Record<Kind, number>> = {
   chapter: 0.72,
   exercise: 0.8,
   puzzle: 0.8,
+  practice: 0.7,
   question: 0.6,
   flaw: 0.8,
   rule: 0.75,
@@ -41,7 +42,7 @@ const WHAT_HAPPENS_WEIGHTS = { ...QUESTION_WEIGHTS, topic: 1.05, run: 1.1 };
 const POSSIBILITY_WEIGHTS = { ...QUESTION_WEIGHTS, question: 1.3 };
 
 /** Kinds that people ask for by name, as in "Raft lesson". They then come before topics. */
-const REQUESTED_KINDS: readonly Kind[] = ['lesson', 'exercise', 'puzzle'];
+const REQUESTED_KINDS: readonly Kind[] = ['lesson', 'exercise', 'puzzle', 'practice'];
 const REQUESTED_WEIGHT = 1.8;
 
 /** For a big idea whose whole name is typed. Otherwise its words, such as "partition", seldom ask for it. */

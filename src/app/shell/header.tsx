@@ -29,7 +29,8 @@ interface HeaderProps {
 
 export function Header({ title, children }: HeaderProps) {
   const { kind } = usePage();
-  // An embedded lesson has no site navigation.
+  // An embedded lesson or homework has no site navigation.
+  if (EMBEDDED && kind === 'practice') return null;
   const hasSite = !EMBEDDED || kind !== 'workbench';
   return (
     <header className={styles.header}>

@@ -2,8 +2,10 @@
 import { useMemo, useRef } from 'react';
 import type { Size } from '../../core/base/geometry.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { checkHistory } from '../../core/check/check-history.ts';
 import { begin } from '../../core/sim/engine/simulation.ts';
 import type { Drawing } from '../../draw/drawing.ts';
+import { shortHistory } from '../../draw/history/short-history.ts';
 import { figureDrawer } from '../../media/illustrator.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 import { toEnd } from '../../store/advance.ts';
@@ -11,7 +13,6 @@ import type { LoadedRun } from '../../teach/idea/load-run.ts';
 import { drawnLayer } from '../../views/shapes.tsx';
 import { useSize } from '../../views/ui/use-size.ts';
 import styles from './idea-page.module.css';
-import { shortHistory } from './short-history.ts';
 
 export function RunStill({ run }: { readonly run: LoadedRun | undefined }) {
   const frame = useRef<HTMLDivElement>(null);
@@ -33,6 +34,7 @@ function* draw({ run, size }: { run: LoadedRun | undefined; size: Size | undefin
   if (run === undefined || size === undefined || size.width === 0) return undefined;
   const { scenario, protocol, history, show, at } = run;
   const simulation = yield* toEnd(begin(scenario, protocol));
-  if (history !== undefined) return shortHistory(run, yield* simulation.trace.readOperations(), history);
-  return (yield* figureDrawer(simulation, 'scene', size, {}))({ at, only: show });
+  if (history === undefined) return (yield* figureDrawer(simulation, 'scene', size, {}))({ at, only: show });
+  const operations = yield* simulation.trace.readOperations();
+  return shortHistory(run, operations, checkHistory(operations, { model: history }));
 }

@@ -11,6 +11,7 @@ import { SheetLink } from '../guide/sheet-link.tsx';
 import { addressOf } from '../lessons/lessons.ts';
 import { readProgress } from '../lessons/stored-progress.ts';
 import { useEditedLink } from '../player/page-player.tsx';
+import { PracticeLink } from '../practice/practice-link.tsx';
 import { TOPICS_ADDRESS, topicAddress, useTrail } from '../routing/trail.ts';
 import { SlidesAndEmbedButtons } from '../share/share-button.tsx';
 import { PageFrame } from '../shell/page-frame.tsx';
@@ -49,6 +50,7 @@ export function TopicPage({ id, part }: { readonly id: string; readonly part: st
             {topic.idea} <EnglishOnly of={`topic:${id}`} />
           </p>
           <Actions run={`#/${id}/${topic.scene}`} lessons={lessons} progress={progress}>
+            <PracticeLink topic={id} className={controls.button} />
             <SheetLink protocol={id} runs={runs} className={controls.button} />
           </Actions>
         </div>

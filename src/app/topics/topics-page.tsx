@@ -3,8 +3,10 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import * as strings from '#strings/gallery.ts';
 import * as puzzleStrings from '#strings/puzzles.ts';
+import * as practiceStrings from '#strings/to-practice.ts';
 import { rest } from '../../protocols/registry.ts';
 import { contents } from '../../teach/contents.ts';
+import { practiceAddress } from '../../teach/practice/addresses.ts';
 import controls from '../../views/ui/controls.module.css';
 import { EnglishOnly, langOf } from '../../views/ui/english-only.tsx';
 import { newAlgorithm } from '../commands/new-algorithm.ts';
@@ -41,6 +43,10 @@ export function TopicsPage() {
           <a className={`${styles.entry} ${styles.puzzles}`} href="#/puzzles">
             <strong>{puzzleStrings.puzzles}</strong>
             <span>{puzzleStrings.introduction}</span>
+          </a>
+          <a className={`${styles.entry} ${styles.puzzles}`} href={practiceAddress()}>
+            <strong>{practiceStrings.practice}</strong>
+            <span>{practiceStrings.introduction}</span>
           </a>
           <div className={styles.sections}>
             {overview.map((section) => (

@@ -95,14 +95,14 @@ interface Call<State> {
 }
 
 /** Set only while a step is replayed for its decisions, so that other runs pay nothing for them. */
-let recording: RuleUse[] | undefined;
+let recording: { readonly uses: RuleUse[]; readonly changes: RuleChanges | undefined } | undefined;
 
-/** The rules that `act` uses, in order. */
-export function usesIn(act: () => void): readonly RuleUse[] {
-  recording = [];
+/** The rules that `act` uses, in order. `changes` take the place of the scenario's while it lasts. */
+export function usesIn(act: () => void, changes?: RuleChanges): readonly RuleUse[] {
+  recording = { uses: [], changes };
   try {
     act();
-    return recording;
+    return recording.uses;
   } finally {
     recording = undefined;
   }
@@ -116,7 +116,7 @@ function createRule<State>(
   // A cache of one: a run passes the same changes again and again.
   let last: { changes: RuleChanges; expression: RuleExpression; evaluate: Compiled<Call<State>> } | undefined;
   const decide = (state: State, given: Facts) => {
-    const changes = changesOf(state);
+    const changes = recording?.changes ?? changesOf(state);
     if (last?.changes !== changes) {
       const { expression } = versionOf(definition, changes[definition.id]);
       last = {
@@ -127,7 +127,7 @@ function createRule<State>(
     }
     const call = { state, given };
     const result = whole(last.evaluate(call) ?? null);
-    recording?.push({ rule: definition, expression: last.expression, facts: factsOf(call), result });
+    recording?.uses.push({ rule: definition, expression: last.expression, facts: factsOf(call), result });
     return result;
   };
   const factsOf = (call: Call<State>) =>

@@ -12,6 +12,7 @@ export const COMMANDS: readonly Entry[] = [
   ['test', 'Test your own program, as Maelstrom does', () => import('./commands/test.ts')],
   ['check-history', 'Check a history against a consistency model', () => import('./commands/check-history.ts')],
   ['grade', 'Mark the answers to an exercise', () => import('./commands/grade.ts')],
+  ['practice', 'Write a worksheet of random questions, with its key', () => import('./commands/practice.ts')],
   ['draw', 'Draw a scene or the timeline as SVG', () => import('./commands/draw.ts')],
   ['link', 'Print the link that opens a scenario', () => import('./commands/link.ts')],
   ['list', 'List the protocols and their gallery runs', () => import('./commands/list.ts')],

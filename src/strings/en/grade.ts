@@ -5,7 +5,7 @@ export const answersToLessons = 'Answers to lessons';
 export const lessonsWhoSolvedWhat = 'Lessons: who solved what';
 export const saveAsCsv = 'Save as CSV';
 export const atTheEnd =
-  'At the end of a lesson, learners copy their answers as a link or save them as a file. Paste the links here, or open the files.';
+  'At the end of a lesson or of practice homework, learners copy their answers as a link or save them as a file. Paste the links here, or open the files.';
 export const linksOfAnswersToLessons = 'Links of answers to lessons';
 export const addTheseAnswers = 'Add these answers';
 export const openAnswerFiles = 'Open answer files…';

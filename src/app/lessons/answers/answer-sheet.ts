@@ -16,6 +16,7 @@ import { stepNames } from '../step-scenario.ts';
 /** Limits on untrusted input. */
 const MAX_TEXT_LENGTH = 300;
 const MAX_STEPS = 100;
+const MAX_ADDRESS_LENGTH = 1_000;
 
 /** The format's version. A sheet without one has version 1. */
 const VERSION = 1;
@@ -25,6 +26,8 @@ const shortText = v.pipe(v.string(), v.maxLength(MAX_TEXT_LENGTH));
 const sheetSchema = v.object({
   lesson: shortText,
   learner: shortText,
+  /** The address of practice homework. Its marks are computed again when it is collected. */
+  homework: v.optional(v.pipe(v.string(), v.maxLength(MAX_ADDRESS_LENGTH))),
   /** The steps that have a question or a task. */
   steps: v.pipe(
     v.array(
@@ -36,6 +39,10 @@ const sheetSchema = v.object({
         given: shortText,
         /** Why the question is neither right nor wrong: it has no answer, or was answered after `reveal`. */
         unmarked: v.optional(v.picklist(['skipped', 'revealed'])),
+        /** In homework: the id of the question that was answered. */
+        question: v.optional(shortText),
+        /** Set when it is collected: the mark is the learner's own, because this version draws another question. */
+        unchecked: v.optional(v.boolean()),
       }),
     ),
     v.maxLength(MAX_STEPS),
@@ -139,6 +146,7 @@ export function classTables(sheets: readonly AnswerSheet[]): readonly ClassTable
 export function cellText({ steps }: AnswerSheet, step: number): string {
   const own = steps.find((one) => one.step === step);
   if (own === undefined) return '';
+  if (own.unchecked) return strings.notChecked(own.solved ? 'yes' : strings.no(own.given));
   if (own.solved) return 'yes';
   if (own.unmarked !== undefined) return own.unmarked === 'skipped' ? strings.skipped : strings.lookedAhead(own.given);
   return own.given === '' ? 'no' : strings.no(own.given);

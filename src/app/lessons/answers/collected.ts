@@ -5,6 +5,7 @@ import * as strings from '#strings/lessons.ts';
 import { fail } from '../../../core/base/result.ts';
 import { readFile } from '../../../store/read-file.ts';
 import { MAX_LIST_BYTES } from '../../../teach/grade/class-list.ts';
+import { loadMarking } from '../../practice/load-practice.ts';
 import { type AnswerSheet, readSheets } from './answer-sheet.ts';
 
 interface Collected {
@@ -14,6 +15,8 @@ interface Collected {
 }
 
 export const useCollected = create<Collected>(() => ({ sheets: [], note: '' }));
+
+let collecting = new AbortController();
 
 export async function collectFiles(files: readonly File[]): Promise<void> {
   const texts = await Promise.all(
@@ -32,5 +35,18 @@ export async function collect(text: string): Promise<void> {
     ...(damaged > 0 ? [strings.damagedLinksOf(damaged, links)] : []),
     ...(newer > 0 ? [strings.newerLinksOf(newer, links)] : []),
   ].join(' ');
-  useCollected.setState((state) => ({ sheets: [...state.sheets, ...sheets], note }));
+  const { signal } = collecting;
+  for (const [done, sheet] of sheets.entries()) {
+    if (sheet.homework !== undefined) useCollected.setState({ note: strings.checkingHomework(done, sheets.length) });
+    const marked = sheet.homework === undefined ? sheet : await (await loadMarking())(sheet);
+    if (signal.aborted) return;
+    useCollected.setState((state) => ({ sheets: [...state.sheets, marked] }));
+  }
+  useCollected.setState({ note });
+}
+
+export function clearCollected(): void {
+  collecting.abort();
+  collecting = new AbortController();
+  useCollected.setState({ sheets: [], note: '' });
 }

@@ -1,18 +1,23 @@
-/** At the end of a lesson: the learner's answers as a link or a file for the teacher. */
+/** At the end of a lesson or of homework: the learner's answers as a link or a file for the teacher. */
 import { useState } from 'react';
 import * as strings from '#strings/lessons.ts';
 import controls from '../../../views/ui/controls.module.css';
 import { copyText } from '../../browser/clipboard.ts';
 import { save } from '../../files/download.ts';
 import { pageAddress } from '../../routing/page-address.ts';
-import type { OpenLesson } from '../open-lesson.ts';
-import { sheetAddress, sheetOf } from './answer-sheet.ts';
+import { type AnswerSheet, sheetAddress } from './answer-sheet.ts';
 
-export function HandIn({ lesson, progress }: Pick<OpenLesson, 'lesson' | 'progress'>) {
+interface HandInProps {
+  readonly sheetFor: (learner: string) => AnswerSheet;
+  /** Left out, the learner types it. */
+  readonly learner?: string;
+}
+
+export function HandIn({ sheetFor, learner }: HandInProps) {
   const [open, setOpen] = useState(false);
-  const [name, setName] = useState('');
+  const [name, setName] = useState(learner ?? '');
   const [said, setSaid] = useState('');
-  const link = async () => pageAddress(await sheetAddress(sheetOf(lesson, progress, name)));
+  const link = async () => pageAddress(await sheetAddress(sheetFor(name)));
   const copy = async () => setSaid((await copyText(await link())) ? strings.linkCopied : strings.thisPageMayNotCopy);
   const saveIt = async () => save(`${name.trim()}.txt`, `${await link()}\n`, 'text/plain');
   const missing = name.trim() === '';
@@ -32,6 +37,7 @@ export function HandIn({ lesson, progress }: Pick<OpenLesson, 'lesson' | 'progre
         aria-label={strings.yourName}
         placeholder={strings.yourName}
         maxLength={100}
+        readOnly={learner !== undefined}
         value={name}
         onChange={({ target }) => setName(target.value)}
       />

@@ -2,7 +2,7 @@
 import * as strings from '#strings/lessons.ts';
 import styles from '../story/story-text.module.css';
 import type { Connection } from './gradebook.ts';
-import { useCourse } from './report-lesson.ts';
+import { useCourse } from './report-to-course.ts';
 
 const NOTES: Readonly<Record<Connection, string>> = {
   connected: '',

@@ -19,7 +19,10 @@ export interface Gradebook {
 export type Connection = 'waiting' | 'connected' | 'review' | 'failed' | 'unreachable';
 
 export interface Listener {
-  /** Called at most once, with the state that was last reported; undefined: the learner has none yet. */
-  readonly onState: (state: unknown) => void;
+  /**
+   * Called at most once, with the state that was last reported; undefined: the learner has none yet. Only an LMS tells
+   * the learner's id.
+   */
+  readonly onState: (state: unknown, learner?: string) => void;
   readonly onConnection: (connection: Connection) => void;
 }

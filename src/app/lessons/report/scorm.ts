@@ -40,7 +40,7 @@ export function openScorm(api: ScormApi, { onState, onConnection }: Listener): G
   const start = performance.now();
   const attempt = begin(api);
   if (attempt === undefined) return undefined;
-  const { state, isNew, isRecorded, isGraded } = attempt;
+  const { state, learner, isNew, isRecorded, isGraded } = attempt;
   let open = true;
   const save = (values: () => Values) => {
     if (!open || !isRecorded) return;
@@ -49,7 +49,7 @@ export function openScorm(api: ScormApi, { onState, onConnection }: Listener): G
   };
   onConnection(isGraded ? 'connected' : 'review');
   if (isNew) save(() => ({ 'core.lesson_status': 'incomplete' }));
-  onState(state);
+  onState(state, learner);
   return {
     report: (report) =>
       save(() => ({ ...(isGraded ? resultsOf(api, report) : {}), suspend_data: JSON.stringify(report.state) })),
@@ -69,6 +69,7 @@ function begin(api: ScormApi) {
     const isRecorded = !['review', 'browse'].includes(get(api, 'core.lesson_mode'));
     return {
       state: get(api, 'suspend_data') || undefined,
+      learner: get(api, 'core.student_id') || undefined,
       isNew: ['not attempted', 'browsed', 'unknown', ''].includes(get(api, 'core.lesson_status')),
       isRecorded,
       isGraded: isRecorded && get(api, 'core.credit') !== 'no-credit',

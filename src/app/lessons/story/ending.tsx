@@ -8,6 +8,7 @@ import { langOf } from '../../../views/ui/english-only.tsx';
 import { EMBEDDED } from '../../routing/embed.ts';
 import { TOPICS_ADDRESS } from '../../routing/trail.ts';
 import { useNames } from '../../state/use-names.ts';
+import { sheetOf } from '../answers/answer-sheet.ts';
 import { HandIn } from '../answers/hand-in.tsx';
 import { addressOf } from '../lessons.ts';
 import type { OpenLesson } from '../open-lesson.ts';
@@ -36,7 +37,7 @@ export function Ending({ open }: { readonly open: OpenLesson }) {
         <div className={controls.row}>
           <span className={styles.aside}>{strings.rightAtFirstTry(earned.filter(Boolean).length, earned.length)}</span>
           {skipped.length > 0 && <span className={styles.aside}>· {strings.questionsSkipped(skipped.length)}</span>}
-          {!EMBEDDED && <HandIn lesson={lesson} progress={progress} />}
+          {!EMBEDDED && <HandIn sheetFor={(learner) => sheetOf(lesson, progress, learner)} />}
         </div>
       )}
       {lesson.source !== '' && <p className={styles.aside}>{strings.readMore(lesson.source)}</p>}

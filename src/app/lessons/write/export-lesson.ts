@@ -5,14 +5,12 @@
 import * as strings from '#strings/lesson-editor.ts';
 import { isLongerThan } from '../../../core/base/utf8.ts';
 import { MAX_CODE_BYTES } from '../../../core/scenario/limits.ts';
-import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
-import { schedule } from '../../../scheduling/scheduler.ts';
 import type { Lesson } from '../../../teach/lesson/lesson.ts';
 import { save } from '../../files/download.ts';
 import { packedName } from '../find-lesson.ts';
 import { addressOf } from '../lessons.ts';
 import { textOf } from './draft.ts';
-import { scormPackage } from './scorm-package.ts';
+import { saveForLms } from './save-for-lms.ts';
 import { labThatOpens } from './whole-lab.ts';
 
 export async function saveLessonText(lesson: Lesson): Promise<string> {
@@ -32,17 +30,7 @@ export async function saveLessonPage(lesson: Lesson): Promise<string> {
 /** For an LMS such as Moodle or Canvas, which shows it in a frame and is told the score. */
 export async function saveScormPackage(lesson: Lesson): Promise<string> {
   const address = await packedAddress(lesson);
-  if (address === undefined) return TOO_LONG;
-  const page = await labThatOpens(`?embed${address}`);
-  if (!page.ok) return page.error;
-  const digest = new Fnv64();
-  digest.add(address);
-  save(
-    `${fileName(lesson)}-scorm.zip`,
-    await schedule(scormPackage(lesson.title, digest.digest(), page.value)),
-    'application/zip',
-  );
-  return strings.scormPackageSavedAdd;
+  return address === undefined ? TOO_LONG : saveForLms(lesson.title, fileName(lesson), address);
 }
 
 const TOO_LONG = strings.theLessonHasMoreThan(MAX_CODE_BYTES / 1024);

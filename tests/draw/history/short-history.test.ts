@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { shortHistory } from '../../../src/app/topics/short-history.ts';
 import { atOnce } from '../../../src/core/base/at-once.ts';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
+import { shortHistory } from '../../../src/draw/history/short-history.ts';
 import { loadRun } from '../../../src/teach/idea/load-run.ts';
 import { ourIdeas } from '../../../src/teach/idea/our-ideas.ts';
 
@@ -10,6 +10,6 @@ const histories = ourIdeas.flatMap(({ runs }) => runs).filter(({ history }) => h
 it.each(histories)('the history of $title names every operation in full', async (one) => {
   const run = await loadRun(one);
   const operations = atOnce(runToEnd(run.scenario, run.protocol).trace.readOperations());
-  const [{ shapes }] = shortHistory(run, operations, run.history).layers;
+  const [{ shapes }] = shortHistory(run, operations).layers;
   expect(shapes.filter(({ text }) => /^(?:read|write) \w+$/.test(text))).toHaveLength(operations.length);
 });

@@ -1,0 +1,157 @@
+/** Homework: the student's name, and then their own questions. */
+
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import * as strings from '#strings/practice-page.ts';
+import { present } from '../../core/base/assert.ts';
+import { useTask } from '../../scheduling/use-task.ts';
+import type { Homework } from '../../teach/practice/addresses.ts';
+import { drawHomework, isRight, studentKey } from '../../teach/practice/homework.ts';
+import type { PracticeTopic } from '../../teach/practice/topics.ts';
+import controls from '../../views/ui/controls.module.css';
+import { EnglishOnly } from '../../views/ui/english-only.tsx';
+import { HandIn } from '../lessons/answers/hand-in.tsx';
+import { CourseNote } from '../lessons/report/course-note.tsx';
+import { isInCourse } from '../lessons/report/in-course.ts';
+import { useCourse } from '../lessons/report/report-to-course.ts';
+import { PageFrame } from '../shell/page-frame.tsx';
+import {
+  type HomeworkRecord,
+  MAX_NAME_LENGTH,
+  type OpenHomework,
+  openHomework,
+  storedRecords,
+} from './homework-record.ts';
+import { homeworkSheet } from './homework-sheet.ts';
+import styles from './practice.module.css';
+import { QuestionView } from './question-view.tsx';
+
+interface HomeworkProps {
+  readonly topic: PracticeTopic;
+  readonly homework: Homework;
+}
+
+export function HomeworkPage({ topic, homework }: HomeworkProps) {
+  const [open] = useState(() => openHomework(homework));
+  useEffect(open.connect, []);
+  const record = useStore(open.store);
+  const { id, title } = topic.protocol;
+  return (
+    <PageFrame title={strings.homeworkOf(title)}>
+      <div className={styles.page}>
+        <h1>
+          {strings.homeworkOf(title)} <EnglishOnly of={`protocol:${id}`} />
+        </h1>
+        {record.name === '' ? (
+          <NameForm homework={homework} onName={open.begin} />
+        ) : (
+          <Questions key={record.name} {...{ topic, homework, record }} onAnswer={open.answer} />
+        )}
+        <CourseNote />
+      </div>
+    </PageFrame>
+  );
+}
+
+function NameForm({ homework, onName }: { readonly homework: Homework; readonly onName: (name: string) => void }) {
+  const [name, setName] = useState('');
+  return (
+    <form
+      className={`${controls.card} ${styles.question}`}
+      onSubmit={(event) => {
+        event.preventDefault();
+        onName(name);
+      }}
+    >
+      <p>{strings.aboutHomework(homework.count)}</p>
+      <div className={styles.answers}>
+        <label className={styles.field} data-kind="name">
+          {strings.yourName}
+          <input
+            className={controls.field}
+            autoComplete="name"
+            maxLength={MAX_NAME_LENGTH}
+            value={name}
+            onChange={({ target }) => setName(target.value)}
+          />
+        </label>
+        <button type="submit" className={`${controls.button} ${controls.primary}`} disabled={studentKey(name) === ''}>
+          {strings.start}
+        </button>
+        {storedRecords(homework).map((one) => (
+          <button key={one.name} type="button" className={controls.button} onClick={() => onName(one.name)}>
+            {strings.continueAs(one.name)}
+          </button>
+        ))}
+      </div>
+    </form>
+  );
+}
+
+/** The place after the last question, where only the score and *Hand in* are shown. */
+const END = -1;
+
+interface QuestionsProps extends HomeworkProps {
+  readonly record: HomeworkRecord;
+  readonly onAnswer: OpenHomework['answer'];
+}
+
+function Questions({ topic, homework, record, onAnswer }: QuestionsProps) {
+  const { name, answers } = record;
+  const draw = () => present(drawHomework(topic, homework, name), 'kind of the homework');
+  const questions = useTask(name, draw, { priority: 'urgent' })?.value;
+  const places = Array.from({ length: homework.count }, (_, place) => place);
+  const open = places.filter((one) => answers[one] === undefined);
+  const [place, setPlace] = useState(open[0] ?? END);
+  const question = questions?.[place];
+  const marked = answers[place];
+  const next = open.find((one) => one > place) ?? open[0] ?? END;
+  return (
+    <>
+      <nav className={styles.numbers} aria-label={strings.questionsOfHomework}>
+        {places.map((one) => (
+          <button
+            key={one}
+            type="button"
+            className={styles.choice}
+            data-mark={answers[one] && (answers[one].solved ? 'right' : 'wrong')}
+            aria-current={one === place}
+            onClick={() => setPlace(one)}
+          >
+            {one + 1}
+          </button>
+        ))}
+      </nav>
+      <Standing homework={homework} record={record} />
+      {question === undefined ? (
+        place !== END && <p role="status">{strings.drawing}</p>
+      ) : marked !== undefined && isRight(question, marked) === undefined ? (
+        <p>{strings.otherQuestion}</p>
+      ) : (
+        <QuestionView
+          key={place}
+          question={question}
+          given={marked?.given}
+          onAnswer={(given) => onAnswer(place, { question: question.id, given, solved: given === question.answer })}
+          next={{ title: next === END ? strings.finish : strings.nextQuestion, go: () => setPlace(next) }}
+        />
+      )}
+    </>
+  );
+}
+
+function Standing({ homework, record }: { readonly homework: Homework; readonly record: HomeworkRecord }) {
+  const connection = useCourse((state) => state.connection);
+  const marks = Object.values(record.answers);
+  const isDone = marks.length === homework.count;
+  const isReported = isInCourse() && connection !== 'unreachable' && connection !== 'failed';
+  return (
+    <div className={styles.standing}>
+      <p role="status">
+        {strings.score(record.name, marks.filter(({ solved }) => solved).length, marks.length, homework.count)}
+        {isDone && !isReported && <strong> {strings.remember}</strong>}
+      </p>
+      {!isReported && <HandIn learner={record.name} sheetFor={() => homeworkSheet(homework, record)} />}
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+/** Homework as an answer sheet, which is handed in and collected like that of a lesson. */
+
+import { schedule } from '../../scheduling/scheduler.ts';
+import { type Homework, homeworkAddress, readPlace } from '../../teach/practice/addresses.ts';
+import { drawHomework, isRight } from '../../teach/practice/homework.ts';
+import { loadPractice } from '../../teach/practice/topics.ts';
+import type { AnswerSheet } from '../lessons/answers/answer-sheet.ts';
+import type { HomeworkRecord } from './homework-record.ts';
+
+const SKIPPED = { solved: false, given: '', unmarked: 'skipped' } as const;
+
+export function homeworkSheet(homework: Homework, { name, answers }: HomeworkRecord): AnswerSheet {
+  const steps = Array.from({ length: homework.count }, (_, place) => ({
+    step: place + 1,
+    ...(answers[place] ?? SKIPPED),
+  }));
+  return { lesson: titleOf(homework), learner: name, homework: homeworkAddress(homework), steps };
+}
+
+/** The same in every language, because it names the table. */
+function titleOf({ topic, kinds, count, seed }: Homework): string {
+  return `${topic} ${seed}: ${count} × ${kinds.join(', ')}`;
+}
+
+/** Computes the marks from the seed, the name and the answers. An answer to another question keeps its mark, unchecked. */
+export async function markAgain(sheet: AnswerSheet): Promise<AnswerSheet> {
+  const place = readPlace(sheet.homework ?? '');
+  const homework = place.ok && place.value.page === 'homework' ? place.value : undefined;
+  const topic = homework && (await loadPractice(homework.topic));
+  const work = homework && topic && drawHomework(topic, homework, sheet.learner);
+  const questions = work ? await schedule(work, { priority: 'high' }) : [];
+  const steps = Array.from({ length: homework?.count ?? sheet.steps.length }, (_, place) => {
+    const own = sheet.steps.find(({ step }) => step === place + 1);
+    if (own?.question === undefined) return { step: place + 1, ...SKIPPED };
+    const { step, question, given } = own;
+    const solved = isRight(questions[place], { question, given });
+    return { step, question, given, solved: solved ?? own.solved, unchecked: solved === undefined };
+  });
+  return { ...sheet, lesson: homework ? titleOf(homework) : sheet.lesson, steps };
+}

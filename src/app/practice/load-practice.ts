@@ -1,0 +1,13 @@
+/** Practice has its translations with the lessons', which must be there before its modules run. */
+
+import { loadLessonTexts } from '#language';
+
+export async function loadPracticePage(): Promise<typeof import('./practice-page.tsx').PracticePage> {
+  await loadLessonTexts();
+  return (await import('./practice-page.tsx')).PracticePage;
+}
+
+export async function loadMarking(): Promise<typeof import('./homework-sheet.ts').markAgain> {
+  await loadLessonTexts();
+  return (await import('./homework-sheet.ts')).markAgain;
+}

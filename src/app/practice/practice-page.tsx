@@ -1,0 +1,94 @@
+/** Shows what an address below `#/practice` names. */
+
+import { useEffect, useState } from 'react';
+import * as strings from '#strings/practice-page.ts';
+import { introduction, mastered, practice } from '#strings/to-practice.ts';
+import { currentId } from '../../protocols/registry.ts';
+import { contents } from '../../teach/contents.ts';
+import { type PracticePlace, practiceAddress, readPlace } from '../../teach/practice/addresses.ts';
+import { loadPractice, type PracticeTopic, withKinds } from '../../teach/practice/topics.ts';
+import { NotFetched } from '../../views/ui/lazy.tsx';
+import { usePage } from '../routing/page.ts';
+import { PageFrame } from '../shell/page-frame.tsx';
+import { Card, Cards } from '../topics/cards.tsx';
+import { HomeworkPage } from './homework-page.tsx';
+import styles from './practice.module.css';
+import { countMastered } from './progress.ts';
+import { RoundPage } from './round-page.tsx';
+import { TeachPage } from './teach-page.tsx';
+
+export function PracticePage({ hash }: { readonly hash: string }) {
+  const place = readPlace(hash);
+  if (!place.ok) return <Missing text={place.error === 'newer' ? strings.newerLink : strings.damagedLink} />;
+  return place.value.page === 'topics' ? <Topics /> : <TopicPlace key={place.value.topic} place={place.value} />;
+}
+
+function TopicPlace({ place }: { readonly place: Exclude<PracticePlace, { readonly page: 'topics' }> }) {
+  const topic = useTopic(currentId(place.topic));
+  const visit = useVisit();
+  if (topic === undefined) return null;
+  if (topic === 'missing' || !withKinds(topic, kindsIn(place))) return <Missing text={strings.noSuchPractice} />;
+  if (place.page === 'teach') return <TeachPage topic={topic} />;
+  if (place.page === 'homework') return <HomeworkPage key={visit} topic={topic} homework={place} />;
+  return <RoundPage key={visit} topic={topic} only={place.only} first={place.drawn} />;
+}
+
+function kindsIn(place: PracticePlace): readonly string[] {
+  if (place.page === 'homework') return place.kinds;
+  return place.page === 'round' ? [place.drawn?.kind ?? place.only ?? []].flat() : [];
+}
+
+/** Counts navigations. A round rewrites its address, so a link may lead to the hash that the page was opened with. */
+function useVisit(): number {
+  const page = usePage();
+  const [visit, setVisit] = useState({ page, count: 0 });
+  if (visit.page !== page) setVisit({ page, count: visit.count + 1 });
+  return visit.count;
+}
+
+/** undefined while it loads. */
+function useTopic(id: string): PracticeTopic | 'missing' | undefined {
+  const [topic, setTopic] = useState<PracticeTopic | 'missing' | NotFetched>();
+  useEffect(() => {
+    loadPractice(id).then(
+      (loaded) => setTopic(loaded ?? 'missing'),
+      (cause) => setTopic(new NotFetched(cause)),
+    );
+  }, [id]);
+  if (topic instanceof NotFetched) throw topic;
+  return topic;
+}
+
+function Topics() {
+  return (
+    <PageFrame title={practice}>
+      <h1>{practice}</h1>
+      <Cards title={introduction}>
+        {contents.protocols
+          .filter((one) => one.practice.length > 0)
+          .map(({ id, title, practice: kinds }) => (
+            <Card
+              key={id}
+              of={`protocol:${id}`}
+              title={title}
+              text={mastered(countMastered(id, kinds), kinds.length)}
+              opens={practiceAddress(id)}
+              isTranslated
+            />
+          ))}
+      </Cards>
+    </PageFrame>
+  );
+}
+
+function Missing({ text }: { readonly text: string }) {
+  return (
+    <PageFrame title={practice}>
+      <div className={styles.page}>
+        <h1>{practice}</h1>
+        <p role="alert">{text}</p>
+        <a href={practiceAddress()}>{strings.allPractice}</a>
+      </div>
+    </PageFrame>
+  );
+}

@@ -1,0 +1,35 @@
+/**
+ * The picture of a practice question. It shows only what the process knows: a scene also shows what the others know,
+ * and has verdicts such as “behind”.
+ */
+
+import { eventDiagram } from '../../draw/diagram/event-diagram.ts';
+import { drawGivenCards } from '../../draw/diagram/given-cards.ts';
+import type { Drawing } from '../../draw/drawing.ts';
+import { shortHistory } from '../../draw/history/short-history.ts';
+import { nameOf } from '../../story/names.ts';
+import type { Picture, Question } from '../../teach/practice/question.ts';
+
+/** Cards stand above each other in less than this width, px. */
+const SIDE_BY_SIDE = 600;
+
+/** The page scales the picture to `width`. */
+export function questionPicture(question: Question, width: number, isAnswered: boolean): Drawing {
+  const { picture, cards } = question;
+  if (picture.kind === 'cards') return drawGivenCards(cards, width >= SIDE_BY_SIDE);
+  if (picture.kind === 'events') return drawEvents(question, picture, isAnswered);
+  return shortHistory(question, picture.operations, isAnswered ? picture.verdict : undefined);
+}
+
+function drawEvents(question: Question, picture: Picture & { readonly kind: 'events' }, isAnswered: boolean): Drawing {
+  const { events, marked, showsStamps } = picture;
+  const lanes = question.scenario.processes.map((id) => nameOf(question, id).replace(/.* /, ''));
+  const drawn = events.map((event) => {
+    const { letter } = event;
+    const stamp = event.stamp.replace(/[[\]]/g, '');
+    const isMarked = letter === marked;
+    if (!showsStamps) return { ...event, isMarked, words: letter, widest: letter };
+    return { ...event, isMarked, words: isMarked && !isAnswered ? '?' : stamp, widest: stamp.replace(/\d+/g, '0') };
+  });
+  return eventDiagram(lanes, drawn);
+}

@@ -1,0 +1,97 @@
+/** A worksheet as one HTML file: each variant on pages of its own, and then the full key. */
+
+import { LANGUAGE } from '#language';
+import * as strings from '#strings/practice.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { joined } from '../../core/base/words.ts';
+import { escapeXml } from '../../core/base/xml.ts';
+import { printSvg } from '../../draw/painters/svg.ts';
+import { fileTheme } from '../../draw/palette.ts';
+import { answerWords, hintFor } from '../../teach/practice/answers.ts';
+import { drawSheet } from '../../teach/practice/draw.ts';
+import type { Form, Question } from '../../teach/practice/question.ts';
+import { pictureLines } from '../../teach/practice/question-text.ts';
+import type { PracticeTopic } from '../../teach/practice/topics.ts';
+import { verdictOf } from '../../teach/practice/usual-mistakes.ts';
+import { questionPicture } from './question-picture.ts';
+
+export interface WorksheetOptions {
+  readonly seed: number;
+  readonly count: number;
+  readonly variants: number;
+}
+
+export const MAX_VARIANTS = 26;
+
+/** Fits A4 and Letter, px. */
+const PAGE_WIDTH = 640;
+const PICTURE_SCALE = 0.78;
+const BLANK = '______________';
+
+/** The first variant is the same whatever the number of variants. */
+export function drawVariant(
+  topic: PracticeTopic,
+  seed: number,
+  count: number,
+  variant = 0,
+): Pieces<readonly Question[]> {
+  return drawSheet(topic, seed, count, `variant/${variant}`);
+}
+
+/** Its styles are attributes, because the page shows it under a policy that forbids style elements. */
+export function* worksheet(topic: PracticeTopic, { seed, count, variants }: WorksheetOptions): Pieces<string> {
+  const title = strings.worksheetTitle(topic.protocol.title, String(seed));
+  const sheets: string[] = [];
+  const keys: string[] = [];
+  for (let variant = 0; variant < variants; variant += 1) {
+    const questions = yield* drawVariant(topic, seed, count, variant);
+    const name = variants === 1 ? title : strings.variantOf(title, String.fromCharCode(65 + variant));
+    sheets.push(section(name, paragraph(`${strings.nameField} ${BLANK}${BLANK}`), questions.map(questionHtml)));
+    keys.push(section(strings.keyOf(name), '', questions.map(keyHtml)));
+  }
+  return [
+    `<!doctype html>\n<html lang="${LANGUAGE}"><head><meta charset="utf-8"><title>${escapeXml(title)}</title></head>`,
+    `<body style="max-width:${PAGE_WIDTH}px;margin:0 auto;padding:16px;font:14px/1.4 sans-serif;color:#000;background:#fff"><main>`,
+    ...sheets,
+    ...keys,
+    '</main></body></html>\n',
+  ].join('\n');
+}
+
+function section(title: string, head: string, items: readonly string[]): string {
+  const list = items.map((item) => `<li style="break-inside:avoid;margin-bottom:18px">${item}</li>`).join('\n');
+  return `<section style="break-after:page"><h1 style="font-size:19px">${escapeXml(title)}</h1>${head}<ol>\n${list}\n</ol></section>`;
+}
+
+function paragraph(text: string, style = ''): string {
+  return `<p style="margin:6px 0;${style}">${escapeXml(text)}</p>`;
+}
+
+function questionHtml(question: Question): string {
+  const { situation, note, asks, form } = question;
+  const drawing = questionPicture(question, PAGE_WIDTH, false);
+  const svg = printSvg(drawing, fileTheme('light'), pictureLines(question).join(' '));
+  const width = `width:${Math.round(drawing.width * PICTURE_SCALE)}px;max-width:100%;height:auto;`;
+  return [
+    paragraph(joined([situation, note])),
+    svg.replace('style="', `style="${width}`),
+    paragraph(asks, 'font-weight:bold'),
+    paragraph(blanksFor(form), 'line-height:2.2'),
+  ].join('');
+}
+
+function blanksFor(form: Form): string {
+  if ('choices' in form) return form.choices.map(({ words }) => `☐\u00a0${words}`).join('\u2003');
+  return [...form.labels.map((label) => (label ? `${label}:\u00a0${BLANK}` : BLANK)), hintFor(form)].join('\u2003');
+}
+
+function keyHtml({ form, answer, reasons, mistakes }: Question): string {
+  const single = 'choices' in form || form.labels.length === 1 ? mistakes : [];
+  return [
+    paragraph(answerWords(form, answer), 'font-weight:bold'),
+    ...reasons.map((reason) => paragraph(joined([verdictOf(reason), reason.says, reason.working]))),
+    ...single.map((one) =>
+      paragraph(strings.mistakeGives(one.title, answerWords(form, one.answer)), 'font-style:italic'),
+    ),
+  ].join('');
+}

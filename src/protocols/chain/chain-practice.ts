@@ -1,0 +1,34 @@
+import { roundedLength } from '../../core/base/words.ts';
+import { decision, fieldOf, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { chainOf } from './configuration.ts';
+import type { Of } from './messages.ts';
+import { chainSettings, placeInChain, updateQuestions } from './practice-kinds.ts';
+import { hasLease, servesReads } from './reads.ts';
+import { isSynced, type ServerState } from './state.ts';
+
+const settings = chainSettings('chain');
+
+export const kinds: readonly QuestionKind[] = [
+  ...updateQuestions(settings),
+  decision<ServerState, Of<'Request'>>({
+    id: 'read',
+    title: 'Answering a read',
+    settings,
+    note: 'The control plane takes a server out of the chain only after its lease has ended.',
+    on: 'Request',
+    rules: [servesReads, hasLease],
+    asks: (server) => `Does ${server} answer this read with a value?`,
+    why: 'Only the tail has nothing but committed updates. Without a lease, it may have been replaced without knowing it.',
+    where: ({ before, event }) =>
+      event.payload.op === 'read' && isSynced(before) && chainOf(before.configuration).includes(before.self.id),
+    knows: ({ before, event }) => {
+      const left = before.leaseUntil - event.reading.monotonic;
+      return {
+        ...placeInChain(before),
+        lease: left > 0 ? `ends in ${roundedLength(left)}` : `ended ${roundedLength(-left)} ago`,
+      };
+    },
+    carries: () => ({ operation: 'read' }),
+    answer: ({ events }) => fieldOf(events, 'read', 'key') !== undefined,
+  }),
+];

@@ -1,0 +1,55 @@
+/** The practice questions that chain replication and CRAQ share. */
+
+import { decision, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { chainOf, predecessorOf } from './configuration.ts';
+import type { Of } from './messages.ts';
+import { isSynced, lastSeq, type ServerState } from './state.ts';
+import { commits, isCurrentEpoch, isInOrder } from './updates.ts';
+
+/** Writes follow each other closely, so that updates overtake each other and reads meet dirty versions. */
+export function chainSettings(protocol: string): readonly Setting[] {
+  return ['S1,S2,S3', 'S1,S2,S3,S4'].map((servers) => ({
+    text: `${protocol} processes=M1,${servers} clients=3 duration=1.4s
+      network delay=5..50ms
+      set heartbeat=100ms detectAfter=400ms requestTimeout=200ms
+      @300ms..1.4s every=230ms C1 write x=a
+      @310ms..1.4s every=250ms C2 write x=b
+      @350ms..1.4s every=170ms C3 read x`,
+    faults: ['partition', 'slow'],
+  }));
+}
+
+export function placeInChain({ configuration, self }: ServerState): Given {
+  return {
+    'its place in the chain': `${chainOf(configuration).indexOf(self.id) + 1} of ${configuration.members.length}`,
+  };
+}
+
+export function updateQuestions(settings: readonly Setting[]): readonly QuestionKind[] {
+  return [
+    decision<ServerState, Of<'Update'>>({
+      id: 'store',
+      title: 'Applying an update',
+      settings,
+      on: 'Update',
+      rules: [isCurrentEpoch, isInOrder],
+      asks: (server) => `Does ${server} apply this update now?`,
+      why: 'All servers apply the updates in the head’s order, each once. So every server has a beginning of what its predecessor has.',
+      where: ({ before, event: { from } }) =>
+        isSynced(before) && before.ahead.length === 0 && from === predecessorOf(before.configuration, before.self.id),
+      knows: ({ before }) => ({ epoch: before.configuration.epoch, 'number of its last update': lastSeq(before) }),
+      carries: ({ event: { payload } }) => ({ epoch: payload.epoch, 'number of the update': payload.update.seq }),
+      answer: ({ before, after }) => lastSeq(after) > lastSeq(before),
+    }),
+    decision<ServerState>({
+      id: 'commit',
+      title: 'Committing',
+      settings,
+      on: 'Update',
+      rules: [commits],
+      asks: (server) => `${server} applies this update. Is the update now committed?`,
+      why: 'An update is committed only when every server has it, and the tail is the last to get it. A majority is not enough, because reads return what the tail has.',
+      knows: ({ before }) => placeInChain(before),
+    }),
+  ];
+}

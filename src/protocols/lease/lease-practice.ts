@@ -1,0 +1,26 @@
+import { msText } from '../../core/base/words.ts';
+import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { leaseEnd } from './holder.ts';
+import { grantQuestion, leaseSettings, renewQuestion, versionQuestion } from './practice-kinds.ts';
+
+export const kinds: readonly QuestionKind[] = [
+  grantQuestion('lease'),
+  decision({
+    id: 'valid-until',
+    title: 'The end of a lease',
+    settings: leaseSettings('lease'),
+    rules: [leaseEnd],
+    asks: (client) => `Until which time on its own clock may ${client} rely on the lease?`,
+    why: 'The store may have begun to count as soon as the request was sent. The client must stop before the store gives the lease to another.',
+    takes: 'time',
+    knows: ({ facts }) => ({
+      'clock when it asked': msText(Number(facts.askedAt)),
+      'clock now': msText(Number(facts.now)),
+      'most drift during one lease': msText(Number(facts.drift)),
+      'safety margin': msText(Number(facts.margin)),
+    }),
+    carries: ({ facts }) => ({ 'time to live': msText(Number(facts.ttl)) }),
+  }),
+  renewQuestion('lease'),
+  versionQuestion('lease'),
+];

@@ -1,0 +1,104 @@
+/** The practice questions that leases and fencing share. */
+
+import { msText } from '../../core/base/words.ts';
+import { decision, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import type { Of } from './messages.ts';
+import { isCurrentToken, isCurrentVersion, type ResourceContext } from './resource.ts';
+import { mayGrant, mayRenew, type StoreContext } from './store.ts';
+
+/** All times are whole ms, so that the sums are easy. */
+export function leaseSettings(protocol: string): readonly Setting[] {
+  return [400, 500, 600].map((ttl, place) => ({
+    text: `${protocol} processes=K1,S1,S2,S3,R1 duration=3s
+      network delay=${20 + 5 * place}ms
+      set ttl=${ttl}ms renewEvery=150ms retry=170ms interval=120ms
+      set assumedDrift=50000 margin=${10 * place}ms
+      initial K1 token=${[0, 12, 32][place]}
+      set S2 retry=193ms
+      set S3 retry=227ms`,
+    faults: ['pause', 'pause', 'slow'],
+  }));
+}
+
+/** Short leases and holders that are nearly always at work, so that many writes come late. */
+function lateWrites(protocol: string, check: ResourceContext['check']): readonly Setting[] {
+  return [0, 12, 32].map((token) => ({
+    text: `${protocol} processes=K1,S1,S2,R1 duration=3s
+      network delay=5..30ms
+      set ttl=300ms renewEvery=150ms retry=40..120ms interval=20ms work=80ms check=${check}
+      initial K1 token=${token}`,
+    faults: ['pause'],
+  }));
+}
+
+function isNear(deadline: number, now: number, ttl: number): boolean {
+  return deadline !== now && Math.abs(deadline - now) < ttl / 2;
+}
+
+export function grantQuestion(protocol: string): QuestionKind {
+  return decision<StoreContext, Of<'Acquire'>>({
+    id: 'grant',
+    title: 'Granting the lease',
+    settings: leaseSettings(protocol),
+    on: 'Acquire',
+    rules: [mayGrant],
+    asks: (store) =>
+      `The lease was last with another client, which has not released it. Does the ${store} grant it now?`,
+    why: 'The store counts the time to live from the last grant or renewal. Until it is over, the holder may be at work, even if it is silent.',
+    where: ({ before: { token, deadline, options }, facts, event }) =>
+      token > 0 &&
+      deadline > options.ttl &&
+      facts.holder !== facts.client &&
+      isNear(deadline, event.reading.monotonic, options.ttl),
+    knows: ({ before: { deadline, options }, event }) => ({
+      'last granted or renewed at': msText(deadline - options.ttl),
+      'time to live': msText(options.ttl),
+      'clock now': msText(event.reading.monotonic),
+    }),
+  });
+}
+
+export function renewQuestion(protocol: string): QuestionKind {
+  return decision<StoreContext, Of<'Renew'>>({
+    id: 'renew',
+    title: 'Renewing',
+    settings: leaseSettings(protocol),
+    on: 'Renew',
+    rules: [mayRenew],
+    asks: (store) => `Does the ${store} renew the lease?`,
+    why: 'A renewal may arrive after its lease has ended. The token tells that lease from a later one, even of the same client.',
+    where: ({ before, facts }) => before.holder === facts.holder,
+    knows: ({ before }) => ({ holder: before.holder, 'last token': before.token }),
+    carries: ({ event }) => ({ token: event.payload.token }),
+  });
+}
+
+export function tokenQuestion(protocol: string): QuestionKind {
+  return decision<ResourceContext, Of<'Write'>>({
+    id: 'check-token',
+    title: 'Checking a token',
+    settings: lateWrites(protocol, 'token'),
+    on: 'Write',
+    rules: [isCurrentToken],
+    asks: (resource) => `The ${resource} checks fencing tokens. Does it accept this write?`,
+    why: 'A higher token shows that another client has got the lease since. The same token is that of the holder, which may write again.',
+    // The order within one lease is not asked for.
+    where: ({ before, event: { payload } }) => payload.token !== before.token || payload.number >= before.number,
+    knows: ({ before }) => ({ 'highest token seen': before.token }),
+    carries: ({ event }) => ({ token: event.payload.token }),
+  });
+}
+
+export function versionQuestion(protocol: string): QuestionKind {
+  return decision<ResourceContext, Of<'Write'>>({
+    id: 'check-version',
+    title: 'Checking a version',
+    settings: lateWrites(protocol, 'version'),
+    on: 'Write',
+    rules: [isCurrentVersion],
+    asks: (resource) => `The ${resource} checks versions, not tokens. Does it accept this write?`,
+    why: 'A higher version shows that somebody has written since the client read. Its write would overwrite that update.',
+    knows: ({ before }) => ({ version: before.version }),
+    carries: ({ event }) => ({ 'version that the client read': event.payload.seen }),
+  });
+}

@@ -1,0 +1,136 @@
+import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { type Client, nextVersion, prefersAnswer, replyCounts, writesBack } from './client.ts';
+import { type Entry, hasSameTag } from './entry.ts';
+import type { Of } from './messages.ts';
+import { type Replica, replaces } from './replica.ts';
+import { hasEnoughAcks } from './sizes.ts';
+
+/** Three clients write at nearly the same time, and slow messages leave the replicas with different values. */
+function setting(servers: number, options: string): Setting {
+  return {
+    text: `quorum processes=${servers} clients=3 duration=900ms
+      network delay=5..110ms loss=10%
+      set ${options}
+      @0s C1 write x=red
+      @0s C2 write x=blue
+      @0s C3 write x=green
+      @100ms C1 read x
+      @100ms C2 read x
+      @100ms C3 write x=green
+      @200ms C1 write x=red`,
+  };
+}
+
+const settings = [setting(3, 'R=2 W=2'), setting(5, 'R=3 W=3'), setting(4, 'R=2 W=3'), setting(4, 'R=3 W=2')];
+const note = 'Between equal versions, the writer decides: Alice (C1) is below Bob (C2), and Bob below Carol (C3).';
+
+/** With R = W = 1 and lost writes, reads can see old values, and see them out of order. */
+const histories = [
+  '@0s C1 write x=1\n@0s C2 write x=2\n@50ms C3 read x\n@250ms C3 read x\n@250ms C1 read x',
+  '@0s C1 write x=1\n@200ms C1 write x=2\n@150ms C2 read x\n@350ms C2 read x\n@250ms C3 read x',
+  '@0s C1 write x=1\n@50ms C2 read x\n@250ms C2 write x=2\n@150ms C3 read x\n@350ms C1 read x',
+].map(
+  (operations): Setting => ({
+    text: `quorum clients=3 duration=800ms
+      network delay=5..90ms loss=25%
+      set R=1 W=1 requestTimeout=150ms
+      ${operations}`,
+  }),
+);
+
+function entryWords(entry: Entry | null | undefined): string | null {
+  return entry ? `${entry.value}, v${entry.version} by ${entry.writer}` : null;
+}
+
+function earlierAnswers({ round }: Client): Given {
+  return Object.fromEntries((round?.answers ?? []).map(({ from, entry }) => [`${from} answered`, entryWords(entry)]));
+}
+
+function quorumsOf({ setup }: Client): Given {
+  return { quorums: `N=${setup.replicas.length}, R=${setup.readQuorum}, W=${setup.writeQuorum}` };
+}
+
+function entryIn({ payload }: Of<'Value' | 'Write'>): Given {
+  return { value: entryWords(payload.entry) };
+}
+
+function answersDiffer({ round }: Client, { payload }: Of<'Value'>): boolean {
+  return new Set([...(round?.answers ?? []), payload].flatMap(({ entry }) => entry?.value ?? [])).size > 1;
+}
+
+export const kinds: readonly QuestionKind[] = [
+  decision<Client, Of<'Value'>>({
+    id: 'version',
+    title: 'Choosing a version',
+    settings,
+    on: 'Value',
+    rules: [nextVersion],
+    asks: (client) => `${client} wants to write, and now has enough answers. Which version does the write get?`,
+    why: 'The answers include one from every finished write. The client’s own last write may not have finished, and its version must not be used again.',
+    takes: 'number',
+    where: ({ facts }) => facts.highestVersion !== 0,
+    knows: ({ before, facts }) => ({ ...earlierAnswers(before), 'version of own last write': facts.myVersion || null }),
+    carries: ({ event }) => entryIn(event),
+  }),
+  decision<Replica, Of<'Write'>>({
+    id: 'store',
+    title: 'Storing a write',
+    settings,
+    note,
+    on: 'Write',
+    rules: [replaces],
+    asks: (replica) => `Does ${replica} replace its value?`,
+    why: 'Writes arrive in any order. If every replica keeps the one with the highest version and writer, all end with the same value.',
+    where: ({ before, event: { payload } }) => !hasSameTag(before.entries.get('x') ?? payload.entry, payload.entry),
+    knows: ({ before }) => ({ value: entryWords(before.entries.get('x')) }),
+    carries: ({ event }) => entryIn(event),
+  }),
+  decision<Client, Of<'Ack'>>({
+    id: 'write-done',
+    title: 'Finishing a write',
+    settings,
+    on: 'Ack',
+    rules: [replyCounts, hasEnoughAcks],
+    asks: (client) => `Is the write of ${client} now done?`,
+    why: 'W different replicas must have this very write, so that every read of R replicas meets one of them.',
+    knows: ({ before }) => ({
+      ...quorumsOf(before),
+      'current operation': before.request,
+      'Ack so far from': before.round?.heard.join(', ') || null,
+    }),
+    carries: ({ event }) => ({ 'for operation': event.payload.request }),
+    answer: ({ events }) => events.some(({ kind }) => kind === 'respond'),
+  }),
+  decision<Client, Of<'Value'>>({
+    id: 'read',
+    title: 'The result of a read',
+    settings,
+    note,
+    on: 'Value',
+    rules: [prefersAnswer],
+    asks: (client) => `${client} reads, and now has enough answers. Which value does the read return?`,
+    why: 'One answer with the newest value is enough, however many have an older one.',
+    takes: { red: 'red', blue: 'blue', green: 'green' },
+    where: ({ before, event }) => answersDiffer(before, event),
+    knows: ({ before }) => earlierAnswers(before),
+    carries: ({ event }) => entryIn(event),
+    answer: ({ events }) => fieldOf(events, 'read', 'entry', 'value'),
+  }),
+  decision<Client, Of<'Value'>>({
+    id: 'write-back',
+    title: 'Writing back',
+    settings: [
+      setting(3, 'writeBack=true'),
+      setting(5, 'R=4 W=3 writeBack=true'),
+      setting(4, 'R=3 W=2 writeBack=true'),
+    ],
+    note: `Reads must be linearizable, and should skip the write-back where they can. ${note}`,
+    on: 'Value',
+    rules: [writesBack],
+    asks: (client) => `${client} reads, and now has enough answers. Must the read write its result back?`,
+    why: 'Once W replicas have the result, every later read finds it or a newer one. With fewer, a later read could return an older value.',
+    knows: ({ before }) => ({ ...quorumsOf(before), ...earlierAnswers(before) }),
+    carries: ({ event }) => entryIn(event),
+  }),
+  { id: 'history', title: 'Judging a history', picture: 'history', settings: histories },
+];

@@ -1,0 +1,165 @@
+import * as strings from '#strings/practice-topics.ts';
+import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import {
+  hasEnoughVotes,
+  isCurrentCandidate,
+  isCurrentLeader,
+  isFreeToVote,
+  isUpToDate,
+  voteCounts,
+} from './election.ts';
+import { termsOf } from './log.ts';
+import type { Of } from './messages.ts';
+import { deletesRest, followerCommit, hasEnoughCopies, hasPrevious, isOfOwnTerm, replyCounts } from './replication.ts';
+import { isLaterTerm, type RaftContext } from './state.ts';
+
+/** Each server's term, vote and log, as partitions can leave them. */
+const STARTS = [
+  [
+    [1, 'S1', '1,1,1,1'],
+    [2, 'S2', '1,1,2'],
+    [2, 'S2', '1,1'],
+  ],
+  [
+    [3, 'S1', '1,3'],
+    [2, 'S2', '1,2,2,2'],
+    [3, 'S1', '1'],
+  ],
+  [
+    [4, 'S1', '1,1,4,4'],
+    [4, 'S1', '1,1,4'],
+    [2, 'S3', '1,1,2,2,2'],
+    [3, 'S4', '1,1,3'],
+    [4, 'S1', '1,1'],
+  ],
+  [
+    [1, 'S1', '1,1,1'],
+    [3, 'S4', '1'],
+    [2, 'S3', '1,2,2'],
+    [3, 'S4', '1,3'],
+    [3, 'S4', '1'],
+  ],
+] as const;
+
+/** Quick elections and few heartbeats give many terms in few events. With small batches, entries arrive in parts. */
+const settings = STARTS.map(
+  (servers): Setting => ({
+    text: `raft processes=${servers.length} clients=2 duration=900ms
+      network delay=5..40ms
+      set electionTimeout=100..160ms heartbeat=70ms batch=2 requestTimeout=100ms
+      ${servers.map(([term, vote, log], place) => `initial S${place + 1} term=${term} votedFor=${vote} log=${log}`).join('\n')}
+      @100ms C1 write x=a
+      @200ms C2 write x=b`,
+    faults: ['partition', 'partition', 'slow'],
+  }),
+);
+
+function termAndLog({ term, log }: RaftContext): Given {
+  return { [strings.term]: term, [strings.log]: { cells: termsOf(log), first: 1 } };
+}
+
+function entriesIn({ payload }: Of<'AppendEntries'>): Given {
+  return {
+    [strings.term]: payload.term,
+    [strings.prevIndex]: payload.prevIndex,
+    [strings.prevTerm]: payload.prevTerm,
+    [strings.entries]: { cells: payload.entries.map(({ term }) => term), first: payload.prevIndex + 1 },
+  };
+}
+
+export const kinds: readonly QuestionKind[] = [
+  decision<RaftContext, Of<'RequestVote'>>({
+    id: 'vote',
+    title: strings.voteTitle,
+    settings,
+    on: 'RequestVote',
+    rules: [isLaterTerm, isCurrentCandidate, isFreeToVote, isUpToDate],
+    asks: strings.asksVote,
+    why: strings.whyVote,
+    knows: ({ before }) => ({ ...termAndLog(before), [strings.votedFor]: before.votedFor }),
+    carries: ({ event: { payload } }) => ({
+      [strings.term]: payload.term,
+      [strings.lastIndex]: payload.lastIndex,
+      [strings.lastTerm]: payload.lastTerm,
+    }),
+    answer: ({ events }) => fieldOf(events, 'RequestVoteReply', 'granted'),
+  }),
+  decision<RaftContext, Of<'RequestVoteReply'>>({
+    id: 'election',
+    title: strings.electionTitle,
+    settings,
+    on: 'RequestVoteReply',
+    rules: [voteCounts, hasEnoughVotes],
+    asks: strings.asksElection,
+    why: strings.whyElection,
+    knows: ({ before }) => ({
+      [strings.term]: before.term,
+      [strings.votes]: before.votes.join(', '),
+      [strings.servers]: before.self.processes.length,
+    }),
+    carries: ({ event: { payload } }) => ({ [strings.term]: payload.term, [strings.granted]: payload.granted }),
+    answer: ({ after }) => after.leader === after.self.id,
+  }),
+  decision<RaftContext, Of<'AppendEntries'>>({
+    id: 'entries',
+    title: strings.entriesTitle,
+    settings,
+    on: 'AppendEntries',
+    rules: [isCurrentLeader, hasPrevious],
+    asks: strings.asksEntries,
+    why: strings.whyEntries,
+    where: ({ event }) => event.payload.prevIndex > 0,
+    knows: ({ before }) => termAndLog(before),
+    carries: ({ event }) => entriesIn(event),
+    answer: ({ events }) => fieldOf(events, 'AppendEntriesReply', 'success'),
+  }),
+  decision<RaftContext, Of<'AppendEntries'>>({
+    id: 'log',
+    title: strings.logTitle,
+    settings,
+    on: 'AppendEntries',
+    rules: [isCurrentLeader, hasPrevious, deletesRest],
+    asks: strings.asksLog,
+    why: strings.whyLog,
+    takes: 'list',
+    where: ({ event }) => event.payload.entries.length > 0,
+    knows: ({ before }) => termAndLog(before),
+    carries: ({ event }) => entriesIn(event),
+    answer: ({ after }) => termsOf(after.log),
+    balances: ({ before, after }) => after.log !== before.log,
+  }),
+  decision<RaftContext, Of<'AppendEntries'>>({
+    id: 'follower-commit',
+    title: strings.followerCommitTitle,
+    settings,
+    on: 'AppendEntries',
+    rules: [followerCommit],
+    asks: strings.asksFollowerCommit,
+    why: strings.whyFollowerCommit,
+    takes: 'number',
+    // A commit index never falls, which the rule leaves to its caller.
+    where: ({ before, facts: { leaderCommit, lastNewIndex } }) =>
+      leaderCommit !== lastNewIndex && Math.min(Number(leaderCommit), Number(lastNewIndex)) > before.commitIndex,
+    knows: ({ before }) => ({ ...termAndLog(before), [strings.commitIndex]: before.commitIndex }),
+    carries: ({ event }) => ({ ...entriesIn(event), [strings.leaderCommit]: event.payload.commit }),
+  }),
+  decision<RaftContext, Of<'AppendEntriesReply'>>({
+    id: 'leader-commit',
+    title: strings.leaderCommitTitle,
+    settings,
+    on: 'AppendEntriesReply',
+    rules: [replyCounts, hasEnoughCopies, isOfOwnTerm],
+    asks: strings.asksLeaderCommit,
+    why: strings.whyLeaderCommit,
+    takes: 'number',
+    where: ({ before, event: { payload } }) => payload.success && payload.match > before.commitIndex,
+    knows: ({ before }) => {
+      const { self, commitIndex, matchIndex } = before;
+      const matches = self.peers.map((id) => [strings.matchIndexOf(id), matchIndex[self.processes.indexOf(id)]]);
+      return { ...termAndLog(before), [strings.commitIndex]: commitIndex, ...Object.fromEntries(matches) };
+    },
+    carries: ({ event: { payload } }) => ({ [strings.term]: payload.term, [strings.successUpTo]: payload.match }),
+    answer: ({ after }) => after.commitIndex,
+    balances: ({ before, after }) => after.commitIndex > before.commitIndex,
+  }),
+];

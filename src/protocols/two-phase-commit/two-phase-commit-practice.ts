@@ -1,0 +1,120 @@
+import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { atTimeout, type Coordinator, coordinatorAnswer, mayForget } from './coordinator.ts';
+import { type Database, peerAnswer, votesYes } from './database.ts';
+import type { Of } from './messages.ts';
+import { whenInDoubt } from './participant.ts';
+import { hasEnoughVotes, voteAborts, voteCounts } from './voting.ts';
+
+function settingsWith(operations: string): readonly Setting[] {
+  return ['processes=3', 'processes=4', 'processes=5', 'processes=4\nset S3 vote=no'].map((cast) => ({
+    text: `two-phase-commit duration=1.2s ${cast}\nnetwork delay=10..60ms loss=8%\n${operations}`,
+    faults: ['crash', 'slow'],
+  }));
+}
+
+const settings = settingsWith('@0s C1 write x=a');
+
+const ANSWERS = { commit: 'commit', abort: 'abort', none: 'nothing' };
+
+function votesOf({ participants, yes }: Coordinator): Given {
+  return { 'databases in all': participants.length, 'yes votes so far': yes.join(', ') || null };
+}
+
+function standingOf({ prepared, decided }: Database, txn: number | undefined): Given {
+  const decision = decided.get(String(txn));
+  return decision === undefined
+    ? { 'its vote': prepared?.txn === txn ? 'yes' : 'not yet given', decision: 'not known' }
+    : { decision };
+}
+
+export const kinds: readonly QuestionKind[] = [
+  decision<Database, Of<'Prepare'>>({
+    id: 'vote',
+    title: 'Voting',
+    settings,
+    on: 'Prepare',
+    rules: [votesYes],
+    asks: (database) => `Does ${database} vote yes?`,
+    why: 'A yes is a promise that the database can commit. One that has aborted may have told others so, and cannot make that promise.',
+    where: ({ before, event }) =>
+      before.prepared === null && before.decided.get(String(event.payload.txn)) !== 'commit',
+    knows: ({ before, event, facts }) => ({
+      'can carry out the write': facts.willing ?? null,
+      decision: before.decided.get(String(event.payload.txn)) ?? null,
+    }),
+  }),
+  decision<Coordinator, Of<'Vote'>>({
+    id: 'decide',
+    title: 'Deciding',
+    settings: settingsWith('@0s C1 write x=a\n@0s C1 write x=b'),
+    on: 'Vote',
+    rules: [voteCounts, voteAborts, hasEnoughVotes],
+    asks: () => 'What does the coordinator do?',
+    why: 'A commit needs a yes from every database, in this very transaction. One no is enough to abort.',
+    takes: { commit: 'commit', abort: 'abort', wait: 'wait' },
+    knows: ({ before }) => ({ 'current transaction': before.txn, ...votesOf(before) }),
+    carries: ({ event: { payload } }) => ({ transaction: payload.txn, vote: payload.yes }),
+    answer: ({ events }) => fieldOf(events, 'decide', 'outcome') ?? 'wait',
+  }),
+  decision<Coordinator>({
+    id: 'vote-timeout',
+    title: 'A vote is missing',
+    settings,
+    rules: [atTimeout],
+    asks: () => 'The coordinator times out while it waits for votes. What does it do?',
+    why: 'The missing vote may be a no. Nobody has committed yet, so an abort is safe.',
+    takes: { commit: 'commit', abort: 'abort', none: 'wait for ever' },
+    where: ({ before }) => before.yes.length > 0,
+    knows: ({ before }) => votesOf(before),
+  }),
+  decision<Database>({
+    id: 'in-doubt',
+    title: 'The decision is missing',
+    settings,
+    rules: [whenInDoubt],
+    asks: (database) => `${database} times out. What does it do?`,
+    why: 'The coordinator may have decided either way, and told the others. This is why two-phase commit can block.',
+    takes: { commit: 'commit', abort: 'abort', ask: 'ask for the decision' },
+    knows: ({ before }) => standingOf(before, before.prepared?.txn),
+  }),
+  decision({
+    id: 'coordinator-answer',
+    title: 'The coordinator is asked',
+    settings,
+    note: 'The coordinator writes only commits to its disk.',
+    on: 'AskOutcome',
+    rules: [coordinatorAnswer],
+    asks: () => 'A database asks for the decision. What does the coordinator answer?',
+    why: 'A commit stays on record until every database has it. So a transaction that is over and has no record counts as aborted.',
+    takes: ANSWERS,
+    knows: ({ facts }) => ({
+      'still waits for votes': facts.collecting ?? null,
+      'record on disk': facts.hasRecord ? 'commit' : null,
+    }),
+  }),
+  decision<Database, Of<'AskOutcome'>>({
+    id: 'peer-answer',
+    title: 'A database is asked',
+    settings,
+    on: 'AskOutcome',
+    rules: [peerAnswer],
+    asks: (database) => `Another database asks for the decision. What does ${database} answer?`,
+    why: 'A database that knows the decision tells it. One that has not voted can still abort. One in doubt knows no more than the one that asks.',
+    takes: ANSWERS,
+    knows: ({ before, event }) => standingOf(before, event.payload.txn),
+  }),
+  decision<Coordinator>({
+    id: 'forget',
+    title: 'Forgetting a commit',
+    settings,
+    on: 'Ack',
+    rules: [mayForget],
+    asks: () => 'May the coordinator now delete its record of the commit?',
+    why: 'Without the record, the coordinator answers “abort”. So it keeps the record while any database may still ask.',
+    where: ({ before }) => before.unconfirmed.length === 1,
+    knows: ({ before: { participants, unconfirmed } }) => ({
+      'databases in all': participants.length,
+      'Ack so far from': participants.filter((id) => !unconfirmed[0]?.by.includes(id)).join(', ') || null,
+    }),
+  }),
+];

@@ -1,0 +1,65 @@
+/** The pages of practice. */
+
+export const aboutMastery = (count: number) =>
+  `${count} right answers in a row master a rule. Those that you miss come back sooner.`;
+export const yourProgress = 'Your progress';
+export const allMixed = 'All, mixed';
+export const isMastered = 'mastered';
+export const streak = (count: number, all: number) => `${count} of ${all} in a row`;
+export const forTeachers = 'For teachers: homework and worksheets';
+
+export const drawing = 'Drawing a question…';
+export const check = 'Check';
+export const yourAnswer = 'Your answer';
+export const showTheAnswer = 'Show the answer';
+export const anotherOne = 'Another one';
+export const right = 'Right.';
+export const notRight = 'Not right.';
+export const theAnswerIs = (answer: string) => `The answer is: ${answer}`;
+export const usualMistake = 'A usual mistake gives your answer';
+export const otherMistakes = 'Usual mistakes that give another answer here';
+export const showBreakingRun = 'Show the run that it breaks';
+export const why = 'Why';
+export const openThisRun = 'Open the run at this moment';
+
+export const noSuchPractice = 'This version of the lab has no such practice questions.';
+export const damagedLink = 'This link is damaged. Its end may have been cut off.';
+export const newerLink = 'This link is from a newer version of the lab.';
+export const allPractice = 'All topics with practice';
+
+export const homeworkOf = (topic: string) => `Homework: ${topic}`;
+export const aboutHomework = (count: number) =>
+  `Questions: ${count}. Your name decides which you get, so type it as your teacher knows it. Only your first answer to each counts.`;
+export const yourName = 'Your name or student number';
+export const start = 'Start';
+export const continueAs = (name: string) => `Continue as ${name}`;
+export const questionsOfHomework = 'Questions';
+export const score = (name: string, right: number, answered: number, all: number) =>
+  `${name}: ${answered} of ${all} answered, ${right} right`;
+export const nextQuestion = 'Next question';
+export const finish = 'Finish';
+export const remember = 'Your teacher gets your answers only when you hand them in.';
+export const otherQuestion = 'You answered another question here, in an earlier version of the lab. Its mark stays.';
+
+export const teachTitle = (topic: string) => `${topic}: homework and worksheets`;
+export const whatToAsk = 'What to ask';
+export const numberOfQuestions = 'Questions';
+export const numberOfSet = 'Number of this set';
+export const aboutSet = 'The same number gives the same questions again.';
+export const chooseAKind = 'Choose at least one kind of question.';
+export const fromTo = (field: string, low: number, high: number) =>
+  `${field}: write a whole number from ${low} to ${high}.`;
+export const homework = 'Homework';
+export const aboutLink = 'One link gives each student their own questions, by their name or by their id in an LMS.';
+export const noExam =
+  'This is not a secure exam. The page has no server: a student can see the answers in another browser first, or compute them.';
+export const homeworkLink = 'Link for the students';
+export const copyLink = 'Copy link';
+export const tryIt = 'Try it';
+export const packageForLms = 'Package for an LMS';
+export const collectAnswers = 'Collect the answers';
+export const worksheet = 'Worksheet';
+export const variants = 'Variants';
+export const print = 'Print with the key';
+export const saveAsHtml = 'Save as HTML';
+export const drawingSheets = 'Drawing the questions…';

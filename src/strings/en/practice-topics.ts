@@ -1,0 +1,60 @@
+/** The practice questions of the topics that are translated. */
+
+export const voteTitle = 'Granting a vote';
+export const asksVote = (server: string) => `Does ${server} grant this vote?`;
+export const electionTitle = 'Winning an election';
+export const asksElection = (server: string) => `${server} is a candidate. Does it become the leader with this answer?`;
+export const entriesTitle = 'Accepting entries';
+export const asksEntries = (server: string) => `Does ${server} answer with success?`;
+export const logTitle = 'Repairing a log';
+export const asksLog = (server: string) => `Which terms do the entries of ${server} have afterwards?`;
+export const followerCommitTitle = 'A follower’s commit index';
+export const leaderCommitTitle = 'The leader’s commit index';
+export const asksFollowerCommit = (server: string) => `${server} answers with success. What is its commit index then?`;
+export const asksLeaderCommit = (server: string) =>
+  `${server} is the leader. What is its commit index after this answer?`;
+
+export const whyVote =
+  'A later term first clears the old vote. One vote a term allows only one leader in it, and the check of the log makes sure that this leader has every committed entry.';
+export const whyElection =
+  'Any two majorities share a server, which votes only once in a term. So a term has at most one leader.';
+export const whyEntries =
+  'Two logs with the same term at the same index are equal up to there. After a refusal, the leader tries an earlier index.';
+export const whyLog =
+  'Only an entry with another term at the same index is a conflict. A late message must not delete entries that match, because the leader may have counted them.';
+export const whyFollowerCommit =
+  'The message shows only that the logs match up to its last entry. Later entries of the follower may still be replaced.';
+export const whyLeaderCommit =
+  'The leader looks for the highest index that a majority has, itself included. An entry of an older term can still be overwritten even then, so it is committed only together with one of the current term.';
+
+export const term = 'term';
+export const votedFor = 'voted in this term for';
+export const log = 'log, as terms';
+export const commitIndex = 'commit index';
+export const votes = 'votes so far';
+export const matchIndexOf = (server: string) => `matchIndex of ${server}`;
+export const servers = 'servers in all';
+export const lastIndex = 'index of the last entry';
+export const lastTerm = 'term of the last entry';
+export const granted = 'vote granted';
+export const prevIndex = 'index before the entries';
+export const prevTerm = 'term at that index';
+export const entries = 'entries, as terms';
+export const leaderCommit = 'leader’s commit index';
+export const successUpTo = 'success, up to index';
+
+export const receiveTitle = 'Receiving a message';
+export const sendTitle = 'Sending a message';
+export const timestampsTitle = 'All timestamps of a run';
+export const concurrentTitle = 'Concurrent events';
+export const asksReceive = 'Which timestamp does the receive event get?';
+export const asksSend = (process: string) => `${process} sends a message. Which timestamp does the message carry?`;
+export const whyReceive =
+  'The event comes after the last one of its process and after the send, so its timestamp must exceed both.';
+export const whySend =
+  'The send is an event too. The message carries its timestamp, so that the receive event gets a later one.';
+export const lastStamp = 'last timestamp';
+export const receivedStamp = 'timestamp';
+export const fromZero = 'Counters begin at 0.';
+export const lamportNote = 'Every event counts.';
+export const vectorNote = 'Every event counts. A vector lists the processes in the order A, B, C.';

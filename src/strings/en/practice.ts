@@ -1,0 +1,55 @@
+/** The texts that all practice questions share. */
+
+export const yes = 'yes';
+export const no = 'no';
+export const none = 'none';
+export const conditionMet = 'Condition met:';
+export const conditionNotMet = 'Condition not met:';
+export const leaveOut = (rule: string) => `Leave out “${rule}”`;
+
+export const youPlay = (process: string) => `The run stops before a decision. You play ${process}.`;
+export const from = (message: string, sender: string) => `${message} from ${sender}`;
+export const timeout = 'Timeout';
+
+export const diagramShows = 'Time runs from left to right. Each letter is an event, and each arrow a message.';
+export const sends = (event: string) => `${event} (sends)`;
+export const receivesFrom = (event: string, send: string) => `${event} (receives from ${send})`;
+export const whichTimestamps = 'Which timestamp does each event get?';
+export const whichConcurrent = (event: string) => `Which events are concurrent with ${event}?`;
+export const areBefore = (event: string, events: string) =>
+  `A path along processes and messages leads to ${event} from ${events}.`;
+export const areAfter = (event: string, events: string) => `A path leads from ${event} to ${events}.`;
+export const areConcurrent = (event: string, events: string) =>
+  `No path leads from ${event} to ${events}, or back: they are concurrent with ${event}.`;
+
+export const historyShows =
+  'Clients read and write one register x, which is empty (∅) at first. Each operation lasts from its call to its answer.';
+export const writes = (client: string, value: string) => `${client} writes ${value}`;
+export const reads = (client: string, value: string) => `${client} reads ${value}`;
+export const lasts = (operation: string, from: number, to: number) => `${operation}, from time ${from} to ${to}.`;
+export const whichModel = 'What is this history?';
+export const linearizable = 'linearizable';
+export const onlySequential = 'sequentially consistent, but not linearizable';
+export const neither = 'not even sequentially consistent';
+export const linearOrder = (order: string) =>
+  `This order explains every read and keeps to real time, as the pins show: ${order}.`;
+export const sequentialOrder = (order: string) =>
+  `This order explains every read and keeps each client’s own order: ${order}.`;
+
+export const noOrder = (reads: string) =>
+  `Even without real time, no order that keeps each client’s own order explains this: ${reads}.`;
+
+export const chooseOne = 'Choose at least one.';
+export const nameAll = 'Name all of them.';
+export const cannotRead = (field: string, hint: string) =>
+  `${field === '' ? 'This answer' : `The answer for ${field}`} cannot be read, and does not count. ${hint}`;
+export const typeANumber = 'Write a whole number.';
+export const typeATime = 'Write a time in ms.';
+export const typeAList = 'Write the numbers in order, with spaces or commas.';
+export const typeAVector = (length: number) => `Write ${length} numbers, with spaces or commas.`;
+
+export const worksheetTitle = (topic: string, number: string) => `${topic}: worksheet ${number}`;
+export const variantOf = (title: string, letter: string) => `${title}, variant ${letter}`;
+export const keyOf = (title: string) => `Key to ${title}`;
+export const nameField = 'Name:';
+export const mistakeGives = (mistake: string, answer: string) => `Usual mistake: ${mistake}. It gives: ${answer}.`;

@@ -1,0 +1,153 @@
+/** Be the process: questions about one step. The key is what the process did, and a mistake's answer what it does with it. */
+
+import * as strings from '#strings/practice.ts';
+import { present } from '../../core/base/assert.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { printValue } from '../../core/rules/print-rule.ts';
+import { type RuleUse, versionOf } from '../../core/rules/rule.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
+import type { DecisionKind, Given, Outcome } from '../../core/sim/protocol/practice.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { withNames } from '../../story/names.ts';
+import type { Case, Source } from './case.ts';
+import { isReadable, letteredEvents, pastOf } from './lettered-events.ts';
+import type { Card, Form, Mistake, Picture, Question } from './question.ts';
+import { listed, reasonsFrom, type UsualMistake, usualMistakes, wordsOf } from './usual-mistakes.ts';
+import { type Step, watch } from './watch.ts';
+
+/** A step with only the uses of the question's rules. */
+interface Found extends Step {
+  readonly kind: DecisionKind;
+  readonly protocol: ProtocolDefinition;
+  readonly scenario: Scenario;
+  readonly trace: Trace;
+}
+
+export function decisionSource(protocol: ProtocolDefinition, kind: DecisionKind): Source {
+  const rules = kind.rules.map(({ definition }) => definition);
+  const mistakes = usualMistakes(protocol, rules);
+  const choices = choicesOf(kind);
+  const isConstant = rules.every((rule) => versionOf(rule).expression.kind === 'constant');
+  const casesAt = (found: Found): readonly Case[] => {
+    const answer = isAskable(found) ? answerAt(found) : undefined;
+    if (answer === undefined || (choices && !Object.hasOwn(choices, answer))) return [];
+    const differing = mistakes.filter((mistake) => found.uses.some((use) => differsAt(use, mistake)));
+    const outcome = kind.balances ? String(kind.balances(outcomeOf(found))) : answer;
+    return [{ outcome, differs: differing.map(({ id }) => id), question: () => questionAt(found, answer, differing) }];
+  };
+  return {
+    outcomes: kind.balances ? ['true', 'false'] : isConstant ? [] : Object.keys(choices ?? {}),
+    mistakes: mistakes.map(({ id }) => id),
+    *casesIn(scenario) {
+      const { trace, steps } = yield* watch(scenario, protocol);
+      return steps
+        .filter(({ event }) => (kind.on ?? event.type) === event.type)
+        .flatMap((step) => casesAt(withOwnUses({ ...step, kind, protocol, scenario, trace })));
+    },
+  };
+}
+
+function choicesOf({ takes }: DecisionKind): Readonly<Record<string, string>> | undefined {
+  return typeof takes === 'string' ? undefined : (takes ?? { yes: strings.yes, no: strings.no });
+}
+
+/** A guard and its action may ask the same, which counts once. */
+function withOwnUses(found: Found): Found {
+  const uses = found.uses.filter(
+    (use, place) =>
+      found.kind.rules.some(({ definition }) => definition === use.rule) &&
+      !found.uses.slice(0, place).some((one) => one.rule === use.rule && isSame(one.facts, use.facts)),
+  );
+  return { ...found, uses };
+}
+
+/** The step is the first of its instant, so that a link to that time shows it. */
+function isAskable(found: Found): boolean {
+  const { trace, first, end, uses, kind, protocol } = found;
+  if (uses.length === 0 || !['receive', 'timer'].includes(trace.kind(first))) return false;
+  if (trace.at(first - 1) === trace.at(first) || kind.where?.(outcomeOf(found)) === false) return false;
+  return protocol.logicalClock === undefined || isReadable(pastOf(trace, end - 1));
+}
+
+function outcomeOf({ trace, first, end, before, after, event, uses }: Found): Outcome<unknown, unknown> {
+  const events = Array.from({ length: end - first }, (_, place) => trace.seen(first + place));
+  const facts = Object.assign({}, ...uses.map((use) => use.facts));
+  return { before, after, event, events, facts };
+}
+
+function answerAt(found: Found): string | undefined {
+  const { kind, uses, isHalted } = found;
+  if (isHalted && kind.answer) return undefined;
+  const value = kind.answer ? kind.answer(outcomeOf(found)) : uses.at(-1)?.result;
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  if (value === undefined) return undefined;
+  return kind.takes === 'time' ? wordsOf(value, 'time') : printValue(value);
+}
+
+function differsAt({ rule, facts, result }: RuleUse, mistake: UsualMistake): boolean {
+  return rule.id === mistake.rule && !isSame(versionOf(rule, mistake.text).evaluate(facts), result);
+}
+
+function* questionAt(found: Found, answer: string, differing: readonly UsualMistake[]): Pieces<Question> {
+  const { kind, protocol, scenario, trace, first, process, uses } = found;
+  const mistakes: Mistake[] = [];
+  for (const { title, rule, text } of differing) {
+    const run = yield* watch(scenario, protocol, { first, changes: { [rule]: text } });
+    const step = run.steps.find((one) => one.first === first);
+    const mistaken = step && answerAt(withOwnUses({ ...found, ...step, trace: run.trace }));
+    if (mistaken !== undefined && mistaken !== answer) mistakes.push({ title, rule, text, answer: mistaken });
+  }
+  return {
+    kind: kind.id,
+    id: `${scenario.seed}.${first}`,
+    scenario,
+    protocol,
+    at: trace.at(first),
+    picture: pictureOf(found),
+    situation: withNames(found, strings.youPlay(process)),
+    cards: cardsOf(found),
+    note: kind.note,
+    asks: withNames(found, kind.asks(process)),
+    form: formOf(found),
+    answer,
+    mistakes,
+    reasons: [...reasonsFrom(found, uses), { says: kind.why }],
+  };
+}
+
+function pictureOf({ protocol, trace, end }: Found): Picture {
+  if (protocol.logicalClock === undefined) return { kind: 'cards' };
+  const events = letteredEvents(trace, pastOf(trace, end - 1));
+  return { kind: 'events', events, marked: events.at(-1)?.letter, showsStamps: true };
+}
+
+function cardsOf(found: Found): readonly Card[] {
+  const { kind, trace, first, process } = found;
+  const event = trace.seen(first);
+  const outcome = outcomeOf(found);
+  const card = (title: string, given: Given = {}): Card => ({
+    title: withNames(found, title),
+    rows: Object.entries(given).map(([label, value]) => ({
+      label: withNames(found, label),
+      value: value instanceof Object && 'cells' in value ? value : withNames(found, wordsOf(value)),
+    })),
+  });
+  const own = card(process, kind.knows?.(outcome) ?? factsOf(found));
+  if (event.kind === 'receive') return [card(strings.from(event.type, event.from), kind.carries?.(outcome)), own];
+  return found.protocol.logicalClock ? [own] : [card(strings.timeout), own];
+}
+
+function factsOf({ protocol, uses }: Found): Given {
+  const { rule, facts } = present(uses.at(-1), 'use of a rule');
+  return Object.fromEntries(
+    listed(protocol, rule).facts.map(({ name, type, meaning }) => [meaning, wordsOf(facts[name], type)]),
+  );
+}
+
+function formOf({ kind, protocol, scenario }: Found): Form {
+  const length = protocol.logicalClock === 'vector' ? scenario.processes.length : undefined;
+  if (typeof kind.takes === 'string') return { kind: kind.takes, labels: [''], length };
+  return { kind: 'choice', choices: Object.entries(choicesOf(kind) ?? {}).map(([id, words]) => ({ id, words })) };
+}

@@ -1,0 +1,140 @@
+/** Questions about a whole diagram of events: fill in all timestamps, and say which events are concurrent. */
+
+import { list } from '#language';
+import * as strings from '#strings/practice.ts';
+import { present } from '../../core/base/assert.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import type { PictureKind } from '../../core/sim/protocol/practice.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import { compare, type Order } from '../../core/sim/trace/causality.ts';
+import type { Trace } from '../../core/sim/trace/trace.ts';
+import { joinChoices, joinFields } from './answers.ts';
+import type { Source } from './case.ts';
+import { byLetter, firstStamps, letteredEvents } from './lettered-events.ts';
+import type { LetteredEvent, Mistake, Question } from './question.ts';
+import { reasonsFrom, usualMistakes } from './usual-mistakes.ts';
+import { type Watched, watch } from './watch.ts';
+
+/** More do not fit a phone. */
+const EVENT_COUNTS = [7, 8, 9];
+const MIN_MESSAGES = 2;
+
+interface Diagram extends Watched {
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolDefinition;
+  readonly events: readonly LetteredEvent[];
+}
+
+export function timestampsSource(protocol: ProtocolDefinition, kind: PictureKind): Source {
+  return {
+    outcomes: [],
+    mistakes: [],
+    *casesIn(scenario) {
+      const diagrams = yield* diagramsOf(scenario, protocol);
+      return diagrams.map((one) => ({ outcome: '', differs: [], question: () => askTimestamps(one, kind) }));
+    },
+  };
+}
+
+export function concurrentSource(protocol: ProtocolDefinition, kind: PictureKind): Source {
+  return {
+    outcomes: [],
+    mistakes: [],
+    *casesIn(scenario) {
+      const diagrams = yield* diagramsOf(scenario, protocol);
+      return diagrams.flatMap((diagram) =>
+        diagram.events
+          .filter((marked) => isWorthAsking(diagram, marked))
+          .map((marked) => ({ outcome: '', differs: [], question: () => askConcurrent(diagram, marked, kind) })),
+      );
+    },
+  };
+}
+
+/** The beginnings of the run in which every process has an event, and every message has arrived. */
+function* diagramsOf(scenario: Scenario, protocol: ProtocolDefinition): Pieces<readonly Diagram[]> {
+  const watched = yield* watch(scenario, protocol);
+  return EVENT_COUNTS.flatMap((count) => {
+    const events = letteredEvents(watched.trace, firstStamps(watched.trace, count));
+    const received = events.filter(({ from }) => from !== undefined).length;
+    const sent = events.filter(({ to }) => to !== undefined).length;
+    const lanes = new Set(events.map(({ lane }) => lane)).size;
+    const isWhole = events.length === count && received === sent && lanes === scenario.processes.length;
+    return isWhole && sent >= MIN_MESSAGES ? [{ ...watched, scenario, protocol, events }] : [];
+  });
+}
+
+function commonParts({ scenario, protocol, trace, events }: Diagram, kind: PictureKind, marked?: string) {
+  const last = present(events.at(-1), 'event').event;
+  return {
+    kind: kind.id,
+    id: `${scenario.seed}.${last}${marked ?? ''}`,
+    scenario,
+    protocol,
+    at: trace.at(last),
+    situation: strings.diagramShows,
+    cards: [],
+    note: kind.note,
+    picture: { kind: 'events', events, marked, showsStamps: false } as const,
+  };
+}
+
+function* askTimestamps(diagram: Diagram, kind: PictureKind): Pieces<Question> {
+  const { scenario, protocol, steps, events } = diagram;
+  const labels = byLetter(events).map(({ letter }) => letter);
+  const answerIn = (trace: Trace) =>
+    joinFields(
+      labels,
+      byLetter(letteredEvents(trace, firstStamps(trace, events.length))).map(({ stamp }) => stamp),
+    );
+  const answer = answerIn(diagram.trace);
+  const usesAt = ({ event }: LetteredEvent) => steps.find(({ end }) => event < end)?.uses ?? [];
+  const rules = [...new Set(events.flatMap(usesAt).map(({ rule }) => rule))];
+  const mistakes: Mistake[] = [];
+  for (const { title, rule, text } of usualMistakes(protocol, rules)) {
+    const { trace } = yield* watch({ ...scenario, rules: { [rule]: text } }, protocol);
+    if (answerIn(trace) !== answer) mistakes.push({ title, rule, text, answer: answerIn(trace) });
+  }
+  const reasons = events.flatMap((event) =>
+    reasonsFrom(diagram, usesAt(event).slice(0, 1)).map((one) => ({ ...one, says: `${event.letter}: ${one.says}` })),
+  );
+  const form =
+    protocol.logicalClock === 'vector'
+      ? ({ kind: 'list', labels, length: scenario.processes.length } as const)
+      : ({ kind: 'number', labels } as const);
+  return { ...commonParts(diagram, kind), asks: strings.whichTimestamps, form, answer, reasons, mistakes };
+}
+
+function lettersThatAre(order: Order, { trace, events }: Diagram, marked: LetteredEvent): readonly string[] {
+  return byLetter(events)
+    .filter(({ event }) => compare(trace, event, marked.event) === order)
+    .map(({ letter }) => letter);
+}
+
+/** Some events of other processes are concurrent with it, and some are not. */
+function isWorthAsking(diagram: Diagram, marked: LetteredEvent): boolean {
+  const { length } = lettersThatAre('concurrent', diagram, marked);
+  return length > 0 && length < diagram.events.filter(({ lane }) => lane !== marked.lane).length;
+}
+
+function* askConcurrent(diagram: Diagram, marked: LetteredEvent, kind: PictureKind): Pieces<Question> {
+  const { letter } = marked;
+  const others = byLetter(diagram.events).filter((one) => one !== marked);
+  const orders = [
+    ['before', strings.areBefore],
+    ['after', strings.areAfter],
+    ['concurrent', strings.areConcurrent],
+  ] as const;
+  return {
+    ...commonParts(diagram, kind, letter),
+    asks: strings.whichConcurrent(letter),
+    form: { kind: 'several', choices: others.map((one) => ({ id: one.letter, words: one.letter })) },
+    answer: joinChoices(lettersThatAre('concurrent', diagram, marked)),
+    reasons: orders.flatMap(([order, say]) => {
+      const letters = lettersThatAre(order, diagram, marked);
+      return letters.length === 0 ? [] : [{ says: say(letter, list(letters)) }];
+    }),
+    mistakes: [],
+  };
+}

@@ -1,0 +1,98 @@
+/** Judge a small history: the key is the checker's verdict on a run's operations. */
+
+import * as strings from '#strings/practice.ts';
+import type { Pieces } from '../../core/base/pieces.ts';
+import { asSentence } from '../../core/base/words.ts';
+import { checkHistory } from '../../core/check/check-history.ts';
+import { type Point, violatedBy } from '../../core/check/verdict.ts';
+import type { PictureKind } from '../../core/sim/protocol/practice.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario } from '../../core/sim/scenario.ts';
+import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import { withNames } from '../../story/names.ts';
+import type { Source } from './case.ts';
+import type { Question } from './question.ts';
+import { watch } from './watch.ts';
+
+/** From the strongest. */
+const MODELS = ['linearizable', 'sequential'] as const;
+const CHOICES = { linearizable: strings.linearizable, sequential: strings.onlySequential, neither: strings.neither };
+
+export function historySource(protocol: ProtocolDefinition, kind: PictureKind): Source {
+  return {
+    outcomes: Object.keys(CHOICES),
+    mistakes: [],
+    *casesIn(scenario) {
+      const operations = yield* (yield* watch(scenario, protocol)).trace.readOperations();
+      if (!isClear(operations)) return [];
+      const answer = MODELS.find((model) => checkHistory(operations, { model }).verdict === 'holds') ?? 'neither';
+      return [
+        { outcome: answer, differs: [], question: () => askHistory({ scenario, protocol }, operations, answer, kind) },
+      ];
+    },
+  };
+}
+
+/** All operations have ended, none touches another, and a read has seen a write. */
+function isClear(operations: readonly Operation[]): boolean {
+  return (
+    operations.every(({ status }) => status === 'ok') &&
+    new Set(operations.flatMap((one) => [one.invoke, one.return])).size === 2 * operations.length &&
+    operations.some(({ op, result }) => op === 'read' && result !== null)
+  );
+}
+
+export function operationText({ client, op, value, result }: Operation): string {
+  return op === 'write' ? strings.writes(client, value ?? '') : strings.reads(client, String(result ?? '∅'));
+}
+
+function* askHistory(
+  run: { readonly scenario: Scenario; readonly protocol: ProtocolDefinition },
+  operations: readonly Operation[],
+  answer: string,
+  kind: PictureKind,
+): Pieces<Question> {
+  const linear = checkHistory(operations, { model: 'linearizable' });
+  const sequential = checkHistory(operations, { model: 'sequential' });
+  const conflict = answer === 'neither' ? conflictingReads(operations) : [];
+  const listed = (places: readonly number[]) =>
+    places
+      .flatMap((place) => operations[place] ?? [])
+      .map(operationText)
+      .join('; ');
+  const orderOf = ({ order }: { readonly order: readonly Point[] }) => listed(order.map(({ operation }) => operation));
+  const reasons =
+    linear.verdict === 'holds'
+      ? [strings.linearOrder(orderOf(linear))]
+      : sequential.verdict === 'holds'
+        ? [asSentence(linear.message), strings.sequentialOrder(orderOf(sequential))]
+        : [strings.noOrder(listed(conflict))];
+  return {
+    ...run,
+    kind: kind.id,
+    id: String(run.scenario.seed),
+    at: Math.max(...operations.map((one) => one.return ?? 0)),
+    picture: { kind: 'history', operations, verdict: answer === 'neither' ? violatedBy(conflict, '') : linear },
+    situation: strings.historyShows,
+    cards: [],
+    note: kind.note,
+    asks: strings.whichModel,
+    form: { kind: 'choice', choices: Object.entries(CHOICES).map(([id, words]) => ({ id, words })) },
+    answer,
+    reasons: reasons.map((says) => ({ says: withNames(run, says) })),
+    mistakes: [],
+  };
+}
+
+/** The places of reads that no sequential order explains together, although it explains any fewer of them. */
+function conflictingReads(operations: readonly Operation[]): readonly number[] {
+  const isViolated = (reads: readonly number[]) => {
+    const kept = operations.filter(({ op }, place) => op !== 'read' || reads.includes(place));
+    return checkHistory(kept, { model: 'sequential' }).verdict === 'violated';
+  };
+  const all = operations.flatMap(({ op }, place) => (op === 'read' ? [place] : []));
+  return all.reduce((reads, read) => {
+    const fewer = reads.filter((one) => one !== read);
+    return isViolated(fewer) ? fewer : reads;
+  }, all);
+}

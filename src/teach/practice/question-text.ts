@@ -1,0 +1,47 @@
+/** A question in words alone, for the command line and for a screen reader. */
+
+import * as strings from '#strings/practice.ts';
+import { joined } from '../../core/base/words.ts';
+import type { Operation } from '../../core/sim/trace/trace-event.ts';
+import { nameOf, withNames } from '../../story/names.ts';
+import { hintFor } from './answers.ts';
+import { operationText } from './history-questions.ts';
+import type { Card, Form, LetteredEvent, Question } from './question.ts';
+
+export function questionText(question: Question): string {
+  const { situation, note, asks, form } = question;
+  return [situation, ...pictureLines(question), joined([note, asks, howToAnswer(form)])].join('\n');
+}
+
+export function howToAnswer(form: Form): string {
+  if (!('choices' in form)) return hintFor(form);
+  return form.kind === 'several' ? strings.nameAll : `(${form.choices.map(({ words }) => words).join(' / ')})`;
+}
+
+/** All that the answer needs of the picture. */
+export function pictureLines(question: Question): readonly string[] {
+  const { picture, scenario, cards } = question;
+  if (picture.kind === 'history') return historyLines(picture.operations).map((line) => withNames(question, line));
+  if (picture.kind === 'cards' || picture.showsStamps) return cards.map(cardLine);
+  return scenario.processes.map((id, lane) => {
+    const own = picture.events.filter((event) => event.lane === lane);
+    return `${nameOf(question, id)}: ${own.map((one) => eventWords(one, picture.events)).join(', ')}.`;
+  });
+}
+
+function cardLine({ title, rows }: Card): string {
+  const each = rows.map(({ label, value }) => `${label}: ${typeof value === 'string' ? value : `[${value.cells}]`}`);
+  return each.length === 0 ? `${title}.` : `${title} (${each.join('; ')}).`;
+}
+
+/** Times are places in the order of calls and answers. */
+function historyLines(operations: readonly Operation[]): readonly string[] {
+  const times = operations.flatMap((one) => [one.invoke, one.return ?? 0]).sort((a, b) => a - b);
+  const place = (at: number | null) => times.indexOf(at ?? 0) + 1;
+  return operations.map((one) => strings.lasts(operationText(one), place(one.invoke), place(one.return)));
+}
+
+function eventWords({ letter, to, from }: LetteredEvent, all: readonly LetteredEvent[]): string {
+  if (from !== undefined) return strings.receivesFrom(letter, all[from]?.letter ?? '');
+  return to === undefined ? letter : strings.sends(letter);
+}

@@ -1,0 +1,93 @@
+/** A practice question as data. Its texts have the names of the picture. docs/practice.md explains the feature. */
+
+import type { HistoryVerdict } from '../../core/check/verdict.ts';
+import type { Cells } from '../../core/sim/protocol/practice.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import type { EventId, Operation } from '../../core/sim/trace/trace-event.ts';
+
+export interface Question {
+  /** The id of its kind. */
+  readonly kind: string;
+  /** Tells it from the other questions of that kind, in every language. */
+  readonly id: string;
+  readonly scenario: Scenario;
+  readonly protocol: ProtocolDefinition;
+  /** The time of the decision, or of the picture's last event. */
+  readonly at: TrueTime;
+  readonly picture: Picture;
+  /** What has just happened, or what the picture shows. */
+  readonly situation: string;
+  /** Of a decision: the message or timer, and then the process. They hold all that the answer depends on. */
+  readonly cards: readonly Card[];
+  readonly note: string | undefined;
+  readonly asks: string;
+  readonly form: Form;
+  /** As `readAnswer` writes it. */
+  readonly answer: string;
+  readonly reasons: readonly Reason[];
+  /** The usual mistakes that give another answer here. */
+  readonly mistakes: readonly Mistake[];
+}
+
+export interface Card {
+  readonly title: string;
+  readonly rows: readonly { readonly label: string; readonly value: string | Cells }[];
+}
+
+export type Form =
+  /** `several`: any number of the choices are right. */
+  | { readonly kind: 'choice' | 'several'; readonly choices: readonly Choice[] }
+  | {
+      readonly kind: 'number' | 'time' | 'list';
+      /** One for each field. A single field has the empty label. */
+      readonly labels: readonly string[];
+      /** Of a vector. */
+      readonly length?: number | undefined;
+    };
+
+export interface Choice {
+  readonly id: string;
+  readonly words: string;
+}
+
+export interface Reason {
+  readonly says: string;
+  /** Of a rule that is a condition. */
+  readonly isMet?: boolean | undefined;
+  /** The values that decided, as a true statement. */
+  readonly working?: string;
+}
+
+export interface Mistake {
+  readonly title: string;
+  /** The rule's id, and the mistaken expression. */
+  readonly rule: string;
+  readonly text: string;
+  readonly answer: string;
+}
+
+export type Picture =
+  | { readonly kind: 'cards' }
+  | {
+      readonly kind: 'events';
+      readonly events: readonly LetteredEvent[];
+      /** The letter of the event that the question is about. */
+      readonly marked: string | undefined;
+      /** Whether the other events show their timestamps while the question is open. */
+      readonly showsStamps: boolean;
+    }
+  /** `verdict` is drawn with the answer. */
+  | { readonly kind: 'history'; readonly operations: readonly Operation[]; readonly verdict: HistoryVerdict };
+
+/** An event of a logical clock. */
+export interface LetteredEvent {
+  readonly letter: string;
+  readonly event: EventId;
+  readonly lane: number;
+  readonly stamp: string;
+  /** Of a send event: the receiver's lane. */
+  readonly to?: number;
+  /** Of a receive event: the place of its send event. */
+  readonly from?: number;
+}

@@ -1,0 +1,61 @@
+/** The usual mistakes in some rules, and a rule's use as a reason. */
+
+import * as strings from '#strings/practice.ts';
+import { present } from '../../core/base/assert.ts';
+import type { Type, Value } from '../../core/language/expression.ts';
+import { rulesOf } from '../../core/rules/listing.ts';
+import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
+import type { RuleDefinition, RuleUse } from '../../core/rules/rule.ts';
+import { isSameRule, mistakesOf } from '../../core/sim/changes/rule-changes.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
+import { withNames } from '../../story/names.ts';
+import type { Mistake, Question, Reason } from './question.ts';
+
+export interface UsualMistake extends Omit<Mistake, 'answer'> {
+  readonly id: string;
+}
+
+/** The listing's copy of a rule has its offers and its translation. */
+export function listed(protocol: ProtocolDefinition, { id }: RuleDefinition): RuleDefinition {
+  return present(
+    rulesOf(protocol).find((one) => one.id === id),
+    `rule ${id} in the listing`,
+  );
+}
+
+/** Leaving a rule out counts as one. */
+export function usualMistakes(protocol: ProtocolDefinition, rules: readonly RuleDefinition[]): readonly UsualMistake[] {
+  return rules.flatMap((one) => {
+    const rule = listed(protocol, one);
+    const named = mistakesOf(rule, protocol);
+    const { leftOut } = rule;
+    const isNamed = leftOut === undefined || named.some(({ text }) => isSameRule(rule, text, leftOut));
+    const all = isNamed ? named : [...named, { title: strings.leaveOut(rule.says), text: leftOut }];
+    return all.map((mistake) => ({ ...mistake, rule: rule.id, id: `${rule.id} ${mistake.text}` }));
+  });
+}
+
+export function reasonsFrom(run: Pick<Question, 'scenario' | 'protocol'>, uses: readonly RuleUse[]): readonly Reason[] {
+  return uses.map((use) => {
+    const { rule, result } = use;
+    const outcome = rule.gives === 'text' ? ` → ${wordsOf(result)}` : '';
+    const reason = reasonOf(use);
+    return {
+      says: listed(run.protocol, rule).says,
+      isMet: typeof result === 'boolean' ? result : undefined,
+      working: reason && withNames(run, reason + outcome),
+    };
+  });
+}
+
+/** A condition that is not met must not read as a fact. */
+export function verdictOf({ isMet }: Reason): string | undefined {
+  return isMet === undefined ? undefined : isMet ? strings.conditionMet : strings.conditionNotMet;
+}
+
+/** A value for the page, in its language. */
+export function wordsOf(value: Value | undefined, type?: Type): string {
+  if (typeof value === 'boolean') return value ? strings.yes : strings.no;
+  if (typeof value === 'number' && type === 'time') return `${value / 1000} ms`;
+  return value === null ? strings.none : printValue(value, type);
+}

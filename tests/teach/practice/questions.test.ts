@@ -1,0 +1,169 @@
+import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../src/core/base/at-once.ts';
+import { printText } from '../../../src/core/scenario/print.ts';
+import { parseText } from '../../../src/core/scenario/text.ts';
+import { decisionsAt } from '../../../src/core/sim/engine/decisions.ts';
+import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
+import { questionPicture } from '../../../src/media/practice/question-picture.ts';
+import { loaded } from '../../../src/protocols/loading.ts';
+import { partsOf, readAnswer } from '../../../src/teach/practice/answers.ts';
+import { drawQuestion } from '../../../src/teach/practice/draw.ts';
+import { loadPractice, practiceTopics } from '../../../src/teach/practice/topics.ts';
+import { protocols } from '../../support/tested-protocols.ts';
+import { textbookAnswer } from './textbook.ts';
+
+const DRAWS = 24;
+
+const topics = await Promise.all(protocols.filter(({ listing }) => listing).map(({ id }) => loadPractice(id)));
+const kinds = topics.flatMap(({ protocol, kinds }) =>
+  kinds.map((kind) => ({ name: `${protocol.id}/${kind.id}`, protocol, kind })),
+);
+const textsOf = ({ layers }) => layers.flatMap(({ shapes }) => shapes).filter(({ kind }) => kind === 'text');
+
+it('every protocol with rules has practice', () => {
+  expect(practiceTopics).toEqual(
+    expect.arrayContaining(protocols.filter(({ listing }) => listing).map(({ id }) => id)),
+  );
+  expect(kinds.length).toBeGreaterThan(10);
+});
+
+/** The events that a path along the drawn lanes and arrows leads from, with the event itself. */
+function pastOf(events, event) {
+  const place = events.indexOf(event);
+  const parents = [events.slice(0, place).findLast(({ lane }) => lane === event.lane), events[event.from]].filter(
+    Boolean,
+  );
+  return [...new Set([event, ...parents.flatMap((parent) => pastOf(events, parent))])];
+}
+
+function longestPath(events, event): number {
+  return (
+    1 +
+    Math.max(
+      0,
+      ...pastOf(events, event)
+        .slice(1)
+        .map((one) => longestPath(events, one)),
+    )
+  );
+}
+
+function* ordersOf(items) {
+  if (items.length === 0) yield [];
+  for (const item of items) for (const rest of ordersOf(items.filter((one) => one !== item))) yield [item, ...rest];
+}
+
+function judge(operations) {
+  const explains = (order) =>
+    order.every(
+      (one, place) =>
+        one.op === 'write' ||
+        one.result === (order.slice(0, place).findLast(({ op }) => op === 'write')?.value ?? null),
+    );
+  const keeps = (order, matters) =>
+    order.every((a, place) => order.slice(place).every((b) => !(matters(a, b) && b.return < a.invoke)));
+  const orders = [...ordersOf(operations)].filter(explains);
+  if (orders.some((order) => keeps(order, () => true))) return 'linearizable';
+  return orders.some((order) => keeps(order, (a, b) => a.client === b.client)) ? 'sequential' : 'neither';
+}
+
+/** From what is drawn alone. */
+function solve(question): string {
+  const { picture, kind, protocol } = question;
+  if (kind === 'history') return judge(picture.operations);
+  if (question.cards.length > 0) return textbookAnswer(question);
+  const { events } = picture;
+  const lettered = events.toSorted((a, b) => (a.letter < b.letter ? -1 : 1));
+  const marked = events.find(({ letter }) => letter === picture.marked);
+  if (kind === 'concurrent')
+    return lettered
+      .filter((one) => !pastOf(events, one).includes(marked) && !pastOf(events, marked).includes(one))
+      .map(({ letter }) => letter)
+      .join(', ');
+  const vectorOf = (event) =>
+    `[${[0, 1, 2].map((lane) => pastOf(events, event).filter((one) => one.lane === lane).length)}]`;
+  return lettered
+    .map((one) => `${one.letter}=${protocol.id === 'vector' ? vectorOf(one) : longestPath(events, one)}`)
+    .join('; ');
+}
+
+describe.each(kinds)('$name', ({ protocol, kind }) => {
+  let drawn: ReturnType<typeof draw>[] | undefined;
+  const draw = (seed: number) => atOnce(drawQuestion(protocol, kind, seed));
+  const questions = () => {
+    drawn ??= Array.from({ length: DRAWS }, (_, seed) => draw(seed));
+    return drawn;
+  };
+
+  it('can be answered from its picture, and the key is that answer', () => {
+    for (const question of questions()) {
+      expect(solve(question), question.id).toBe(question.answer);
+      expect(readAnswer(question.form, partsOf(question.form, question.answer))).toEqual({
+        ok: true,
+        value: question.answer,
+      });
+    }
+  });
+
+  it('has every choice as its answer at times, unless the rule knows only one', () => {
+    const [{ form }] = questions();
+    const answers = new Set(questions().map(({ answer }) => answer));
+    if (form.kind !== 'choice') expect(answers.size).toBeGreaterThan(2);
+    else expect(answers.size).toBe(['vote-timeout', 'in-doubt'].includes(kind.id) ? 1 : form.choices.length);
+  });
+
+  it('draws the same picture whatever the answer is, with every word whole and inside', () => {
+    for (const question of questions())
+      for (const width of [340, 800]) {
+        const drawing = questionPicture(question, width, false);
+        const { events, marked, showsStamps } = question.picture;
+        const blind = events?.map((one) =>
+          showsStamps && one.letter !== marked ? one : { ...one, stamp: one.stamp.replace(/\d+/g, '9') },
+        );
+        const picture = { ...question.picture, events: blind, verdict: undefined };
+        expect(questionPicture({ ...question, picture, answer: '', reasons: [], mistakes: [] }, width, false)).toEqual(
+          drawing,
+        );
+        expect(textsOf(drawing).filter(({ text, box }) => text.includes('…') || box.x < 0)).toEqual([]);
+      }
+  });
+
+  it('comes from a scenario that runs as written, and uses the rule at that time', () => {
+    const [{ scenario, at, cards }] = questions();
+    const warnings = [];
+    expect(parseText(printText(scenario, protocol), loaded, (warning) => warnings.push(warning))).toMatchObject({
+      ok: true,
+      value: scenario,
+    });
+    expect([...warnings, protocol.whyImpossibleStart?.(scenario)].filter(Boolean)).toEqual([]);
+    if (cards.length === 0) return;
+    const run = runToEnd(scenario, protocol);
+    const used = decisionsAt(run, run.trace.countAt(at - 1)).map(({ rule }) => rule.id);
+    expect(kind.rules.some(({ definition }) => used.includes(definition.id))).toBe(true);
+  });
+
+  it('meets the usual mistakes of its rules, which give other answers', () => {
+    const hasRules = !['concurrent', 'history'].includes(kind.id);
+    expect(questions().filter(({ mistakes }) => mistakes.length > 0).length > 1).toBe(hasRules);
+    for (const { mistakes, answer } of questions()) expect(mistakes.map((one) => one.answer)).not.toContain(answer);
+  });
+});
+
+it('chooses yes and no equally often', async () => {
+  const { protocol, kinds } = await loadPractice('consensus');
+  const kind = kinds.find(({ id }) => id === 'chosen');
+  const answers = Array.from({ length: 200 }, (_, seed) => atOnce(drawQuestion(protocol, kind, seed)).answer);
+  expect(Math.abs(answers.filter((answer) => answer === 'yes').length - 100)).toBeLessThan(20);
+});
+
+it('names the mistake behind each wrong vector', async () => {
+  const { protocol, kinds } = await loadPractice('vector');
+  const { cards, mistakes } = atOnce(drawQuestion(protocol, kinds[0], 1));
+  const [received, own] = cards.map(({ rows }) => JSON.parse(rows[0].value));
+  expect(mistakes).toContainEqual({
+    title: 'Do not count receive events',
+    rule: 'on-receive',
+    text: 'max(clock, received)',
+    answer: `[${own.map((count, lane) => Math.max(count, received[lane]))}]`,
+  });
+});
