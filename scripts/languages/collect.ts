@@ -1,10 +1,10 @@
 /** Collects a language's folder into the one object that the page loads. */
 import { basename, join } from 'node:path';
-import type { Translations } from '../../src/strings/translations.ts';
+import type { Translation, Translations } from '../../src/strings/translations.ts';
 import { exportsOf } from './english.ts';
 import { filesIn, OVERVIEW, protocolOf, readCurrentFile, readEntries, readText, STRINGS, sourceOf } from './folders.ts';
 
-type Texts = readonly (readonly [key: string, text: Translations['texts'][string]])[];
+type Texts = readonly (readonly [key: string, text: Translation])[];
 
 export function collect(language: string): Translations {
   const files = filesIn(join(STRINGS, language)).map((path) => ({ path, texts: textsOf(language, path) }));
@@ -13,6 +13,18 @@ export function collect(language: string): Translations {
     texts: Object.fromEntries(files.flatMap(({ texts }) => texts)),
     translated: files.flatMap(({ path, texts }) => (texts.length === 0 ? [] : (subjectOf(path) ?? []))),
   };
+}
+
+/** Moves the texts whose keys end in their place into `lists`. JSON writes a gap as null. */
+export function inLists(all: Translations['texts']): Pick<Translations, 'texts' | 'lists'> {
+  const texts: Record<string, Translation> = {};
+  const lists: Record<string, Translation[]> = {};
+  for (const [key, text] of Object.entries(all)) {
+    const [, prefix, place] = /^([\w-]+[./])(0|[1-9]\d*)$/.exec(key) ?? [];
+    if (prefix === undefined) texts[key] = text;
+    else lists[prefix] = Object.assign(lists[prefix] ?? [], { [Number(place)]: text });
+  }
+  return { texts, lists };
 }
 
 /** The prefix of a file's keys: `stage.` for `stage.json`, `raft/` for Raft's `strings.json`. */

@@ -3,10 +3,14 @@
 /** A parameter's name, or the names in a destructured one. */
 export type Parameter = string | readonly string[];
 
+/** A fixed text or a whole file, or an ICU message with the parameters of its English function. */
+export type Translation = string | readonly [message: string, parameters: readonly Parameter[]];
+
 export interface Translations {
   readonly language: string;
-  /** By key: a fixed text or a whole file, or an ICU message with the parameters of its English function. */
-  readonly texts: Readonly<Record<string, string | readonly [message: string, parameters: readonly Parameter[]]>>;
+  readonly texts: Readonly<Record<string, Translation>>;
+  /** More texts, whose keys are a prefix and their place. Without the keys, the download is a tenth smaller. */
+  readonly lists?: Readonly<Record<string, readonly (Translation | null)[]>>;
   /** `protocol:raft`, `topic:raft`, `lesson:raft/figure-8`. */
   readonly translated: readonly string[];
   /** Where `teach/contents.ts` differs from English (`patch.ts`). */

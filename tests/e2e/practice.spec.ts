@@ -39,9 +39,11 @@ test('a usual mistake is named, and one press shows the run that it breaks', asy
   await page.getByRole('textbox').fill((await vectorsOn(page)).merged.join(' '));
   await page.getByRole('button', { name: 'Check' }).click();
   await expectClean(page);
-  await page.locator('p', { hasText: 'Do not count receive events' }).getByRole('link').click();
-  await expect(page).toHaveURL(/rule_on-receive.*title|title.*rule_on-receive/, { timeout: 30_000 });
+  await page.locator('p', { hasText: 'Do not count receive events' }).getByRole('button').click();
+  await expect(page).toHaveURL(/rule_on-receive/, { timeout: 30_000 });
   await expect(page.getByRole('region', { name: 'What the change breaks' })).toHaveAttribute('data-found', 'true');
+  await page.goBack();
+  await expect(page.getByText('Not right.')).toBeVisible();
 });
 
 test('the search finds the practice of a topic', async ({ page }) => {
@@ -54,8 +56,12 @@ test('the search finds the practice of a topic', async ({ page }) => {
 async function chooseHomework(page): Promise<string> {
   await page.goto('./#/practice/teach/vector');
   for (const name of [/Sending/, /All timestamps/, /Concurrent/]) await page.getByRole('checkbox', { name }).uncheck();
-  await page.getByRole('textbox', { name: 'Questions' }).fill('2');
-  return page.getByRole('textbox', { name: 'Link for the students' }).inputValue();
+  await page.getByRole('combobox', { name: 'Questions' }).selectOption('2');
+  const link = page.getByRole('textbox', { name: 'Link for the students' });
+  const chosen = await link.inputValue();
+  await page.reload();
+  await expect(link).toHaveValue(chosen);
+  return chosen;
 }
 
 test('homework goes from a link to the teacher’s table, on a phone', async ({ page }, info) => {
@@ -71,6 +77,7 @@ test('homework goes from a link to the teacher’s table, on a phone', async ({ 
   await page.getByRole('textbox').fill((await vectorsOn(page)).right.join(' '));
   await page.getByRole('button', { name: 'Check' }).click();
   await page.reload();
+  await page.getByRole('button', { name: 'Another student' }).click();
   await page.getByRole('button', { name: 'Continue as Ann Lee' }).click();
   await page.getByRole('textbox', { name: 'Your answer' }).fill('9 9 9');
   await page.getByRole('button', { name: 'Check' }).click();
@@ -81,8 +88,12 @@ test('homework goes from a link to the teacher’s table, on a phone', async ({ 
   await page.getByRole('button', { name: 'Save as a file' }).click();
   await (await saving).saveAs(info.outputPath('ann.txt'));
 
-  await page.goto(readFileSync(info.outputPath('ann.txt'), 'utf8').trim());
-  await expect(page.getByRole('row', { name: /Ann Lee/ })).toHaveText('Ann Lee✓ yes✗ no: [9,9,9]1 of 2');
+  await page.goto('./#/practice/marks');
+  await page.locator('input[type="file"]').setInputFiles(info.outputPath('ann.txt'));
+  await expect(page.getByRole('row', { name: /Ann Lee/ })).toHaveText(
+    /^Ann Lee✓ right✗ wrong: \[9,9,9], not \[.*]1 of 2$/,
+  );
+  await expectClean(page);
 });
 
 test('in an LMS, the student’s id chooses the questions, and the LMS hears the score', async ({ page }, info) => {

@@ -8,12 +8,16 @@ import { settingsOf } from '../../src/analysis/programs/settings.ts';
 import { hashOf } from '../../src/analysis/programs/tape-file.ts';
 import { hostPrograms } from '../../src/analysis/programs/wasm/host.ts';
 import { loadModule } from '../../src/analysis/programs/wasm/load-module.ts';
+import { atOnce } from '../../src/core/base/at-once.ts';
 import { encodeLink } from '../../src/core/scenario/link.ts';
 import { parseScenario } from '../../src/core/scenario/text-or-json.ts';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { traceHash } from '../../src/core/sim/trace/trace-json.ts';
 import { orThrow } from '../../src/node/api/input-error.ts';
 import { raft } from '../../src/protocols/raft/index.ts';
+import { homeworkAddress } from '../../src/teach/practice/addresses.ts';
+import { drawHomework } from '../../src/teach/practice/homework.ts';
+import { loadPractice } from '../../src/teach/practice/topics.ts';
 import { goBytes, hasGo } from '../analysis/programs/go.ts';
 import { CLUSTER, linkOf } from '../e2e/links.ts';
 import { run, textOf } from '../sandbox/run-code.ts';
@@ -332,6 +336,16 @@ describe.each(chosen)('%s', (_, start) => {
     await says('S1.log changes from [5,7] to [5,8]');
     await hand.press('[role="dialog"] button', /^Search without that/);
     await says('Never within this budget');
+  });
+
+  it('gives a student the same homework as Node, and takes the answer', async () => {
+    const homework = { topic: 'raft', kinds: ['log'], count: 2, seed: 123456 };
+    const [first] = atOnce(drawHomework(await loadPractice('raft'), homework, 'Ann'));
+    await engine.open(`${address}?student=Ann${homeworkAddress(homework)}`);
+    await hand.press('main input');
+    await hand.write(first.answer);
+    await hand.press('button', /^Check$/);
+    await hand.until('the mark', `document.querySelector('main').textContent.includes('1 of 2 answered, 1 right')`);
   });
 
   it('runs a dropped Go program to the same hash as Node', async ({ skip }) => {

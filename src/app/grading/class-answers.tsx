@@ -43,7 +43,7 @@ export function ClassAnswers() {
         </FilePicker>
       </AnswersForm>
       {tables.map((table) => (
-        <Lesson key={table.lesson} table={table} />
+        <Lesson key={table.key} table={table} />
       ))}
     </section>
   );
@@ -51,12 +51,13 @@ export function ClassAnswers() {
 
 function Lesson({ table }: { readonly table: ClassTable }) {
   const { lesson, steps, sheets } = table;
+  const heading = (step: number) => (sheets[0]?.homework === undefined ? strings.step(step) : strings.question(step));
   return (
     <div className={styles.scroll}>
       <Table
         className={styles.table}
         caption={lesson}
-        columns={[strings.learner, ...steps.map((step) => strings.step(step)), strings.solved]}
+        columns={[strings.learner, ...steps.map(heading), strings.solved]}
       >
         {sheets.map((one) => (
           <tr key={one.learner}>
@@ -67,7 +68,14 @@ function Lesson({ table }: { readonly table: ClassTable }) {
               if (own === undefined || own.unmarked !== undefined) return <td key={step}>{text || '–'}</td>;
               return (
                 <td key={step} data-solved={own.solved}>
-                  {`${own.solved ? '✓' : '✗'} ${text}`}
+                  {own.solved ? '✓ ' : '✗ '}
+                  {own.checked ? (
+                    <a href={own.checked.address} target="_blank" rel="noreferrer">
+                      {text}
+                    </a>
+                  ) : (
+                    text
+                  )}
                 </td>
               );
             })}

@@ -53,7 +53,7 @@ export function AnswerForm({ form, given, answer, onAnswer, canGiveUp, labelledB
             {unreadable?.message ?? ('labels' in form && hintFor(form))}
           </p>
           {canGiveUp && (
-            <button type="button" className={styles.giveUp} onClick={() => onAnswer('')}>
+            <button type="button" className={styles.quiet} onClick={() => onAnswer('')}>
               {strings.showTheAnswer}
             </button>
           )}
@@ -72,7 +72,8 @@ interface ChoicesProps {
 
 function Choices({ choices, parts: { given, right }, onPress }: ChoicesProps) {
   return choices.map(({ id, words }) => {
-    const mark = right?.includes(id) ? 'right' : given?.includes(id) ? 'wrong' : undefined;
+    const isMissed = !onPress && right?.includes(id) && !given?.includes(id);
+    const mark = isMissed ? 'missed' : right?.includes(id) ? 'right' : given?.includes(id) ? 'wrong' : undefined;
     const shared = { className: styles.choice, 'data-mark': mark };
     return onPress ? (
       <button key={id} type="button" {...shared} disabled={given !== undefined} onClick={() => onPress(id)}>
@@ -87,7 +88,7 @@ function Choices({ choices, parts: { given, right }, onPress }: ChoicesProps) {
           defaultChecked={given?.includes(id)}
           disabled={given !== undefined}
         />
-        {words}
+        {words} {isMissed && <small>{strings.missed}</small>}
       </label>
     );
   });
@@ -115,7 +116,7 @@ function Fields({ kind, labels, parts: { given, right }, invalid, describedBy }:
         type="text"
         name="answer"
         className={controls.field}
-        inputMode={kind === 'number' ? 'numeric' : 'text'}
+        inputMode={kind === 'number' ? 'numeric' : 'decimal'}
         autoComplete="off"
         autoCapitalize="off"
         spellCheck={false}

@@ -6,7 +6,7 @@ import type { Mistake, Question } from '../../teach/practice/question.ts';
 import { verdictOf } from '../../teach/practice/usual-mistakes.ts';
 import { langOf } from '../../views/ui/english-only.tsx';
 import { EMBEDDED } from '../routing/embed.ts';
-import { useWantsBreakingRun } from '../rules/breaking-search.ts';
+import { BreakingButton } from './breaking-button.tsx';
 import styles from './practice.module.css';
 
 /** Of those that the student did not make. */
@@ -14,7 +14,9 @@ const MAX_OTHER_MISTAKES = 2;
 
 export function Explanation({ question, given }: { readonly question: Question; readonly given: string }) {
   const { scenario, protocol, at, reasons, mistakes } = question;
+  const lang = langOf(`protocol:${protocol.id}`);
   const own = mistakes.filter(({ answer }) => answer === given);
+  const others = mistakes.filter(({ isNamed }) => isNamed).slice(0, MAX_OTHER_MISTAKES);
   return (
     <>
       <Mistakes title={strings.usualMistake} question={question} mistakes={own} />
@@ -23,14 +25,13 @@ export function Explanation({ question, given }: { readonly question: Question; 
         {reasons.map((reason) => (
           <p key={`${reason.says} ${reason.working}`}>
             {reason.isMet !== undefined && <strong data-met={reason.isMet}>{verdictOf(reason)} </strong>}
-            <span lang={langOf(`protocol:${protocol.id}`)}>{reason.says}</span>
+            <span lang={lang}>{reason.isMet === undefined ? reason.says : <q>{reason.says}</q>}</span>
             {reason.working && <code>{reason.working}</code>}
+            {reason.legend && <small lang={lang}>{reason.legend}</small>}
           </p>
         ))}
       </div>
-      {own.length === 0 && (
-        <Mistakes title={strings.otherMistakes} question={question} mistakes={mistakes.slice(0, MAX_OTHER_MISTAKES)} />
-      )}
+      {own.length === 0 && <Mistakes title={strings.otherMistakes} question={question} mistakes={others} />}
       {!EMBEDDED && <a href={encodeLink(scenario, protocol, { at })}>{strings.openThisRun}</a>}
     </>
   );
@@ -42,23 +43,15 @@ interface MistakesProps {
   readonly mistakes: readonly Mistake[];
 }
 
-/** A link opens this run with the mistake, where the search for a breaking run begins by itself. */
-function Mistakes({ title, question: { scenario, protocol, at }, mistakes }: MistakesProps) {
+function Mistakes({ title, question, mistakes }: MistakesProps) {
   if (mistakes.length === 0) return null;
   return (
     <div className={styles.reasons}>
       <h3>{title}</h3>
-      {mistakes.map(({ title, rule, text }) => (
-        <p key={`${rule} ${text}`}>
-          <strong lang={langOf(`protocol:${protocol.id}`)}>{title}</strong>{' '}
-          {!EMBEDDED && (
-            <a
-              href={encodeLink({ ...scenario, rules: { [rule]: text } }, protocol, { at, view: 'rules' })}
-              onClick={() => useWantsBreakingRun.setState(true)}
-            >
-              {strings.showBreakingRun}
-            </a>
-          )}
+      {mistakes.map((mistake) => (
+        <p key={`${mistake.rule} ${mistake.text}`}>
+          {strings.mistake} <strong lang={langOf(`protocol:${question.protocol.id}`)}>{mistake.title}</strong>{' '}
+          {!EMBEDDED && <BreakingButton question={question} mistake={mistake} />}
         </p>
       ))}
     </div>

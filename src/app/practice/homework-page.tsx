@@ -6,7 +6,7 @@ import * as strings from '#strings/practice-page.ts';
 import { present } from '../../core/base/assert.ts';
 import { useTask } from '../../scheduling/use-task.ts';
 import type { Homework } from '../../teach/practice/addresses.ts';
-import { drawHomework, isRight, studentKey } from '../../teach/practice/homework.ts';
+import { drawHomework, studentKey } from '../../teach/practice/homework.ts';
 import type { PracticeTopic } from '../../teach/practice/topics.ts';
 import controls from '../../views/ui/controls.module.css';
 import { EnglishOnly } from '../../views/ui/english-only.tsx';
@@ -47,6 +47,11 @@ export function HomeworkPage({ topic, homework }: HomeworkProps) {
         ) : (
           <Questions key={record.name} {...{ topic, homework, record }} onAnswer={open.answer} />
         )}
+        {record.name !== '' && !isInCourse() && (
+          <button type="button" className={styles.quiet} onClick={() => open.begin('')}>
+            {strings.otherName}
+          </button>
+        )}
         <CourseNote />
       </div>
     </PageFrame>
@@ -63,7 +68,7 @@ function NameForm({ homework, onName }: { readonly homework: Homework; readonly 
         onName(name);
       }}
     >
-      <p>{strings.aboutHomework(homework.count)}</p>
+      <p>{strings.beforeHomework(homework.count)}</p>
       <div className={styles.answers}>
         <label className={styles.field} data-kind="name">
           {strings.yourName}
@@ -125,7 +130,7 @@ function Questions({ topic, homework, record, onAnswer }: QuestionsProps) {
       <Standing homework={homework} record={record} />
       {question === undefined ? (
         place !== END && <p role="status">{strings.drawing}</p>
-      ) : marked !== undefined && isRight(question, marked) === undefined ? (
+      ) : marked !== undefined && marked.question !== question.id ? (
         <p>{strings.otherQuestion}</p>
       ) : (
         <QuestionView
@@ -149,7 +154,7 @@ function Standing({ homework, record }: { readonly homework: Homework; readonly 
     <div className={styles.standing}>
       <p role="status">
         {strings.score(record.name, marks.filter(({ solved }) => solved).length, marks.length, homework.count)}
-        {isDone && !isReported && <strong> {strings.remember}</strong>}
+        {isDone && !isReported && <strong>{strings.remember}</strong>}
       </p>
       {!isReported && <HandIn learner={record.name} sheetFor={() => homeworkSheet(homework, record)} />}
     </div>

@@ -8,6 +8,7 @@ import { type Marked, studentKey } from '../../teach/practice/homework.ts';
 import { readStored, type StoredFormat, writeStored } from '../browser/storage.ts';
 import { isInCourse } from '../lessons/report/in-course.ts';
 import { reportToCourse } from '../lessons/report/report-to-course.ts';
+import { replaceAddress } from '../routing/replace-address.ts';
 
 export const MAX_NAME_LENGTH = 100;
 
@@ -25,6 +26,7 @@ export type HomeworkRecord = v.InferOutput<typeof recordSchema>;
 
 export interface OpenHomework {
   readonly store: StoreApi<HomeworkRecord>;
+  /** The empty name asks for another. */
   begin(name: string): void;
   /** Only the first answer counts. */
   answer(place: number, marked: Marked): void;
@@ -36,18 +38,26 @@ export function openHomework(homework: Homework): OpenHomework {
   const address = homeworkAddress(homework);
   const store = createStore<HomeworkRecord>(() => ({ name: '', answers: {} }));
   // Another tab may have answered in the meantime.
-  const change = (name: string, added: HomeworkRecord['answers']) => {
-    const others = storedRecords(homework).filter((one) => studentKey(one.name) !== studentKey(name));
-    const stored = storedRecords(homework).find((one) => studentKey(one.name) === studentKey(name));
-    store.setState(({ answers }) => ({ name, answers: { ...added, ...answers, ...stored?.answers } }));
-    if (!isInCourse()) writeStored(RECORDS, { ...allRecords(), [address]: [...others, store.getState()] });
+  const add = (added: HomeworkRecord['answers']) => {
+    const { name, answers } = store.getState();
+    const isOwn = (one: HomeworkRecord) => studentKey(one.name) === studentKey(name);
+    const stored = storedRecords(homework);
+    store.setState({ answers: { ...added, ...answers, ...stored.find(isOwn)?.answers } });
+    const records = [...stored.filter((one) => !isOwn(one)), store.getState()];
+    if (!isInCourse() && name !== '') writeStored(RECORDS, { ...allRecords(), [address]: records });
   };
-  const named = new URLSearchParams(location.search).get('student')?.trim().slice(0, MAX_NAME_LENGTH);
-  if (named) change(named, {});
+  const begin = (name: string) => {
+    store.setState({ name: name.trim().slice(0, MAX_NAME_LENGTH), answers: {} });
+    add({});
+    // For a reload, and for Back from a run.
+    if (!isInCourse()) replaceAddress(location.href, { student: name });
+  };
+  const known: unknown = history.state?.student ?? new URLSearchParams(location.search).get('student');
+  if (typeof known === 'string') begin(known);
   return {
     store,
-    begin: (name) => change(name.trim(), {}),
-    answer: (place, marked) => change(store.getState().name, { [place]: marked }),
+    begin,
+    answer: (place, marked) => add({ [place]: marked }),
     connect: () => (isInCourse() ? report(store, homework) : undefined),
   };
 }

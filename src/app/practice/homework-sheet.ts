@@ -1,8 +1,8 @@
 /** Homework as an answer sheet, which is handed in and collected like that of a lesson. */
 
 import { schedule } from '../../scheduling/scheduler.ts';
-import { type Homework, homeworkAddress, readPlace } from '../../teach/practice/addresses.ts';
-import { drawHomework, isRight } from '../../teach/practice/homework.ts';
+import { type Homework, homeworkAddress, questionAddress, readPlace } from '../../teach/practice/addresses.ts';
+import { drawHomework } from '../../teach/practice/homework.ts';
 import { loadPractice } from '../../teach/practice/topics.ts';
 import type { AnswerSheet } from '../lessons/answers/answer-sheet.ts';
 import type { HomeworkRecord } from './homework-record.ts';
@@ -17,9 +17,9 @@ export function homeworkSheet(homework: Homework, { name, answers }: HomeworkRec
   return { lesson: titleOf(homework), learner: name, homework: homeworkAddress(homework), steps };
 }
 
-/** The same in every language, because it names the table. */
-function titleOf({ topic, kinds, count, seed }: Homework): string {
-  return `${topic} ${seed}: ${count} × ${kinds.join(', ')}`;
+/** It names the table, so it is the same in every language. */
+function titleOf({ topic, seed }: Homework): string {
+  return `${topic} ${seed}`;
 }
 
 /** Computes the marks from the seed, the name and the answers. An answer to another question keeps its mark, unchecked. */
@@ -33,8 +33,10 @@ export async function markAgain(sheet: AnswerSheet): Promise<AnswerSheet> {
     const own = sheet.steps.find(({ step }) => step === place + 1);
     if (own?.question === undefined) return { step: place + 1, ...SKIPPED };
     const { step, question, given } = own;
-    const solved = isRight(questions[place], { question, given });
-    return { step, question, given, solved: solved ?? own.solved, unchecked: solved === undefined };
+    const drawn = questions[place];
+    if (drawn?.id !== question) return { step, question, given, solved: own.solved };
+    const address = questionAddress(drawn.protocol.id, drawn, false);
+    return { step, question, given, solved: given === drawn.answer, checked: { key: drawn.answer, address } };
   });
   return { ...sheet, lesson: homework ? titleOf(homework) : sheet.lesson, steps };
 }

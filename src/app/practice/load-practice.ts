@@ -6,8 +6,3 @@ export async function loadPracticePage(): Promise<typeof import('./practice-page
   await loadLessonTexts();
   return (await import('./practice-page.tsx')).PracticePage;
 }
-
-export async function loadMarking(): Promise<typeof import('./homework-sheet.ts').markAgain> {
-  await loadLessonTexts();
-  return (await import('./homework-sheet.ts')).markAgain;
-}

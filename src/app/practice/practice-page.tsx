@@ -2,12 +2,13 @@
 
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/practice-page.ts';
-import { introduction, mastered, practice } from '#strings/to-practice.ts';
+import { aboutHomework, homeworkAndWorksheets, introduction, mastered, practice } from '#strings/to-practice.ts';
 import { currentId } from '../../protocols/registry.ts';
 import { contents } from '../../teach/contents.ts';
 import { type PracticePlace, practiceAddress, readPlace } from '../../teach/practice/addresses.ts';
 import { loadPractice, type PracticeTopic, withKinds } from '../../teach/practice/topics.ts';
 import { NotFetched } from '../../views/ui/lazy.tsx';
+import { ClassAnswers } from '../grading/class-answers.tsx';
 import { usePage } from '../routing/page.ts';
 import { PageFrame } from '../shell/page-frame.tsx';
 import { Card, Cards } from '../topics/cards.tsx';
@@ -20,21 +21,23 @@ import { TeachPage } from './teach-page.tsx';
 export function PracticePage({ hash }: { readonly hash: string }) {
   const place = readPlace(hash);
   if (!place.ok) return <Missing text={place.error === 'newer' ? strings.newerLink : strings.damagedLink} />;
-  return place.value.page === 'topics' ? <Topics /> : <TopicPlace key={place.value.topic} place={place.value} />;
+  if ('topic' in place.value) return <TopicPlace key={place.value.topic} place={place.value} />;
+  return place.value.page === 'marks' ? <Marks /> : <Topics isForTeachers={place.value.page === 'teachers'} />;
 }
 
-function TopicPlace({ place }: { readonly place: Exclude<PracticePlace, { readonly page: 'topics' }> }) {
+function TopicPlace({ place }: { readonly place: Extract<PracticePlace, { readonly topic: string }> }) {
   const topic = useTopic(currentId(place.topic));
   const visit = useVisit();
   if (topic === undefined) return null;
   if (topic === 'missing' || !withKinds(topic, kindsIn(place))) return <Missing text={strings.noSuchPractice} />;
-  if (place.page === 'teach') return <TeachPage topic={topic} />;
+  if (place.page === 'teach') return <TeachPage key={visit} topic={topic} first={place.homework} />;
   if (place.page === 'homework') return <HomeworkPage key={visit} topic={topic} homework={place} />;
   return <RoundPage key={visit} topic={topic} only={place.only} first={place.drawn} />;
 }
 
 function kindsIn(place: PracticePlace): readonly string[] {
   if (place.page === 'homework') return place.kinds;
+  if (place.page === 'teach') return place.homework?.kinds ?? [];
   return place.page === 'round' ? [place.drawn?.kind ?? place.only ?? []].flat() : [];
 }
 
@@ -59,11 +62,12 @@ function useTopic(id: string): PracticeTopic | 'missing' | undefined {
   return topic;
 }
 
-function Topics() {
+function Topics({ isForTeachers }: { readonly isForTeachers: boolean }) {
+  const heading = isForTeachers ? homeworkAndWorksheets : practice;
   return (
-    <PageFrame title={practice}>
-      <h1>{practice}</h1>
-      <Cards title={introduction}>
+    <PageFrame title={heading}>
+      <h1>{heading}</h1>
+      <Cards title={isForTeachers ? aboutHomework : introduction}>
         {contents.protocols
           .filter((one) => one.practice.length > 0)
           .map(({ id, title, practice: kinds }) => (
@@ -71,12 +75,31 @@ function Topics() {
               key={id}
               of={`protocol:${id}`}
               title={title}
-              text={mastered(countMastered(id, kinds), kinds.length)}
-              opens={practiceAddress(id)}
+              text={isForTeachers ? '' : mastered(countMastered(id, kinds), kinds.length)}
+              opens={practiceAddress(isForTeachers ? 'teach' : undefined, id)}
               isTranslated
             />
           ))}
       </Cards>
+      <p className={`${styles.page} ${styles.below}`}>
+        <a href={practiceAddress(isForTeachers ? 'marks' : 'teach')}>
+          {isForTeachers ? strings.collectAnswers : strings.forTeachers}
+        </a>
+      </p>
+    </PageFrame>
+  );
+}
+
+function Marks() {
+  return (
+    <PageFrame
+      title={strings.collectAnswers}
+      crumbs={[{ title: homeworkAndWorksheets, address: practiceAddress('teach') }]}
+    >
+      <h1>{strings.collectAnswers}</h1>
+      <div className={styles.below}>
+        <ClassAnswers />
+      </div>
     </PageFrame>
   );
 }

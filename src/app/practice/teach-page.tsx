@@ -1,53 +1,34 @@
 /** For a teacher: chooses the questions, and makes the link for homework or a worksheet of them. */
 
-import { useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { linkCopied, thisPageMayNotCopy } from '#strings/lessons.ts';
 import * as strings from '#strings/practice-page.ts';
 import { practiceOf } from '#strings/to-practice.ts';
 import { present } from '../../core/base/assert.ts';
 import { MAX_VARIANTS, worksheet } from '../../media/practice/worksheet.ts';
 import { useTask } from '../../scheduling/use-task.ts';
-import {
-  type Homework,
-  homeworkAddress,
-  MAX_HOMEWORK,
-  practiceAddress,
-  SEEDS,
-} from '../../teach/practice/addresses.ts';
+import { type Homework, homeworkAddress, MAX_HOMEWORK, practiceAddress } from '../../teach/practice/addresses.ts';
 import { type PracticeTopic, withKinds } from '../../teach/practice/topics.ts';
 import controls from '../../views/ui/controls.module.css';
 import { langOf } from '../../views/ui/english-only.tsx';
 import { copyText } from '../browser/clipboard.ts';
 import { save } from '../files/download.ts';
 import { pageAddress } from '../routing/page-address.ts';
+import { replaceAddress } from '../routing/replace-address.ts';
 import { PageFrame } from '../shell/page-frame.tsx';
 import styles from './practice.module.css';
 import { randomSeed } from './random-seed.ts';
 
-const NUMBERS = {
-  count: { title: strings.numberOfQuestions, low: 1, high: MAX_HOMEWORK },
-  variants: { title: strings.variants, low: 1, high: MAX_VARIANTS },
-  seed: { title: strings.numberOfSet, low: SEEDS[0], high: SEEDS[1] },
-} as const;
-const NUMBER_NAMES = ['count', 'variants', 'seed'] as const;
-
-export function TeachPage({ topic }: { readonly topic: PracticeTopic }) {
+export function TeachPage({ topic, first }: { readonly topic: PracticeTopic; readonly first: Homework | undefined }) {
   const { id, title } = topic.protocol;
   const all = topic.kinds.map((kind) => kind.id);
-  const [kinds, setKinds] = useState(all);
-  const [typed, setTyped] = useState(() => ({ count: '10', variants: '2', seed: String(randomSeed()) }));
-  const wrong = NUMBER_NAMES.find((name) => !isWithin(typed[name], NUMBERS[name]));
-  const problem = wrong ? strings.fromTo(NUMBERS[wrong].title, NUMBERS[wrong].low, NUMBERS[wrong].high) : '';
-  const homework = useMemo(
-    () => ({
-      topic: id,
-      kinds,
-      count: Number(typed.count),
-      seed: Number(typed.seed),
-      variants: Number(typed.variants),
-    }),
-    [id, kinds, typed],
+  const [homework, setHomework] = useState<Homework>(
+    () => first ?? { topic: id, kinds: all, count: 10, seed: randomSeed() },
   );
+  const { kinds, count, seed } = homework;
+  const change = (part: Partial<Homework>) => setHomework({ ...homework, ...part });
+  // A reload or Back must not give another set than the one that was handed out.
+  useEffect(() => replaceAddress(homeworkAddress(homework, 'teach')), [homework]);
   const crumbs = [{ title: practiceOf(title), address: practiceAddress(id) }];
   return (
     <PageFrame title={strings.teachTitle(title)} crumbs={crumbs}>
@@ -61,43 +42,53 @@ export function TeachPage({ topic }: { readonly topic: PracticeTopic }) {
                 <input
                   type="checkbox"
                   checked={kinds.includes(kind.id)}
-                  onChange={() => setKinds(all.filter((one) => kinds.includes(one) !== (one === kind.id)))}
+                  disabled={kinds.join() === kind.id}
+                  onChange={() => change({ kinds: all.filter((one) => kinds.includes(one) !== (one === kind.id)) })}
                 />
                 {kind.title}
               </label>
             ))}
           </div>
           <div className={styles.answers}>
-            {NUMBER_NAMES.map((name) => (
-              <label key={name} className={styles.field} data-kind="list">
-                {NUMBERS[name].title}
-                <input
-                  className={controls.field}
-                  inputMode="numeric"
-                  value={typed[name]}
-                  aria-invalid={name === wrong}
-                  onChange={({ target }) => setTyped({ ...typed, [name]: target.value })}
-                />
-              </label>
-            ))}
-            <p role="status" className={styles.note} data-error={kinds.length === 0 || wrong !== undefined}>
-              {kinds.length === 0 ? strings.chooseAKind : problem || strings.aboutSet}
+            <CountField
+              title={strings.numberOfQuestions}
+              max={MAX_HOMEWORK}
+              value={count}
+              onChange={(count) => change({ count })}
+            />
+            <button type="button" className={controls.button} onClick={() => change({ seed: randomSeed() })}>
+              {strings.otherQuestions}
+            </button>
+            <p role="status" className={styles.note}>
+              {strings.aboutSet(String(seed))}
             </p>
           </div>
         </section>
-        {kinds.length > 0 && wrong === undefined && (
-          <>
-            <HomeworkLink title={strings.homeworkOf(title)} homework={homework} />
-            <Worksheet topic={topic} options={homework} />
-          </>
-        )}
+        <HomeworkLink title={strings.homeworkOf(title)} homework={homework} />
+        <Worksheet topic={topic} homework={homework} />
       </div>
     </PageFrame>
   );
 }
 
-function isWithin(text: string, { low, high }: { readonly low: number; readonly high: number }): boolean {
-  return /^\s*\d+\s*$/.test(text) && Number(text) >= low && Number(text) <= high;
+interface CountFieldProps {
+  readonly title: string;
+  readonly max: number;
+  readonly value: number;
+  readonly onChange: (value: number) => void;
+}
+
+function CountField({ title, max, value, onChange }: CountFieldProps) {
+  return (
+    <label className={styles.field}>
+      {title}
+      <select className={controls.field} value={value} onChange={({ target }) => onChange(Number(target.value))}>
+        {Array.from({ length: max }, (_, place) => place + 1).map((count) => (
+          <option key={count}>{count}</option>
+        ))}
+      </select>
+    </label>
+  );
 }
 
 function HomeworkLink({ title, homework }: { readonly title: string; readonly homework: Homework }) {
@@ -132,7 +123,7 @@ function HomeworkLink({ title, homework }: { readonly title: string; readonly ho
         <a href={address} target="_blank" rel="noreferrer">
           {strings.tryIt}
         </a>
-        <a href="#/grade">{strings.collectAnswers}</a>
+        <a href={practiceAddress('marks')}>{strings.collectAnswers}</a>
         <p role="status" className={styles.note}>
           {said}
         </p>
@@ -141,21 +132,23 @@ function HomeworkLink({ title, homework }: { readonly title: string; readonly ho
   );
 }
 
-function Worksheet({
-  topic,
-  options,
-}: {
-  readonly topic: PracticeTopic;
-  readonly options: Homework & { readonly variants: number };
-}) {
+function Worksheet({ topic, homework }: { readonly topic: PracticeTopic; readonly homework: Homework }) {
   const frame = useRef<HTMLIFrameElement>(null);
+  const [variants, setVariants] = useState(2);
+  const [hasKey, setHasKey] = useState(true);
+  const options = useMemo(() => ({ ...homework, variants, hasKey }), [homework, variants, hasKey]);
   const drawn = useTask(options, (one) => worksheet(present(withKinds(topic, one.kinds), 'kind'), one));
   const page = drawn?.input === options ? drawn.value : undefined;
-  const saveIt = () => save(`${options.topic}-${options.seed}.html`, page ?? '', 'text/html');
+  const saveIt = () => save(`${homework.topic}-${homework.seed}.html`, page ?? '', 'text/html');
   return (
     <section className={`${controls.card} ${styles.question}`}>
       <h2>{strings.worksheet}</h2>
       <div className={styles.answers}>
+        <CountField title={strings.variants} max={MAX_VARIANTS} value={variants} onChange={setVariants} />
+        <label className={styles.choice}>
+          <input type="checkbox" checked={hasKey} onChange={() => setHasKey(!hasKey)} />
+          {strings.withTheKey}
+        </label>
         <button
           type="button"
           className={controls.button}
@@ -169,7 +162,7 @@ function Worksheet({
         </button>
         <span role="status">{!page && strings.drawingSheets}</span>
       </div>
-      {page && <iframe ref={frame} className={styles.preview} title={strings.worksheet} srcDoc={page} />}
+      <iframe ref={frame} className={styles.preview} title={strings.worksheet} srcDoc={drawn?.value} />
     </section>
   );
 }

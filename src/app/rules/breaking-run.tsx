@@ -18,14 +18,7 @@ import { foundRun } from '../explore/found-run.ts';
 import { revealPicture } from '../player/reveal-aside.ts';
 import { session, useSession } from '../state/session.ts';
 import styles from './breaking-run.module.css';
-import {
-  changeOf,
-  searchLonger,
-  searchOnce,
-  stopSearch,
-  useBreakingSearch,
-  useWantsBreakingRun,
-} from './breaking-search.ts';
+import { changeOf, searchLonger, searchOnce, stopSearch, useBreakingSearch } from './breaking-search.ts';
 
 export function BreakingRun() {
   const change = useSession(changeOf);
@@ -38,12 +31,6 @@ export function BreakingRun() {
   const failure = isCurrent && computed.value && lead ? failureOf(computed.value, lead.target) : undefined;
   const isSearching = isBusy || !isCurrent;
   const isStall = lead?.rank === RANK.stall;
-  const isWanted = useWantsBreakingRun();
-  useEffect(() => {
-    if (!isWanted || isSearching) return;
-    useWantsBreakingRun.setState(false);
-    if (failure) show(failure);
-  });
   const status = () => {
     if (isSearching) return failure ? strings.searchingForWorse : strings.searching;
     if (error !== undefined) return itDidNotWork(error);

@@ -1,12 +1,12 @@
 /** The search for a run that the session's changed rules break. It outlives the tab, and ends with those rules. */
 import { create } from 'zustand';
-import { FIRST_SECONDS, findLeads, NOT_BEGUN, type Standing } from '../../analysis/explore/breaking/search.ts';
+import { FIRST_SECONDS, NOT_BEGUN, type Standing } from '../../analysis/explore/breaking/search.ts';
 import { printText } from '../../core/scenario/print.ts';
 import { createProgressTimer } from '../../scheduling/worker.ts';
 import type { Session } from '../../store/session.ts';
 import { failureText } from '../explore/explore-run.ts';
-import { ON_PAGE, startSearchWorkers } from '../explore/search-workers.ts';
 import { session } from '../state/session.ts';
+import { searchInWorkers } from './breaking-workers.ts';
 
 interface BreakingSearch extends Standing {
   /** The `changeOf` that is searched. */
@@ -33,13 +33,8 @@ const IDLE: BreakingSearch = {
   error: undefined,
 };
 const LONGER_SECONDS = 60;
-/** Runs per call. The first tries are long and likely to hit, so each worker gets few. */
-const BATCH = 4;
 
 export const useBreakingSearch = create<BreakingSearch>(() => IDLE);
-
-/** Set before a run is opened for the sake of its breaking run, which is then shown unasked. */
-export const useWantsBreakingRun = create<boolean>(() => false);
 
 let running: AbortController | undefined;
 
@@ -83,15 +78,10 @@ async function search(seconds: number): Promise<void> {
   const isProgressDue = createProgressTimer();
   update({ isBusy: true, isStopped: false, error: undefined });
   try {
-    const workers = startSearchWorkers(signal);
-    const standings = findLeads(
-      workers.all.map((call) => (first, end, toBeat) => call((api) => api.firstLead(before.base, first, end, toBeat))),
-      { ...ON_PAGE, batch: BATCH, seconds, onProgress: (shown) => isProgressDue() && update({ shown }) },
-      before,
-    );
+    const onProgress = (shown: number) => isProgressDue() && update({ shown });
+    const { standings, shrink } = searchInWorkers(before.base, { seconds, onProgress }, signal, before);
     for await (const { tried, lead } of standings) {
-      if (lead !== undefined && lead !== useBreakingSearch.getState().lead)
-        update({ lead, found: await workers.first((api) => api.shrinkLead(before.base, lead)) });
+      if (lead !== undefined && lead !== useBreakingSearch.getState().lead) update({ lead, found: await shrink(lead) });
       update({ tried, shown: tried });
     }
   } catch (error) {

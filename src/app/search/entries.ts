@@ -193,6 +193,14 @@ function practiceEntries(): readonly Entry[] {
   const all = { kind: 'practice', title, of: '', about: introduction, words, related: '' } as const;
   return [
     { ...all, id: 'practice', target: practiceAddress() },
+    {
+      ...all,
+      id: 'homework',
+      title: practiceStrings.homeworkAndWorksheets,
+      about: practiceStrings.aboutHomework,
+      words: practiceStrings.teacherWords,
+      target: practiceAddress('teach'),
+    },
     ...contents.protocols
       .filter(({ practice }) => practice.length > 0)
       .map(({ id, title: of, practice }) => ({

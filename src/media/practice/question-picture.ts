@@ -28,7 +28,8 @@ function drawEvents(question: Question, picture: Picture & { readonly kind: 'eve
     const { letter } = event;
     const stamp = event.stamp.replace(/[[\]]/g, '');
     const isMarked = letter === marked;
-    if (!showsStamps) return { ...event, isMarked, words: letter, widest: letter };
+    const lettered = isAnswered && marked === undefined ? `${letter}:${stamp}` : letter;
+    if (!showsStamps) return { ...event, isMarked, words: lettered, widest: lettered };
     return { ...event, isMarked, words: isMarked && !isAnswered ? '?' : stamp, widest: stamp.replace(/\d+/g, '0') };
   });
   return eventDiagram(lanes, drawn);

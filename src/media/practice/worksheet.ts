@@ -19,6 +19,7 @@ export interface WorksheetOptions {
   readonly seed: number;
   readonly count: number;
   readonly variants: number;
+  readonly hasKey: boolean;
 }
 
 export const MAX_VARIANTS = 26;
@@ -39,7 +40,7 @@ export function drawVariant(
 }
 
 /** Its styles are attributes, because the page shows it under a policy that forbids style elements. */
-export function* worksheet(topic: PracticeTopic, { seed, count, variants }: WorksheetOptions): Pieces<string> {
+export function* worksheet(topic: PracticeTopic, { seed, count, variants, hasKey }: WorksheetOptions): Pieces<string> {
   const title = strings.worksheetTitle(topic.protocol.title, String(seed));
   const sheets: string[] = [];
   const keys: string[] = [];
@@ -53,7 +54,7 @@ export function* worksheet(topic: PracticeTopic, { seed, count, variants }: Work
     `<!doctype html>\n<html lang="${LANGUAGE}"><head><meta charset="utf-8"><title>${escapeXml(title)}</title></head>`,
     `<body style="max-width:${PAGE_WIDTH}px;margin:0 auto;padding:16px;font:14px/1.4 sans-serif;color:#000;background:#fff"><main>`,
     ...sheets,
-    ...keys,
+    ...(hasKey ? keys : []),
     '</main></body></html>\n',
   ].join('\n');
 }
@@ -86,7 +87,7 @@ function blanksFor(form: Form): string {
 }
 
 function keyHtml({ form, answer, reasons, mistakes }: Question): string {
-  const single = 'choices' in form || form.labels.length === 1 ? mistakes : [];
+  const single = 'choices' in form || form.labels.length === 1 ? mistakes.filter(({ isNamed }) => isNamed) : [];
   return [
     paragraph(answerWords(form, answer), 'font-weight:bold'),
     ...reasons.map((reason) => paragraph(joined([verdictOf(reason), reason.says, reason.working]))),

@@ -34,7 +34,7 @@ export function updateQuestions(settings: readonly Setting[]): readonly Question
       on: 'Update',
       rules: [isCurrentEpoch, isInOrder],
       asks: (server) => `Does ${server} apply this update now?`,
-      why: 'All servers apply the updates in the head’s order, each once. So every server has a beginning of what its predecessor has.',
+      why: 'All servers apply the updates in the head’s order, each once. So each server has a prefix of its predecessor’s updates.',
       where: ({ before, event: { from } }) =>
         isSynced(before) && before.ahead.length === 0 && from === predecessorOf(before.configuration, before.self.id),
       knows: ({ before }) => ({ epoch: before.configuration.epoch, 'number of its last update': lastSeq(before) }),

@@ -1,6 +1,6 @@
 import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
 import { type Acceptor, mayAccept, mayPromise } from './acceptor.ts';
-import { ballotText } from './ballot.ts';
+import { ballotText, isSame } from './ballot.ts';
 import type { Of, Proposal } from './messages.ts';
 import { adoptsValue, keepsReport, type Proposer, replyCounts } from './proposer.ts';
 import { hasEnoughAccepts, hasEnoughPromises } from './quorum.ts';
@@ -9,7 +9,7 @@ import { hasEnoughAccepts, hasEnoughPromises } from './quorum.ts';
 function setting(acceptors: string, initial = ''): Setting {
   return {
     text: `consensus processes=P1,P2,P3,${acceptors} clients=3 duration=600ms
-      network delay=5..50ms loss=20%
+      network delay=5..50ms loss=20% duplicate=15%
       set timeout=100ms backoff=10..60ms
       ${initial}
       @0s C1 write x=red
@@ -64,7 +64,7 @@ export const kinds: readonly QuestionKind[] = [
     rules: [mayPromise],
     asks: (acceptor) => `Does ${acceptor} promise?`,
     why: 'A promise says that the acceptor will take part in no lower ballot. The proposer of the highest ballot relies on it.',
-    where: ({ before }) => before.promised !== null,
+    where: ({ before, event }) => before.promised !== null && !isSame(before.promised, event.payload.ballot),
     knows: ({ before }) => acceptorKnows(before),
     carries: ({ event }) => ({ ballot: event.payload.ballot }),
   }),
@@ -92,7 +92,7 @@ export const kinds: readonly QuestionKind[] = [
     note,
     on: 'Promise',
     rules: [keepsReport, adoptsValue],
-    asks: (proposer) => `${proposer} now has promises from a majority. Which value must it send?`,
+    asks: (proposer) => `${proposer} now has promises from a majority. Which value does it send in Accept?`,
     why: 'A reported value may have been chosen already. If one was, it is the one with the highest ballot. Only if none is reported is the proposer free.',
     takes: { red: 'red', blue: 'blue', green: 'green' },
     where: ({ before, event }) => areDifferent(before.requested, before.highestAccepted, event.payload.accepted),

@@ -11,7 +11,7 @@ export const kinds: readonly QuestionKind[] = [
     settings: leaseSettings('lease'),
     rules: [leaseEnd],
     asks: (client) => `Until which time on its own clock may ${client} rely on the lease?`,
-    why: 'The store may have begun to count as soon as the request was sent. The client must stop before the store gives the lease to another.',
+    why: 'The store may have begun to count as soon as the request was sent. The client’s clock may run slow, so it takes off the drift and its margin.',
     takes: 'time',
     knows: ({ facts }) => ({
       'clock when it asked': msText(Number(facts.askedAt)),

@@ -44,7 +44,8 @@ export function grantQuestion(protocol: string): QuestionKind {
     rules: [mayGrant],
     asks: (store) =>
       `The lease was last with another client, which has not released it. Does the ${store} grant it now?`,
-    why: 'The store counts the time to live from the last grant or renewal. Until it is over, the holder may be at work, even if it is silent.',
+    why: ({ before }) =>
+      `The last lease lasts until ${msText(before.deadline)}. Up to then its holder may be at work, even if it is silent.`,
     where: ({ before: { token, deadline, options }, facts, event }) =>
       token > 0 &&
       deadline > options.ttl &&
@@ -66,7 +67,7 @@ export function renewQuestion(protocol: string): QuestionKind {
     on: 'Renew',
     rules: [mayRenew],
     asks: (store) => `Does the ${store} renew the lease?`,
-    why: 'A renewal may arrive after its lease has ended. The token tells that lease from a later one, even of the same client.',
+    why: 'The token tells the running lease from an earlier one, even of the same client. An old renewal must not extend it.',
     where: ({ before, facts }) => before.holder === facts.holder,
     knows: ({ before }) => ({ holder: before.holder, 'last token': before.token }),
     carries: ({ event }) => ({ token: event.payload.token }),
@@ -97,7 +98,7 @@ export function versionQuestion(protocol: string): QuestionKind {
     on: 'Write',
     rules: [isCurrentVersion],
     asks: (resource) => `The ${resource} checks versions, not tokens. Does it accept this write?`,
-    why: 'A higher version shows that somebody has written since the client read. Its write would overwrite that update.',
+    why: 'The same version shows that nobody has written since the client read. Otherwise its write would overwrite an update.',
     knows: ({ before }) => ({ version: before.version }),
     carries: ({ event }) => ({ 'version that the client read': event.payload.seen }),
   });

@@ -9,7 +9,7 @@ import { hasEnoughAcks } from './sizes.ts';
 function setting(servers: number, options: string): Setting {
   return {
     text: `quorum processes=${servers} clients=3 duration=900ms
-      network delay=5..110ms loss=10%
+      network delay=5..110ms loss=10% duplicate=15%
       set ${options}
       @0s C1 write x=red
       @0s C2 write x=blue
@@ -22,7 +22,7 @@ function setting(servers: number, options: string): Setting {
 }
 
 const settings = [setting(3, 'R=2 W=2'), setting(5, 'R=3 W=3'), setting(4, 'R=2 W=3'), setting(4, 'R=3 W=2')];
-const note = 'Between equal versions, the writer decides: Alice (C1) is below Bob (C2), and Bob below Carol (C3).';
+const note = 'Of two values with the same version, Carol’s (C3) wins over Bob’s (C2), and Bob’s over Alice’s (C1).';
 
 /** With R = W = 1 and lost writes, reads can see old values, and see them out of order. */
 const histories = [
@@ -66,7 +66,7 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Value',
     rules: [nextVersion],
     asks: (client) => `${client} wants to write, and now has enough answers. Which version does the write get?`,
-    why: 'The answers include one from every finished write. The client’s own last write may not have finished, and its version must not be used again.',
+    why: 'The answers include the last finished write, or a newer one. A client also never uses a version of its own twice.',
     takes: 'number',
     where: ({ facts }) => facts.highestVersion !== 0,
     knows: ({ before, facts }) => ({ ...earlierAnswers(before), 'version of own last write': facts.myVersion || null }),
@@ -119,9 +119,10 @@ export const kinds: readonly QuestionKind[] = [
   decision<Client, Of<'Value'>>({
     id: 'write-back',
     title: 'Writing back',
+    // With R + W > N + 1, fewer than W copies would do.
     settings: [
       setting(3, 'writeBack=true'),
-      setting(5, 'R=4 W=3 writeBack=true'),
+      setting(5, 'R=3 W=3 writeBack=true'),
       setting(4, 'R=3 W=2 writeBack=true'),
     ],
     note: `Reads must be linearizable, and should skip the write-back where they can. ${note}`,

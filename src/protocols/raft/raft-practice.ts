@@ -45,7 +45,7 @@ const STARTS = [
 const settings = STARTS.map(
   (servers): Setting => ({
     text: `raft processes=${servers.length} clients=2 duration=900ms
-      network delay=5..40ms
+      network delay=5..40ms duplicate=10%
       set electionTimeout=100..160ms heartbeat=70ms batch=2 requestTimeout=100ms
       ${servers.map(([term, vote, log], place) => `initial S${place + 1} term=${term} votedFor=${vote} log=${log}`).join('\n')}
       @100ms C1 write x=a
@@ -120,7 +120,7 @@ export const kinds: readonly QuestionKind[] = [
     on: 'AppendEntries',
     rules: [isCurrentLeader, hasPrevious, deletesRest],
     asks: strings.asksLog,
-    why: strings.whyLog,
+    why: ({ events }) => (fieldOf(events, 'AppendEntriesReply', 'success') ? strings.whyLog : strings.whyLogStays),
     takes: 'list',
     where: ({ event }) => event.payload.entries.length > 0,
     knows: ({ before }) => termAndLog(before),
@@ -152,7 +152,8 @@ export const kinds: readonly QuestionKind[] = [
     asks: strings.asksLeaderCommit,
     why: strings.whyLeaderCommit,
     takes: 'number',
-    where: ({ before, event: { payload } }) => payload.success && payload.match > before.commitIndex,
+    where: ({ before, event: { payload }, facts }) =>
+      payload.success && payload.match > before.commitIndex && ('copies' in facts || payload.term !== before.term),
     knows: ({ before }) => {
       const { self, commitIndex, matchIndex } = before;
       const matches = self.peers.map((id) => [strings.matchIndexOf(id), matchIndex[self.processes.indexOf(id)]]);

@@ -7,7 +7,7 @@ import { hasEnoughVotes, voteAborts, voteCounts } from './voting.ts';
 
 function settingsWith(operations: string): readonly Setting[] {
   return ['processes=3', 'processes=4', 'processes=5', 'processes=4\nset S3 vote=no'].map((cast) => ({
-    text: `two-phase-commit duration=1.2s ${cast}\nnetwork delay=10..60ms loss=8%\n${operations}`,
+    text: `two-phase-commit duration=1.2s ${cast}\nnetwork delay=10..60ms loss=8% duplicate=15%\n${operations}`,
     faults: ['crash', 'slow'],
   }));
 }
@@ -81,11 +81,14 @@ export const kinds: readonly QuestionKind[] = [
     id: 'coordinator-answer',
     title: 'The coordinator is asked',
     settings,
-    note: 'The coordinator writes only commits to its disk.',
+    note: 'The coordinator writes only commits to its disk. It never decides because it is asked.',
     on: 'AskOutcome',
     rules: [coordinatorAnswer],
     asks: () => 'A database asks for the decision. What does the coordinator answer?',
-    why: 'A commit stays on record until every database has it. So a transaction that is over and has no record counts as aborted.',
+    why: ({ facts }) =>
+      facts.collecting
+        ? 'The missing votes may still come, and the coordinator may still commit.'
+        : 'A commit stays on record until every database has it. So only an abort can be without a record.',
     takes: ANSWERS,
     knows: ({ facts }) => ({
       'still waits for votes': facts.collecting ?? null,

@@ -42,6 +42,7 @@ export const claimsHold = 'Claims hold';
 export const details = 'Details';
 export const failingRun = 'Failing run';
 export const step = (step: number) => `Step ${step}`;
+export const question = (number: number) => `Question ${number}`;
 export const of = (value: number, steps: number) => `${value} of ${steps}`;
 export const markingAnswerOf = (rows: number, handedIn: number) => `Marking answer ${rows} of ${handedIn}…`;
 export const ofSolved = (solved: number, rows: number) => `${solved} of ${rows} solved`;

@@ -16,9 +16,13 @@ export const anotherOne = 'Another one';
 export const right = 'Right.';
 export const notRight = 'Not right.';
 export const theAnswerIs = (answer: string) => `The answer is: ${answer}`;
-export const usualMistake = 'A usual mistake gives your answer';
+export const usualMistake = 'You may have made a usual mistake';
+export const mistake = 'Mistake:';
 export const otherMistakes = 'Usual mistakes that give another answer here';
 export const showBreakingRun = 'Show the run that it breaks';
+export const searching = 'Searching for such a run…';
+export const noBreakingRun = 'The search found no run that this mistake breaks.';
+export const missed = 'missed';
 export const why = 'Why';
 export const openThisRun = 'Open the run at this moment';
 
@@ -28,27 +32,26 @@ export const newerLink = 'This link is from a newer version of the lab.';
 export const allPractice = 'All topics with practice';
 
 export const homeworkOf = (topic: string) => `Homework: ${topic}`;
-export const aboutHomework = (count: number) =>
+export const beforeHomework = (count: number) =>
   `Questions: ${count}. Your name decides which you get, so type it as your teacher knows it. Only your first answer to each counts.`;
 export const yourName = 'Your name or student number';
 export const start = 'Start';
 export const continueAs = (name: string) => `Continue as ${name}`;
+export const otherName = 'Another student';
 export const questionsOfHomework = 'Questions';
 export const score = (name: string, right: number, answered: number, all: number) =>
   `${name}: ${answered} of ${all} answered, ${right} right`;
 export const nextQuestion = 'Next question';
 export const finish = 'Finish';
-export const remember = 'Your teacher gets your answers only when you hand them in.';
+export const remember =
+  'Your teacher gets your answers only if you send them: press Hand in, and send the link or the file.';
 export const otherQuestion = 'You answered another question here, in an earlier version of the lab. Its mark stays.';
 
 export const teachTitle = (topic: string) => `${topic}: homework and worksheets`;
 export const whatToAsk = 'What to ask';
 export const numberOfQuestions = 'Questions';
-export const numberOfSet = 'Number of this set';
-export const aboutSet = 'The same number gives the same questions again.';
-export const chooseAKind = 'Choose at least one kind of question.';
-export const fromTo = (field: string, low: number, high: number) =>
-  `${field}: write a whole number from ${low} to ${high}.`;
+export const otherQuestions = 'Draw another set';
+export const aboutSet = (number: string) => `This is set ${number}. The address of this page brings it back.`;
 export const homework = 'Homework';
 export const aboutLink = 'One link gives each student their own questions, by their name or by their id in an LMS.';
 export const noExam =
@@ -60,6 +63,7 @@ export const packageForLms = 'Package for an LMS';
 export const collectAnswers = 'Collect the answers';
 export const worksheet = 'Worksheet';
 export const variants = 'Variants';
-export const print = 'Print with the key';
+export const withTheKey = 'With the key';
+export const print = 'Print';
 export const saveAsHtml = 'Save as HTML';
 export const drawingSheets = 'Drawing the questions…';

@@ -22,8 +22,9 @@ export const whyEntries =
   'Two logs with the same term at the same index are equal up to there. After a refusal, the leader tries an earlier index.';
 export const whyLog =
   'Only an entry with another term at the same index is a conflict. A late message must not delete entries that match, because the leader may have counted them.';
+export const whyLogStays = 'The server refuses the message, so its log stays as it is.';
 export const whyFollowerCommit =
-  'The message shows only that the logs match up to its last entry. Later entries of the follower may still be replaced.';
+  'The message shows only that the logs match up to the index before its entries, plus their number. Later entries of the follower may still be replaced.';
 export const whyLeaderCommit =
   'The leader looks for the highest index that a majority has, itself included. An entry of an older term can still be overwritten even then, so it is committed only together with one of the current term.';
 

@@ -5,9 +5,11 @@ export const no = 'no';
 export const none = 'none';
 export const conditionMet = 'Condition met:';
 export const conditionNotMet = 'Condition not met:';
-export const leaveOut = (rule: string) => `Leave out “${rule}”`;
+export const leaveOut = (rule: string) => `Ignore the rule “${rule}”`;
 
-export const youPlay = (process: string) => `The run stops before a decision. You play ${process}.`;
+export const youPlay = (process: string) => `You play ${process}.`;
+export const youPlayAtEvent = (process: string) =>
+  `You play ${process}. The picture has the events that lead to this one. A dotted arrow is a message that plays no part.`;
 export const from = (message: string, sender: string) => `${message} from ${sender}`;
 export const timeout = 'Timeout';
 
@@ -36,8 +38,8 @@ export const linearOrder = (order: string) =>
 export const sequentialOrder = (order: string) =>
   `This order explains every read and keeps each client’s own order: ${order}.`;
 
-export const noOrder = (reads: string) =>
-  `Even without real time, no order that keeps each client’s own order explains this: ${reads}.`;
+export const noOrder = (operations: string) =>
+  `Even without real time, no order that keeps each client’s own order explains this: ${operations}.`;
 
 export const chooseOne = 'Choose at least one.';
 export const nameAll = 'Name all of them.';
@@ -52,4 +54,4 @@ export const worksheetTitle = (topic: string, number: string) => `${topic}: work
 export const variantOf = (title: string, letter: string) => `${title}, variant ${letter}`;
 export const keyOf = (title: string) => `Key to ${title}`;
 export const nameField = 'Name:';
-export const mistakeGives = (mistake: string, answer: string) => `Usual mistake: ${mistake}. It gives: ${answer}.`;
+export const mistakeGives = (mistake: string, answer: string) => `Usual mistake: ${mistake} → ${answer}`;

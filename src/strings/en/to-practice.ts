@@ -2,6 +2,9 @@
 
 export const practice = 'Practice';
 export const introduction = 'Be the process: answer questions from random runs, as many as you like.';
-export const searchWords = 'quiz, test yourself, exam questions, revision, homework, worksheet, problem set, drill';
+export const searchWords = 'quiz, test yourself, exam questions, revision, drill';
+export const homeworkAndWorksheets = 'Homework and worksheets';
+export const aboutHomework = 'Random questions for each student, marked automatically or printed with a key.';
+export const teacherWords = 'homework, worksheet, teacher, assignment, problem set, answer key';
 export const practiceOf = (topic: string) => `Practice: ${topic}`;
 export const mastered = (count: number, all: number) => `${count} of ${all} mastered`;

@@ -17,8 +17,9 @@ export interface Homework {
 }
 
 export type PracticePlace =
-  | { readonly page: 'topics' }
-  | { readonly page: 'teach'; readonly topic: string }
+  /** `teachers` lists the topics too, and leads to their homework. */
+  | { readonly page: 'topics' | 'teachers' | 'marks' }
+  | { readonly page: 'teach'; readonly topic: string; readonly homework: Homework | undefined }
   | ({ readonly page: 'homework' } & Homework)
   /** `only`: the one kind that is practised. */
   | {
@@ -41,16 +42,20 @@ export function questionAddress(topic: string, { kind, seed }: Drawn, isOnly: bo
   return practiceAddress(topic, kind, seed, isOnly ? 'only' : undefined);
 }
 
-export function homeworkAddress({ topic, kinds, count, seed }: Homework): string {
-  return practiceAddress('v1', topic, kinds.join('.'), count, seed);
+/** With `teach`: the teacher's page for it. */
+export function homeworkAddress({ topic, kinds, count, seed }: Homework, page: 'v1' | 'teach' = 'v1'): string {
+  return practiceAddress(page, topic, kinds.join('.'), count, seed);
 }
 
 /** Whether the topic and the kinds exist is not checked. */
 export function readPlace(address: string): Result<PracticePlace, 'damaged' | 'newer'> {
   const [first, ...rest] = address.split('/').slice(2).filter(Boolean);
   if (first === undefined) return ok({ page: 'topics' });
-  if (first === 'teach') return ok({ page: 'teach', topic: rest[0] ?? '' });
-  if (first === 'v1') return readHomework(rest);
+  const [topic] = rest;
+  const homework = readHomework(rest);
+  if (first === 'marks') return ok({ page: 'marks' });
+  if (first === 'teach') return ok(topic === undefined ? { page: 'teachers' } : { page: 'teach', topic, homework });
+  if (first === 'v1') return homework ? ok({ page: 'homework', ...homework }) : fail('damaged');
   if (/^v\d+$/.test(first)) return fail('newer');
   const [kind, seed, mode] = rest;
   if (seed !== undefined && !/^\d{1,9}$/.test(seed)) return fail('damaged');
@@ -58,8 +63,8 @@ export function readPlace(address: string): Result<PracticePlace, 'damaged' | 'n
   return ok({ page: 'round', topic: first, only: drawn === undefined || mode === 'only' ? kind : undefined, drawn });
 }
 
-function readHomework([topic = '', kinds = '', count, seed = '']: readonly string[]): Result<PracticePlace, 'damaged'> {
+function readHomework([topic = '', kinds = '', count, seed = '']: readonly string[]): Homework | undefined {
   const number = Number(count);
-  if (!/^\d{6}$/.test(seed) || !Number.isInteger(number) || number < 1 || number > MAX_HOMEWORK) return fail('damaged');
-  return ok({ page: 'homework', topic, kinds: kinds.split('.'), count: number, seed: Number(seed) });
+  if (!/^\d{6}$/.test(seed) || !Number.isInteger(number) || number < 1 || number > MAX_HOMEWORK) return undefined;
+  return { topic, kinds: kinds.split('.'), count: number, seed: Number(seed) };
 }

@@ -65,16 +65,20 @@ function readField({ kind, length }: TypedForm, text: string): string | undefine
   if (kind === 'time') return readTime(text);
   const numbers = readNumbers(text);
   if (kind === 'number') return numbers?.length === 1 ? String(numbers[0]) : undefined;
+  // `1144` is more likely a list without its spaces than one number.
+  if (/^\d{2,}$/.test(text)) return undefined;
   return numbers && numbers.length === (length ?? numbers.length) ? `[${numbers.join(',')}]` : undefined;
 }
 
-/** In any brackets or none, with anything usual between them. */
+/** In any brackets or none, with anything usual between them, and perhaps labelled `A:1 B:2`. */
 function readNumbers(text: string): readonly number[] | undefined {
-  if (['none', 'empty', '∅', strings.none.toLowerCase()].includes(text)) return [];
+  if (['none', 'empty', '∅', '[]', '()', strings.none.toLowerCase()].includes(text)) return [];
   const inner = text.replace(/^[[({<⟨〈【]|[\])}>⟩〉】]$/g, '');
-  const words = inner.split(/[\s,;|/、]+/).filter(Boolean);
-  const isEmpty = words.length === 0 && inner === text;
-  return !isEmpty && words.every((word) => /^\d{1,9}$/.test(word)) ? words.map(Number) : undefined;
+  const isInOrder = 'abc'.startsWith(inner.replace(/[^a-z]/g, ''));
+  const unlabelled = isInOrder ? inner.replace(/[a-c]\s*[:=]/g, ' ') : inner;
+  // A phone's keypad may have only the point.
+  const words = unlabelled.split(/^[\d.]+$/.test(inner) ? '.' : /[\s,;|/、]+/).filter(Boolean);
+  return words.length > 0 && words.every((word) => /^\d{1,9}$/.test(word)) ? words.map(Number) : undefined;
 }
 
 /** A bare number is in ms. A comma is a decimal point in seconds, and separates thousands in ms. */

@@ -13,7 +13,7 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import { withNames } from '../../story/names.ts';
 import type { Case, Source } from './case.ts';
 import { isReadable, letteredEvents, pastOf } from './lettered-events.ts';
-import type { Card, Form, Mistake, Picture, Question } from './question.ts';
+import type { Card, Form, Mistake, Picture, Posed } from './question.ts';
 import { listed, reasonsFrom, type UsualMistake, usualMistakes, wordsOf } from './usual-mistakes.ts';
 import { type Step, watch } from './watch.ts';
 
@@ -32,14 +32,20 @@ export function decisionSource(protocol: ProtocolDefinition, kind: DecisionKind)
   const isConstant = rules.every((rule) => versionOf(rule).expression.kind === 'constant');
   const casesAt = (found: Found): readonly Case[] => {
     const answer = isAskable(found) ? answerAt(found) : undefined;
-    if (answer === undefined || (choices && !Object.hasOwn(choices, answer))) return [];
+    if (answer === undefined) return [];
     const differing = mistakes.filter((mistake) => found.uses.some((use) => differsAt(use, mistake)));
     const outcome = kind.balances ? String(kind.balances(outcomeOf(found))) : answer;
-    return [{ outcome, differs: differing.map(({ id }) => id), question: () => questionAt(found, answer, differing) }];
+    return [
+      {
+        outcome,
+        pattern: patternOf(found, differing),
+        mistakes: differing.length,
+        question: () => questionAt(found, answer, differing),
+      },
+    ];
   };
   return {
     outcomes: kind.balances ? ['true', 'false'] : isConstant ? [] : Object.keys(choices ?? {}),
-    mistakes: mistakes.map(({ id }) => id),
     *casesIn(scenario) {
       const { trace, steps } = yield* watch(scenario, protocol);
       return steps
@@ -77,43 +83,53 @@ function outcomeOf({ trace, first, end, before, after, event, uses }: Found): Ou
   return { before, after, event, events, facts };
 }
 
+/** undefined if it is none of the question's choices. */
 function answerAt(found: Found): string | undefined {
   const { kind, uses, isHalted } = found;
   if (isHalted && kind.answer) return undefined;
   const value = kind.answer ? kind.answer(outcomeOf(found)) : uses.at(-1)?.result;
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (value === undefined) return undefined;
-  return kind.takes === 'time' ? wordsOf(value, 'time') : printValue(value);
+  const answer = kind.takes === 'time' ? wordsOf(value, 'time') : printValue(value);
+  return typeof kind.takes === 'object' && !Object.hasOwn(kind.takes, answer) ? undefined : answer;
+}
+
+/** Which conditions were met, which mistakes differ, and whether the process changed nothing, as at a repeated message. */
+function patternOf({ uses, before, after }: Found, differing: readonly UsualMistake[]): string {
+  const conditions = uses.flatMap(({ rule, result }) => (typeof result === 'boolean' ? `${rule.id} ${result}` : []));
+  return JSON.stringify([[...new Set(conditions)], differing.map(({ rule, text }) => [rule, text]), before === after]);
 }
 
 function differsAt({ rule, facts, result }: RuleUse, mistake: UsualMistake): boolean {
   return rule.id === mistake.rule && !isSame(versionOf(rule, mistake.text).evaluate(facts), result);
 }
 
-function* questionAt(found: Found, answer: string, differing: readonly UsualMistake[]): Pieces<Question> {
+function* questionAt(found: Found, answer: string, differing: readonly UsualMistake[]): Pieces<Posed> {
   const { kind, protocol, scenario, trace, first, process, uses } = found;
   const mistakes: Mistake[] = [];
-  for (const { title, rule, text } of differing) {
-    const run = yield* watch(scenario, protocol, { first, changes: { [rule]: text } });
+  for (const mistake of differing) {
+    const run = yield* watch(scenario, protocol, { first, changes: { [mistake.rule]: mistake.text } });
     const step = run.steps.find((one) => one.first === first);
     const mistaken = step && answerAt(withOwnUses({ ...found, ...step, trace: run.trace }));
-    if (mistaken !== undefined && mistaken !== answer) mistakes.push({ title, rule, text, answer: mistaken });
+    if (mistaken !== undefined && mistaken !== answer) mistakes.push({ ...mistake, answer: mistaken });
   }
   return {
-    kind: kind.id,
     id: `${scenario.seed}.${first}`,
     scenario,
     protocol,
     at: trace.at(first),
     picture: pictureOf(found),
-    situation: withNames(found, strings.youPlay(process)),
+    situation: withNames(found, (protocol.logicalClock ? strings.youPlayAtEvent : strings.youPlay)(process)),
     cards: cardsOf(found),
     note: kind.note,
     asks: withNames(found, kind.asks(process)),
     form: formOf(found),
     answer,
     mistakes,
-    reasons: [...reasonsFrom(found, uses), { says: kind.why }],
+    reasons: [
+      ...reasonsFrom(found, uses),
+      { says: typeof kind.why === 'string' ? kind.why : kind.why(outcomeOf(found)) },
+    ],
   };
 }
 

@@ -1,7 +1,7 @@
 /** Draws questions. The same seed gives the same questions in every engine and language. */
 
 import { Dice } from '../../analysis/explore/aimed/dice.ts';
-import { present } from '../../core/base/assert.ts';
+import { assert, present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
@@ -14,46 +14,35 @@ import type { Question } from './question.ts';
 import { randomScenario } from './random-run.ts';
 import type { PracticeTopic } from './topics.ts';
 
-/** Up to these many runs, a case needs the wanted outcome and mistake; that outcome and any mistake; that outcome. */
-const PATIENCE = [6, 10, 200];
-/** Settings that give no case in so many runs are a bug. */
+/** A question is chosen from at least this many runs, so that rare patterns turn up. */
+const MIN_RUNS = 6;
+/** Settings that lack an outcome in so many runs are a bug. */
 const MAX_RUNS = 1_000;
 /** A sheet draws a question again this often if it already has the same. */
 const REDRAWS = 4;
 
 export const MAX_QUESTIONS = 100;
 
-/** It chooses the outcome first, so that guessing does not pay, and then looks for a case on which a usual mistake differs. */
+/** It chooses the outcome first, so that guessing does not pay. */
 export function* drawQuestion(protocol: ProtocolDefinition, kind: QuestionKind, seed: number): Pieces<Question> {
   const dice = new Dice(hash(seed, kind.id));
   const source = sourceOf(protocol, kind);
   const [outcome] = dice.someOf(source.outcomes, 1);
-  const [mistake] = dice.someOf(source.mistakes, 1);
-  // Some cases that no mistake gets wrong, or the answer could be guessed from the trap.
-  const isPlain = mistake === undefined || dice.chance(0.2);
-  const rankOf = (one: Case): number => {
-    if (outcome !== undefined && one.outcome !== outcome) return 3;
-    if (isPlain || one.differs.includes(mistake)) return 0;
-    return one.differs.length > 0 ? 1 : 2;
-  };
   const cases: Case[] = [];
-  for (let runs = 1; runs <= MAX_RUNS; runs += 1) {
-    cases.push(...(yield* source.casesIn(randomScenario(dice.oneOf(kind.settings), protocol, dice), dice)));
-    const accepted = PATIENCE.filter((limit) => runs > limit).length;
-    const best = cases.reduce((rank, one) => Math.min(rank, rankOf(one)), Infinity);
-    if (best <= accepted)
-      return yield* trickyAmong(
-        cases.filter((one) => rankOf(one) === best),
-        dice,
-      ).question();
+  for (let runs = 0; runs < MIN_RUNS || cases.length === 0; runs += 1) {
+    assert(runs < MAX_RUNS, `the settings of ${kind.id} give every outcome`);
+    const found = yield* source.casesIn(randomScenario(dice.oneOf(kind.settings), protocol, dice));
+    cases.push(...found.filter((one) => outcome === undefined || one.outcome === outcome));
   }
-  return present<Question>(undefined, `case for the question ${kind.id}`);
+  return { ...(yield* chooseCase(cases, dice).question()), kind: kind.id, seed };
 }
 
-/** The more mistakes a case tells from the rule, the likelier it is. */
-function trickyAmong(cases: readonly Case[], dice: Dice): Case {
-  const weights = cases.map(({ differs }) => 1 << differs.length);
-  return present(dice.weighted(cases, weights), 'case');
+/** A pattern counts by the mistakes that it exposes, not by how often it occurs: most steps of a run are routine. */
+function chooseCase(cases: readonly Case[], dice: Dice): Case {
+  const examples = [...new Map(cases.map((one) => [one.pattern, one])).values()];
+  const weights = examples.map(({ mistakes }) => (1 + mistakes) * (1 + mistakes));
+  const { pattern } = present(dice.weighted(examples, weights), 'pattern');
+  return dice.oneOf(cases.filter((one) => one.pattern === pattern));
 }
 
 function sourceOf(protocol: ProtocolDefinition, kind: QuestionKind): Source {

@@ -12,7 +12,7 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import { joinChoices, joinFields } from './answers.ts';
 import type { Source } from './case.ts';
 import { byLetter, firstStamps, letteredEvents } from './lettered-events.ts';
-import type { LetteredEvent, Mistake, Question } from './question.ts';
+import type { LetteredEvent, Mistake, Posed } from './question.ts';
 import { reasonsFrom, usualMistakes } from './usual-mistakes.ts';
 import { type Watched, watch } from './watch.ts';
 
@@ -29,10 +29,14 @@ interface Diagram extends Watched {
 export function timestampsSource(protocol: ProtocolDefinition, kind: PictureKind): Source {
   return {
     outcomes: [],
-    mistakes: [],
     *casesIn(scenario) {
       const diagrams = yield* diagramsOf(scenario, protocol);
-      return diagrams.map((one) => ({ outcome: '', differs: [], question: () => askTimestamps(one, kind) }));
+      return diagrams.map((one) => ({
+        outcome: '',
+        pattern: '',
+        mistakes: 0,
+        question: () => askTimestamps(one, kind),
+      }));
     },
   };
 }
@@ -40,13 +44,17 @@ export function timestampsSource(protocol: ProtocolDefinition, kind: PictureKind
 export function concurrentSource(protocol: ProtocolDefinition, kind: PictureKind): Source {
   return {
     outcomes: [],
-    mistakes: [],
     *casesIn(scenario) {
       const diagrams = yield* diagramsOf(scenario, protocol);
       return diagrams.flatMap((diagram) =>
         diagram.events
           .filter((marked) => isWorthAsking(diagram, marked))
-          .map((marked) => ({ outcome: '', differs: [], question: () => askConcurrent(diagram, marked, kind) })),
+          .map((marked) => ({
+            outcome: '',
+            pattern: '',
+            mistakes: 0,
+            question: () => askConcurrent(diagram, marked, kind),
+          })),
       );
     },
   };
@@ -68,7 +76,6 @@ function* diagramsOf(scenario: Scenario, protocol: ProtocolDefinition): Pieces<r
 function commonParts({ scenario, protocol, trace, events }: Diagram, kind: PictureKind, marked?: string) {
   const last = present(events.at(-1), 'event').event;
   return {
-    kind: kind.id,
     id: `${scenario.seed}.${last}${marked ?? ''}`,
     scenario,
     protocol,
@@ -80,7 +87,7 @@ function commonParts({ scenario, protocol, trace, events }: Diagram, kind: Pictu
   };
 }
 
-function* askTimestamps(diagram: Diagram, kind: PictureKind): Pieces<Question> {
+function* askTimestamps(diagram: Diagram, kind: PictureKind): Pieces<Posed> {
   const { scenario, protocol, steps, events } = diagram;
   const labels = byLetter(events).map(({ letter }) => letter);
   const answerIn = (trace: Trace) =>
@@ -92,12 +99,16 @@ function* askTimestamps(diagram: Diagram, kind: PictureKind): Pieces<Question> {
   const usesAt = ({ event }: LetteredEvent) => steps.find(({ end }) => event < end)?.uses ?? [];
   const rules = [...new Set(events.flatMap(usesAt).map(({ rule }) => rule))];
   const mistakes: Mistake[] = [];
-  for (const { title, rule, text } of usualMistakes(protocol, rules)) {
-    const { trace } = yield* watch({ ...scenario, rules: { [rule]: text } }, protocol);
-    if (answerIn(trace) !== answer) mistakes.push({ title, rule, text, answer: answerIn(trace) });
+  for (const mistake of usualMistakes(protocol, rules)) {
+    const { trace } = yield* watch({ ...scenario, rules: { [mistake.rule]: mistake.text } }, protocol);
+    if (answerIn(trace) !== answer) mistakes.push({ ...mistake, answer: answerIn(trace) });
   }
   const reasons = events.flatMap((event) =>
-    reasonsFrom(diagram, usesAt(event).slice(0, 1)).map((one) => ({ ...one, says: `${event.letter}: ${one.says}` })),
+    reasonsFrom(diagram, usesAt(event).slice(0, 1)).map((one) => ({
+      ...one,
+      says: `${event.letter}: ${one.says}`,
+      legend: '',
+    })),
   );
   const form =
     protocol.logicalClock === 'vector'
@@ -118,7 +129,7 @@ function isWorthAsking(diagram: Diagram, marked: LetteredEvent): boolean {
   return length > 0 && length < diagram.events.filter(({ lane }) => lane !== marked.lane).length;
 }
 
-function* askConcurrent(diagram: Diagram, marked: LetteredEvent, kind: PictureKind): Pieces<Question> {
+function* askConcurrent(diagram: Diagram, marked: LetteredEvent, kind: PictureKind): Pieces<Posed> {
   const { letter } = marked;
   const others = byLetter(diagram.events).filter((one) => one !== marked);
   const orders = [

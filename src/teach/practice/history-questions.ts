@@ -11,7 +11,7 @@ import type { Scenario } from '../../core/sim/scenario.ts';
 import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import { withNames } from '../../story/names.ts';
 import type { Source } from './case.ts';
-import type { Question } from './question.ts';
+import type { Posed } from './question.ts';
 import { watch } from './watch.ts';
 
 /** From the strongest. */
@@ -21,13 +21,17 @@ const CHOICES = { linearizable: strings.linearizable, sequential: strings.onlySe
 export function historySource(protocol: ProtocolDefinition, kind: PictureKind): Source {
   return {
     outcomes: Object.keys(CHOICES),
-    mistakes: [],
     *casesIn(scenario) {
       const operations = yield* (yield* watch(scenario, protocol)).trace.readOperations();
       if (!isClear(operations)) return [];
       const answer = MODELS.find((model) => checkHistory(operations, { model }).verdict === 'holds') ?? 'neither';
       return [
-        { outcome: answer, differs: [], question: () => askHistory({ scenario, protocol }, operations, answer, kind) },
+        {
+          outcome: answer,
+          pattern: '',
+          mistakes: 0,
+          question: () => askHistory({ scenario, protocol }, operations, answer, kind),
+        },
       ];
     },
   };
@@ -51,10 +55,10 @@ function* askHistory(
   operations: readonly Operation[],
   answer: string,
   kind: PictureKind,
-): Pieces<Question> {
+): Pieces<Posed> {
   const linear = checkHistory(operations, { model: 'linearizable' });
   const sequential = checkHistory(operations, { model: 'sequential' });
-  const conflict = answer === 'neither' ? conflictingReads(operations) : [];
+  const conflict = answer === 'neither' ? conflictIn(operations) : [];
   const listed = (places: readonly number[]) =>
     places
       .flatMap((place) => operations[place] ?? [])
@@ -69,7 +73,6 @@ function* askHistory(
         : [strings.noOrder(listed(conflict))];
   return {
     ...run,
-    kind: kind.id,
     id: String(run.scenario.seed),
     at: Math.max(...operations.map((one) => one.return ?? 0)),
     picture: { kind: 'history', operations, verdict: answer === 'neither' ? violatedBy(conflict, '') : linear },
@@ -84,15 +87,20 @@ function* askHistory(
   };
 }
 
-/** The places of reads that no sequential order explains together, although it explains any fewer of them. */
-function conflictingReads(operations: readonly Operation[]): readonly number[] {
-  const isViolated = (reads: readonly number[]) => {
-    const kept = operations.filter(({ op }, place) => op !== 'read' || reads.includes(place));
-    return checkHistory(kept, { model: 'sequential' }).verdict === 'violated';
+/** The places of operations that no sequential order explains together. A write stays as long as a read has its value. */
+function conflictIn(operations: readonly Operation[]): readonly number[] {
+  const isConflict = (places: readonly number[]) => {
+    const kept = operations.filter((_, place) => places.includes(place));
+    const written = [null, ...kept.map(({ value }) => value)];
+    const hasWrites = kept.every(({ op, result }) => op !== 'read' || written.some((value) => value === result));
+    return hasWrites && checkHistory(kept, { model: 'sequential' }).verdict === 'violated';
   };
-  const all = operations.flatMap(({ op }, place) => (op === 'read' ? [place] : []));
-  return all.reduce((reads, read) => {
-    const fewer = reads.filter((one) => one !== read);
-    return isViolated(fewer) ? fewer : reads;
+  const all = operations.map((_, place) => place);
+  const readsFirst = all.toSorted(
+    (a, b) => Number(operations[a]?.op === 'write') - Number(operations[b]?.op === 'write'),
+  );
+  return readsFirst.reduce((places, place) => {
+    const fewer = places.filter((one) => one !== place);
+    return isConflict(fewer) ? fewer : places;
   }, all);
 }

@@ -14,10 +14,15 @@ export interface Marked {
   readonly solved: boolean;
 }
 
-/** A name gives the same questions however its capitals, accents and spaces are typed. */
+/** A name gives the same questions whatever its capitals, its accents and the order of its words. */
 export function studentKey(name: string): string {
   const plain = name.normalize('NFKD').replace(/[\u0300-\u036f]|\p{Cf}/gu, '');
-  return plain.toLowerCase().trim().replace(/\s+/g, ' ');
+  return plain
+    .toLowerCase()
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .sort()
+    .join(' ');
 }
 
 /** undefined if the topic lacks one of the homework's kinds. */
@@ -28,12 +33,4 @@ export function drawHomework(
 ): Pieces<readonly Question[]> | undefined {
   const chosen = withKinds(topic, homework.kinds);
   return chosen && drawSheet(chosen, homework.seed, homework.count, `student/${studentKey(name)}`);
-}
-
-/** Whether the answer is right; undefined if it was given to another question. */
-export function isRight(
-  question: Question | undefined,
-  { question: id, given }: Omit<Marked, 'solved'>,
-): boolean | undefined {
-  return question?.id === id ? question.answer === given : undefined;
 }

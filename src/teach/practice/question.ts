@@ -6,9 +6,14 @@ import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId, Operation } from '../../core/sim/trace/trace-event.ts';
 
-export interface Question {
-  /** The id of its kind. */
+export interface Question extends Posed {
+  /** The id of its kind, and the seed with which it was drawn. */
   readonly kind: string;
+  readonly seed: number;
+}
+
+/** A question without the way to draw it again. */
+export interface Posed {
   /** Tells it from the other questions of that kind, in every language. */
   readonly id: string;
   readonly scenario: Scenario;
@@ -57,6 +62,8 @@ export interface Reason {
   readonly isMet?: boolean | undefined;
   /** The values that decided, as a true statement. */
   readonly working?: string;
+  /** What the names in `working` mean. */
+  readonly legend?: string;
 }
 
 export interface Mistake {
@@ -64,6 +71,8 @@ export interface Mistake {
   /** The rule's id, and the mistaken expression. */
   readonly rule: string;
   readonly text: string;
+  /** False for leaving out a rule, where the listing does not count that among the usual mistakes. */
+  readonly isNamed: boolean;
   readonly answer: string;
 }
 

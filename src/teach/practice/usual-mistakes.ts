@@ -11,9 +11,7 @@ import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { withNames } from '../../story/names.ts';
 import type { Mistake, Question, Reason } from './question.ts';
 
-export interface UsualMistake extends Omit<Mistake, 'answer'> {
-  readonly id: string;
-}
+export type UsualMistake = Omit<Mistake, 'answer'>;
 
 /** The listing's copy of a rule has its offers and its translation. */
 export function listed(protocol: ProtocolDefinition, { id }: RuleDefinition): RuleDefinition {
@@ -29,21 +27,25 @@ export function usualMistakes(protocol: ProtocolDefinition, rules: readonly Rule
     const rule = listed(protocol, one);
     const named = mistakesOf(rule, protocol);
     const { leftOut } = rule;
-    const isNamed = leftOut === undefined || named.some(({ text }) => isSameRule(rule, text, leftOut));
-    const all = isNamed ? named : [...named, { title: strings.leaveOut(rule.says), text: leftOut }];
-    return all.map((mistake) => ({ ...mistake, rule: rule.id, id: `${rule.id} ${mistake.text}` }));
+    const own = named.map((mistake) => ({ ...mistake, rule: rule.id, isNamed: true }));
+    if (leftOut === undefined || named.some(({ text }) => isSameRule(rule, text, leftOut))) return own;
+    return [...own, { title: strings.leaveOut(rule.says), text: leftOut, rule: rule.id, isNamed: false }];
   });
 }
 
+/** One for each rule. A rule that was used for one value after the other has no single verdict. */
 export function reasonsFrom(run: Pick<Question, 'scenario' | 'protocol'>, uses: readonly RuleUse[]): readonly Reason[] {
-  return uses.map((use) => {
-    const { rule, result } = use;
-    const outcome = rule.gives === 'text' ? ` → ${wordsOf(result)}` : '';
-    const reason = reasonOf(use);
+  return [...new Set(uses.map(({ rule }) => rule))].map((rule) => {
+    const { says, facts } = listed(run.protocol, rule);
+    const own = uses.filter((use) => use.rule === rule);
+    const { result } = present(own[0], 'use of a rule');
+    const working = own.map(reasonOf).join('; ');
+    const words: readonly string[] = working.match(/\w+/g) ?? [];
     return {
-      says: listed(run.protocol, rule).says,
-      isMet: typeof result === 'boolean' ? result : undefined,
-      working: reason && withNames(run, reason + outcome),
+      says,
+      isMet: typeof result === 'boolean' && own.length === 1 ? result : undefined,
+      working: withNames(run, working),
+      legend: facts.flatMap(({ name, meaning }) => (words.includes(name) ? `${name}: ${meaning}` : [])).join(' · '),
     };
   });
 }

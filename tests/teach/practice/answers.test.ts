@@ -19,9 +19,11 @@ it.each([
   '1\u00a02\u200b 0',
   '1,2,0,',
   '01 2 0',
+  '1.2.0',
+  'A:1, B:2, C:0',
 ])('reads %s as a vector', (text) => expect(read('list', text, 3)).toEqual({ ok: true, value: '[1,2,0]' }));
 
-it.each(['', '120', '1 2', '1 2 0 0', '1 two 0', '1.5 2 0', '-1 2 0'])(
+it.each(['', '120', '1 2', '1 2 0 0', '1 two 0', '1.5 2 0', '-1 2 0', 'B:2 A:1 C:0'])(
   'does not read "%s" as a vector of three',
   (text) => {
     expect(read('list', text, 3)).toMatchObject({
@@ -39,6 +41,9 @@ it.each([
   ['list', '[]', '[]'],
   ['list', 'None', '[]'],
   ['list', ',', undefined],
+  ['list', '1144', undefined],
+  ['list', '[12]', '[12]'],
+  ['number', '4.5', undefined],
   ...['1250', '1250ms', '1250 MS', '1.25 s', '1,25s', '1,250 ms', '1 250', '1.25 seconds'].map((text) => [
     'time',
     text,
@@ -56,7 +61,7 @@ it('names the field that cannot be read', () => {
 });
 
 it('takes a name as the same however it is typed', () => {
-  expect(new Set(['José  Núñez', ' jose nunez', 'JOSE\u0301 NÚÑEZ\u200b'].map(studentKey)).size).toBe(1);
+  expect(new Set(['José  Núñez', ' jose nunez', 'Núñez, José', 'JOSE\u0301 NÚÑEZ\u200b'].map(studentKey)).size).toBe(1);
   expect(studentKey('李明')).not.toBe(studentKey('李华'));
 });
 

@@ -164,6 +164,7 @@ it('names the mistake behind each wrong vector', async () => {
     title: 'Do not count receive events',
     rule: 'on-receive',
     text: 'max(clock, received)',
+    isNamed: true,
     answer: `[${own.map((count, lane) => Math.max(count, received[lane]))}]`,
   });
 });

@@ -41,15 +41,20 @@ const sheetSchema = v.object({
         unmarked: v.optional(v.picklist(['skipped', 'revealed'])),
         /** In homework: the id of the question that was answered. */
         question: v.optional(shortText),
-        /** Set when it is collected: the mark is the learner's own, because this version draws another question. */
-        unchecked: v.optional(v.boolean()),
       }),
     ),
     v.maxLength(MAX_STEPS),
   ),
 });
 
-export type AnswerSheet = v.InferOutput<typeof sheetSchema>;
+type HandedIn = v.InferOutput<typeof sheetSchema>;
+
+export interface AnswerSheet extends Omit<HandedIn, 'steps'> {
+  /** `checked`: the right answer, and the address of the question. Homework has it once it is marked again. */
+  readonly steps: readonly (HandedIn['steps'][number] & {
+    readonly checked?: { readonly key: string; readonly address: string };
+  })[];
+}
 
 /** The prefix of addresses that contain a sheet. */
 const ADDRESS = '#/lesson/answers/';
@@ -123,6 +128,8 @@ function readSheet(packed: string): AnswerSheet | 'damaged' | 'newer' {
 
 /** The answers to one lesson. If a learner hands in twice, only the last sheet counts. */
 export interface ClassTable {
+  /** The lesson's title, or the homework's address. */
+  readonly key: string;
   readonly lesson: string;
   /** Step ids, in ascending order. */
   readonly steps: readonly number[];
@@ -132,13 +139,14 @@ export interface ClassTable {
 export function classTables(sheets: readonly AnswerSheet[]): readonly ClassTable[] {
   const lessons = new Map<string, Map<string, AnswerSheet>>();
   for (const sheet of sheets) {
-    const learners = lessons.get(sheet.lesson) ?? new Map<string, AnswerSheet>();
-    lessons.set(sheet.lesson, learners.set(sheet.learner, sheet));
+    const key = sheet.homework ?? sheet.lesson;
+    const learners = lessons.get(key) ?? new Map<string, AnswerSheet>();
+    lessons.set(key, learners.set(sheet.learner, sheet));
   }
-  return [...lessons].map(([lesson, learners]) => {
+  return [...lessons].map(([key, learners]) => {
     const rows = [...learners.values()];
     const steps = new Set(rows.flatMap((sheet) => sheet.steps.map(({ step }) => step)));
-    return { lesson, steps: [...steps].sort((a, b) => a - b), sheets: rows };
+    return { key, lesson: rows[0]?.lesson ?? key, steps: [...steps].sort((a, b) => a - b), sheets: rows };
   });
 }
 
@@ -146,7 +154,8 @@ export function classTables(sheets: readonly AnswerSheet[]): readonly ClassTable
 export function cellText({ steps }: AnswerSheet, step: number): string {
   const own = steps.find((one) => one.step === step);
   if (own === undefined) return '';
-  if (own.unchecked) return strings.notChecked(own.solved ? 'yes' : strings.no(own.given));
+  if (own.checked) return own.solved ? strings.markedRight : strings.markedWrong(own.given, own.checked.key);
+  if (own.question !== undefined) return strings.notChecked(own.solved ? strings.markedRight : strings.no(own.given));
   if (own.solved) return 'yes';
   if (own.unmarked !== undefined) return own.unmarked === 'skipped' ? strings.skipped : strings.lookedAhead(own.given);
   return own.given === '' ? 'no' : strings.no(own.given);

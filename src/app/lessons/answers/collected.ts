@@ -1,11 +1,11 @@
 /** The answers that a teacher has collected in this tab. */
 
 import { create } from 'zustand';
+import { loadLessonTexts } from '#language';
 import * as strings from '#strings/lessons.ts';
 import { fail } from '../../../core/base/result.ts';
 import { readFile } from '../../../store/read-file.ts';
 import { MAX_LIST_BYTES } from '../../../teach/grade/class-list.ts';
-import { loadMarking } from '../../practice/load-practice.ts';
 import { type AnswerSheet, readSheets } from './answer-sheet.ts';
 
 interface Collected {
@@ -38,11 +38,16 @@ export async function collect(text: string): Promise<void> {
   const { signal } = collecting;
   for (const [done, sheet] of sheets.entries()) {
     if (sheet.homework !== undefined) useCollected.setState({ note: strings.checkingHomework(done, sheets.length) });
-    const marked = sheet.homework === undefined ? sheet : await (await loadMarking())(sheet);
+    const marked = sheet.homework === undefined ? sheet : await markedAgain(sheet);
     if (signal.aborted) return;
     useCollected.setState((state) => ({ sheets: [...state.sheets, marked] }));
   }
   useCollected.setState({ note });
+}
+
+async function markedAgain(sheet: AnswerSheet): Promise<AnswerSheet> {
+  await loadLessonTexts();
+  return (await import('../../practice/homework-sheet.ts')).markAgain(sheet);
 }
 
 export function clearCollected(): void {

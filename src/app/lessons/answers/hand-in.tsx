@@ -19,7 +19,8 @@ export function HandIn({ sheetFor, learner }: HandInProps) {
   const [said, setSaid] = useState('');
   const link = async () => pageAddress(await sheetAddress(sheetFor(name)));
   const copy = async () => setSaid((await copyText(await link())) ? strings.linkCopied : strings.thisPageMayNotCopy);
-  const saveIt = async () => save(`${name.trim()}.txt`, `${await link()}\n`, 'text/plain');
+  const fileName = learner === undefined ? name.trim() : `${name} - ${sheetFor(name).lesson}`;
+  const saveIt = async () => save(`${fileName}.txt`, `${await link()}\n`, 'text/plain');
   const missing = name.trim() === '';
   // Start collapsed, to save space.
   if (!open)
@@ -30,18 +31,26 @@ export function HandIn({ sheetFor, learner }: HandInProps) {
     );
   return (
     <fieldset className={controls.row} style={{ margin: 0, padding: 0, border: 0 }} aria-label={strings.handIn}>
-      <input
-        className={controls.field}
-        // biome-ignore lint/a11y/noAutofocus: it takes the place of the button that was pressed
-        autoFocus
-        aria-label={strings.yourName}
-        placeholder={strings.yourName}
-        maxLength={100}
-        readOnly={learner !== undefined}
-        value={name}
-        onChange={({ target }) => setName(target.value)}
-      />
-      <button type="button" className={controls.button} disabled={missing} onClick={() => void copy()}>
+      {learner === undefined && (
+        <input
+          className={controls.field}
+          // biome-ignore lint/a11y/noAutofocus: it takes the place of the button that was pressed
+          autoFocus
+          aria-label={strings.yourName}
+          placeholder={strings.yourName}
+          maxLength={100}
+          value={name}
+          onChange={({ target }) => setName(target.value)}
+        />
+      )}
+      <button
+        type="button"
+        className={controls.button}
+        disabled={missing}
+        onClick={() => void copy()}
+        // biome-ignore lint/a11y/noAutofocus: as above
+        autoFocus={learner !== undefined}
+      >
         {strings.copyMyAnswers}
       </button>
       <button type="button" className={controls.button} disabled={missing} onClick={() => void saveIt()}>

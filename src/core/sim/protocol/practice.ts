@@ -38,8 +38,8 @@ export interface DecisionKind<State = unknown, Event = unknown> extends Kind {
   readonly rules: readonly Rule[];
   /** Texts name processes by id. */
   asks(process: ProcessId): string;
-  /** What the rules are for. It is shown with every answer, so it must hold in every case. */
-  readonly why: string;
+  /** What the rules are for. A fixed text must hold in every case. */
+  readonly why: string | ((step: Outcome<State, Event>) => string);
   /** The answers to press, from value to words, or the type of one to type. Defaults to yes and no. */
   readonly takes?: Readonly<Record<string, string>> | 'number' | 'time' | 'list';
   /** Whether the question fits this step. */
@@ -78,7 +78,8 @@ export interface Outcome<State, Event> extends Situation<State, Event> {
 
 /** Declares a question. `State` is that of the machine that has the rules, and `Event` the message named by `on`. */
 export function decision<State = unknown, Event = unknown>(kind: DecisionKind<State, Event>): QuestionKind {
-  return kind;
+  // It is only given steps that use its rules, and those have its state and its event.
+  return kind as DecisionKind;
 }
 
 /** A field of the first message of this type, or step of this name, among the events. More names reach inside it. */

@@ -34,7 +34,7 @@ export const command: Command = {
     const text =
       values.json === true
         ? `${JSON.stringify({ questions: atOnce(drawVariant(topic, seed, count)).map(asJson) })}\n`
-        : withProgress(worksheet(topic, { seed, count, variants }), () => 'Drawing the questions');
+        : withProgress(worksheet(topic, { seed, count, variants, hasKey: true }), () => 'Drawing the questions');
     writeOut(text, values.out, 'out');
     return EXIT.ok;
   },
