@@ -72,7 +72,7 @@ interface ChoicesProps {
 
 function Choices({ choices, parts: { given, right }, onPress }: ChoicesProps) {
   return choices.map(({ id, words }) => {
-    const isMissed = !onPress && right?.includes(id) && !given?.includes(id);
+    const isMissed = !onPress && right?.includes(id) && given?.[0] !== '' && !given?.includes(id);
     const mark = isMissed ? 'missed' : right?.includes(id) ? 'right' : given?.includes(id) ? 'wrong' : undefined;
     const shared = { className: styles.choice, 'data-mark': mark };
     return onPress ? (
@@ -109,7 +109,7 @@ function Fields({ kind, labels, parts: { given, right }, invalid, describedBy }:
       key={label}
       className={styles.field}
       data-kind={labels.length > 1 ? kind : 'single'}
-      data-mark={right && (given?.[field] === right[field] ? 'right' : 'wrong')}
+      data-mark={given?.[field] ? (given[field] === right?.[field] ? 'right' : 'wrong') : undefined}
     >
       <span className={label === '' ? controls.unseen : undefined}>{label || strings.yourAnswer}</span>
       <input

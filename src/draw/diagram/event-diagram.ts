@@ -61,7 +61,7 @@ function arrange(events: readonly DiagramEvent[], left: number): readonly Box[] 
     x = Math.max(x + STEP, (before ? before.x + before.width : left) + GAP + size.width / 2);
     const send = boxes[from ?? -1];
     const inTheWay = boxes.filter((box) => send && (box.y - send.y) * (centreOf(box).y - yOf(lane)) < 0);
-    const isBlocked = (end: Box) => send && inTheWay.some((box) => passesThrough(between(send, end), padded(box, 5)));
+    const isBlocked = (end: Box) => send && inTheWay.some((box) => passesThrough(between(send, end), padded(box, 7)));
     while (isBlocked(boxAt({ x, y: yOf(lane) }, size))) x += 4;
     boxes.push(boxAt({ x, y: yOf(lane) }, size));
   }

@@ -18,7 +18,7 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Request',
     rules: [servesReads, hasLease],
     asks: (server) => `Does ${server} answer this read with a value?`,
-    why: 'Only the tail has nothing but committed updates. Without a lease, it may have been replaced without knowing it.',
+    why: 'Only the tail has nothing but committed updates. Its lease assures it that it has not been replaced.',
     where: ({ before, event }) =>
       event.payload.op === 'read' && isSynced(before) && chainOf(before.configuration).includes(before.self.id),
     knows: ({ before, event }) => {

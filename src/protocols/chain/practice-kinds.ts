@@ -33,7 +33,7 @@ export function updateQuestions(settings: readonly Setting[]): readonly Question
       settings,
       on: 'Update',
       rules: [isCurrentEpoch, isInOrder],
-      asks: (server) => `Does ${server} apply this update now?`,
+      asks: (server) => `The update comes from its predecessor. Does ${server} apply it now?`,
       why: 'All servers apply the updates in the head’s order, each once. So each server has a prefix of its predecessor’s updates.',
       where: ({ before, event: { from } }) =>
         isSynced(before) && before.ahead.length === 0 && from === predecessorOf(before.configuration, before.self.id),

@@ -21,7 +21,7 @@ function setting(acceptors: string, initial = ''): Setting {
 const three = setting('A1,A2,A3');
 const settings = [three, three, setting('A1,A2,A3,A4,A5')];
 
-/** Two acceptors with different proposals are too rare in a random run. */
+/** Two acceptors with different proposals are too rare in a random run. The third is down, so that both answer. */
 const divided = [
   ['1.P1', 'red', '1.P2', 'blue'],
   ['2.P2', 'blue', '4.P1', 'red'],
@@ -32,7 +32,8 @@ const divided = [
 ].map(([lower, older, higher, newer]) =>
   setting(
     'A1,A2,A3',
-    `initial A1 promised=${higher}
+    `@0s crash A1
+    initial A1 promised=${higher}
     initial A2 accepted=${newer} acceptedBallot=${higher}
     initial A3 accepted=${older} acceptedBallot=${lower}`,
   ),
@@ -88,7 +89,7 @@ export const kinds: readonly QuestionKind[] = [
   decision<Proposer, Of<'Promise'>>({
     id: 'value',
     title: 'Choosing the value',
-    settings: [three, three, ...divided],
+    settings: [three, three, three, ...divided],
     note,
     on: 'Promise',
     rules: [keepsReport, adoptsValue],

@@ -1,5 +1,22 @@
+import { lamportNote } from '#strings/practice-topics.ts';
 import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
 import { clockQuestions } from '../common/stamped-practice-kinds.ts';
 import { onReceive, onSend, sentStamp } from './clock.ts';
 
-export const kinds: readonly QuestionKind[] = clockQuestions('lamport', { onSend, sentStamp, onReceive });
+/** A few events from 0 would keep the numbers small and alike. */
+const starts = [
+  [0, 3, 1],
+  [5, 2, 8],
+  [11, 14, 7],
+  [20, 19, 23],
+].map((counters) => counters.map((counter, place) => `initial S${place + 1} counter=${counter}`).join('\n'));
+
+export const kinds: readonly QuestionKind[] = clockQuestions({
+  protocol: 'lamport',
+  takes: 'number',
+  note: lamportNote,
+  starts,
+  onSend,
+  sentStamp,
+  onReceive,
+});

@@ -44,8 +44,10 @@ export function grantQuestion(protocol: string): QuestionKind {
     rules: [mayGrant],
     asks: (store) =>
       `The lease was last with another client, which has not released it. Does the ${store} grant it now?`,
-    why: ({ before }) =>
-      `The last lease lasts until ${msText(before.deadline)}. Up to then its holder may be at work, even if it is silent.`,
+    why: ({ before: { deadline }, event }) =>
+      event.reading.monotonic > deadline
+        ? `The last lease ended at ${msText(deadline)}, so it has no holder any more.`
+        : `The last lease lasts until ${msText(deadline)}. Up to then its holder may be at work, even if it is silent.`,
     where: ({ before: { token, deadline, options }, facts, event }) =>
       token > 0 &&
       deadline > options.ttl &&

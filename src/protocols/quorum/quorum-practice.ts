@@ -38,8 +38,8 @@ const histories = [
   }),
 );
 
-function entryWords(entry: Entry | null | undefined): string | null {
-  return entry ? `${entry.value}, v${entry.version} by ${entry.writer}` : null;
+function entryWords(entry: Entry | null | undefined): string {
+  return entry ? `${entry.value}, v${entry.version} by ${entry.writer}` : 'never written';
 }
 
 function earlierAnswers({ round }: Client): Given {

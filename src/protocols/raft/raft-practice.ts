@@ -1,5 +1,13 @@
 import * as strings from '#strings/practice-topics.ts';
-import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
+import { joined } from '../../core/base/words.ts';
+import {
+  decision,
+  fieldOf,
+  type Given,
+  type QuestionKind,
+  type Setting,
+  type Situation,
+} from '../../core/sim/protocol/practice.ts';
 import {
   hasEnoughVotes,
   isCurrentCandidate,
@@ -11,7 +19,7 @@ import {
 import { termsOf } from './log.ts';
 import type { Of } from './messages.ts';
 import { deletesRest, followerCommit, hasEnoughCopies, hasPrevious, isOfOwnTerm, replyCounts } from './replication.ts';
-import { isLaterTerm, type RaftContext } from './state.ts';
+import type { RaftContext } from './state.ts';
 
 /** Each server's term, vote and log, as partitions can leave them. */
 const STARTS = [
@@ -54,6 +62,10 @@ const settings = STARTS.map(
   }),
 );
 
+function isStale({ before, event }: Situation<RaftContext, { readonly payload: { readonly term: number } }>): boolean {
+  return event.payload.term < before.term;
+}
+
 function termAndLog({ term, log }: RaftContext): Given {
   return { [strings.term]: term, [strings.log]: { cells: termsOf(log), first: 1 } };
 }
@@ -73,9 +85,9 @@ export const kinds: readonly QuestionKind[] = [
     title: strings.voteTitle,
     settings,
     on: 'RequestVote',
-    rules: [isLaterTerm, isCurrentCandidate, isFreeToVote, isUpToDate],
+    rules: [isCurrentCandidate, isFreeToVote, isUpToDate],
     asks: strings.asksVote,
-    why: strings.whyVote,
+    why: ({ before, event }) => joined([event.payload.term > before.term && strings.takesLaterTerm, strings.whyVote]),
     knows: ({ before }) => ({ ...termAndLog(before), [strings.votedFor]: before.votedFor }),
     carries: ({ event: { payload } }) => ({
       [strings.term]: payload.term,
@@ -91,7 +103,7 @@ export const kinds: readonly QuestionKind[] = [
     on: 'RequestVoteReply',
     rules: [voteCounts, hasEnoughVotes],
     asks: strings.asksElection,
-    why: strings.whyElection,
+    why: (step) => (isStale(step) ? strings.isOfOldTerm : strings.whyElection),
     knows: ({ before }) => ({
       [strings.term]: before.term,
       [strings.votes]: before.votes.join(', '),
@@ -107,7 +119,7 @@ export const kinds: readonly QuestionKind[] = [
     on: 'AppendEntries',
     rules: [isCurrentLeader, hasPrevious],
     asks: strings.asksEntries,
-    why: strings.whyEntries,
+    why: (step) => (isStale(step) ? strings.isOfOldTerm : strings.whyEntries),
     where: ({ event }) => event.payload.prevIndex > 0,
     knows: ({ before }) => termAndLog(before),
     carries: ({ event }) => entriesIn(event),
@@ -150,7 +162,7 @@ export const kinds: readonly QuestionKind[] = [
     on: 'AppendEntriesReply',
     rules: [replyCounts, hasEnoughCopies, isOfOwnTerm],
     asks: strings.asksLeaderCommit,
-    why: strings.whyLeaderCommit,
+    why: (step) => (isStale(step) ? strings.isOfOldTerm : strings.whyLeaderCommit),
     takes: 'number',
     where: ({ before, event: { payload }, facts }) =>
       payload.success && payload.match > before.commitIndex && ('copies' in facts || payload.term !== before.term),

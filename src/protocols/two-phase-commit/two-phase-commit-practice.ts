@@ -81,14 +81,14 @@ export const kinds: readonly QuestionKind[] = [
     id: 'coordinator-answer',
     title: 'The coordinator is asked',
     settings,
-    note: 'The coordinator writes only commits to its disk. It never decides because it is asked.',
+    note: 'The coordinator writes only commits to its disk.',
     on: 'AskOutcome',
     rules: [coordinatorAnswer],
-    asks: () => 'A database asks for the decision. What does the coordinator answer?',
+    asks: () => 'A database asks for the decision. What can the coordinator answer, without making a new decision?',
     why: ({ facts }) =>
       facts.collecting
         ? 'The missing votes may still come, and the coordinator may still commit.'
-        : 'A commit stays on record until every database has it. So only an abort can be without a record.',
+        : 'A commit stays on record while any database is in doubt. So to one that asks, no record means abort.',
     takes: ANSWERS,
     knows: ({ facts }) => ({
       'still waits for votes': facts.collecting ?? null,

@@ -14,14 +14,16 @@ export const asksFollowerCommit = (server: string) => `${server} answers with su
 export const asksLeaderCommit = (server: string) =>
   `${server} is the leader. What is its commit index after this answer?`;
 
+export const takesLaterTerm = 'The server first takes the later term, which clears its vote.';
+export const isOfOldTerm = 'The message is from an earlier term, so it changes nothing.';
 export const whyVote =
-  'A later term first clears the old vote. One vote a term allows only one leader in it, and the check of the log makes sure that this leader has every committed entry.';
+  'One vote a term allows only one leader in it, and the check of the log makes sure that this leader has every committed entry.';
 export const whyElection =
   'Any two majorities share a server, which votes only once in a term. So a term has at most one leader.';
 export const whyEntries =
-  'Two logs with the same term at the same index are equal up to there. After a refusal, the leader tries an earlier index.';
+  'Two logs with the same term at the same index are equal up to there. So one comparison shows whether the entries fit.';
 export const whyLog =
-  'Only an entry with another term at the same index is a conflict. A late message must not delete entries that match, because the leader may have counted them.';
+  'An entry with another term at the same index is deleted, with all after it. A late message must not delete entries that match, because the leader may have counted them.';
 export const whyLogStays = 'The server refuses the message, so its log stays as it is.';
 export const whyFollowerCommit =
   'The message shows only that the logs match up to the index before its entries, plus their number. Later entries of the follower may still be replaced.';
@@ -57,5 +59,6 @@ export const whySend =
 export const lastStamp = 'last timestamp';
 export const receivedStamp = 'timestamp';
 export const fromZero = 'Counters begin at 0.';
+export const hasRunBefore = 'The clocks have counted earlier events too.';
 export const lamportNote = 'Every event counts.';
 export const vectorNote = 'Every event counts. A vector lists the processes in the order A, B, C.';

@@ -9,7 +9,7 @@ export const leaveOut = (rule: string) => `Ignore the rule “${rule}”`;
 
 export const youPlay = (process: string) => `You play ${process}.`;
 export const youPlayAtEvent = (process: string) =>
-  `You play ${process}. The picture has the events that lead to this one. A dotted arrow is a message that plays no part.`;
+  `You play ${process}. The picture shows only the marked event and its past, so an arrow may have no end.`;
 export const from = (message: string, sender: string) => `${message} from ${sender}`;
 export const timeout = 'Timeout';
 

@@ -74,7 +74,7 @@ function isAskable(found: Found): boolean {
   const { trace, first, end, uses, kind, protocol } = found;
   if (uses.length === 0 || !['receive', 'timer'].includes(trace.kind(first))) return false;
   if (trace.at(first - 1) === trace.at(first) || kind.where?.(outcomeOf(found)) === false) return false;
-  return protocol.logicalClock === undefined || isReadable(pastOf(trace, end - 1));
+  return protocol.logicalClock === undefined || isReadable(trace, pastOf(trace, end - 1));
 }
 
 function outcomeOf({ trace, first, end, before, after, event, uses }: Found): Outcome<unknown, unknown> {
@@ -106,6 +106,7 @@ function differsAt({ rule, facts, result }: RuleUse, mistake: UsualMistake): boo
 
 function* questionAt(found: Found, answer: string, differing: readonly UsualMistake[]): Pieces<Posed> {
   const { kind, protocol, scenario, trace, first, process, uses } = found;
+  const why = typeof kind.why === 'string' ? kind.why : kind.why(outcomeOf(found));
   const mistakes: Mistake[] = [];
   for (const mistake of differing) {
     const run = yield* watch(scenario, protocol, { first, changes: { [mistake.rule]: mistake.text } });
@@ -126,10 +127,7 @@ function* questionAt(found: Found, answer: string, differing: readonly UsualMist
     form: formOf(found),
     answer,
     mistakes,
-    reasons: [
-      ...reasonsFrom(found, uses),
-      { says: typeof kind.why === 'string' ? kind.why : kind.why(outcomeOf(found)) },
-    ],
+    reasons: [{ says: why }, ...reasonsFrom(found, uses)],
   };
 }
 

@@ -17,9 +17,10 @@ export function pastOf(trace: Trace, event: EventId): readonly EventId[] {
   return trace.steps('stamp', 0, event + 1).filter((one) => compare(trace, one, event) !== 'concurrent');
 }
 
-/** Whether a diagram with these timestamps shows something, and fits a phone. */
-export function isReadable({ length }: readonly EventId[]): boolean {
-  return length >= 4 && length <= 7;
+/** Whether a diagram of these stamps fits a phone, and shows the one before the last on its lane. */
+export function isReadable(trace: Trace, stamps: readonly EventId[]): boolean {
+  const lanes = stamps.map((one) => trace.lane(one));
+  return lanes.length >= 4 && lanes.length <= 7 && lanes.filter((lane) => lane === lanes.at(-1)).length > 1;
 }
 
 /** The letters go along one process after the other, so that they tell nothing about the order between processes. */

@@ -71,8 +71,13 @@ function judge(operations) {
 function solve(question): string {
   const { picture, kind, protocol } = question;
   if (kind === 'history') return judge(picture.operations);
-  if (question.cards.length > 0) return textbookAnswer(question);
   const { events } = picture;
+  if (picture.showsStamps) {
+    const { lane, from } = events.at(-1);
+    const drawn = [events[from], events.slice(0, -1).findLast((one) => one.lane === lane)].filter(Boolean);
+    expect(drawn.map(({ stamp }) => stamp)).toEqual(question.cards.map(({ rows }) => rows[0].value));
+  }
+  if (question.cards.length > 0) return textbookAnswer(question);
   const lettered = events.toSorted((a, b) => (a.letter < b.letter ? -1 : 1));
   const marked = events.find(({ letter }) => letter === picture.marked);
   if (kind === 'concurrent')
