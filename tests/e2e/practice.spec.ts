@@ -91,7 +91,7 @@ test('homework goes from a link to the teacher’s table, on a phone', async ({ 
   await page.goto('./#/practice/marks');
   await page.locator('input[type="file"]').setInputFiles(info.outputPath('ann.txt'));
   await expect(page.getByRole('row', { name: /Ann Lee/ })).toHaveText(
-    /^Ann Lee✓ right✗ wrong: \[9,9,9], not \[.*]1 of 2$/,
+    /^Ann Lee✓ right✗ wrong: \[9,9,9] \(key: \[.*]\)1 of 2$/,
   );
   await expectClean(page);
 });

@@ -19,6 +19,7 @@ import { repairPath } from '../../src/core/scenario/repair-link.ts';
 import { ourCourses } from '../../src/teach/course/our-courses.ts';
 import { ourIdeas } from '../../src/teach/idea/our-ideas.ts';
 import { ourLessons } from '../../src/teach/lesson/our-lessons.ts';
+import { practiceTopics } from '../../src/teach/practice/topics.ts';
 import { findText } from '../support/gallery-run.ts';
 import { tokensOf } from './examples.ts';
 
@@ -28,6 +29,7 @@ const ROUTES = [
   'workbench',
   'write',
   'gallery',
+  ...['', '/teach', '/marks', ...practiceTopics.map((id) => `/${id}`)].map((page) => `practice${page}`),
   ...ourLessons.map(({ name }) => `lesson/${name}`),
   ...ourIdeas.flatMap(({ id }) => [`topic/${id}`, `lesson/idea/${id}`]),
   ...PUZZLES.map(({ address }) => address.slice(2)),

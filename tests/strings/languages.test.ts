@@ -30,6 +30,10 @@ describe.each(languageCodes())('the lab in %s', async (code) => {
     expect(theirs[place]?.trace() === ours[place]?.trace()).toBe(true);
   });
 
+  it.each(['raft', 'vector'])('gives a student the same %s homework as in English', async (id) => {
+    expect(await lab.studentsQuestions(id)).toEqual(await english.studentsQuestions(id));
+  });
+
   it.each(ids)('%s stops at the same moments as in English', async (id) => {
     const stopsOf = async (one: typeof lab) => (await one.runsOf(id)).map(({ path, stops }) => `${path} ${stops()}`);
     expect(await stopsOf(lab)).toEqual(await stopsOf(english));

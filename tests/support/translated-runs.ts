@@ -10,6 +10,7 @@ import { decidedAt } from '../../src/story/moments/decision-telling.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 
 export { isEnglishOnly } from '../../src/strings/language.ts';
+export { studentsQuestions } from './homework.ts';
 
 const computed = new Map<string, ReturnType<typeof compute>>();
 

@@ -1,9 +1,10 @@
 /** After an answer: the rules with their values, the usual mistakes, and the way to the run. */
 
+import { rule } from '#strings/practice.ts';
 import * as strings from '#strings/practice-page.ts';
 import { encodeLink } from '../../core/scenario/link.ts';
+import { answerWords } from '../../teach/practice/answers.ts';
 import type { Mistake, Question } from '../../teach/practice/question.ts';
-import { verdictOf } from '../../teach/practice/usual-mistakes.ts';
 import { langOf } from '../../views/ui/english-only.tsx';
 import { EMBEDDED } from '../routing/embed.ts';
 import { BreakingButton } from './breaking-button.tsx';
@@ -24,8 +25,8 @@ export function Explanation({ question, given }: { readonly question: Question; 
         <h3>{strings.why}</h3>
         {reasons.map((reason) => (
           <p key={`${reason.says} ${reason.working}`}>
-            {reason.isMet !== undefined && <strong data-met={reason.isMet}>{verdictOf(reason)} </strong>}
-            <span lang={lang}>{reason.isMet === undefined ? reason.says : <q>{reason.says}</q>}</span>
+            {reason.isRule && `${rule} `}
+            <span lang={lang}>{reason.isRule ? <q>{reason.says}</q> : reason.says}</span>
             {reason.working && <code>{reason.working}</code>}
             {reason.legend && <small lang={lang}>{reason.legend}</small>}
           </p>
@@ -50,7 +51,8 @@ function Mistakes({ title, question, mistakes }: MistakesProps) {
       <h3>{title}</h3>
       {mistakes.map((mistake) => (
         <p key={`${mistake.rule} ${mistake.text}`}>
-          {strings.mistake} <strong lang={langOf(`protocol:${question.protocol.id}`)}>{mistake.title}</strong>{' '}
+          {strings.mistake} <strong lang={langOf(`protocol:${question.protocol.id}`)}>{mistake.title}</strong> →{' '}
+          {answerWords(question.form, mistake.answer)}{' '}
           {!EMBEDDED && <BreakingButton question={question} mistake={mistake} />}
         </p>
       ))}

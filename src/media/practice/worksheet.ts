@@ -12,7 +12,6 @@ import { drawSheet } from '../../teach/practice/draw.ts';
 import type { Form, Question } from '../../teach/practice/question.ts';
 import { pictureLines } from '../../teach/practice/question-text.ts';
 import type { PracticeTopic } from '../../teach/practice/topics.ts';
-import { verdictOf } from '../../teach/practice/usual-mistakes.ts';
 import { questionPicture } from './question-picture.ts';
 
 export interface WorksheetOptions {
@@ -90,7 +89,9 @@ function keyHtml({ form, answer, reasons, mistakes }: Question): string {
   const single = 'choices' in form || form.labels.length === 1 ? mistakes.filter(({ isNamed }) => isNamed) : [];
   return [
     paragraph(answerWords(form, answer), 'font-weight:bold'),
-    ...reasons.map((reason) => paragraph(joined([verdictOf(reason), reason.says, reason.working]))),
+    ...reasons.map(({ says, isRule, working }) =>
+      paragraph(joined([isRule ? `${strings.rule} “${says}”` : says, working])),
+    ),
     ...single.map((one) =>
       paragraph(strings.mistakeGives(one.title, answerWords(form, one.answer)), 'font-style:italic'),
     ),

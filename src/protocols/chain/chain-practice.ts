@@ -18,7 +18,10 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Request',
     rules: [servesReads, hasLease],
     asks: (server) => `Does ${server} answer this read with a value?`,
-    why: 'Only the tail has nothing but committed updates. Its lease assures it that it has not been replaced.',
+    why: {
+      yes: 'The tail has nothing but committed updates, and its lease shows that it has not been replaced.',
+      no: 'Only a tail with a running lease may answer. Another server may have uncommitted updates, and a replaced tail may lack committed ones.',
+    },
     where: ({ before, event }) =>
       event.payload.op === 'read' && isSynced(before) && chainOf(before.configuration).includes(before.self.id),
     knows: ({ before, event }) => {

@@ -18,7 +18,10 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Request',
     rules: [readVersion, isClean],
     asks: (server) => `What does ${server} do with this read?`,
-    why: 'A version that is still dirty here may be committed at the tail already, or not yet. Only the tail knows.',
+    why: {
+      answer: 'Its newest version is committed, and a newer one would have had to pass this server first.',
+      ask: 'Its newest version is dirty. It may be committed at the tail already, or not yet.',
+    },
     takes: { answer: 'it answers at once', ask: 'it asks the tail' },
     where: ({ facts }) => facts.position !== facts.servers && facts.clean !== 0,
     knows: ({ facts }) => versionsIn(facts),

@@ -34,9 +34,17 @@ export function updateQuestions(settings: readonly Setting[]): readonly Question
       on: 'Update',
       rules: [isCurrentEpoch, isInOrder],
       asks: (server) => `The update comes from its predecessor. Does ${server} apply it now?`,
-      why: 'All servers apply the updates in the head’s order, each once. So each server has a prefix of its predecessor’s updates.',
-      where: ({ before, event: { from } }) =>
-        isSynced(before) && before.ahead.length === 0 && from === predecessorOf(before.configuration, before.self.id),
+      why: ({ before, event: { payload } }) => {
+        if (payload.epoch < before.configuration.epoch)
+          return 'The update is from an earlier chain, which has been replaced.';
+        return 'All servers apply the updates in the head’s order, each once, and without gaps.';
+      },
+      note: 'Each new chain has a higher epoch.',
+      where: ({ before, event: { from, payload } }) =>
+        isSynced(before) &&
+        before.ahead.length === 0 &&
+        payload.update.seq > lastSeq(before) &&
+        from === predecessorOf(before.configuration, before.self.id),
       knows: ({ before }) => ({ epoch: before.configuration.epoch, 'number of its last update': lastSeq(before) }),
       carries: ({ event: { payload } }) => ({ epoch: payload.epoch, 'number of the update': payload.update.seq }),
       answer: ({ before, after }) => lastSeq(after) > lastSeq(before),
@@ -48,7 +56,10 @@ export function updateQuestions(settings: readonly Setting[]): readonly Question
       on: 'Update',
       rules: [commits],
       asks: (server) => `${server} applies this update. Is the update now committed?`,
-      why: 'An update is committed only when every server has it, and the tail is the last to get it. A majority is not enough, because reads return what the tail has.',
+      why: {
+        yes: 'It is the tail, so every server has the update now.',
+        no: 'Only the tail commits. A majority is not enough, because reads return what the tail has.',
+      },
       knows: ({ before }) => placeInChain(before),
     }),
   ];

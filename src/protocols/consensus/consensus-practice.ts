@@ -64,7 +64,10 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Prepare',
     rules: [mayPromise],
     asks: (acceptor) => `Does ${acceptor} promise?`,
-    why: 'A promise says that the acceptor will take part in no lower ballot. The proposer of the highest ballot relies on it.',
+    why: {
+      yes: 'This ballot is higher than any that it has promised. What it has accepted does not matter: the promise only reports it.',
+      no: 'It has promised a higher ballot, and so takes part in no lower one.',
+    },
     where: ({ before, event }) => before.promised !== null && !isSame(before.promised, event.payload.ballot),
     knows: ({ before }) => acceptorKnows(before),
     carries: ({ event }) => ({ ballot: event.payload.ballot }),
@@ -76,8 +79,9 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Promise',
     rules: [replyCounts, hasEnoughPromises],
     asks: (proposer) => `Does ${proposer} now send Accept?`,
-    why: 'Any two majorities share an acceptor. So the promises of a majority report every value that may have been chosen.',
+    why: 'Any two majorities share an acceptor. So the promises of a majority report any value that a lower ballot may have chosen.',
     where: ({ before }) => before.proposal === null,
+    counted: ({ promises }) => promises,
     knows: ({ before }) => ({
       ballot: before.ballot,
       'promises so far': before.promises.join(', ') || null,
@@ -113,8 +117,12 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Accept',
     rules: [mayAccept],
     asks: (acceptor) => `Does ${acceptor} accept this proposal?`,
-    why: 'The acceptor compares with what it has promised, not with what it has accepted. It may accept several proposals, one after the other.',
-    where: ({ before }) => before.promised !== null,
+    why: {
+      yes: 'It has promised no higher ballot, so it accepts, even if it has accepted another proposal before.',
+      no: 'It has promised a higher ballot, and so accepts nothing lower. What it has accepted does not matter.',
+    },
+    where: ({ before, event }) =>
+      before.promised !== null && !isSame(before.accepted?.ballot ?? null, event.payload.ballot),
     knows: ({ before }) => acceptorKnows(before),
     carries: ({ event: { payload } }) => ({ ballot: payload.ballot, value: payload.value }),
   }),
@@ -127,6 +135,7 @@ export const kinds: readonly QuestionKind[] = [
     asks: (proposer) => `Does ${proposer} now know that its proposal is chosen?`,
     why: 'A value is chosen when a majority has accepted it in one and the same ballot. Every later ballot then hears of it.',
     where: ({ before }) => before.proposal !== null,
+    counted: ({ acceptances }) => acceptances,
     knows: ({ before }) => ({
       proposal: proposalText(before.proposal),
       'accepted so far by': before.acceptances.join(', ') || null,

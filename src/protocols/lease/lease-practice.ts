@@ -16,8 +16,8 @@ export const kinds: readonly QuestionKind[] = [
     knows: ({ facts }) => ({
       'clock when it asked': msText(Number(facts.askedAt)),
       'clock now': msText(Number(facts.now)),
-      'most drift during one lease': msText(Number(facts.drift)),
-      'safety margin': msText(Number(facts.margin)),
+      'its clock may fall behind by': msText(Number(facts.drift)),
+      'extra safety margin': msText(Number(facts.margin)),
     }),
     carries: ({ facts }) => ({ 'time to live': msText(Number(facts.ttl)) }),
   }),

@@ -69,9 +69,12 @@ export function renewQuestion(protocol: string): QuestionKind {
     on: 'Renew',
     rules: [mayRenew],
     asks: (store) => `Does the ${store} renew the lease?`,
-    why: 'The token tells the running lease from an earlier one, even of the same client. An old renewal must not extend it.',
+    why: {
+      yes: 'The request is from the holder, and names the running lease.',
+      no: 'The request names a lease that has ended. It must not extend another one, or bring the old one back.',
+    },
     where: ({ before, facts }) => before.holder === facts.holder,
-    knows: ({ before }) => ({ holder: before.holder, 'last token': before.token }),
+    knows: ({ before }) => ({ 'running lease': before.holder, 'last token': before.token }),
     carries: ({ event }) => ({ token: event.payload.token }),
   });
 }
@@ -84,7 +87,10 @@ export function tokenQuestion(protocol: string): QuestionKind {
     on: 'Write',
     rules: [isCurrentToken],
     asks: (resource) => `The ${resource} checks fencing tokens. Does it accept this write?`,
-    why: 'A higher token shows that another client has got the lease since. The same token is that of the holder, which may write again.',
+    why: {
+      yes: 'It has seen no later lease. The holder may write many times with the same token.',
+      no: 'The higher token shows that a later lease has been granted, so this write is late.',
+    },
     // The order within one lease is not asked for.
     where: ({ before, event: { payload } }) => payload.token !== before.token || payload.number >= before.number,
     knows: ({ before }) => ({ 'highest token seen': before.token }),
@@ -100,7 +106,10 @@ export function versionQuestion(protocol: string): QuestionKind {
     on: 'Write',
     rules: [isCurrentVersion],
     asks: (resource) => `The ${resource} checks versions, not tokens. Does it accept this write?`,
-    why: 'The same version shows that nobody has written since the client read. Otherwise its write would overwrite an update.',
+    why: {
+      yes: 'Nobody has written since the client read.',
+      no: 'Somebody has written since the client read. This write would overwrite that update.',
+    },
     knows: ({ before }) => ({ version: before.version }),
     carries: ({ event }) => ({ 'version that the client read': event.payload.seen }),
   });

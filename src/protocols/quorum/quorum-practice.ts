@@ -93,6 +93,7 @@ export const kinds: readonly QuestionKind[] = [
     rules: [replyCounts, hasEnoughAcks],
     asks: (client) => `Is the write of ${client} now done?`,
     why: 'W different replicas must have this very write, so that every read of R replicas meets one of them.',
+    counted: ({ round }) => round?.heard ?? [],
     knows: ({ before }) => ({
       ...quorumsOf(before),
       'current operation': before.request,
@@ -129,7 +130,10 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Value',
     rules: [writesBack],
     asks: (client) => `${client} reads, and now has enough answers. Must the read write its result back?`,
-    why: 'Once W replicas have the result, every later read finds it or a newer one. With fewer, a later read could return an older value.',
+    why: {
+      yes: 'Fewer than W answers have the newest value. A later read could miss it, and return an older one.',
+      no: 'W replicas have the newest value already, so every later read finds it or a newer one.',
+    },
     knows: ({ before }) => ({ ...quorumsOf(before), ...earlierAnswers(before) }),
     carries: ({ event }) => entryIn(event),
   }),

@@ -104,6 +104,7 @@ export const kinds: readonly QuestionKind[] = [
     rules: [voteCounts, hasEnoughVotes],
     asks: strings.asksElection,
     why: (step) => (isStale(step) ? strings.isOfOldTerm : strings.whyElection),
+    counted: ({ votes }) => votes,
     knows: ({ before }) => ({
       [strings.term]: before.term,
       [strings.votes]: before.votes.join(', '),
@@ -138,7 +139,7 @@ export const kinds: readonly QuestionKind[] = [
     knows: ({ before }) => termAndLog(before),
     carries: ({ event }) => entriesIn(event),
     answer: ({ after }) => termsOf(after.log),
-    balances: ({ before, after }) => after.log !== before.log,
+    balances: ({ before, after }) => String(termsOf(after.log)) !== String(termsOf(before.log)),
   }),
   decision<RaftContext, Of<'AppendEntries'>>({
     id: 'follower-commit',
@@ -154,6 +155,7 @@ export const kinds: readonly QuestionKind[] = [
       leaderCommit !== lastNewIndex && Math.min(Number(leaderCommit), Number(lastNewIndex)) > before.commitIndex,
     knows: ({ before }) => ({ ...termAndLog(before), [strings.commitIndex]: before.commitIndex }),
     carries: ({ event }) => ({ ...entriesIn(event), [strings.leaderCommit]: event.payload.commit }),
+    balances: ({ facts }) => Number(facts.leaderCommit) > Number(facts.lastNewIndex),
   }),
   decision<RaftContext, Of<'AppendEntriesReply'>>({
     id: 'leader-commit',

@@ -14,10 +14,14 @@ function settingsWith(operations: string): readonly Setting[] {
 
 const settings = settingsWith('@0s C1 write x=a');
 
-const ANSWERS = { commit: 'commit', abort: 'abort', none: 'nothing' };
+const ANSWERS = { commit: 'commit', abort: 'abort', none: 'nothing yet' };
 
 function votesOf({ participants, yes }: Coordinator): Given {
   return { 'databases in all': participants.length, 'yes votes so far': yes.join(', ') || null };
+}
+
+function confirmedBy({ participants, unconfirmed }: Coordinator): readonly string[] {
+  return participants.filter((id) => !unconfirmed[0]?.by.includes(id));
 }
 
 function standingOf({ prepared, decided }: Database, txn: number | undefined): Given {
@@ -35,7 +39,10 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Prepare',
     rules: [votesYes],
     asks: (database) => `Does ${database} vote yes?`,
-    why: 'A yes is a promise that the database can commit. One that has aborted may have told others so, and cannot make that promise.',
+    why: {
+      yes: 'It can promise to commit. From now on it must wait for the decision.',
+      no: 'A yes is a promise to commit if it is told to. It cannot keep that if it cannot write, or has aborted already.',
+    },
     where: ({ before, event }) =>
       before.prepared === null && before.decided.get(String(event.payload.txn)) !== 'commit',
     knows: ({ before, event, facts }) => ({
@@ -50,8 +57,13 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Vote',
     rules: [voteCounts, voteAborts, hasEnoughVotes],
     asks: () => 'What does the coordinator do?',
-    why: 'A commit needs a yes from every database, in this very transaction. One no is enough to abort.',
+    why: {
+      commit: 'This is the last yes that was missing.',
+      abort: 'A commit needs a yes from every database, so one no decides.',
+      wait: 'A commit needs a yes from every database in this very transaction, and it does not have them all.',
+    },
     takes: { commit: 'commit', abort: 'abort', wait: 'wait' },
+    counted: ({ yes }) => yes,
     knows: ({ before }) => ({ 'current transaction': before.txn, ...votesOf(before) }),
     carries: ({ event: { payload } }) => ({ transaction: payload.txn, vote: payload.yes }),
     answer: ({ events }) => fieldOf(events, 'decide', 'outcome') ?? 'wait',
@@ -85,10 +97,11 @@ export const kinds: readonly QuestionKind[] = [
     on: 'AskOutcome',
     rules: [coordinatorAnswer],
     asks: () => 'A database asks for the decision. What can the coordinator answer, without making a new decision?',
-    why: ({ facts }) =>
-      facts.collecting
-        ? 'The missing votes may still come, and the coordinator may still commit.'
-        : 'A commit stays on record while any database is in doubt. So to one that asks, no record means abort.',
+    why: {
+      commit: 'It has kept the record for just this case.',
+      abort: 'A commit stays on record while any database is in doubt. So no record means abort.',
+      none: 'The missing votes may still come, and the coordinator may still commit.',
+    },
     takes: ANSWERS,
     knows: ({ facts }) => ({
       'still waits for votes': facts.collecting ?? null,
@@ -102,7 +115,11 @@ export const kinds: readonly QuestionKind[] = [
     on: 'AskOutcome',
     rules: [peerAnswer],
     asks: (database) => `Another database asks for the decision. What does ${database} answer?`,
-    why: 'A database that knows the decision tells it. One that has not voted can still abort. One in doubt knows no more than the one that asks.',
+    why: {
+      commit: 'It knows the decision, so the other need not wait for the coordinator.',
+      abort: 'It has aborted, or has not voted and aborts now. Either way, nobody can commit.',
+      none: 'It is in doubt too, and knows no more than the one that asks.',
+    },
     takes: ANSWERS,
     knows: ({ before, event }) => standingOf(before, event.payload.txn),
   }),
@@ -113,11 +130,15 @@ export const kinds: readonly QuestionKind[] = [
     on: 'Ack',
     rules: [mayForget],
     asks: () => 'May the coordinator now delete its record of the commit?',
-    why: 'Without the record, the coordinator answers “abort”. So it keeps the record while any database may still ask.',
+    why: {
+      yes: 'Every database has the decision now, so none is in doubt.',
+      no: 'A database may still ask. Without the record, the coordinator would answer “abort”.',
+    },
     where: ({ before }) => before.unconfirmed.length === 1,
-    knows: ({ before: { participants, unconfirmed } }) => ({
-      'databases in all': participants.length,
-      'Ack so far from': participants.filter((id) => !unconfirmed[0]?.by.includes(id)).join(', ') || null,
+    counted: confirmedBy,
+    knows: ({ before }) => ({
+      'databases in all': before.participants.length,
+      'Ack so far from': confirmedBy(before).join(', ') || null,
     }),
   }),
 ];

@@ -36,7 +36,7 @@ export const pressAnEvent = 'Press an event in the timeline or in the list of ev
 export const no = (given: string) => `no: ${given}`;
 export const step = (step: number) => `step ${step}`;
 export const markedRight = 'right';
-export const markedWrong = (given: string, key: string) => `wrong: ${given}, not ${key}`;
+export const markedWrong = (given: string, key: string) => `wrong: ${given} (key: ${key})`;
 export const notChecked = (mark: string) => `${mark} (not checked)`;
 export const checkingHomework = (done: number, all: number) => `Checking the answers: ${done} of ${all}…`;
 export const damagedLinksOf = (damaged: number, damaged2: number) => `Damaged links: ${damaged} of ${damaged2}`;

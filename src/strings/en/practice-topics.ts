@@ -17,7 +17,7 @@ export const asksLeaderCommit = (server: string) =>
 export const takesLaterTerm = 'The server first takes the later term, which clears its vote.';
 export const isOfOldTerm = 'The message is from an earlier term, so it changes nothing.';
 export const whyVote =
-  'One vote a term allows only one leader in it, and the check of the log makes sure that this leader has every committed entry.';
+  'A server votes once in a term, so that the term has at most one leader. It votes only for a log that is at least as up to date as its own, so that the leader has every committed entry.';
 export const whyElection =
   'Any two majorities share a server, which votes only once in a term. So a term has at most one leader.';
 export const whyEntries =
@@ -26,9 +26,9 @@ export const whyLog =
   'An entry with another term at the same index is deleted, with all after it. A late message must not delete entries that match, because the leader may have counted them.';
 export const whyLogStays = 'The server refuses the message, so its log stays as it is.';
 export const whyFollowerCommit =
-  'The message shows only that the logs match up to the index before its entries, plus their number. Later entries of the follower may still be replaced.';
+  'The message shows only that the logs match up to the last index that it covers. The follower must not commit beyond that, nor beyond the leader.';
 export const whyLeaderCommit =
-  'The leader looks for the highest index that a majority has, itself included. An entry of an older term can still be overwritten even then, so it is committed only together with one of the current term.';
+  'The leader looks for the highest index that a majority has, itself included. It commits it only if that entry is of its own term, because a majority alone does not always protect an older one.';
 
 export const term = 'term';
 export const votedFor = 'voted in this term for';

@@ -3,13 +3,15 @@
 export const yes = 'yes';
 export const no = 'no';
 export const none = 'none';
-export const conditionMet = 'Condition met:';
-export const conditionNotMet = 'Condition not met:';
+export const rule = 'Rule:';
+export const met = 'met';
+export const notMet = 'not met';
+export const isCountedAlready = (sender: string) => `${sender} has been counted already, and counts only once.`;
 export const leaveOut = (rule: string) => `Ignore the rule “${rule}”`;
 
 export const youPlay = (process: string) => `You play ${process}.`;
 export const youPlayAtEvent = (process: string) =>
-  `You play ${process}. The picture shows only the marked event and its past, so an arrow may have no end.`;
+  `You play ${process}. The picture shows only the marked event and its past. A dotted arrow is a message whose receive event is not shown.`;
 export const from = (message: string, sender: string) => `${message} from ${sender}`;
 export const timeout = 'Timeout';
 
@@ -22,7 +24,7 @@ export const areBefore = (event: string, events: string) =>
   `A path along processes and messages leads to ${event} from ${events}.`;
 export const areAfter = (event: string, events: string) => `A path leads from ${event} to ${events}.`;
 export const areConcurrent = (event: string, events: string) =>
-  `No path leads from ${event} to ${events}, or back: they are concurrent with ${event}.`;
+  `No path leads from ${event} to ${events}, or back. That is what concurrent means.`;
 
 export const historyShows =
   'Clients read and write one register x, which is empty (∅) at first. Each operation lasts from its call to its answer.';
@@ -34,7 +36,7 @@ export const linearizable = 'linearizable';
 export const onlySequential = 'sequentially consistent, but not linearizable';
 export const neither = 'not even sequentially consistent';
 export const linearOrder = (order: string) =>
-  `This order explains every read and keeps to real time, as the pins show: ${order}.`;
+  `This order explains every read and keeps to real time, as the ticks show: ${order}.`;
 export const sequentialOrder = (order: string) =>
   `This order explains every read and keeps each client’s own order: ${order}.`;
 
@@ -43,8 +45,8 @@ export const noOrder = (operations: string) =>
 
 export const chooseOne = 'Choose at least one.';
 export const nameAll = 'Name all of them.';
-export const cannotRead = (field: string, hint: string) =>
-  `${field === '' ? 'This answer' : `The answer for ${field}`} cannot be read, and does not count. ${hint}`;
+export const cannotRead = 'This answer cannot be read, and does not count.';
+export const cannotReadField = (field: string) => `The answer for ${field} cannot be read, and does not count.`;
 export const typeANumber = 'Write a whole number.';
 export const typeATime = 'Write a time in ms.';
 export const typeAList = 'Write the numbers in order, with spaces or commas.';

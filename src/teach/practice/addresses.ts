@@ -58,7 +58,7 @@ export function readPlace(address: string): Result<PracticePlace, 'damaged' | 'n
   if (first === 'v1') return homework ? ok({ page: 'homework', ...homework }) : fail('damaged');
   if (/^v\d+$/.test(first)) return fail('newer');
   const [kind, seed, mode] = rest;
-  if (seed !== undefined && !/^\d{1,9}$/.test(seed)) return fail('damaged');
+  if (seed !== undefined && !/^\d{1,10}$/.test(seed)) return fail('damaged');
   const drawn = kind === undefined || seed === undefined ? undefined : { kind, seed: Number(seed) };
   return ok({ page: 'round', topic: first, only: drawn === undefined || mode === 'only' ? kind : undefined, drawn });
 }

@@ -2,6 +2,7 @@
 
 import * as strings from '#strings/practice.ts';
 import { fail, ok, type Result } from '../../core/base/result.ts';
+import { joined } from '../../core/base/words.ts';
 import { readDuration } from '../../core/scenario/units.ts';
 import type { Form } from './question.ts';
 
@@ -25,7 +26,11 @@ export function readAnswer(form: Form, entries: readonly string[]): Result<strin
   const values: string[] = [];
   for (const [field, label] of form.labels.entries()) {
     const value = readField(form, plain(entries[field] ?? ''));
-    if (value === undefined) return fail({ field, message: strings.cannotRead(label, hintFor(form)) });
+    if (value === undefined)
+      return fail({
+        field,
+        message: joined([label ? strings.cannotReadField(label) : strings.cannotRead, hintFor(form)]),
+      });
     values.push(value);
   }
   return ok(joinFields(form.labels, values));
@@ -78,17 +83,17 @@ function readNumbers(text: string): readonly number[] | undefined {
   const unlabelled = isInOrder ? inner.replace(/[a-c]\s*[:=]/g, ' ') : inner;
   // A phone's keypad may have only the point.
   const words = unlabelled.split(/^[\d.]+$/.test(inner) ? '.' : /[\s,;|/、]+/).filter(Boolean);
-  return words.length > 0 && words.every((word) => /^\d{1,9}$/.test(word)) ? words.map(Number) : undefined;
+  return words.length > 0 && words.every((word) => /^\d{1,6}$/.test(word)) ? words.map(Number) : undefined;
 }
 
 /** A bare number is in ms. A comma is a decimal point in seconds, and separates thousands in ms. */
 function readTime(text: string): string | undefined {
-  const joined = text
+  const compact = text
     .replace(/\s/g, '')
     .replace(/milliseconds?$/, 'ms')
     .replace(/sec(?:onds?)?$/, 's');
-  const inSeconds = /\ds$/.test(joined);
-  const number = joined.replace(inSeconds ? /$^/ : /,(?=\d{3}(?!\d))/g, '').replace(',', '.');
+  const inSeconds = /\ds$/.test(compact);
+  const number = compact.replace(inSeconds ? /$^/ : /,(?=\d{3}(?!\d))/g, '').replace(',', '.');
   const read = readDuration(/\d$/.test(number) ? `${number}ms` : number);
   return read.ok ? `${read.value / 1000} ms` : undefined;
 }

@@ -15,8 +15,8 @@ export interface Case {
   readonly outcome: string;
   /** Equal for cases that are solved in the same way. */
   readonly pattern: string;
-  /** How many usual mistakes decide otherwise here. */
-  readonly mistakes: number;
+  /** How many usual mistakes decide otherwise here. They may still come to the same answer. */
+  readonly traps: number;
   /** Only the chosen case pays for its texts. */
   question(): Pieces<Posed>;
 }

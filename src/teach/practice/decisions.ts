@@ -3,8 +3,9 @@
 import * as strings from '#strings/practice.ts';
 import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import { joined } from '../../core/base/words.ts';
 import { printValue } from '../../core/rules/print-rule.ts';
-import { type RuleUse, versionOf } from '../../core/rules/rule.ts';
+import { versionOf } from '../../core/rules/rule.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import type { DecisionKind, Given, Outcome } from '../../core/sim/protocol/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
@@ -14,7 +15,7 @@ import { withNames } from '../../story/names.ts';
 import type { Case, Source } from './case.ts';
 import { isReadable, letteredEvents, pastOf } from './lettered-events.ts';
 import type { Card, Form, Mistake, Picture, Posed } from './question.ts';
-import { listed, reasonsFrom, type UsualMistake, usualMistakes, wordsOf } from './usual-mistakes.ts';
+import { decidesOtherwise, reasonsFrom, type UsualMistake, usualMistakes, wordsOf } from './usual-mistakes.ts';
 import { type Step, watch } from './watch.ts';
 
 /** A step with only the uses of the question's rules. */
@@ -33,13 +34,13 @@ export function decisionSource(protocol: ProtocolDefinition, kind: DecisionKind)
   const casesAt = (found: Found): readonly Case[] => {
     const answer = isAskable(found) ? answerAt(found) : undefined;
     if (answer === undefined) return [];
-    const differing = mistakes.filter((mistake) => found.uses.some((use) => differsAt(use, mistake)));
+    const differing = mistakes.filter((mistake) => decidesOtherwise(mistake, found.uses));
     const outcome = kind.balances ? String(kind.balances(outcomeOf(found))) : answer;
     return [
       {
         outcome,
         pattern: patternOf(found, differing),
-        mistakes: differing.length,
+        traps: differing.length + Number(isRepeat(found)),
         question: () => questionAt(found, answer, differing),
       },
     ];
@@ -94,19 +95,27 @@ function answerAt(found: Found): string | undefined {
   return typeof kind.takes === 'object' && !Object.hasOwn(kind.takes, answer) ? undefined : answer;
 }
 
-/** Which conditions were met, which mistakes differ, and whether the process changed nothing, as at a repeated message. */
-function patternOf({ uses, before, after }: Found, differing: readonly UsualMistake[]): string {
-  const conditions = uses.flatMap(({ rule, result }) => (typeof result === 'boolean' ? `${rule.id} ${result}` : []));
-  return JSON.stringify([[...new Set(conditions)], differing.map(({ rule, text }) => [rule, text]), before === after]);
+/** Which conditions were met, and which mistakes differ. */
+function patternOf(found: Found, differing: readonly UsualMistake[]): string {
+  const conditions = found.uses.flatMap(({ rule, result }) =>
+    typeof result === 'boolean' ? `${rule.id} ${result}` : [],
+  );
+  return JSON.stringify([[...new Set(conditions)], differing.map(({ rule, text }) => [rule, text]), isRepeat(found)]);
 }
 
-function differsAt({ rule, facts, result }: RuleUse, mistake: UsualMistake): boolean {
-  return rule.id === mistake.rule && !isSame(versionOf(rule, mistake.text).evaluate(facts), result);
+function isRepeat({ kind, before, event }: Found): boolean {
+  return kind.counted?.(before).some((sender) => sender === event.from) === true;
+}
+
+function whyOf(found: Found, answer: string): string {
+  const { why } = found.kind;
+  const text = typeof why === 'function' ? why(outcomeOf(found)) : typeof why === 'string' ? why : why[answer];
+  const repeat = isRepeat(found) && strings.isCountedAlready(withNames(found, String(found.event.from)));
+  return joined([repeat, present(text, `reason for ${answer}`)]);
 }
 
 function* questionAt(found: Found, answer: string, differing: readonly UsualMistake[]): Pieces<Posed> {
   const { kind, protocol, scenario, trace, first, process, uses } = found;
-  const why = typeof kind.why === 'string' ? kind.why : kind.why(outcomeOf(found));
   const mistakes: Mistake[] = [];
   for (const mistake of differing) {
     const run = yield* watch(scenario, protocol, { first, changes: { [mistake.rule]: mistake.text } });
@@ -127,7 +136,7 @@ function* questionAt(found: Found, answer: string, differing: readonly UsualMist
     form: formOf(found),
     answer,
     mistakes,
-    reasons: [{ says: why }, ...reasonsFrom(found, uses)],
+    reasons: [{ says: whyOf(found, answer) }, ...reasonsFrom(found, uses)],
   };
 }
 
@@ -148,16 +157,9 @@ function cardsOf(found: Found): readonly Card[] {
       value: value instanceof Object && 'cells' in value ? value : withNames(found, wordsOf(value)),
     })),
   });
-  const own = card(process, kind.knows?.(outcome) ?? factsOf(found));
+  const own = card(process, kind.knows(outcome));
   if (event.kind === 'receive') return [card(strings.from(event.type, event.from), kind.carries?.(outcome)), own];
   return found.protocol.logicalClock ? [own] : [card(strings.timeout), own];
-}
-
-function factsOf({ protocol, uses }: Found): Given {
-  const { rule, facts } = present(uses.at(-1), 'use of a rule');
-  return Object.fromEntries(
-    listed(protocol, rule).facts.map(({ name, type, meaning }) => [meaning, wordsOf(facts[name], type)]),
-  );
 }
 
 function formOf({ kind, protocol, scenario }: Found): Form {

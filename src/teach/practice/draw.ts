@@ -18,6 +18,8 @@ import type { PracticeTopic } from './topics.ts';
 const MIN_RUNS = 6;
 /** Settings that lack an outcome in so many runs are a bug. */
 const MAX_RUNS = 1_000;
+/** The cases that are tried for one that a usual mistake gets wrong. */
+const MAX_TRIES = 4;
 /** A sheet draws a question again this often if it already has the same. */
 const REDRAWS = 4;
 
@@ -34,13 +36,19 @@ export function* drawQuestion(protocol: ProtocolDefinition, kind: QuestionKind, 
     const found = yield* source.casesIn(randomScenario(dice.oneOf(kind.settings), protocol, dice));
     cases.push(...found.filter((one) => outcome === undefined || one.outcome === outcome));
   }
-  return { ...(yield* chooseCase(cases, dice).question()), kind: kind.id, seed };
+  const tricky = cases.filter(({ traps }) => traps > 0);
+  for (let tries = 1; ; tries += 1) {
+    const posed = yield* chooseCase(tricky.length > 0 ? tricky : cases, dice).question();
+    // A case with two reasons for its answer has traps, but no single mistake gets it wrong.
+    if (posed.mistakes.length > 0 || tricky.length === 0 || tries === MAX_TRIES)
+      return { ...posed, kind: kind.id, seed };
+  }
 }
 
-/** A pattern counts by the mistakes that it exposes, not by how often it occurs: most steps of a run are routine. */
+/** A pattern counts by its traps, not by how often it occurs: most steps of a run are routine. */
 function chooseCase(cases: readonly Case[], dice: Dice): Case {
   const examples = [...new Map(cases.map((one) => [one.pattern, one])).values()];
-  const weights = examples.map(({ mistakes }) => (1 + mistakes) * (1 + mistakes));
+  const weights = examples.map(({ traps }) => 1 + traps);
   const { pattern } = present(dice.weighted(examples, weights), 'pattern');
   return dice.oneOf(cases.filter((one) => one.pattern === pattern));
 }
@@ -56,7 +64,7 @@ export function* drawSheet(
   { protocol, kinds }: PracticeTopic,
   seed: number,
   count: number,
-  who = '',
+  who: string,
 ): Pieces<readonly Question[]> {
   const dice = new Dice(seed);
   const order = Array.from({ length: Math.ceil(count / kinds.length) }, (_, round) =>

@@ -4,6 +4,7 @@ import { list } from '#language';
 import * as strings from '#strings/practice.ts';
 import { present } from '../../core/base/assert.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
+import type { RuleUse } from '../../core/rules/rule.ts';
 import type { PictureKind } from '../../core/sim/protocol/practice.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import type { Scenario } from '../../core/sim/scenario.ts';
@@ -13,7 +14,7 @@ import { joinChoices, joinFields } from './answers.ts';
 import type { Source } from './case.ts';
 import { byLetter, firstStamps, letteredEvents } from './lettered-events.ts';
 import type { LetteredEvent, Mistake, Posed } from './question.ts';
-import { reasonsFrom, usualMistakes } from './usual-mistakes.ts';
+import { decidesOtherwise, reasonsFrom, type UsualMistake, usualMistakes } from './usual-mistakes.ts';
 import { type Watched, watch } from './watch.ts';
 
 /** More do not fit a phone. */
@@ -26,6 +27,7 @@ interface Diagram extends Watched {
   readonly events: readonly LetteredEvent[];
 }
 
+/** A diagram counts as a trap only if every usual mistake shows in it. */
 export function timestampsSource(protocol: ProtocolDefinition, kind: PictureKind): Source {
   return {
     outcomes: [],
@@ -34,7 +36,7 @@ export function timestampsSource(protocol: ProtocolDefinition, kind: PictureKind
       return diagrams.map((one) => ({
         outcome: '',
         pattern: '',
-        mistakes: 0,
+        traps: Number(mistakesIn(one).every((mistake) => decidesOtherwise(mistake, usesIn(one)))),
         question: () => askTimestamps(one, kind),
       }));
     },
@@ -52,7 +54,7 @@ export function concurrentSource(protocol: ProtocolDefinition, kind: PictureKind
           .map((marked) => ({
             outcome: '',
             pattern: '',
-            mistakes: 0,
+            traps: 0,
             question: () => askConcurrent(diagram, marked, kind),
           })),
       );
@@ -73,6 +75,18 @@ function* diagramsOf(scenario: Scenario, protocol: ProtocolDefinition): Pieces<r
   });
 }
 
+function usesAt({ steps }: Diagram, { event }: LetteredEvent): readonly RuleUse[] {
+  return steps.find(({ end }) => event < end)?.uses ?? [];
+}
+
+function usesIn(diagram: Diagram): readonly RuleUse[] {
+  return diagram.events.flatMap((event) => usesAt(diagram, event));
+}
+
+function mistakesIn(diagram: Diagram): readonly UsualMistake[] {
+  return usualMistakes(diagram.protocol, [...new Set(usesIn(diagram).map(({ rule }) => rule))]);
+}
+
 function commonParts({ scenario, protocol, trace, events }: Diagram, kind: PictureKind, marked?: string) {
   const last = present(events.at(-1), 'event').event;
   return {
@@ -88,7 +102,7 @@ function commonParts({ scenario, protocol, trace, events }: Diagram, kind: Pictu
 }
 
 function* askTimestamps(diagram: Diagram, kind: PictureKind): Pieces<Posed> {
-  const { scenario, protocol, steps, events } = diagram;
+  const { scenario, protocol, events } = diagram;
   const labels = byLetter(events).map(({ letter }) => letter);
   const answerIn = (trace: Trace) =>
     joinFields(
@@ -96,17 +110,16 @@ function* askTimestamps(diagram: Diagram, kind: PictureKind): Pieces<Posed> {
       byLetter(letteredEvents(trace, firstStamps(trace, events.length))).map(({ stamp }) => stamp),
     );
   const answer = answerIn(diagram.trace);
-  const usesAt = ({ event }: LetteredEvent) => steps.find(({ end }) => event < end)?.uses ?? [];
-  const rules = [...new Set(events.flatMap(usesAt).map(({ rule }) => rule))];
   const mistakes: Mistake[] = [];
-  for (const mistake of usualMistakes(protocol, rules)) {
+  for (const mistake of mistakesIn(diagram)) {
     const { trace } = yield* watch({ ...scenario, rules: { [mistake.rule]: mistake.text } }, protocol);
     if (answerIn(trace) !== answer) mistakes.push({ ...mistake, answer: answerIn(trace) });
   }
   const reasons = events.flatMap((event) =>
-    reasonsFrom(diagram, usesAt(event).slice(0, 1)).map((one) => ({
+    reasonsFrom(diagram, usesAt(diagram, event).slice(0, 1)).map((one) => ({
       ...one,
       says: `${event.letter}: ${one.says}`,
+      isRule: false,
       legend: '',
     })),
   );

@@ -29,7 +29,7 @@ export function historySource(protocol: ProtocolDefinition, kind: PictureKind): 
         {
           outcome: answer,
           pattern: '',
-          mistakes: 0,
+          traps: 0,
           question: () => askHistory({ scenario, protocol }, operations, answer, kind),
         },
       ];

@@ -58,9 +58,9 @@ export interface Choice {
 
 export interface Reason {
   readonly says: string;
-  /** Of a rule that is a condition. */
-  readonly isMet?: boolean | undefined;
-  /** The values that decided, as a true statement. */
+  /** It is quoted, because a condition that is not met must not read as a fact. */
+  readonly isRule?: boolean;
+  /** The values that decided, as a true statement, and a condition's result. */
   readonly working?: string;
   /** What the names in `working` mean. */
   readonly legend?: string;

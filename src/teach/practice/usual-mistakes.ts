@@ -5,8 +5,9 @@ import { present } from '../../core/base/assert.ts';
 import type { Type, Value } from '../../core/language/expression.ts';
 import { rulesOf } from '../../core/rules/listing.ts';
 import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
-import type { RuleDefinition, RuleUse } from '../../core/rules/rule.ts';
+import { type RuleDefinition, type RuleUse, versionOf } from '../../core/rules/rule.ts';
 import { isSameRule, mistakesOf } from '../../core/sim/changes/rule-changes.ts';
+import { isSame } from '../../core/sim/engine/difference.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol.ts';
 import { withNames } from '../../story/names.ts';
 import type { Mistake, Question, Reason } from './question.ts';
@@ -33,7 +34,14 @@ export function usualMistakes(protocol: ProtocolDefinition, rules: readonly Rule
   });
 }
 
-/** One for each rule. A rule that was used for one value after the other has no single verdict. */
+export function decidesOtherwise(mistake: UsualMistake, uses: readonly RuleUse[]): boolean {
+  return uses.some(
+    ({ rule, facts, result }) =>
+      rule.id === mistake.rule && !isSame(versionOf(rule, mistake.text).evaluate(facts), result),
+  );
+}
+
+/** One for each rule. A rule that was used for one value after the other has no single result. */
 export function reasonsFrom(run: Pick<Question, 'scenario' | 'protocol'>, uses: readonly RuleUse[]): readonly Reason[] {
   return [...new Set(uses.map(({ rule }) => rule))].map((rule) => {
     const { says, facts } = listed(run.protocol, rule);
@@ -43,16 +51,13 @@ export function reasonsFrom(run: Pick<Question, 'scenario' | 'protocol'>, uses: 
     const words: readonly string[] = working.match(/\w+/g) ?? [];
     return {
       says,
-      isMet: typeof result === 'boolean' && own.length === 1 ? result : undefined,
-      working: withNames(run, working),
+      isRule: true,
+      working:
+        withNames(run, working) +
+        (typeof result === 'boolean' && own.length === 1 ? ` → ${result ? strings.met : strings.notMet}` : ''),
       legend: facts.flatMap(({ name, meaning }) => (words.includes(name) ? `${name}: ${meaning}` : [])).join(' · '),
     };
   });
-}
-
-/** A condition that is not met must not read as a fact. */
-export function verdictOf({ isMet }: Reason): string | undefined {
-  return isMet === undefined ? undefined : isMet ? strings.conditionMet : strings.conditionNotMet;
 }
 
 /** A value for the page, in its language. */

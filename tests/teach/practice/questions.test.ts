@@ -161,6 +161,18 @@ it('chooses yes and no equally often', async () => {
   expect(Math.abs(answers.filter((answer) => answer === 'yes').length - 100)).toBeLessThan(20);
 });
 
+it('asks for the timestamps of diagrams in which the larger number is now the own, now the received', async () => {
+  const { protocol, kinds } = await loadPractice('lamport');
+  const kind = kinds.find(({ id }) => id === 'timestamps');
+  const titles = Array.from({ length: 20 }, (_, seed) =>
+    atOnce(drawQuestion(protocol, kind, seed)).mistakes.map(({ title }) => title),
+  );
+  const both = titles.filter(
+    (one) => one.includes('Ignore its own counter') && one.includes('Ignore the number in a message'),
+  );
+  expect(both.length).toBeGreaterThan(15);
+});
+
 it('names the mistake behind each wrong vector', async () => {
   const { protocol, kinds } = await loadPractice('vector');
   const { cards, mistakes } = atOnce(drawQuestion(protocol, kinds[0], 1));

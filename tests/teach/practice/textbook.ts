@@ -102,8 +102,8 @@ const quorum: Record<string, Solver> = {
 const lease: Record<string, Solver> = {
   grant: (own) => number(own['clock now']) > number(own['last granted or renewed at']) + number(own['time to live']),
   'valid-until': (own, message) =>
-    `${number(own['clock when it asked']) + number(message['time to live']) - number(own['most drift during one lease']) - number(own['safety margin'])} ms`,
-  renew: (own, message, sender) => own.holder === sender && own['last token'] === message.token,
+    `${number(own['clock when it asked']) + number(message['time to live']) - number(own['its clock may fall behind by']) - number(own['extra safety margin'])} ms`,
+  renew: (own, message, sender) => own['running lease'] === sender && own['last token'] === message.token,
   'check-token': (own, message) => number(message.token) >= number(own['highest token seen']),
   'check-version': (own, message) => own.version === message['version that the client read'],
 };

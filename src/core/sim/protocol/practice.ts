@@ -38,16 +38,18 @@ export interface DecisionKind<State = unknown, Event = unknown> extends Kind {
   readonly rules: readonly Rule[];
   /** Texts name processes by id. */
   asks(process: ProcessId): string;
-  /** What the rules are for. A fixed text must hold in every case. */
-  readonly why: string | ((step: Outcome<State, Event>) => string);
+  /** What the rules are for: one text that holds in every case, or one for each choice. */
+  readonly why: string | Readonly<Record<string, string>> | ((step: Outcome<State, Event>) => string);
   /** The answers to press, from value to words, or the type of one to type. Defaults to yes and no. */
   readonly takes?: Readonly<Record<string, string>> | 'number' | 'time' | 'list';
   /** Whether the question fits this step. */
   where?(step: Situation<State, Event>): boolean;
-  /** The process's state, as far as the answer depends on it. Defaults to the facts of the last rule. */
-  knows?(step: Situation<State, Event>): Given;
+  /** The process's state, as far as the answer depends on it. */
+  knows(step: Situation<State, Event>): Given;
   /** The same of the message. */
   carries?(step: Situation<State, Event>): Given;
+  /** Where a process counts messages: the senders so far. A second message from one of them is a trap. */
+  counted?(before: State): readonly ProcessId[];
   /** Reads what the process did. Defaults to the result of the last rule. */
   answer?(step: Outcome<State, Event>): Value | undefined;
   /** For a typed answer that is mostly the same: this is true of half of the questions. */

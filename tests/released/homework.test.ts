@@ -1,0 +1,60 @@
+/** Homework that is out keeps its questions, and what was handed in keeps its marks (docs/rules.md). */
+import { afterAll, expect, it, vi } from 'vitest';
+import { cellText, readSheets } from '../../src/app/lessons/answers/answer-sheet.ts';
+import { markAgain } from '../../src/app/practice/homework-sheet.ts';
+import { FakeStorage } from '../support/fake-tab.ts';
+import { studentsQuestions } from '../support/homework.ts';
+import { released } from './released.ts';
+
+vi.mock('../../src/scheduling/scheduler.ts', async () => ({
+  schedule: (await import('../../src/core/base/at-once.ts')).atOnce,
+}));
+afterAll(() => void vi.unstubAllGlobals());
+
+const [sheet] = (await readSheets(released('practice/handed-in.link'))).sheets;
+const cellsOf = async (one) => {
+  const marked = await markAgain(one);
+  return marked.steps.map(({ step }) => cellText(marked, step));
+};
+const CELLS = JSON.parse(released('practice/marks.json'));
+
+it.each(Object.entries<string[]>(JSON.parse(released('practice/questions.json'))))(
+  'homework on %s has the same questions and keys',
+  async (topic, questions) => {
+    const kinds = [...new Set(questions.map((one) => one.split(' ')[0]))];
+    expect(await studentsQuestions(topic, kinds)).toEqual(questions);
+  },
+);
+
+it('marks a handed-in sheet as it was marked', async () => {
+  expect(CELLS).toEqual(['right', expect.stringMatching(/^wrong/), 'right', 'skipped']);
+  expect(await cellsOf(sheet)).toEqual(CELLS);
+});
+
+it('computes the marks, whatever the sheet says of them', async () => {
+  expect(await cellsOf({ ...sheet, steps: sheet.steps.map((one) => ({ ...one, solved: !one.solved })) })).toEqual(
+    CELLS,
+  );
+});
+
+it('keeps the marks of answers to other questions, and says that they are not checked', async () => {
+  const unchecked = [
+    'right (not checked)',
+    expect.stringMatching(/^no: .* \(not checked\)$/),
+    'right (not checked)',
+    'skipped',
+  ];
+  expect(await cellsOf({ ...sheet, learner: 'Bob' })).toEqual(unchecked);
+  expect(await cellsOf({ ...sheet, homework: sheet.homework.replace('vote', 'withdrawn') })).toEqual(unchecked);
+});
+
+it('reads stored progress and homework', async () => {
+  vi.stubGlobal('localStorage', Object.assign(new FakeStorage(), JSON.parse(released('practice/local-storage.json'))));
+  vi.stubGlobal('location', { search: '' });
+  const { marksOf } = await import('../../src/app/practice/progress.ts');
+  const { storedRecords } = await import('../../src/app/practice/homework-record.ts');
+  const { homeworkSheet } = await import('../../src/app/practice/homework-sheet.ts');
+  const homework = { topic: 'raft', kinds: ['vote', 'log'], count: 4, seed: 123456 };
+  expect(marksOf('raft', 'vote')).toEqual([false]);
+  expect(storedRecords(homework).map((one) => homeworkSheet(homework, one))).toEqual([sheet]);
+});
