@@ -324,6 +324,17 @@ describe.each(chosen)('%s', (_, start) => {
       ).toBe(true);
   });
 
+  it('gives a student the same homework as Node, and takes the answer', async () => {
+    const homework = { topic: 'raft', kinds: ['log'], count: 2, seed: 123456 };
+    const [first] = atOnce(drawHomework(await loadPractice('raft'), homework, 'Ann'));
+    await engine.open(`${address}?student=Ann${homeworkAddress(homework)}`);
+    await hand.press('main input');
+    await hand.write(first.answer);
+    await hand.press('button', /^Check$/);
+    await hand.find('button', /^Next question$/);
+    expect(await hand.text('main')).toContain('1 of 2 answered, 1 right');
+  });
+
   it('answers a goal with a run, and then with a never', async () => {
     const logs = ['initial S1 term=8 log=5,7', 'initial S2 term=8 log=5,8'];
     await open(linkOf(['raft processes=2 clients=0 duration=2s', ...logs, 'goal "S1.role = leader"'], 0).slice(2));
@@ -336,16 +347,6 @@ describe.each(chosen)('%s', (_, start) => {
     await says('S1.log changes from [5,7] to [5,8]');
     await hand.press('[role="dialog"] button', /^Search without that/);
     await says('Never within this budget');
-  });
-
-  it('gives a student the same homework as Node, and takes the answer', async () => {
-    const homework = { topic: 'raft', kinds: ['log'], count: 2, seed: 123456 };
-    const [first] = atOnce(drawHomework(await loadPractice('raft'), homework, 'Ann'));
-    await engine.open(`${address}?student=Ann${homeworkAddress(homework)}`);
-    await hand.press('main input');
-    await hand.write(first.answer);
-    await hand.press('button', /^Check$/);
-    await hand.until('the mark', `document.querySelector('main').textContent.includes('1 of 2 answered, 1 right')`);
   });
 
   it('runs a dropped Go program to the same hash as Node', async ({ skip }) => {

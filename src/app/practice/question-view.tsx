@@ -10,7 +10,7 @@ import { pictureLines } from '../../teach/practice/question-text.ts';
 import { drawnLayer } from '../../views/shapes.tsx';
 import controls from '../../views/ui/controls.module.css';
 import { langOf } from '../../views/ui/english-only.tsx';
-import { useSize } from '../../views/ui/use-size.ts';
+import { useMediaQuery } from '../browser/use-media-query.ts';
 import { AnswerForm } from './answer-form.tsx';
 import { Explanation } from './explanation.tsx';
 import styles from './practice.module.css';
@@ -81,11 +81,11 @@ export function QuestionView({ question, given, onAnswer, canGiveUp = false, nex
 }
 
 function QuestionPicture({ question, isAnswered }: { readonly question: Question; readonly isAnswered: boolean }) {
-  const frame = useRef<HTMLDivElement>(null);
-  const { width = 0 } = useSize(frame) ?? {};
-  const drawing = useMemo(() => questionPicture(question, width, isAnswered), [question, width, isAnswered]);
+  // A measured width would come a frame late, and move the answer under the pointer.
+  const isWide = useMediaQuery('(min-width: 700px)');
+  const drawing = useMemo(() => questionPicture(question, isWide, isAnswered), [question, isWide, isAnswered]);
   return (
-    <div ref={frame} className={styles.picture}>
+    <div className={styles.picture}>
       <svg
         viewBox={`0 0 ${drawing.width} ${drawing.height}`}
         width={drawing.width * MAX_SCALE[question.picture.kind]}

@@ -10,13 +10,10 @@ import { shortHistory } from '../../draw/history/short-history.ts';
 import { nameOf } from '../../story/names.ts';
 import type { Picture, Question } from '../../teach/practice/question.ts';
 
-/** Cards stand above each other in less than this width, px. */
-const SIDE_BY_SIDE = 600;
-
-/** The page scales the picture to `width`. */
-export function questionPicture(question: Question, width: number, isAnswered: boolean): Drawing {
+/** `isWide`: there is room for two cards side by side. */
+export function questionPicture(question: Question, isWide: boolean, isAnswered: boolean): Drawing {
   const { picture, cards } = question;
-  if (picture.kind === 'cards') return drawGivenCards(cards, width >= SIDE_BY_SIDE);
+  if (picture.kind === 'cards') return drawGivenCards(cards, isWide);
   if (picture.kind === 'events') return drawEvents(question, picture, isAnswered);
   return shortHistory(question, picture.operations, isAnswered ? picture.verdict : undefined);
 }

@@ -69,7 +69,7 @@ function paragraph(text: string, style = ''): string {
 
 function questionHtml(question: Question): string {
   const { situation, note, asks, form } = question;
-  const drawing = questionPicture(question, PAGE_WIDTH, false);
+  const drawing = questionPicture(question, true, false);
   const svg = printSvg(drawing, fileTheme('light'), pictureLines(question).join(' '));
   const width = `width:${Math.round(drawing.width * PICTURE_SCALE)}px;max-width:100%;height:auto;`;
   return [

@@ -119,14 +119,14 @@ describe.each(kinds)('$name', ({ protocol, kind }) => {
 
   it('draws the same picture whatever the answer is, with every word whole and inside', () => {
     for (const question of questions())
-      for (const width of [340, 800]) {
-        const drawing = questionPicture(question, width, false);
+      for (const isWide of [false, true]) {
+        const drawing = questionPicture(question, isWide, false);
         const { events, marked, showsStamps } = question.picture;
         const blind = events?.map((one) =>
           showsStamps && one.letter !== marked ? one : { ...one, stamp: one.stamp.replace(/\d+/g, '9') },
         );
         const picture = { ...question.picture, events: blind, verdict: undefined };
-        expect(questionPicture({ ...question, picture, answer: '', reasons: [], mistakes: [] }, width, false)).toEqual(
+        expect(questionPicture({ ...question, picture, answer: '', reasons: [], mistakes: [] }, isWide, false)).toEqual(
           drawing,
         );
         expect(textsOf(drawing).filter(({ text, box }) => text.includes('…') || box.x < 0)).toEqual([]);

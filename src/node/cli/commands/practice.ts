@@ -1,4 +1,5 @@
 import { atOnce } from '../../../core/base/at-once.ts';
+import { msText } from '../../../core/base/words.ts';
 import { printText } from '../../../core/scenario/print.ts';
 import { drawVariant, MAX_VARIANTS, worksheet } from '../../../media/practice/worksheet.ts';
 import { answerWords } from '../../../teach/practice/answers.ts';
@@ -49,6 +50,7 @@ async function openTopic(name: string | undefined): Promise<PracticeTopic> {
 }
 
 function asJson(question: Question): Record<'text' | 'scenario' | 'answer', string> {
-  const { scenario, protocol, form, answer } = question;
+  const { protocol, form, answer, at } = question;
+  const scenario = { ...question.scenario, notes: `The question is about the time ${msText(at)}.` };
   return { text: questionText(question), scenario: printText(scenario, protocol), answer: answerWords(form, answer) };
 }
