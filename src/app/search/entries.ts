@@ -199,6 +199,7 @@ function practiceEntries(): readonly Entry[] {
       title: practiceStrings.homeworkAndWorksheets,
       about: practiceStrings.aboutHomework,
       words: practiceStrings.teacherWords,
+      aliases: ['homework', 'worksheet'],
       target: practiceAddress('teach'),
     },
     ...contents.protocols

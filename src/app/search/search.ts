@@ -45,8 +45,9 @@ const POSSIBILITY_WEIGHTS = { ...QUESTION_WEIGHTS, question: 1.3 };
 const REQUESTED_KINDS: readonly Kind[] = ['lesson', 'exercise', 'puzzle', 'practice'];
 const REQUESTED_WEIGHT = 1.8;
 
-/** For a big idea whose whole name is typed. Otherwise its words, such as "partition", seldom ask for it. */
-const NAMED_IDEA_WEIGHT = 1.4;
+/** These come first if their whole name is typed. Otherwise their words, such as "partition", seldom ask for them. */
+const NAMED_KINDS: readonly Kind[] = ['idea', 'practice'];
+const NAMED_WEIGHT = 1.4;
 
 /** The weight of two words that stand together, relative to one word. */
 const PHRASE_WEIGHT = 0.7;
@@ -122,7 +123,7 @@ function rank(query: readonly QueryWord[], index: SearchIndex, kindWeights: type
       (1 + NAME_BONUS * named) *
       (1 + TOPIC_BONUS * support) *
       (1 + NAMED_TOPIC_BONUS * (namedTopics.get(entry.topic) ?? 0));
-    const kindWeight = entry.kind === 'idea' && named === 1 ? NAMED_IDEA_WEIGHT : kindWeights[entry.kind];
+    const kindWeight = NAMED_KINDS.includes(entry.kind) && named === 1 ? NAMED_WEIGHT : kindWeights[entry.kind];
     const isRequested = requested.includes(entry.kind) && words.every(({ matches }) => matches.has(entry));
     return {
       entry,

@@ -137,5 +137,5 @@ export const kinds: readonly QuestionKind[] = [
     knows: ({ before }) => ({ ...quorumsOf(before), ...earlierAnswers(before) }),
     carries: ({ event }) => entryIn(event),
   }),
-  { id: 'history', title: 'Judging a history', picture: 'history', settings: histories },
+  { id: 'history', title: 'Linearizable histories', picture: 'history', settings: histories },
 ];

@@ -58,7 +58,7 @@ export const SHARE_WORDS: Readonly<Record<string, string>> = {
   'share-slides': 'slides slide slideshow deck PowerPoint pptx ppt Keynote',
   'share-film': 'GIF GIFs video videos movie film MP4 WebM',
   'share-embed': 'embed embedding iframe',
-  'share-handout': 'handout handouts print printout printable PDF worksheet',
+  'share-handout': 'handout handouts print printout printable PDF',
 };
 
 /** Words that go with any tab of Share, and are not its subject. */
