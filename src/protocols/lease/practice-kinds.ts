@@ -42,8 +42,7 @@ export function grantQuestion(protocol: string): QuestionKind {
     settings: leaseSettings(protocol),
     on: 'Acquire',
     rules: [mayGrant],
-    asks: (store) =>
-      `The lease was last with another client, which has not released it. Does the ${store} grant it now?`,
+    asks: (store) => `The sender does not hold the lease, and nobody has released it. Does the ${store} grant it now?`,
     why: ({ before: { deadline }, event }) =>
       event.reading.monotonic > deadline
         ? `The last lease ended at ${msText(deadline)}, so it has no holder any more.`

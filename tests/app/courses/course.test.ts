@@ -35,7 +35,8 @@ async function embedded(window: object, stored = {}) {
   const page = await openPage(stored, '?embed', window);
   expect(await page.visit(`#/lesson/${NAME}`)).toBe('workbench');
   const lessons = await import('../../../src/app/lessons/lessons.ts');
-  const { reportLesson, useCourse } = await import('../../../src/app/lessons/report/report-lesson.ts');
+  const { reportLesson } = await import('../../../src/app/lessons/report/report-lesson.ts');
+  const { useCourse } = await import('../../../src/app/lessons/report/report-to-course.ts');
   const { advance } = await import('../../../src/core/sim/engine/simulation.ts');
   vi.useFakeTimers();
   return {

@@ -15,9 +15,9 @@ import { textbookAnswer } from './textbook.ts';
 const DRAWS = 24;
 
 const topics = await Promise.all(protocols.filter(({ listing }) => listing).map(({ id }) => loadPractice(id)));
-const kinds = topics.flatMap(({ protocol, kinds }) =>
-  kinds.map((kind) => ({ name: `${protocol.id}/${kind.id}`, protocol, kind })),
-);
+const kinds = topics
+  .filter(Boolean)
+  .flatMap(({ protocol, kinds }) => kinds.map((kind) => ({ name: `${protocol.id}/${kind.id}`, protocol, kind })));
 const textsOf = ({ layers }) => layers.flatMap(({ shapes }) => shapes).filter(({ kind }) => kind === 'text');
 
 it('every protocol with rules has practice', () => {
