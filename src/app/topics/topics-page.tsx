@@ -40,14 +40,15 @@ export function TopicsPage() {
         <>
           <LessonPath progress={progress} />
           <BigIdeas />
-          <a className={`${styles.entry} ${styles.puzzles}`} href="#/puzzles">
-            <strong>{puzzleStrings.puzzles}</strong>
-            <span>{puzzleStrings.introduction}</span>
-          </a>
-          <a className={`${styles.entry} ${styles.puzzles}`} href={practiceAddress()}>
-            <strong>{practiceStrings.practice}</strong>
-            <span>{practiceStrings.introduction}</span>
-          </a>
+          <div className={styles.ways}>
+            <a className={`${styles.entry} ${styles.way}`} href={practiceAddress()}>
+              <strong>{practiceStrings.practiceQuestions}</strong>
+            </a>
+            <a className={`${styles.entry} ${styles.way}`} href="#/puzzles">
+              <strong>{puzzleStrings.puzzles}</strong>
+              <span>{puzzleStrings.introduction}</span>
+            </a>
+          </div>
           <div className={styles.sections}>
             {overview.map((section) => (
               <Section key={section.title} section={section} progress={progress} />

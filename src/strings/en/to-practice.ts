@@ -2,6 +2,7 @@
 
 export const practice = 'Practice';
 export const introduction = 'Be the process: answer questions from random runs, as many as you like.';
+export const practiceQuestions = 'Practice questions';
 export const searchWords = 'quiz, test yourself, exam questions, revision, drill';
 export const homeworkAndWorksheets = 'Homework and worksheets';
 export const aboutHomework = 'Random questions for each student, marked automatically or printed with a key.';

@@ -1,0 +1,80 @@
+/** Homework, from the teacher's link to the table and the LMS. */
+import { readFileSync } from 'node:fs';
+import { unzipSync } from 'fflate';
+import { expect, expectClean, test } from './lab.ts';
+import { vectorsOn } from './vectors.ts';
+
+async function chooseHomework(page): Promise<string> {
+  await page.goto('./#/practice/teach/vector');
+  for (const name of [/Sending/, /All timestamps/, /Concurrent/]) await page.getByRole('checkbox', { name }).uncheck();
+  await page.getByRole('combobox', { name: 'Questions' }).selectOption('2');
+  const link = page.getByRole('textbox', { name: 'Link for the students' });
+  const chosen = await link.inputValue();
+  await page.reload();
+  await expect(link).toHaveValue(chosen);
+  return chosen;
+}
+
+test('homework goes from a link to the teacher’s table, on a phone', async ({ page }, info) => {
+  const link = await chooseHomework(page);
+  await expect(page.getByText('This is not a secure exam.')).toBeVisible();
+  await expect(page.frameLocator('iframe').getByRole('heading', { name: /^Key to .* variant B$/ })).toBeAttached();
+  await expectClean(page);
+
+  await page.setViewportSize({ width: 360, height: 700 });
+  await page.goto(link);
+  await page.getByRole('textbox', { name: /Your name/ }).fill('Ann Lee');
+  await page.getByRole('button', { name: 'Start' }).click();
+  await page.getByRole('textbox').fill((await vectorsOn(page)).right.join(' '));
+  await page.getByRole('button', { name: 'Check' }).click();
+  await page.reload();
+  await page.getByRole('button', { name: 'Another student' }).click();
+  await page.getByRole('button', { name: 'Continue as Ann Lee' }).click();
+  await page.getByRole('textbox', { name: 'Your answer' }).fill('9 9 9');
+  await page.getByRole('button', { name: 'Check' }).click();
+  await expectClean(page);
+  await page.getByRole('button', { name: 'Finish' }).click();
+  await page.getByRole('button', { name: 'Hand in' }).click();
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a file' }).click();
+  await (await saving).saveAs(info.outputPath('ann.txt'));
+
+  await page.goto('./#/practice/marks');
+  await page.locator('input[type="file"]').setInputFiles(info.outputPath('ann.txt'));
+  await expect(page.getByRole('row', { name: /Ann Lee/ })).toHaveText(
+    /^Ann Lee✓ right✗ wrong: \[9,9,9] \(key: \[.*]\)1 of 2$/,
+  );
+  await expectClean(page);
+});
+
+test('in an LMS, the student’s id chooses the questions, and the LMS hears the score', async ({ page }, info) => {
+  await chooseHomework(page);
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Package for an LMS' }).click();
+  await (await saving).saveAs(info.outputPath('homework.zip'));
+  const zip = unzipSync(readFileSync(info.outputPath('homework.zip')));
+  await page.route('**/lms/**', (route) => {
+    const name = new URL(route.request().url()).pathname.split('/').at(-1) ?? '';
+    if (name === 'scorm12.js') return route.fulfill({ path: 'node_modules/scorm-again/dist/scorm12.min.js' });
+    const player = `<!doctype html><title>LMS</title><script src="scorm12.js"></script>
+      <script>
+        window.API = new Scorm12API({ autocommit: false });
+        API.loadFromJSON({ core: { student_id: 'u4711' }, suspend_data: sessionStorage.getItem('saved') ?? '' });
+      </script>
+      <iframe title="Homework" width="1000" height="800" src="index.html"></iframe>`;
+    return route.fulfill({ contentType: 'text/html', body: zip[name] ? Buffer.from(zip[name]) : player });
+  });
+  await page.goto('./lms/player');
+  const homework = page.frameLocator('iframe');
+  const result = () => page.evaluate("API.cmi.core.score.raw + ' ' + API.cmi.core.lesson_status");
+  await homework.getByRole('textbox', { name: 'Your answer' }).fill((await vectorsOn(homework)).right.join(' '));
+  await homework.getByRole('button', { name: 'Check' }).click();
+  await expect.poll(result).toBe('50 incomplete');
+
+  await page.evaluate("sessionStorage.setItem('saved', API.cmi.suspend_data)");
+  await page.reload();
+  await expect(homework.getByText('u4711: 1 of 2 answered, 1 right')).toBeVisible();
+  await homework.getByRole('textbox', { name: 'Your answer' }).fill('9 9 9');
+  await homework.getByRole('button', { name: 'Check' }).click();
+  await expect.poll(result).toBe('50 completed');
+});
