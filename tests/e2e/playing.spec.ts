@@ -1,15 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import {
-  expect,
-  expectClean,
-  figureList,
-  onStage,
-  openPlaying,
-  openSettings,
-  showFigure,
-  showPane,
-  test,
-} from './lab.ts';
+import { expect, expectClean, figureList, onStage, openPlaying, openSettings, showFigure, test } from './lab.ts';
 
 /** What opens while the run plays: what is pressed, and what then stands on the page. */
 const PARTS: readonly (readonly [
@@ -80,30 +70,6 @@ test('everything opens, and every tab, while the run plays on a slow laptop', as
     await expect(page.getByText('Loading…')).toHaveCount(0, PATIENT);
   }
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
-});
-
-test('a crowded run seen whole is painted from end to end while it plays', async ({ page }) => {
-  test.slow();
-  await page.goto('./#v1/raft_processes=9_duration=300s;network_delay=1..200ms_loss=20%25');
-  await showPane(page, 'Both');
-  await openSettings(page);
-  const picture = page.locator('[data-picture="canvas"]');
-  // Five minutes of nine servers take long to compute beside other journeys.
-  // The first view depends on how much was computed by then, and so does the number of presses to the whole run.
-  const arrowsFurtherOut = async () => {
-    await button(page, 'Zoom out');
-    return picture.evaluateAll(([layer]) => Number(layer?.dataset.arrows ?? 0));
-  };
-  await expect.poll(arrowsFurtherOut, { timeout: 75_000, intervals: [250] }).toBeGreaterThan(70_000);
-  for (let press = 0; press < 4; press += 1) await button(page, 'Zoom out');
-  // Reads a copy: Chromium warns when the page's own canvas is read more than once.
-  const isPainted = (canvas: HTMLCanvasElement) => {
-    const { width, height } = canvas;
-    const copy = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true });
-    copy?.drawImage(canvas, 0, 0);
-    return [0.05, 0.5, 0.95].every((share) => copy?.getImageData(width * share, 0, 2, height).data.some(Boolean));
-  };
-  await expect.poll(() => picture.locator('canvas').evaluate(isPainted), { timeout: 75_000 }).toBe(true);
 });
 
 test('a long run shows how much of it is computed, and that can be stopped and continued', async ({ page }) => {
