@@ -306,6 +306,8 @@ test('an import of more runs than there is room for pushes out none, and says wh
     .setInputFiles('src/protocols/truetime/lessons/waiting-out-uncertainty.lesson');
   await expect(page.getByRole('status')).toContainText('1 run imported.');
   await page.goto(linkOf(['raft seed=500']));
+  // The pictures in the list show an S3 each.
+  await expect(page.getByLabel('Files with runs')).toHaveCount(0);
   await crash(page, 'S3');
   await expect.poll(async () => (await keptTexts(page))[0]).toContain('crash S3');
   expect((await keptTexts(page)).slice(2)).toEqual(texts.slice(0, -1));
