@@ -49,7 +49,7 @@ export function openHomework(homework: Homework): OpenHomework {
   const begin = (name: string) => {
     store.setState({ name: name.trim().slice(0, MAX_NAME_LENGTH), answers: {} });
     add({});
-    // For a reload, and for Back from a run.
+    // The history entry keeps the name, so that a reload or Back does not ask for it again.
     if (!isInCourse()) replaceAddress(location.href, { student: name });
   };
   const known: unknown = history.state?.student ?? new URLSearchParams(location.search).get('student');

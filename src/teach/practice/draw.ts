@@ -39,7 +39,7 @@ export function* drawQuestion(protocol: ProtocolDefinition, kind: QuestionKind, 
   const tricky = cases.filter(({ traps }) => traps > 0);
   for (let tries = 1; ; tries += 1) {
     const posed = yield* chooseCase(tricky.length > 0 ? tricky : cases, dice).question();
-    // A case with two reasons for its answer has traps, but no single mistake gets it wrong.
+    // If two rules each give the answer, a mistake in only one of them does not change it. Such a case is drawn again.
     if (posed.mistakes.length > 0 || tricky.length === 0 || tries === MAX_TRIES)
       return { ...posed, kind: kind.id, seed };
   }

@@ -80,7 +80,7 @@ export interface Outcome<State, Event> extends Situation<State, Event> {
 
 /** Declares a question. `State` is that of the machine that has the rules, and `Event` the message named by `on`. */
 export function decision<State = unknown, Event = unknown>(kind: DecisionKind<State, Event>): QuestionKind {
-  // It is only given steps that use its rules, and those have its state and its event.
+  // The cast is safe: a question only sees steps that use its rules, and those have this `State` and `Event`.
   return kind as DecisionKind;
 }
 
@@ -90,6 +90,6 @@ export function fieldOf(events: readonly TraceEvent[], name: string, ...path: re
     if (event.kind === 'send' && event.type === name) return [event.payload];
     return event.kind === 'step' && event.name === name ? [event.detail] : [];
   });
-  // The question's author knows the field.
+  // Payloads have no static type here, so the caller states the type of the field.
   return path.reduce<unknown>((part, field) => (part as Facts | undefined)?.[field], found) as Value | undefined;
 }
