@@ -30,7 +30,7 @@ const GARBLED = /undefined|NaN|Infinity|\[object|Lightcone bug/;
 const MOST_WORK = 1_000_000;
 
 /** These give reasons, and were written for the original rules. */
-const NARRATION = ['tell', 'outcome', 'waitsFor', 'whyHarmless', 'whyImpossibleStart', 'sceneCaption'];
+const NARRATION = ['tell', 'outcome', 'waitsFor', 'whyImpossibleStart', 'sceneCaption'];
 const forbidden = Object.fromEntries(NARRATION.map((hook) => [hook, () => expect.unreachable(`${hook} is asked`)]));
 
 function hasDifference(run, from, to) {

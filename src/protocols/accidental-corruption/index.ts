@@ -10,7 +10,7 @@ import { outcome } from './outcome.ts';
 import { timeProcess } from './process.ts';
 import { scene, sceneCaption } from './scene.ts';
 import { tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const accidentalCorruption = defineProtocol({
   id: 'accidental-corruption',
@@ -47,7 +47,6 @@ export const accidentalCorruption = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   readsClock: true,
   roles: { resting: 'following', collecting: { title: 'collects answers', tone: 'seeking' }, server: 'neutral' },

@@ -4,7 +4,6 @@ import { count, timeText } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   type Measure,
   type ProcessId,
   type RunSoFar,
@@ -67,24 +66,4 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   return isCollecting
     ? { text, needs: servers.filter((id) => !offers.some(({ server }) => server === id)) }
     : undefined;
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { scenario, trace }: EndedRun,
-): string | undefined {
-  const [client, ...servers] = scenario.processes;
-  if (fault.kind === 'duplicate' && effect !== 'none')
-    return `${client} uses at most one answer from each server in a round.`;
-  const later = stepsIn('accept', trace).filter(({ at }) => at > world.at);
-  const hasFailed = trace.steps('undecided', world.events).length > 0 || later.some(isOutOfBound);
-  if (later.length === 0 || hasFailed || scenario.flaws.length > 0) return undefined;
-  if ('process' in fault && fault.process === client)
-    return fault.kind === 'skew' ? `${client} uses its own time of day only for the range check.` : undefined;
-  const fewest = later.reduce((least, { detail }) => Math.min(least, detail.servers.length), Infinity);
-  return effect === 'none' || fewest === servers.length
-    ? undefined
-    : `At least ${fewest} of ${servers.length} servers agree in every later decision, which is a majority.`;
 }

@@ -11,7 +11,7 @@ import { outcome } from './outcome.ts';
 import { agreement, validity } from './reliability.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const broadcast = defineProtocol({
   id: 'broadcast',
@@ -49,7 +49,6 @@ export const broadcast = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   prompts: () => PROMPTS,
   roles: { member: 'following' },

@@ -3,9 +3,6 @@
 import { joined, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
-  type EventId,
-  eventsOfKind,
-  type Fault,
   type Job,
   type Measure,
   type ProcessId,
@@ -109,34 +106,4 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
     text: joined([holds, `${isComing ? 'A' : 'No'} copy of "${due.text}" is on its way to ${process}.`]),
     needs: others,
   };
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { scenario, trace }: EndedRun,
-): string | undefined {
-  if (fault.kind === 'skew') return 'No member reads the time of day.';
-  if (fault.kind === 'duplicate' && !scenario.flaws.includes('deliver-every-copy'))
-    return 'A member ignores a message that it has received before.';
-  const later = stepsIn('deliver', trace).filter(({ at }) => at >= world.at);
-  if (effect === 'none' || !['drop', 'cut', 'partition', 'isolate'].includes(fault.kind)) return undefined;
-  const lost = eventsOfKind(trace, 'lost').filter(
-    (id) =>
-      trace.at(id) >= world.at && ('message' in fault ? trace.address(id) === fault.message : trace.word(id) === 'cut'),
-  );
-  const relayed = later.find(({ id, detail }) => {
-    const carries = (event: EventId) => idOf(Object(trace.extra(trace.cause(event)))) === detail.id;
-    return (
-      trace.word(trace.cause(id)) === 'Relay' &&
-      carries(id) &&
-      lost.some((one) => trace.to(one) === trace.lane(id) && carries(one))
-    );
-  });
-  if (relayed) return `${relayed.process} gets "${relayed.detail.text}" through a relay.`;
-  const read = new Set(stepsIn('deliver', trace).map(({ id, detail }) => `${trace.lane(id)} ${detail.id}`));
-  const areSpare =
-    lost.length > 0 && lost.every((id) => read.has(`${trace.to(id)} ${idOf(Object(trace.extra(trace.cause(id))))}`));
-  return areSpare ? 'Only spare copies are lost: their receivers deliver those messages all the same.' : undefined;
 }

@@ -3,7 +3,6 @@
 import { own } from '../../core/base/own.ts';
 import { count, joined, listOf } from '../../core/base/words.ts';
 import {
-  type Fault,
   type Job,
   type Measure,
   type OutcomeTelling,
@@ -14,7 +13,6 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { takesAway } from '../common/leader.ts';
 import { traitorsIn } from './lies.ts';
 import { general } from './machine.ts';
 import { keyOf, stepsIn, type Value } from './messages.ts';
@@ -122,18 +120,6 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
     ]),
     needs,
   };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  if (stepsIn('decide', run.trace).filter(({ at }) => at < fault.at).length === world.processes.length)
-    return 'Every general has already decided.';
-  if (fault.kind === 'duplicate') return 'A general counts each report only once.';
-  if (effect === 'none' || fault.kind === 'corrupt') return undefined;
-  if (hasOnlyLies(run.trace)) return 'Every message that is sent still arrives in time.';
-  const senders = unheard(world, run.scenario.processes);
-  const isMissed =
-    'message' in fault ? senders.some((id) => fault.message.startsWith(`${id}-`)) : takesAway(fault, senders);
-  return isMissed ? 'A general waits only until its round ends, and counts a missing message as retreat.' : undefined;
 }
 
 /** The senders of the oral messages without which one of the generals has decided. */

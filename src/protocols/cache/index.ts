@@ -10,7 +10,7 @@ import { flaws, options, PAPER } from './options.ts';
 import { orderPlot } from './order-plot.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, whyHarmless } from './work.ts';
+import { measures, outcome, waitsFor } from './work.ts';
 
 export const cache = defineProtocol({
   id: 'cache',
@@ -60,7 +60,6 @@ export const cache = defineProtocol({
   outcome,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   operations: ['read', 'write'],
   roles: { cache: { says: 'is a cache', tone: 'following' }, database: 'neutral' },

@@ -1,18 +1,15 @@
 /** What the cache is for: fewer database reads, without old values that stay. */
 import { count, joined } from '../../core/base/words.ts';
-import type { Fault, Measure, OutcomeTelling, ProcessId, RunSoFar, Wait, World } from '../../core/sim/define.ts';
+import type { Measure, OutcomeTelling, ProcessId, RunSoFar, Wait, World } from '../../core/sim/define.ts';
 import { eventsOfKind, stateIn } from '../../core/sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
-import { damageCount, diskMeasure, shareOf, tellResent, typeHitBy } from '../common/request-words.ts';
-import { stoppedBy } from '../common/store-work.ts';
+import { damageCount, diskMeasure, shareOf } from '../common/request-words.ts';
 import { cacheIn, cacheServer } from './cache-server.ts';
 import { CACHE, DATABASE } from './cast.ts';
 import { database } from './database.ts';
 import { itemText, sendBehind } from './history.ts';
 import { messageAt, stepsIn, type Value } from './messages.ts';
 import { type StaleItem, staleItems, tellRemedy, tellStale } from './stale.ts';
-
-const SECOND_DELETE = 'A second delete can cause a miss, but never an old value.';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { trace } = run;
@@ -120,38 +117,4 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
     default:
       return undefined;
   }
-}
-
-export function whyHarmless(fault: Fault, effect: string, _: World, { scenario, trace }: RunSoFar): string | undefined {
-  const type = typeHitBy(fault, trace);
-  if (fault.kind === 'skew') return 'No process reads the time of day.';
-  if (fault.kind === 'duplicate') {
-    if (type === 'Delete') return SECOND_DELETE;
-    if (['Hit', 'Miss', 'Row', 'Committed'].includes(type ?? ''))
-      return 'A client ignores an answer that it no longer waits for.';
-    if (type === 'Update') return `${DATABASE} commits each write only once.`;
-    if (type === 'Set' && !scenario.flaws.includes('no-lease')) return 'A lease allows at most one set.';
-  }
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'drop' && type === 'Set') return `A set carries only a copy of a value from ${DATABASE}.`;
-  const laterSteps = <Name extends 'refuse' | 'delete' | 'bypass'>(name: Name) =>
-    stepsIn(name, trace).filter(({ at }) => at >= fault.at);
-  if (type === 'Set' && laterSteps('refuse').length > 0) return `${CACHE} refuses a set whose lease has ended.`;
-  if (type === 'Delete' && laterSteps('delete').some(({ detail }) => detail.by === DATABASE))
-    return `${DATABASE} sends its own delete for each write, until ${CACHE} confirms it.`;
-  if (type === 'Ack')
-    return 'message' in fault && fault.message.startsWith(`${CACHE}-${DATABASE}.`)
-      ? `${DATABASE} repeats a delete until it is confirmed. ${SECOND_DELETE}`
-      : `${CACHE} has already acted: this message only confirms it.`;
-  const hidesCache =
-    stoppedBy(fault)?.process === CACHE ||
-    (fault.kind === 'drop' && ['Get', 'Hit', 'Miss', 'Wait'].includes(type ?? ''));
-  if (hidesCache && laterSteps('bypass').some(({ detail }) => detail.after === 'get'))
-    return `A reader without an answer from ${CACHE} asks ${DATABASE}.`;
-  if (fault.kind === 'crash' && fault.process === DATABASE) return `${DATABASE} keeps its data on disk.`;
-  if ((fault.kind === 'crash' || fault.kind === 'wipe') && fault.process === CACHE)
-    return `${CACHE} holds only copies of values from ${DATABASE}.`;
-  if (fault.kind === 'pause' && fault.until !== undefined)
-    return `Messages for ${fault.process} wait until it runs again.`;
-  return tellResent(fault, trace);
 }

@@ -1,8 +1,7 @@
 /** Why a chain stands still, and why some faults do not stop it. */
 
-import { count, joined, listOf, roundedLength } from '../../core/base/words.ts';
+import { count, joined, listOf } from '../../core/base/words.ts';
 import {
-  type Fault,
   inReach,
   isCut,
   type ProcessId,
@@ -13,14 +12,12 @@ import {
   type World,
   withStatus,
 } from '../../core/sim/define.ts';
-import { typeHitBy } from '../common/request-words.ts';
 import { clientIn } from '../common/retries.ts';
 import { type Call, storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { isUp, stoppedBy } from '../common/store-work.ts';
+import { isUp } from '../common/store-work.ts';
 import { type Configuration, chainOf, isController, predecessorOf, tailOf } from './configuration.ts';
 import { controlPlane, leads } from './control-plane.ts';
 import { decidedChain } from './decided-chain.ts';
-import { stepsIn } from './messages.ts';
 import { hasLease, takesReads } from './reads.ts';
 import { serverIn } from './server.ts';
 import { inProcess, isSynced, type ServerState, successorIn } from './state.ts';
@@ -161,41 +158,6 @@ function tellQuery({ self, asking, configuration }: ServerState, world: World): 
     `${self.id} waits for the tail to say which ${query.key} is committed.`,
     tellObstacles(world, self.id, [tail.self.id]) || tellNoLease(tail, world),
   ]);
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind === 'skew') return 'Leases and timeouts use the monotonic clock, which does not jump.';
-  const type = typeHitBy(fault, trace);
-  if (fault.kind === 'duplicate' && type === 'Update') return 'Updates are numbered, so a server takes each only once.';
-  if (fault.kind === 'duplicate' && type === 'Request')
-    return 'Requests are numbered, so a copy causes no second write.';
-  const changes = stepsIn('configure', trace).filter(({ process, at }) => isController(process) && at > world.at);
-  if (fault.kind === 'drop' && effect === 'absorbed' && (type === 'Heartbeat' || type === 'Alive'))
-    return 'Heartbeats repeat, and each one that is answered renews the lease.';
-  if (fault.kind === 'wipe') {
-    const sync = stepsIn('sync', trace, { process: fault.process }).find(({ at }) => at > fault.at);
-    return sync?.detail.last
-      ? `${fault.process} gets ${count(sync.detail.last, 'update')} from the chain before it serves again.`
-      : undefined;
-  }
-  const stop = stoppedBy(fault);
-  if (stop === undefined) return undefined;
-  const { process, until } = stop;
-  const controllers = controllersIn(world);
-  if (isController(process)) {
-    const others = controllers.filter((id) => id !== process);
-    const most = Math.max(0, ...withStatus(world, 'up', others).map((id) => inReach(world, id, others).length));
-    return 2 * most > controllers.length
-      ? `${most} of ${controllers.length} controllers are still a majority.`
-      : undefined;
-  }
-  if (effect === 'none' || !chainOf(decidedChain(world)).includes(process)) return undefined;
-  const removal = changes.find(({ detail }) => !detail.chain.includes(process));
-  if (removal !== undefined && removal.at <= until)
-    return `${removal.process} takes ${process} out of the chain after ${roundedLength(removal.at - world.at)}.`;
-  return removal === undefined && until < trace.at(trace.length - 1)
-    ? `${process} comes back and keeps its place in the chain.`
-    : undefined;
 }
 
 function controllersIn({ processes }: World): readonly ProcessId[] {

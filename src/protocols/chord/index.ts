@@ -11,7 +11,7 @@ import { measures, outcome, work } from './outcome.ts';
 import { scene } from './scene.ts';
 import type { Stored } from './state.ts';
 import { tell } from './tell.ts';
-import { waitsFor, whyHarmless } from './waits.ts';
+import { waitsFor } from './waits.ts';
 
 export const chord = defineProtocol({
   id: 'chord',
@@ -51,7 +51,6 @@ export const chord = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   prompts: () => [{ name: 'join', title: 'Join the ring', event: { type: 'join' } }],
   options,
   ownOperations,

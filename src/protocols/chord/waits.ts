@@ -1,9 +1,6 @@
 /** What a node or a lookup waits for, and why the ring survives some faults. */
-import { roundedLength } from '../../core/base/words.ts';
-import { type Fault, type ProcessId, type RunSoFar, stateIn, type Wait, type World } from '../../core/sim/define.ts';
+import { type ProcessId, type RunSoFar, stateIn, type Wait, type World } from '../../core/sim/define.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { stoppedBy } from '../common/store-work.ts';
-import { stepsIn } from './messages.ts';
 import { node } from './node.ts';
 
 export const { tellClient, clientWait } = storeClients({
@@ -22,23 +19,4 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   if (asked !== null) return { text: `${process} waits for ${asked} to name its neighbours.`, needs: [asked] };
   if (challenger === null) return undefined;
   return { text: `${process} waits for a sign of life from its predecessor ${predecessor}.`, needs: [predecessor] };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind === 'wipe' && stateIn(node, world, fault.process)?.status === 'member')
-    return 'In this model, a node with an empty disk gets back the pointers that it had at the start.';
-  const stop = stoppedBy(fault);
-  if (stop === undefined || effect === 'none') return undefined;
-  const skip = stepsIn('successors', trace).find(
-    ({ id, at, detail }) =>
-      at > world.at &&
-      at <= stop.until &&
-      detail.before === stop.process &&
-      detail.successors.length > 0 &&
-      detail.successors[0] !== stop.process &&
-      trace.kind(trace.cause(id)) === 'timer',
-  );
-  return (
-    skip && `After ${roundedLength(skip.at - world.at)}, ${skip.process} skips ${stop.process} by its successor list.`
-  );
 }

@@ -11,7 +11,6 @@ import type {
   ProtocolSpec,
   RunSoFar,
   Trace,
-  TrueTime,
   Wait,
   Work,
 } from '../../core/sim/define.ts';
@@ -31,23 +30,11 @@ interface Opinion extends Span<Belief> {
 const CHANCE = 0.15;
 
 /** The first `observerCount` processes watch the others. */
-export function detectionHooks(
-  observerCount = Infinity,
-): Required<Pick<ProtocolSpec, 'work' | 'measures' | 'whyHarmless'>> {
+export function detectionHooks(observerCount = Infinity): Required<Pick<ProtocolSpec, 'work' | 'measures'>> {
   const observersOf = ({ scenario }: RunSoFar) => scenario.processes.slice(0, observerCount);
   return {
     work: (_world, run) => [watching(run.trace, observersOf(run)), ...noticing(opinionsOf(run, observersOf(run)))],
     measures: (_world, run) => measures(run),
-    whyHarmless: (fault, effect, _world, run) => {
-      if (fault.kind === 'crash') return tellCrash(fault.process, fault.at, opinionsOf(run, observersOf(run)));
-      if (fault.kind === 'wipe') return strings.noDiskNeeded;
-      const silences =
-        run.scenario.flaws.length === 0 &&
-        ['pause', 'cut', 'isolate', 'partition', 'drop', 'delay'].includes(fault.kind);
-      return silences && effect !== 'none' && falseSuspicions(run.trace).length === 0
-        ? strings.noLongSilence
-        : undefined;
-    },
   };
 }
 
@@ -157,19 +144,4 @@ function measures(run: RunSoFar): readonly Measure[] {
       cost: { value: time, tolerance: CHANCE * time, kind: 'harm' },
     },
   ];
-}
-
-function tellCrash(process: ProcessId, at: TrueTime, opinions: readonly Opinion[]): string | undefined {
-  if (opinions.every(({ subject }) => subject !== process)) return strings.detectorIsDown(process);
-  const begun = opinions.filter(({ subject, from }) => subject === process && from === at);
-  const noticed = begun.filter(({ state, after }) => state === 'late' && after === 'down');
-  if (noticed.length > 0) {
-    const last = Math.max(...noticed.map(({ until }) => until));
-    return strings.noticedBy(
-      noticed.map(({ observer }) => observer),
-      roundedLength(last - at),
-    );
-  }
-  const isMissed = begun.length > 0 && begun.every(({ state, after }) => state === 'late' && after === 'up');
-  return isMissed ? strings.backUnnoticed(process) : undefined;
 }

@@ -1,7 +1,6 @@
 /** Work, waits and reasons for servers whose leader needs a majority. A working leader is up and in touch with one. */
 import * as strings from '#strings/cluster.ts';
 import {
-  type Fault,
   inReach,
   isCut,
   operationText,
@@ -112,31 +111,4 @@ export function clusterWait(
   return wait
     ? { ...wait, via }
     : { text: strings.waitsForAnswer(process, operationText(operation)), needs: forLeader?.needs ?? servers };
-}
-
-/** For a fault that takes servers out of reach. The cluster is that just after the fault. */
-export function whyMajority(cluster: Cluster, fault: Fault): string | undefined {
-  const { world, groupsOf } = cluster;
-  const best = bestPlaced(cluster);
-  if (best === undefined || lackOfMajority(cluster, best)) return undefined;
-  const [voters = []] = groupsOf(best);
-  const reached = inReach(world, best, voters);
-  if (
-    !takesAway(
-      fault,
-      voters.filter((id) => !reached.includes(id)),
-    )
-  )
-    return undefined;
-  return best === workingLeader(cluster)
-    ? strings.leaderKeepsMajority(best, reached.length, voters.length)
-    : strings.majorityRemains(reached.length, voters.length);
-}
-
-/** Whether the fault stops one of the processes, or cuts one of its links. */
-export function takesAway(fault: Fault, processes: readonly ProcessId[]): boolean {
-  const { kind } = fault;
-  if (kind === 'crash' || kind === 'pause' || kind === 'isolate') return processes.includes(fault.process);
-  const ends = kind === 'cut' ? [fault.from, fault.to] : kind === 'partition' ? fault.groups.flat() : [];
-  return ends.some((id) => processes.includes(id));
 }

@@ -1,6 +1,5 @@
 import { countWhile } from '../../core/base/count-while.ts';
 import type {
-  Fault,
   Job,
   Measure,
   OutcomeTelling,
@@ -12,7 +11,7 @@ import type {
   Work,
   World,
 } from '../../core/sim/define.ts';
-import { isUp, serviceWork, stoppedBy } from './store-work.ts';
+import { isUp, serviceWork } from './store-work.ts';
 
 /** From `at` on, a replica needs no update of `stream` up to `rank` any more. */
 export interface Progress {
@@ -97,19 +96,6 @@ export function replicaWait(process: ProcessId, world: World, replication: Repli
   const update = all.includes(process) && replication.updates.find((one) => arrivalOf(one, process) === Infinity);
   if (!update) return undefined;
   return { text: `${process} lacks ${update.name}.`, needs: all.filter((id) => arrivalOf(update, id) < Infinity) };
-}
-
-/** For a fault between replicas that costs their clients nothing. */
-export function whyStillAvailable(fault: Fault, effect: string, world: World): string | undefined {
-  const all = replicasIn(world);
-  const isBetween =
-    fault.kind === 'partition'
-      ? fault.groups.filter((group) => group.some((id) => all.includes(id))).length > 1
-      : fault.kind === 'cut' && all.includes(fault.from) && all.includes(fault.to);
-  const isAway = effect === 'absorbed' && all.includes(stoppedBy(fault)?.process ?? '');
-  return effect !== 'none' && (isBetween || isAway)
-    ? 'A replica answers its clients without asking the others.'
-    : undefined;
 }
 
 /** The replicas that have not crashed. Nothing is owed to the others. */

@@ -1,9 +1,7 @@
 /** Sentences on requests and their answers, for protocols whose clients are a `retryingClient`. */
 
-import { count, joined, roundedLength } from '../../core/base/words.ts';
-import type { ClientState, Fault, Measure, ProcessId, Tally, Trace, World } from '../../core/sim/define.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
-import { receivedSince } from './past-events.ts';
+import { count, joined } from '../../core/base/words.ts';
+import type { ClientState, Measure, ProcessId, Tally, World } from '../../core/sim/define.ts';
 import { clientIn } from './retries.ts';
 
 /** The state of a client that waits for an answer. */
@@ -44,27 +42,4 @@ export function diskMeasure(isLost: boolean): Measure {
     text: isLost ? 'lost' : 'kept',
     cost: { value: Number(isLost), kind: 'harm' },
   };
-}
-
-/** The type of the message that the fault aims at. */
-export function typeHitBy(fault: Fault, trace: Trace): string | undefined {
-  const send = 'message' in fault ? findSend(trace, fault.message) : undefined;
-  return send === undefined ? undefined : trace.word(send);
-}
-
-/** For a dropped message of which an equal one arrives. That may be a retry, or the answer to one. */
-export function tellResent(fault: Fault, trace: Trace): string | undefined {
-  const id = fault.kind === 'drop' ? findSend(trace, fault.message) : undefined;
-  const send = id === undefined ? undefined : trace.seen(id);
-  if (send?.kind !== 'send') return undefined;
-  const again = receivedSince(trace, send.to, send.type, send.at).find(
-    (one) =>
-      one.from === send.process &&
-      trace.number(one.id) > trace.number(send.id) &&
-      JSON.stringify(trace.extra(one.id)) === JSON.stringify(send.payload),
-  );
-  return (
-    again &&
-    `${send.process} later sends an equal message, and ${send.to} has it after ${roundedLength(trace.at(again.id) - send.at)}.`
-  );
 }

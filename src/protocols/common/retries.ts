@@ -4,16 +4,13 @@ import { asSentence } from '../../core/base/words.ts';
 import { tellGiveUp } from '../../core/sim/define/tell.ts';
 import {
   type ClientState,
-  type Fault,
   type OperationInput,
   operationText,
   type ProcessId,
-  type RunSoFar,
   type Telling,
   type TraceEvent,
   type World,
 } from '../../core/sim/define.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 
 export function clientIn<Memory>({ processes }: World, process: ProcessId): ClientState<Memory> | undefined {
@@ -40,10 +37,4 @@ export function tellRetry(event: TraceEvent, world: () => World, past: Trace): T
         weight: 'detail',
       }
     : undefined;
-}
-
-/** The type of the message that a fault loses or delays; empty for any other fault. */
-export function missedType(fault: Fault, { trace }: RunSoFar): string {
-  const send = fault.kind === 'drop' || fault.kind === 'delay' ? findSend(trace, fault.message) : undefined;
-  return send === undefined ? '' : trace.word(send);
 }

@@ -4,7 +4,6 @@ import * as strings from '#strings/logical-clocks.ts';
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   type Measure,
   type OutcomeTelling,
   type ProcessId,
@@ -124,27 +123,4 @@ export function measures(world: World, { scenario, trace }: EndedRun): readonly 
 
     ...clocks.sort((a, b) => b.hits - a.hits),
   ];
-}
-
-export function whyHarmless(fault: Fault, effect: string, _: World, { trace }: EndedRun): string | undefined {
-  if (fault.kind === 'skew' || (fault.kind === 'drift' && effect === 'none')) return strings.countsNoTime;
-  if (effect === 'none' || misordered(trace).length > 0) return undefined;
-  switch (fault.kind) {
-    case 'drift':
-      return strings.driftMovesEvents(fault.process);
-    case 'crash':
-    case 'pause':
-      return strings.standsStill(fault.process);
-    case 'delay':
-      return strings.lateIsHarmless;
-    case 'duplicate':
-      return trace.streams ? undefined : strings.copyIsAnEvent;
-    case 'drop':
-    case 'cut':
-    case 'isolate':
-    case 'partition':
-      return strings.lossOrdersNothing;
-    default:
-      return undefined;
-  }
 }

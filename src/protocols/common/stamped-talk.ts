@@ -39,7 +39,7 @@ import type { Micros } from '../../core/sim/scenario.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/sim/trace/logical-clock.ts';
 import type { Stamped } from './recent-stamps.ts';
 import { recentStamps, stampAt } from './recent-stamps.ts';
-import { measures, tellMishap, tellSetBack, whyHarmless, work } from './stamped-faults.ts';
+import { measures, tellMishap, tellSetBack, work } from './stamped-faults.ts';
 
 /** The rules of a logical clock, and how it speaks of itself. */
 export interface ClockRules<Value extends ClockValue> {
@@ -169,7 +169,6 @@ export function talkingProtocol<Value extends ClockValue>(
     logicalClock: clock.kind,
     work,
     measures,
-    whyHarmless,
     tell: (event, world, scenario, past) => {
       if (event.kind !== 'step' || event.name !== 'stamp')
         return tellMishap(event, world, past) ?? clock.tellFault?.(event, scenario, past);

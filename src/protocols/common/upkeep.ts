@@ -1,7 +1,6 @@
 /** Work and measures for protocols whose processes work by themselves, without clients’ requests. */
 import {
   type EventId,
-  type Fault,
   type Job,
   type Measure,
   type ProcessId,
@@ -50,8 +49,4 @@ export function countMeasure(name: string, value: number): Measure {
 
 export function harmMeasure(name: string, value: number): Measure {
   return { ...countMeasure(name, value), cost: { value, kind: 'harm' } };
-}
-
-export function isNetworkFault(fault: Fault): boolean {
-  return 'message' in fault || ['cut', 'partition', 'isolate', 'degrade'].includes(fault.kind);
 }

@@ -2,7 +2,6 @@
 
 import { count, listOf } from '../../core/base/words.ts';
 import {
-  type Fault,
   inReach,
   type Measure,
   type ProcessId,
@@ -10,16 +9,15 @@ import {
   stateIn,
   type Wait,
   type World,
-  withStatus,
 } from '../../core/sim/define.ts';
-import { roleIn, takesAway } from '../common/leader.ts';
-import { currentOperation, missedType } from '../common/retries.ts';
+import { roleIn } from '../common/leader.ts';
+import { currentOperation } from '../common/retries.ts';
 import { ballotText } from './ballot.ts';
 import { those } from './cast.ts';
 import { chosenValues } from './chosen.ts';
 import { stepsIn } from './messages.ts';
 import { proposer } from './proposer.ts';
-import { quorumsIn, quorumsOf } from './quorum.ts';
+import { quorumsOf } from './quorum.ts';
 
 export function measures(_world: World, run: RunSoFar): readonly Measure[] {
   const values = chosenValues(run).map(({ value }) => value);
@@ -62,24 +60,4 @@ function proposerWait(via: ProcessId, world: World): Wait | undefined {
     needs: state.acceptors.filter((id) => !answers.includes(id)),
     via,
   };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  if (effect === 'none') return undefined;
-  const { processes } = run.scenario;
-  const acceptors = those('acceptor', processes);
-  const quorum = quorumsIn(run.scenario).accepts;
-  if (fault.kind === 'duplicate') return 'Paxos counts no request, promise or acceptance twice.';
-  if ('message' in fault && those('learner', processes).some((id) => fault.message.includes(`-${id}.`)))
-    return 'A learner has no vote.';
-  if (['Prepare', 'Promise', 'Accept', 'Accepted'].includes(missedType(fault, run)))
-    return `A ballot needs ${quorum} of ${count(acceptors.length, 'acceptor')}, and a proposer that fails tries again.`;
-  if (takesAway(fault, those('learner', processes)) && fault.kind !== 'partition') return 'A learner has no vote.';
-  const reaches = withStatus(world, 'up', those('proposer', processes)).map(
-    (id) => inReach(world, id, acceptors).length,
-  );
-  const fewest = Math.min(...reaches);
-  if (takesAway(fault, acceptors) && fewest >= quorum && fewest < acceptors.length)
-    return `It leaves each running proposer at least ${fewest} of ${acceptors.length} acceptors, and a ballot needs ${quorum}.`;
-  return undefined;
 }

@@ -11,7 +11,7 @@ import { percentOf, positionsOf } from './placement.ts';
 import { scene } from './scene.ts';
 import { entriesOf, server } from './server.ts';
 import { tell } from './tell.ts';
-import { waitsFor, whyHarmless } from './waits.ts';
+import { waitsFor } from './waits.ts';
 
 export const consistentHashing = defineProtocol({
   id: 'consistent-hashing',
@@ -70,7 +70,6 @@ export const consistentHashing = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   prompts,
   options,
   operations: ['read', 'write'],

@@ -2,7 +2,6 @@
 
 import { joined, listOf } from '../../core/base/words.ts';
 import {
-  type Fault,
   type ProcessId,
   type RunSoFar,
   stateIn,
@@ -11,9 +10,7 @@ import {
   type Wait,
   type World,
 } from '../../core/sim/define.ts';
-import { typeHitBy } from '../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { stoppedBy } from '../common/store-work.ts';
 import { controller } from './controller.ts';
 import { isController } from './options.ts';
 import { server, serves } from './server.ts';
@@ -44,16 +41,4 @@ export function handoverWait(process: ProcessId, world: World): Wait | undefined
   const further = givers.map((id) => tellObstacles(world, id, stateIn(server, world, id)?.takers ?? []));
   const why = tellObstacles(world, process, givers) || further.find(Boolean);
   return { text: joined([`${process} waits for ${listOf(givers)} to report the handover done.`, why]) };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind === 'wipe' && !isController(fault.process))
-    return 'In this model, a server with an empty disk gets back the keys that it had at the start.';
-  const type = typeHitBy(fault, trace) ?? '';
-  if (effect !== 'none' && ['Move', 'Keys', 'Stored', 'Moved'].includes(type)) {
-    if (fault.kind === 'duplicate') return 'Each change has a number, so no key is taken over twice.';
-    if (fault.kind === 'drop') return 'The controller repeats its order until the handover is reported done.';
-  }
-  const isIdle = stateIn(controller, world, stoppedBy(fault)?.process)?.givers.length === 0;
-  return isIdle ? 'The controller holds no keys: it only changes the list of servers.' : undefined;
 }

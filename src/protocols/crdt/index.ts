@@ -16,7 +16,7 @@ import { replica } from './replica.ts';
 import { scene, sceneCaption } from './scene.ts';
 import { tell } from './tell.ts';
 import { LETTERS, tagText } from './types/ids.ts';
-import { waitsFor, whyHarmless } from './waits.ts';
+import { waitsFor } from './waits.ts';
 import { valuesOf } from './words.ts';
 
 const REPLICA_NAMES = LETTERS.map((letter, index) => [`S${index + 1}`, `Replica ${letter.toUpperCase()}`]);
@@ -65,7 +65,6 @@ export const crdt = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   operations: ['read', 'write'],
   ownOperations,

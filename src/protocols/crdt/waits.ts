@@ -1,8 +1,7 @@
 /** Which replica still lacks which update, and why a fault costs little. */
 
-import type { Fault, ProcessId, RunSoFar, Wait, World } from '../../core/sim/define.ts';
-import { type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
-import { typeHitBy } from '../common/request-words.ts';
+import type { ProcessId, RunSoFar, Wait, World } from '../../core/sim/define.ts';
+import { type Replication, replicaWait } from '../common/replication.ts';
 import { storeClients } from '../common/store-clients.ts';
 import { payloadAt, requestText, stepsIn, updateText } from './messages.ts';
 
@@ -30,21 +29,4 @@ export function replicationOf({ trace, scenario }: RunSoFar): Replication {
     })),
   );
   return { scenario, updates: read('update'), arrivals: [...read('apply'), ...merged] };
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { trace, scenario }: RunSoFar,
-): string | undefined {
-  if (fault.kind === 'skew') return 'Updates are ordered by logical time, not by the time of day.';
-  const type = typeHitBy(fault, trace);
-  if (fault.kind === 'duplicate' && type === 'State' && scenario.flaws.length === 0)
-    return 'Merging a state twice gives the same as merging it once.';
-  if (fault.kind === 'duplicate' && (type === 'Operations' || type === 'Request'))
-    return 'A replica knows a copy by its number, and applies it only once.';
-  if (fault.kind === 'drop' && effect !== 'none' && ['State', 'Operations', 'Sync'].includes(type ?? ''))
-    return 'Replicas regularly ask each other for what they lack.';
-  return whyStillAvailable(fault, effect, world);
 }

@@ -2,9 +2,6 @@
 
 import { timeText } from '../../core/base/words.ts';
 import {
-  type EventId,
-  eventsOfKind,
-  type Fault,
   inReach,
   type Job,
   type Measure,
@@ -18,16 +15,9 @@ import {
   type World,
 } from '../../core/sim/define.ts';
 import { isDownAtEnd, receivedSince } from '../common/past-events.ts';
-import {
-  damageCount,
-  diskMeasure,
-  tellAnswers,
-  tellResent,
-  typeHitBy,
-  waitingClient,
-} from '../common/request-words.ts';
+import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../common/request-words.ts';
 
-import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
+import { AUTHORITY } from './cast.ts';
 import { stepsIn } from './messages.ts';
 import { hasLostZone, oldAnswers } from './outcome.ts';
 import { resolver } from './resolver.ts';
@@ -90,19 +80,4 @@ function waitOfResolver(who: ProcessId, world: World, wanted?: string): Wait | u
       needs: [search.server],
     }
   );
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind === 'skew') return 'A time to live is counted on the monotonic clock, which does not jump.';
-  if (effect !== 'none') {
-    const isReply =
-      fault.kind === 'duplicate' && ['Referral', 'Answer', 'Result'].includes(typeHitBy(fault, trace) ?? '');
-    return isReply ? 'Each question has a number, and at most one answer to it counts.' : tellResent(fault, trace);
-  }
-  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate') return undefined;
-  const isDuring = (id: EventId) => trace.at(id) >= world.at && trace.at(id) <= (fault.until ?? Infinity);
-  const isAsked = eventsOfKind(trace, 'send').some((id) => isDuring(id) && trace.lanes[trace.to(id)] === fault.process);
-  const isSpared =
-    [ROOT, TOP_LEVEL, AUTHORITY].includes(fault.process) && !isAsked && trace.steps('answer').some(isDuring);
-  return isSpared ? `Nobody asks ${fault.process} in that time: what it said earlier is cached.` : undefined;
 }

@@ -1,8 +1,8 @@
 /** Each server reads its own clock, and needs no other for that. */
 
-import type { EndedRun, Fault, Measure, Work, World } from '../../core/sim/define.ts';
+import type { EndedRun, Measure, Work, World } from '../../core/sim/define.ts';
 import { amount } from '../../draw/scene/clocks/clock-track.ts';
-import { countMeasure, harmMeasure, isNetworkFault, runningWork } from '../common/upkeep.ts';
+import { countMeasure, harmMeasure, runningWork } from '../common/upkeep.ts';
 import { stepsIn } from './messages.ts';
 import { misses } from './monitors.ts';
 
@@ -26,11 +26,4 @@ export function measures({ processes, at }: World, { trace }: EndedRun): readonl
     countMeasure('The number of readings', readings.length),
     countMeasure('The number of messages received', trace.steps('heard').length),
   ];
-}
-
-export function whyHarmless(fault: Fault): string | undefined {
-  if (isNetworkFault(fault)) return 'No server sets its clock by a message.';
-  return fault.kind === 'crash' || fault.kind === 'pause'
-    ? `The clock of ${fault.process} runs on meanwhile.`
-    : undefined;
 }

@@ -1,8 +1,7 @@
 /** Which replica still lacks which update, and why a fault costs little. */
 
-import type { Fault, ProcessId, RunSoFar, Wait, World } from '../../core/sim/define.ts';
-import { type Progress, type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
-import { typeHitBy } from '../common/request-words.ts';
+import type { ProcessId, RunSoFar, Wait, World } from '../../core/sim/define.ts';
+import { type Progress, type Replication, replicaWait } from '../common/replication.ts';
 import { storeClients } from '../common/store-clients.ts';
 import { payloadAt, stepAt } from './messages.ts';
 
@@ -40,13 +39,4 @@ export function replicationOf({ trace, scenario }: RunSoFar): Replication {
       }
   }
   return { scenario, updates, arrivals };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind === 'skew') return 'Version vectors count writes, and do not use the time of day.';
-  const type = typeHitBy(fault, trace);
-  if (fault.kind === 'duplicate' && type === 'Put') return 'Requests are numbered, so a copy causes no second write.';
-  if (fault.kind === 'drop' && type === 'Sync' && effect !== 'none')
-    return 'Each round of gossip sends all data again.';
-  return whyStillAvailable(fault, effect, world);
 }

@@ -10,7 +10,7 @@ import { flaws, options, SOURCE } from './options.ts';
 import { phasesScene } from './phases-scene.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, outcome, waitsFor, work } from './work.ts';
 
 export const election = defineProtocol({
   id: 'election',
@@ -45,7 +45,6 @@ export const election = defineProtocol({
   outcome,
   measures,
   waitsFor,
-  whyHarmless,
   work,
   options,
   prompts: () => [{ name: 'elect', title: 'Start an election', event: { type: 'elect' } }],

@@ -6,7 +6,6 @@ import { count, joined, listOf, roundedLength } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   inReach,
   type Measure,
   type OutcomeTelling,
@@ -156,12 +155,4 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   return state.passed === null
     ? { text: `${process} waits for an OK from a higher node.`, needs: higherThan(state) }
     : { text: `${process} waits for the election to come round the ring.`, needs: processes };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  if (effect === 'none' || fault.kind !== 'crash' || runningNodes(world).length === 0) return undefined;
-  if (fault.until !== undefined) return undefined;
-  return run.scenario.options.algorithm === 'ring'
-    ? 'The ring skips a silent node, and needs no majority.'
-    : 'Bully takes a silent node for crashed, and needs no majority.';
 }

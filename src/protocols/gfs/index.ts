@@ -9,7 +9,7 @@ import { acknowledgedEverywhere, noStaleLocation, onePrimary, situations } from 
 import { flaws, isMaster, options, ownOperations, PAPER } from './options.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, outcome, waitsFor, work } from './work.ts';
 
 export const gfs = defineProtocol({
   id: 'gfs',
@@ -81,7 +81,6 @@ export const gfs = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   ownOperations,
   roles: {

@@ -2,7 +2,6 @@
 import { count, joined, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
-  type Fault,
   inReach,
   isCut,
   type Measure,
@@ -17,18 +16,17 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
-import { receivedSince, wipedAt } from '../common/past-events.ts';
-import { damageCount, shareOf, typeHitBy } from '../common/request-words.ts';
-import { isUp, stoppedBy } from '../common/store-work.ts';
+import { wipedAt } from '../common/past-events.ts';
+import { damageCount, shareOf } from '../common/request-words.ts';
+import { isUp } from '../common/store-work.ts';
 import { countMeasure } from '../common/upkeep.ts';
 import { holds, idOf, quoted, sift, slotsOf } from './chunk.ts';
 import { chunkserver } from './chunkserver.ts';
 import { chainOf, client } from './client.ts';
 import { missedBy, staleReads } from './history.ts';
 import { absent, available, confirmed, type Master, master } from './master.ts';
-import { type Locations, messageAt, payloadAt, stepsIn } from './messages.ts';
-import { isMaster, serversOf } from './options.ts';
+import { type Locations, stepsIn } from './messages.ts';
+import { isMaster } from './options.ts';
 
 export function work(_: World, run: RunSoFar): readonly Work[] {
   const jobs = operationJobs(run);
@@ -198,55 +196,4 @@ function waitOfMaster(state: Master): Wait | undefined {
   return absent(state).length > 0
     ? { text: `${id} waits for the lease of ${lease.primary} to expire.`, needs: absent(state) }
     : undefined;
-}
-
-/** For a fault that only shifts or interrupts a replica's heartbeats. */
-function tellUnnoticed(server: ProcessId, { scenario, trace }: RunSoFar): string | undefined {
-  const isNoticed =
-    stepsIn('suspect', trace).some(({ detail }) => detail.server === server) ||
-    stepsIn('grant', trace).some(({ detail }) => !detail.replicas.includes(server));
-  const isMasterFaulty = scenario.faults.some((one) => 'process' in one && isMaster(one.process));
-  return isNoticed || isMasterFaulty || !serversOf(scenario.processes).includes(server)
-    ? undefined
-    : `In this run, no gap in the heartbeats of ${server} is long enough for the master to stop listing it.`;
-}
-
-/** Whether this message was about a new version, which the master later sent to the same replica again. */
-function isVersionRepeated(address: string, trace: Trace): boolean {
-  const id = findSend(trace, address);
-  if (id === undefined) return false;
-  const lost = messageAt(trace, id);
-  if (lost?.type !== 'NewVersion' && lost?.type !== 'VersionStored') return false;
-  const replica = trace.lanes[lost.type === 'NewVersion' ? trace.to(id) : trace.lane(id)] ?? '';
-  return receivedSince(trace, replica, 'NewVersion', trace.at(id)).some((arrival) => {
-    const send = trace.cause(arrival.id);
-    return send > id && payloadAt('NewVersion', trace, send)?.version === lost.payload.version;
-  });
-}
-
-export function whyHarmless(fault: Fault, effect: string, _: World, run: RunSoFar): string | undefined {
-  if (effect === 'none') return undefined;
-  const { scenario, trace } = run;
-  const unnoticed = effect === 'absorbed' && 'process' in fault ? tellUnnoticed(fault.process, run) : undefined;
-  if (fault.kind === 'drift' || fault.kind === 'snooze') return unnoticed;
-  const stopped = stoppedBy(fault);
-  if (stopped) {
-    const isMeanwhile = ({ at }: { readonly at: number }) => at > fault.at && at < stopped.until;
-    if (isMaster(stopped.process))
-      return effect === 'absorbed' && [...stepsIn('appended', trace), ...stepsIn('read', trace)].some(isMeanwhile)
-        ? 'Clients cache the list of replicas, and no record passes through the master.'
-        : undefined;
-    const isLeftOut = stepsIn('grant', trace).some(
-      (one) => isMeanwhile(one) && !one.detail.replicas.includes(stopped.process),
-    );
-    return isLeftOut && scenario.processes.includes(stopped.process)
-      ? `The master grants a lease that leaves out ${stopped.process}.`
-      : unnoticed;
-  }
-  const type = fault.kind === 'drop' ? typeHitBy(fault, trace) : undefined;
-  if (type === 'Heartbeat' && effect === 'absorbed')
-    return 'The master keeps listing a replica until it has missed three heartbeats in a row.';
-  if (fault.kind === 'drop' && isVersionRepeated(fault.message, trace))
-    return 'The master repeats a new version that is not confirmed.';
-  return undefined;
 }

@@ -9,7 +9,7 @@ import { options } from './options.ts';
 import { curvePlot, modesPlot } from './plots.ts';
 import { scene } from './scene.ts';
 import { outcome, tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const gossip: ProtocolDefinition = defineProtocol({
   id: 'gossip',
@@ -23,7 +23,6 @@ export const gossip: ProtocolDefinition = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   figures: [
     'scene',
     { id: 'curve', title: 'Who knows', scene: curvePlot },

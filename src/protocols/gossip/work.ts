@@ -4,7 +4,6 @@ import { count, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   inReach,
   type Measure,
   type ProcessId,
@@ -15,7 +14,6 @@ import {
   type World,
 } from '../../core/sim/define.ts';
 import type { Job } from '../../core/sim/protocol/work.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
 import { countMeasure, runningWork } from '../common/upkeep.ts';
 import { hasStopped, knows, node } from './node.ts';
 import { roundAt } from './options.ts';
@@ -83,32 +81,4 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
       text: `${process} is in reach of ${count(reachable, 'node')} that can pass the rumor on, but partners are picked at random.`,
     };
   return { text: `${process} waits for a node that can pass the rumor on.`, needs };
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { scenario, trace }: EndedRun,
-): string | undefined {
-  if (fault.kind === 'skew' || effect === 'none') return undefined;
-  const informed = informedIn(world);
-  const later = trace.steps('learn', world.events);
-  if (informed.length === scenario.processes.length && later.length === 0) return 'Every node already knows the rumor.';
-  if (fault.kind === 'duplicate') return 'Hearing the rumor twice does no harm.';
-  if ('message' in fault) {
-    const [, to = ''] = fault.message.split(/[-.]/);
-    const learned = later.find((id) => trace.lanes[trace.lane(id)] === to);
-    if (fault.kind === 'drop' && learned !== undefined)
-      return `${to} hears the rumor from ${Object(trace.extra(learned)).from} in round ${roundAt(scenario, trace.at(learned))}.`;
-    const isRumor = trace.word(findSend(trace, fault.message) ?? 0) !== 'Pull';
-    return isRumor && informed.includes(to) ? `${to} already knows the rumor.` : undefined;
-  }
-  if (
-    fault.kind === 'crash' &&
-    informed.includes(fault.process) &&
-    later.some((id) => trace.at(id) < (fault.until ?? Infinity) && Object(trace.extra(id)).from !== fault.process)
-  )
-    return 'Other nodes pass the rumor on.';
-  return undefined;
 }

@@ -10,7 +10,7 @@ import { waterfallPlot } from './plot.ts';
 import { scene } from './scene.ts';
 import { server } from './server.ts';
 import { outcome, tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const headOfLineBlocking = defineProtocol({
   id: 'head-of-line-blocking',
@@ -56,7 +56,6 @@ export const headOfLineBlocking = defineProtocol({
   outcome,
   measures,
   waitsFor,
-  whyHarmless,
   work,
   options,
   timersFormerly: { pageTimeout: 'patience', requestTimeout: 'askAgain' },

@@ -3,7 +3,6 @@
 import { count, joined, roundedLength } from '../../core/base/words.ts';
 import {
   type EndedRun,
-  type Fault,
   type Job,
   type Measure,
   operationJobs,
@@ -78,19 +77,4 @@ export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFa
     ]),
     needs: [state.server],
   };
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { scenario, trace }: EndedRun,
-): string | undefined {
-  if (trace.operations.length === 0 || trace.operations.some(({ status }) => status !== 'ok')) return undefined;
-  if (trace.operations.every((one) => (one.return ?? Infinity) <= world.at)) return 'Loading has finished by then.';
-  if (effect === 'none' || scenario.flaws.length > 0) return undefined;
-  if (fault.kind === 'duplicate') return 'Copies are recognized by their numbers.';
-  return ['drop', 'cut', 'isolate', 'partition'].includes(fault.kind)
-    ? 'Unacknowledged requests and packets are sent again.'
-    : undefined;
 }

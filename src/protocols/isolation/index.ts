@@ -11,7 +11,7 @@ import { scene, sceneCaption } from './scene.ts';
 import { dataOf, nameOfTransaction } from './state.ts';
 import { database, initialData } from './store.ts';
 import { tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const isolation = defineProtocol({
   id: 'isolation',
@@ -72,7 +72,6 @@ export const isolation = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   operations: ['read', 'write'],
   ownOperations,

@@ -3,7 +3,6 @@
 import { abridged, listOf } from '../../core/base/words.ts';
 import {
   eventsOfKind,
-  type Fault,
   inReach,
   type Job,
   type Measure,
@@ -15,7 +14,7 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { damageCount, diskMeasure, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
+import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../common/request-words.ts';
 
 import { statementOf } from './client.ts';
 import { obstaclesOf } from './locks.ts';
@@ -85,12 +84,4 @@ export function waitsFor(who: ProcessId, world: World, { scenario: { processes }
   return lock && via
     ? { text: `${who} waits for the lock on ${short(lock.key)}, held by ${lock.holder}.`, needs: [lock.holder], via }
     : { text: `${who} waits for the answer to “${statementText(statementOf(request))}”.`, needs: processes };
-}
-
-export function whyHarmless(fault: Fault, effect: string, _: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind === 'skew') return 'The database orders transactions by a counter, not by a clock.';
-  if (effect === 'none') return undefined;
-  return fault.kind === 'duplicate'
-    ? 'Statements are numbered, so a copy does not count twice.'
-    : tellResent(fault, trace);
 }

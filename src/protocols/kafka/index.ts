@@ -18,7 +18,7 @@ import { measures, outcome, work } from './outcome.ts';
 import { storedOf } from './replica.ts';
 import { scene } from './scene.ts';
 import { sceneCaption, tell } from './tell.ts';
-import { waitsFor, whyHarmless } from './waits.ts';
+import { waitsFor } from './waits.ts';
 
 export const kafka = defineProtocol({
   id: 'kafka',
@@ -77,7 +77,6 @@ export const kafka = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   sceneCaption,
   options,
   operations: ['write', 'read'],

@@ -1,8 +1,7 @@
 /** What a record waits for, and why some faults do not stop it. */
 
-import { joined, listOf, roundedLength } from '../../core/base/words.ts';
+import { joined, listOf } from '../../core/base/words.ts';
 import {
-  type Fault,
   inReach,
   type ProcessId,
   type RunSoFar,
@@ -12,12 +11,10 @@ import {
   type Wait,
   type World,
 } from '../../core/sim/define.ts';
-import { typeHitBy } from '../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { isUp, type Outage, stoppedBy } from '../common/store-work.ts';
+import { isUp, type Outage } from '../common/store-work.ts';
 import { broker } from './broker.ts';
 import { controller } from './controller.ts';
-import { stepsIn } from './messages.ts';
 import { isController } from './options.ts';
 import type { Replica } from './replica.ts';
 
@@ -97,26 +94,4 @@ export function outageOf(world: World): Outage | undefined {
   return leader === undefined
     ? { text: 'The partition is offline.', reason: tellNoCandidate(world) || obstacles }
     : { text: 'No new record can be committed.', reason: tellBrokerWait(leader, world) || obstacles };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  const [control] = statesIn(controller, world);
-  const type = typeHitBy(fault, trace);
-  if (fault.kind === 'duplicate' && type === 'Produce' && control?.isIdempotent)
-    return 'With idempotence, the leader knows a copy by its sequence number.';
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'drop' && (type === 'Fetch' || type === 'FetchResponse'))
-    return 'A follower repeats a fetch that gets no answer.';
-  const stop = stoppedBy(fault);
-  if (stop === undefined) return undefined;
-  const { process, until } = stop;
-  if (isController(process)) return effect === 'absorbed' ? 'Records do not pass through the controller.' : undefined;
-  const isDuring = ({ at }: { readonly at: number }) => at > world.at && at <= until;
-  if (control?.partition.leader === process) {
-    const next = stepsIn('elect', trace).find(isDuring);
-    return next && `The controller elects ${next.detail.leader} after ${roundedLength(next.at - world.at)}.`;
-  }
-  if (!control?.partition.isr.includes(process)) return undefined;
-  const out = stepsIn('isr', trace).find((one) => isDuring(one) && !one.detail.isr.includes(process));
-  return out && `${process} is taken out of the in-sync set after ${roundedLength(out.at - world.at)}.`;
 }

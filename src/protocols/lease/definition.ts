@@ -24,7 +24,7 @@ import { keepsHolder, keepsToken, stableStore } from './store.ts';
 import { storeMachine } from './store-machine.ts';
 import { tell } from './tell.ts';
 import { marks, periods } from './timeline.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 /** The timers that the page and `explore` let run out early. The end of a lease is none of them. */
 const TIMERS = ['retry', 'renewEvery', 'interval', 'work', 'requestTimeout'];
@@ -124,7 +124,6 @@ const shared = {
   work,
   measures,
   waitsFor,
-  whyHarmless,
   scene,
   sceneCaption,
   figures: [{ id: 'timeline', title: 'Timeline', below: 'scene', formerly: ['leases'] }],

@@ -89,12 +89,6 @@ export const lostCount = 'The number of lost items';
 export const wrongCount = 'The number of duplicated or reordered items';
 export const forgedCount = 'The number of accepted fakes';
 export const receivedCount = 'The number of received items';
-export const onlyOutsider = (outsider: string, receiver: string) =>
-  `It hits only ${outsider}, whose own items ${receiver} ignores.`;
-export const sendsAgain = 'A reliable link sends an item again until it is acknowledged.';
-export const discardsCopies = 'A reliable link discards copies by their sequence numbers.';
-export const lacksKey = 'An authenticated link refuses messages that lack the right key.';
-export const restIsChance = 'Any other difference comes from random losses and delays.';
 export const countsAnew = (sender: string, receiver: string, number: number) =>
   `${sender} lost its disk and began to count from 1 again. ${receiver} accepts the new item ${number}.`;
 export const resent = 'resent';

@@ -5,7 +5,6 @@ import {
   type EndedRun,
   type EventId,
   eventsOfKind,
-  type Fault,
   type Measure,
   type OutcomeTelling,
   type ProcessId,
@@ -99,38 +98,6 @@ export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait 
   const awaited =
     run.trace.streams && itemsOf(world, run).find(({ fate }) => fate === 'missing' || fate === 'under way');
   return { text: awaited ? strings.awaitsItem(process, awaited.number) : strings.awaitsNext(process), needs: [sender] };
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  _world: World,
-  { scenario, trace }: EndedRun,
-): string | undefined {
-  const [sender = '', receiver = '', outsider] = scenario.processes;
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'corrupt')
-    return eventsOfKind(trace, 'lost').some((id) => trace.word(id) === 'refused') ? strings.lacksKey : undefined;
-  if (outsider !== undefined && fakesIn(trace) === 0 && targetsOf(fault).includes(outsider))
-    return joined([
-      strings.onlyOutsider(outsider, receiver),
-      trace.streams && scenario.network.loss > 0 && strings.restIsChance,
-    ]);
-  if (!trace.streams || scenario.flaws.length > 0 || targetsOf(fault).includes(outsider ?? '')) return undefined;
-  if (fault.kind === 'duplicate') return strings.discardsCopies;
-  const loses =
-    fault.kind === 'crash' ? fault.process !== sender : ['drop', 'cut', 'isolate', 'partition'].includes(fault.kind);
-  const crash = lastCrashOfSender(trace);
-  return loses && (crash < 0 || trace.at(crash) < fault.at) ? strings.sendsAgain : undefined;
-}
-
-/** The processes of which each is part of everything that the fault hits. */
-function targetsOf(fault: Fault): readonly string[] {
-  if ('process' in fault) return [fault.process];
-  if ('message' in fault) return fault.message.split(/[-.]/);
-  if (fault.kind === 'partition')
-    return fault.groups.length === 2 ? fault.groups.filter(({ length }) => length === 1).flat() : [];
-  return 'from' in fault ? [fault.from, fault.to] : [];
 }
 
 /** All items of the sender. Those that its crash has left undelivered are lost, once no copy is under way. */

@@ -11,7 +11,7 @@ import { scene } from './scene.ts';
 import { sender } from './sender.ts';
 import { server } from './server.ts';
 import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, outcome, waitsFor, work } from './work.ts';
 
 export const loadBalancer = defineProtocol({
   id: 'load-balancer',
@@ -52,7 +52,6 @@ export const loadBalancer = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   roles: { idle: 'following', busy: 'seeking', balancing: 'neutral', sending: 'neutral' },
   always: [failingIsEjected, onlyProbes],

@@ -2,7 +2,6 @@
 import { count, joined, listOf } from '../../core/base/words.ts';
 import type {
   EndedRun,
-  Fault,
   Job,
   Measure,
   OutcomeTelling,
@@ -191,24 +190,4 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   if (phase === 'closed' || isPanic(phasesOf(backends), options)) return undefined;
   const gets = phase === 'open' ? 'no new requests' : 'only probes';
   return { text: `${process} is sent ${gets} while its breaker is ${phase}.`, needs: [BALANCER] };
-}
-
-function tellDrift(process: ProcessId): string {
-  if (process === CLIENT) return `The clock of ${CLIENT} only sets how often it sends.`;
-  if (process === BALANCER) return `The clock of ${BALANCER} only sets how long timeouts and waits last.`;
-  return `The clock of ${process} only sets how fast it works.`;
-}
-
-export function whyHarmless(fault: Fault, effect: string, _: World, { scenario, trace }: EndedRun): string | undefined {
-  if (effect !== 'absorbed' && effect !== 'none') return undefined;
-  if (fault.kind === 'duplicate')
-    return `${BALANCER} ignores a copy of a request in progress, and only the first reply counts.`;
-  if (fault.kind === 'drift') return tellDrift(fault.process);
-  if (fault.kind === 'skew') return 'Timeouts and waits do not use the time of day.';
-  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate') return undefined;
-  const { process, until = scenario.duration } = fault;
-  const isUsed = callsSince(trace, fault.at).some(({ server, at }) => server === process && at <= until);
-  return isUsed || !serversOf(scenario).includes(process)
-    ? undefined
-    : `${BALANCER} sent ${process} no request in that time.`;
 }

@@ -1,15 +1,7 @@
 /** Which replica still lacks which update, and why a fault costs little. */
 
-import {
-  eventsOfKind,
-  type Fault,
-  type ProcessId,
-  type RunSoFar,
-  type Wait,
-  type World,
-} from '../../core/sim/define.ts';
-import { type Progress, type Replication, replicaWait, whyStillAvailable } from '../common/replication.ts';
-import { typeHitBy } from '../common/request-words.ts';
+import { eventsOfKind, type ProcessId, type RunSoFar, type Wait, type World } from '../../core/sim/define.ts';
+import { type Progress, type Replication, replicaWait } from '../common/replication.ts';
 import { storeClients } from '../common/store-clients.ts';
 import { writeText } from './losses.ts';
 import { isLater, payloadAt, stepsIn, type Version } from './messages.ts';
@@ -38,28 +30,4 @@ export function replicationOf({ trace, scenario }: RunSoFar): Replication {
       (id) => payloadAt('Spread', trace, id)?.versions.map((version) => progress(id, version)) ?? [],
     ),
   };
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { trace, scenario }: RunSoFar,
-): string | undefined {
-  if (fault.kind === 'skew') {
-    if (scenario.clients.includes(fault.process)) return 'Only replicas make timestamps.';
-    if (
-      effect === 'none' &&
-      !stepsIn('accept', trace).some(({ process, at }) => process === fault.process && at >= fault.at)
-    )
-      return `${fault.process} makes no timestamp after the jump.`;
-    if (scenario.flaws.includes('wall-clock-stamps')) return undefined;
-    return scenario.options.stamps === 'hybrid'
-      ? 'A hybrid timestamp stays above all that its replica has seen.'
-      : 'Lamport timestamps do not use the time of day.';
-  }
-  if (effect === 'none' || typeHitBy(fault, trace) !== 'Spread') return whyStillAvailable(fault, effect, world);
-  return fault.kind === 'duplicate'
-    ? 'A second copy has the same timestamps, so it replaces nothing.'
-    : 'Each round of gossip sends all data again.';
 }

@@ -8,7 +8,6 @@ import { cast, flaws, options, PAPER } from './options.ts';
 import { scene } from './scene.ts';
 import { taskBars } from './task-bars.ts';
 import { tell } from './tell.ts';
-import { whyHarmless } from './why-harmless.ts';
 import { MOST, pairsText } from './word-count.ts';
 import { measures, outcome, waitsFor, work } from './work.ts';
 import { worker } from './worker.ts';
@@ -71,7 +70,6 @@ export const mapreduce = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   roles: {
     starting: 'neutral',

@@ -2,7 +2,6 @@
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   type Measure,
   type ProcessId,
   type RunSoFar,
@@ -11,7 +10,7 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { countMeasure, harmMeasure, isNetworkFault, runningWork } from '../common/upkeep.ts';
+import { countMeasure, harmMeasure, runningWork } from '../common/upkeep.ts';
 import { stepsIn } from './messages.ts';
 import { measureProcess } from './process.ts';
 import { durationText, isMismeasured } from './tell.ts';
@@ -42,16 +41,4 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const request = eventsOfKind(trace, 'send').findLast((id) => trace.lanes[trace.lane(id)] === process);
   if (!source || request === undefined || Object(trace.extra(request)).round !== round) return undefined;
   return { text: `${process} has asked ${source} for the time, and has no reply.`, needs: [source] };
-}
-
-export function whyHarmless(fault: Fault, effect: string, _world: World, { scenario }: EndedRun): string | undefined {
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'duplicate') return 'A worker uses only the first reply to a request.';
-  if (fault.kind === 'drift') return 'Drift affects both clocks of a process alike.';
-  if (scenario.flaws.length > 0) return undefined;
-  if (fault.kind === 'skew') return 'Jobs are timed with the monotonic clock, which does not jump.';
-  const stopsServer = (fault.kind === 'crash' || fault.kind === 'pause') && fault.process === scenario.processes[0];
-  return stopsServer || isNetworkFault(fault)
-    ? 'A worker times its jobs with its monotonic clock, which needs no time server.'
-    : undefined;
 }

@@ -11,7 +11,7 @@ import { scene } from './scene.ts';
 import { server } from './server.ts';
 import { DURABLE } from './state.ts';
 import { sceneCaption, tell } from './tell.ts';
-import { measures, outcome, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, outcome, waitsFor, work } from './work.ts';
 
 /** Its memory is the server to ask first: the one that answered last, or after a timeout the next one. */
 const client = retryingClient<ProcessId, typeof messages>({
@@ -62,7 +62,6 @@ export const multiPaxos = defineProtocol({
   outcome,
   measures,
   waitsFor,
-  whyHarmless,
   work,
   sceneCaption,
   options,

@@ -3,7 +3,6 @@
 import { lastLeader, nobody, noLeader } from '#strings/cluster.ts';
 import { count } from '../../core/base/words.ts';
 import {
-  type Fault,
   type Measure,
   type OutcomeTelling,
   operationWork,
@@ -17,8 +16,7 @@ import {
   type World,
 } from '../../core/sim/define.ts';
 import { hasWipe } from '../common/has-wipe.ts';
-import { type Cluster, clusterWait, leaderWork, roleIn, whyMajority, workingLeader } from '../common/leader.ts';
-import { missedType } from '../common/retries.ts';
+import { type Cluster, clusterWait, leaderWork, roleIn, workingLeader } from '../common/leader.ts';
 import { compareBallots } from '../consensus/ballot.ts';
 import { votesFor } from './leader.ts';
 import { commandText, stepsIn } from './messages.ts';
@@ -99,14 +97,4 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
       ? has(votes, `acceptances that slot ${slot} needs`)
       : { text: `${id} has proposed nothing for slot ${slot}, and cannot apply later slots before it.` };
   });
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  if (effect === 'none') return undefined;
-  const type = missedType(fault, run);
-  if (type.startsWith('Accept'))
-    return 'A slot needs only a majority, and a leader repeats a proposal that stays open.';
-  if (type === 'Chosen') return 'A server that misses a chosen value asks for it when it gets a heartbeat.';
-  if (type === 'Prepare' || type === 'Promise') return 'Phase 1 needs only a majority, and is repeated if it fails.';
-  return whyMajority(clusterOf(world), fault);
 }

@@ -10,7 +10,7 @@ import { scene } from './scene.ts';
 import { storage } from './state.ts';
 import { tell } from './tell.ts';
 import { turnsPlot } from './turns-plot.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const mutex = defineProtocol({
   id: 'mutex',
@@ -53,7 +53,6 @@ export const mutex = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   prompts: () => [{ name: 'ask', title: 'Ask to enter', event: { type: 'ask' } }],
   roles: { idle: 'neutral', waiting: 'seeking', inside: { says: 'is in the critical section', tone: 'leading' } },

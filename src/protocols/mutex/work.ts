@@ -3,7 +3,6 @@
 import { count, joined, listOf, timeText } from '../../core/base/words.ts';
 import {
   eventsOfKind,
-  type Fault,
   type Job,
   type Measure,
   type ProcessId,
@@ -18,7 +17,7 @@ import {
   type World,
   withStatus,
 } from '../../core/sim/define.ts';
-import { damageCount, typeHitBy } from '../common/request-words.ts';
+import { damageCount } from '../common/request-words.ts';
 
 import { coordinatorOf } from './central.ts';
 import { aheadOf } from './lamport.ts';
@@ -181,18 +180,4 @@ function behind(who: ProcessId, first: Request, keeper: ProcessId, world: World)
     needs: [first.process, keeper],
     via: keeper,
   };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind === 'skew') return 'The algorithm never reads the time of day.';
-  if (fault.kind === 'duplicate' && effect !== 'none' && ['Reply', 'Grant'].includes(typeHitBy(fault, trace) ?? ''))
-    return 'A node counts a permission at most once.';
-  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate') return undefined;
-  const state = stateIn(node, world, fault.process);
-  const isBystander =
-    effect === 'none' &&
-    state?.options.algorithm === 'central' &&
-    coordinatorOf(state) !== state.id &&
-    state.timestamp === null;
-  return isBystander ? `${fault.process} is not the coordinator, and has no request.` : undefined;
 }

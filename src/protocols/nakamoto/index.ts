@@ -9,7 +9,6 @@ import { flaws, options } from './options.ts';
 import { scene } from './scene.ts';
 import { shop } from './shop.ts';
 import { tell } from './tell.ts';
-import { whyHarmless } from './why-harmless.ts';
 import { measures, outcome, waitsFor, work } from './work.ts';
 
 const PROMPTS: readonly Prompt[] = [
@@ -67,7 +66,6 @@ export const nakamoto = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   roles: {
     honest: { title: 'mines in public', tone: 'following' },

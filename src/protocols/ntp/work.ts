@@ -1,9 +1,8 @@
 /** NTP is there to correct the clients’ clocks, again and again. */
 
-import { count, listOf, timeText } from '../../core/base/words.ts';
+import { count, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
-  type Fault,
   type Measure,
   type ProcessId,
   type RunSoFar,
@@ -66,17 +65,4 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
     (id) => !stateIn(ntpProcess, world, process)?.exchanges.some(({ server }) => server === id),
   );
   return { text: `${process} waits for a reply from ${listOf(needs)}.`, needs };
-}
-
-export function whyHarmless(fault: Fault, _: string, world: World, { trace }: EndedRun): string | undefined {
-  if (fault.kind === 'duplicate') return 'A client uses only one reply from each server in a round.';
-  if (!('process' in fault)) return undefined;
-  const { process, kind } = fault;
-  const good = correctionsIn(trace).filter(({ at, after }) => at > world.at && Math.abs(after) <= NOTICEABLE);
-  const own = good.find((one) => one.process === process);
-  if (kind === 'skew' && own) return `${process} measures its offset at ${timeText(own.at)}, and corrects its clock.`;
-  const isSpared = serversIn(world).includes(process) && good[0]?.agreeing.includes(process) === false;
-  return isSpared && 2 * (good[0]?.agreeing.length ?? 0) > serversIn(world).length
-    ? `A majority of the servers agrees without ${process}.`
-    : undefined;
 }

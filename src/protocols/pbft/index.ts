@@ -13,7 +13,7 @@ import { replica } from './replica.ts';
 import { scene } from './scene.ts';
 import { openSlots } from './state.ts';
 import { tell } from './tell.ts';
-import { waitsFor, whyHarmless, work } from './work.ts';
+import { waitsFor, work } from './work.ts';
 
 export const pbft = defineProtocol({
   id: 'pbft',
@@ -54,7 +54,6 @@ export const pbft = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   operations: ['read', 'write', 'append'],
   roles: {

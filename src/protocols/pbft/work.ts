@@ -2,7 +2,6 @@
 
 import { count, joined, listOf } from '../../core/base/words.ts';
 import {
-  type Fault,
   inReach,
   operationWork,
   type ProcessId,
@@ -12,13 +11,11 @@ import {
   type Wait,
   type Work,
   type World,
-  withStatus,
 } from '../../core/sim/define.ts';
-import { takesAway } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';
-import { currentOperation, missedType } from '../common/retries.ts';
+import { currentOperation } from '../common/retries.ts';
 import { liarsAt } from './lies.ts';
-import { commandText, stepsIn } from './messages.ts';
+import { commandText } from './messages.ts';
 import { votesFor } from './phases.ts';
 import { primaryOf, quorumOf, replyQuorumOf } from './quorums.ts';
 import { replica } from './replica.ts';
@@ -86,47 +83,5 @@ function replicaWait(state: Replica): Wait | undefined {
   const votes = isPrepared ? votesFor(proposal, commits) : 1 + votesFor(proposal, prepares);
   return wait(
     `has ${votes} of the ${quorum} ${isPrepared ? 'commit' : 'prepare'} votes that ${commandText(proposal.command)} needs`,
-  );
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  if (effect === 'none') return undefined;
-  const { processes, flaws } = run.scenario;
-  const all = processes.length;
-  const quorum = quorumOf(all, flaws);
-  const liars = liarsAt(run.scenario, world.at);
-  const type = missedType(fault, run);
-  if (fault.kind === 'duplicate') return 'Each request, vote and reply counts only once.';
-  if (type === 'Request') return undefined;
-  if (effect === 'absorbed' && type === 'Reply')
-    return `A client needs only ${replyQuorumOf(all, flaws)} of ${all} replies.`;
-  if (effect === 'absorbed' && type !== '' && quorum < all && keepsUp(fault, run))
-    return `Each vote needs only ${quorum} of ${all} replicas.`;
-  const loyal = withStatus(world, 'up', processes).filter((id) => !liars.includes(id));
-  const isConnected = (group: readonly ProcessId[]) =>
-    group.every((id) => inReach(world, id, group).length === group.length);
-  const [group = []] = loyal
-    .map((id) => inReach(world, id, loyal))
-    .filter(isConnected)
-    .sort((a, b) => b.length - a.length);
-  if (
-    group.length < quorum ||
-    (fault.kind !== 'corrupt' &&
-      !takesAway(
-        fault,
-        processes.filter((id) => !group.includes(id)),
-      ))
-  )
-    return undefined;
-  return `It leaves ${count(group.length, 'loyal replica')} in touch, and a quorum takes ${quorum}.`;
-}
-
-/** Whether the receiver of the fault's message executes as far as any replica. */
-function keepsUp(fault: Fault, { trace }: RunSoFar): boolean {
-  const steps = stepsIn('execute', trace);
-  const last = steps.reduce((most, { detail }) => Math.max(most, detail.seq), 0);
-  return (
-    'message' in fault &&
-    steps.some(({ process, detail }) => detail.seq === last && fault.message.includes(`-${process}.`))
   );
 }

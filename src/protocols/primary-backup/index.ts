@@ -11,7 +11,7 @@ import { scene } from './scene.ts';
 import { server } from './server.ts';
 import { DURABLE } from './state.ts';
 import { sceneCaption, tell } from './tell.ts';
-import { waitsFor, whyHarmless } from './waits.ts';
+import { waitsFor } from './waits.ts';
 
 export const primaryBackup = defineProtocol({
   id: 'primary-backup',
@@ -71,7 +71,6 @@ export const primaryBackup = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   operations: ['read', 'write'],
   roles: {

@@ -1,8 +1,7 @@
 /** What a write or a failover waits for, and why some faults stop neither. */
 
-import { count, joined, roundedLength } from '../../core/base/words.ts';
+import { count, joined } from '../../core/base/words.ts';
 import {
-  type Fault,
   inReach,
   type ProcessId,
   type RunSoFar,
@@ -12,13 +11,12 @@ import {
   type Wait,
   type World,
 } from '../../core/sim/define.ts';
-import { typeHitBy } from '../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../common/store-clients.ts';
-import { isUp, type Outage, stoppedBy } from '../common/store-work.ts';
+import { isUp, type Outage } from '../common/store-work.ts';
 import { monitor } from './failover.ts';
 import { entryAt } from './log.ts';
 import { copiesOf } from './members.ts';
-import { pairText, stepsIn } from './messages.ts';
+import { pairText } from './messages.ts';
 import { answersNeeded, copiesNeeded, isMonitor } from './options.ts';
 import { refusesWrites } from './primary.ts';
 import { server } from './server.ts';
@@ -108,23 +106,4 @@ export function outageOf(world: World): Outage | undefined {
   const needs = `${id} needs ${copiesNeeded(options.ack, members.length)} copies of a write.`;
   const reason = tellWrites(primary, world) || joined([needs, tellObstacles(world, id, members)]);
   return { text: 'Writes are blocked.', reason };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  const type = typeHitBy(fault, trace);
-  if (fault.kind === 'duplicate' && type === 'Write')
-    return 'Requests are numbered, so a primary appends each only once.';
-  if (fault.kind === 'duplicate' && type === 'Append') return 'A backup skips the entries that it already has.';
-  const stop = stoppedBy(fault);
-  if (stop === undefined || effect === 'none') return undefined;
-  const { process, until } = stop;
-  if (isMonitor(process)) return effect === 'absorbed' ? `Reads and writes do not pass through ${process}.` : undefined;
-  if (statesIn(monitor, world)[0]?.primary === process) {
-    const next = stepsIn('promote', trace).find(({ at }) => at > world.at && at <= until);
-    return next && `${next.process} promotes ${next.detail.process} after ${roundedLength(next.at - world.at)}.`;
-  }
-  const [primary] = primariesIn(world);
-  if (effect !== 'absorbed' || !primary?.peers.includes(process) || !takesWrites(primary, world)) return undefined;
-  if (primary.options.ack === 'primary') return 'With ack=primary a write waits for no backup.';
-  return `At that time, ${copiesInReach(primary, world)} of ${primary.peers.length + 1} servers are enough for an ok.`;
 }

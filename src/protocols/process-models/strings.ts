@@ -84,9 +84,6 @@ export const lostCount = 'The number of lost additions';
 export const lieCount = 'The number of false counts';
 export const finalCount = 'The count at the end';
 export const awaitsReply = (client: string, request: number) => `${client} waits for the reply to request ${request}.`;
-export const goesOnFromDisk = (process: string) => `After its restart, ${process} goes on from what its disk holds.`;
-export const retriesAreSafe = 'Unanswered requests are repeated, and their numbers keep them from counting twice.';
-export const copiesAreSafe = 'Requests and replies have numbers, so a copy does not count twice.';
 export const endReused = (client: string, server: string, count: number) =>
   `${client} lost its disk and used old request numbers again. ${server} acknowledged ${counted(count, 'addition')} without counting.`;
 export const trueCount = 'true count';

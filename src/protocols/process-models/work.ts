@@ -3,8 +3,6 @@
 import { timeText } from '../../core/base/words.ts';
 import {
   type EndedRun,
-  eventsOfKind,
-  type Fault,
   type Measure,
   type OutcomeTelling,
   type ProcessId,
@@ -74,17 +72,6 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
   const { client } = counters(world);
   if (client === undefined || process === client.server || lastRequest(trace) !== client.asked) return undefined;
   return { text: strings.awaitsReply(process, client.asked), needs: [client.server] };
-}
-
-export function whyHarmless(fault: Fault, effect: string, _world: World, { trace }: EndedRun): string | undefined {
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'duplicate') return strings.copiesAreSafe;
-  if (['drop', 'delay', 'cut', 'isolate', 'partition'].includes(fault.kind)) return strings.retriesAreSafe;
-  if (fault.kind !== 'crash') return undefined;
-  const restarts = eventsOfKind(trace, 'restart').some(
-    (id) => trace.at(id) >= fault.at && trace.lanes[trace.lane(id)] === fault.process,
-  );
-  return restarts ? strings.goesOnFromDisk(fault.process) : undefined;
 }
 
 /** How many acknowledged additions the server's count lacks. */

@@ -10,7 +10,7 @@ import { outcome } from './outcome.ts';
 import { scene, sceneCaption } from './scene.ts';
 import { supporters } from './state.ts';
 import { tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const quorumMembership = defineProtocol({
   id: 'quorum-membership',
@@ -53,7 +53,6 @@ export const quorumMembership = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   readsClock: true,
   roles: {

@@ -1,15 +1,12 @@
 /** The group should keep working. It is made to go on without a minority. */
 
-import { listOf, roundedLength, timeText } from '../../core/base/words.ts';
+import { listOf, timeText } from '../../core/base/words.ts';
 import {
-  type Fault,
-  inReach,
   type Measure,
   type ProcessId,
   type RunSoFar,
   recurringJobs,
   stateIn,
-  statesIn,
   type Wait,
   type Work,
   type World,
@@ -62,28 +59,6 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
     text: `To work, ${who} needs the support of ${state.needed} nodes, and has ${heard.length === 1 ? 'only its own' : `that of ${heard.length}`}.${against.length > 0 ? ` ${listOf(against)} voted it dead.` : ''}`,
     needs: state.peers.filter((id) => !heard.includes(id)),
   };
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { scenario: { processes }, trace }: RunSoFar,
-): string | undefined {
-  if (effect !== 'absorbed') return undefined;
-  if (fault.kind === 'duplicate') return 'Each node counts once, however often its message arrives.';
-  if (fault.kind === 'drop' || fault.kind === 'delay') {
-    const timeout = statesIn(member, world)[0]?.options.timeout ?? 0;
-    const hasVote = stepsIn('vote', trace).some(({ at }) => at >= world.at && at <= world.at + 2 * timeout);
-    return hasVote ? undefined : `A vote takes ${roundedLength(timeout)} of silence, and this causes none.`;
-  }
-  if (!['crash', 'pause', 'isolate', 'partition'].includes(fault.kind)) return undefined;
-  const supportOf = (id: ProcessId) =>
-    inReach(world, id, processes).filter((peer) => !hasVotedOut(world, peer, id) && !hasVotedOut(world, id, peer));
-  const most = Math.max(0, ...withStatus(world, 'up', processes).map((id) => supportOf(id).length));
-  return 2 * most > processes.length && most < processes.length
-    ? `When it begins, ${most} of ${processes.length} nodes still form a majority.`
-    : undefined;
 }
 
 function hasVotedOut(world: World, voter: ProcessId, accused: ProcessId): boolean {

@@ -13,7 +13,7 @@ import { keepsValues, replica, replicaStorage } from './replica.ts';
 import { scene, sceneCaption } from './scene.ts';
 import { standIn } from './stand-in.ts';
 import { tell } from './tell.ts';
-import { waitsFor, whyHarmless } from './waits.ts';
+import { waitsFor } from './waits.ts';
 
 export const quorum = defineProtocol({
   id: 'quorum',
@@ -77,7 +77,6 @@ export const quorum = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   impliedStorage,
   earlierWrites,
   checkScenario: checkVersions,

@@ -2,18 +2,15 @@
 
 import { count, listOf } from '../../core/base/words.ts';
 import {
-  type Fault,
   inReach,
   type ProcessId,
-  type RunSoFar,
   stateIn,
   statesIn,
   tellObstacles,
   type Wait,
   type World,
 } from '../../core/sim/define.ts';
-import { typeHitBy } from '../common/request-words.ts';
-import { type Outage, stoppedBy } from '../common/store-work.ts';
+import type { Outage } from '../common/store-work.ts';
 import { client } from './client.ts';
 import { quorumsOf } from './sizes.ts';
 import { standIn } from './stand-in.ts';
@@ -41,22 +38,4 @@ export function outageOf(world: World): Outage | undefined {
   if (most >= Math.max(readQuorum, writeQuorum)) return undefined;
   const which = most >= readQuorum ? 'write ' : most >= writeQuorum ? 'read ' : '';
   return { text: `No client can reach a ${which}quorum.`, reason: tellObstacles(world, id, all) };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind === 'skew') return 'Versions are counters, not clock readings.';
-  const clients = statesIn(client, world);
-  const setup = clients[0]?.setup;
-  if (setup === undefined || effect !== 'absorbed') return undefined;
-  const { readQuorum, writeQuorum, replicas } = setup;
-  const type = typeHitBy(fault, trace) ?? '';
-  const needed = { Read: readQuorum, Value: readQuorum, Write: writeQuorum, Ack: writeQuorum }[type];
-  if (needed !== undefined && fault.kind === 'duplicate') return 'A client counts each replica only once.';
-  if (needed !== undefined && needed < replicas.length)
-    return `The client needs only ${needed} of ${replicas.length} answers.`;
-  if (!replicas.includes(stoppedBy(fault)?.process ?? '') && fault.kind !== 'cut' && fault.kind !== 'partition')
-    return undefined;
-  const least = Math.min(...clients.map((one) => inReach(world, one.setup.id, replicas).length));
-  if (least === replicas.length || least < Math.max(readQuorum, writeQuorum)) return undefined;
-  return `At that time each client reaches at least ${least} of ${replicas.length} replicas, enough for R = ${readQuorum} and W = ${writeQuorum}.`;
 }

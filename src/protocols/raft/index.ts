@@ -23,7 +23,7 @@ import { FEWEST_VOTERS, persistent } from './state.ts';
 import * as strings from './strings.ts';
 import { tell } from './tell.ts';
 import { sceneCaption } from './tell-client.ts';
-import { waitsFor, whyHarmless, work } from './work.ts';
+import { waitsFor, work } from './work.ts';
 
 export const raft = defineProtocol({
   id: 'raft',
@@ -66,7 +66,6 @@ export const raft = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   whyImpossibleStart,
   earlierWrites,
   options,

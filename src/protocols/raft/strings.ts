@@ -246,9 +246,6 @@ export const needsCopies = (process: string, count: number, index: number) =>
   `${process} waits for ${count} more of the servers to confirm entry ${index}.`;
 export const needsOwnEntry = (process: string, index: number) =>
   `${process} can commit entry ${index} only with a later entry of its own term.`;
-export const copiesAreHarmless = 'Raft counts no vote, entry or write twice.';
-export const leaderRepeats = 'A leader keeps sending heartbeats, and repeats unconfirmed entries with them.';
-export const candidateRepeats = 'A candidate needs only a majority, and a failed election is repeated.';
 export const inTerm = (process: string, term: number) => `${process} (term ${term})`;
 export const lostCount = 'The number of lost committed entries';
 export const staleCount = 'The number of stale reads';

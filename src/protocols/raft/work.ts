@@ -3,7 +3,6 @@
 import { waitsForAnswer } from '#strings/cluster.ts';
 import { present } from '../../core/base/assert.ts';
 import {
-  type Fault,
   type OperationJob,
   operationJobs,
   operationText,
@@ -16,8 +15,8 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { type Cluster, clusterWait, type Groups, leaderWork, roleIn, whyMajority } from '../common/leader.ts';
-import { currentOperation, missedType } from '../common/retries.ts';
+import { type Cluster, clusterWait, type Groups, leaderWork, roleIn } from '../common/leader.ts';
+import { currentOperation } from '../common/retries.ts';
 import { votesOf } from './describe.ts';
 import { compactedIndex, lastIndex, termAt } from './log.ts';
 import { raftProcess } from './machine.ts';
@@ -87,13 +86,4 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
     const missing = missingFromQuorum(configurationOf(state), holders);
     return { text: strings.needsCopies(id, missing, index), needs: without(holders) };
   });
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'duplicate') return strings.copiesAreHarmless;
-  const type = missedType(fault, run);
-  if (type.startsWith('Append')) return strings.leaderRepeats;
-  if (type.includes('Vote')) return strings.candidateRepeats;
-  return whyMajority(clusterOf(world), fault);
 }

@@ -3,7 +3,6 @@
 import { count } from '../../core/base/words.ts';
 import {
   type EndedRun,
-  type Fault,
   type Measure,
   type ProcessId,
   stateIn,
@@ -59,8 +58,4 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const backOff = resting > 0 ? ` (${resting} in back-off)` : '';
   const rest = held > 0 ? ` and holds ${held} more back` : '';
   return { text: `${process} has ${count(open.length, 'open request')}${backOff}${rest}.`, needs: ['port'] };
-}
-
-export function whyHarmless({ kind }: Fault, effect: string): string | undefined {
-  return kind === 'duplicate' && effect === 'absorbed' ? 'A sender uses at most one reply to each try.' : undefined;
 }

@@ -125,7 +125,6 @@ export const waitsForAck = (process: string, server: string, number: number) =>
   `${process} keeps message ${number} until ${server} acknowledges it.`;
 export const waitsForReply = (process: string, request: number) =>
   `${process} waits for the reply to payment ${request}.`;
-export const firstReplyCounts = 'Only the first reply to a request counts.';
 export const nobodyHolds = 'No queue holds them any more.';
 export const lostPayments = 'The number of confirmed payments that are in no ledger or queue';
 export const booksPayment = (request: number) => `books payment ${request}`;

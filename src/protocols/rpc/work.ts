@@ -2,7 +2,6 @@
 
 import {
   type EndedRun,
-  type Fault,
   type Job,
   type Measure,
   type OutcomeTelling,
@@ -16,7 +15,6 @@ import {
   type World,
 } from '../../core/sim/define.ts';
 import { wipedAt } from '../common/past-events.ts';
-import { typeHitBy } from '../common/request-words.ts';
 
 import { broker, heldBy } from './broker.ts';
 import { brokerOf, serverOf } from './cast.ts';
@@ -24,7 +22,6 @@ import { client, keyOf, openPayments } from './client.ts';
 import { stepsIn } from './messages.ts';
 import { server } from './server.ts';
 import * as strings from './strings.ts';
-import { REPLIES } from './tell.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
   const confirmed = bookingJobs(run);
@@ -133,9 +130,4 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const payer = stateIn(client, world, who);
   const payment = payer && openPayments(payer.open)[0];
   return payment && { text: strings.waitsForReply(who, payment.request), needs: [payer.to] };
-}
-
-export function whyHarmless(fault: Fault, effect: string, _: World, { trace }: RunSoFar): string | undefined {
-  if (fault.kind !== 'duplicate' || effect === 'none') return undefined;
-  return REPLIES.includes(typeHitBy(fault, trace) ?? '') ? strings.firstReplyCounts : undefined;
 }

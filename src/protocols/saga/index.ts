@@ -9,7 +9,7 @@ import { scene } from './scene.ts';
 import { service, serviceStorage } from './service.ts';
 import { outcome, tell } from './tell.ts';
 import type { Service } from './transactions.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 function factsOf({ id, outcomes, balance, books, lamps, outbox, flaws }: Service): readonly Fact[] {
   const data = id === ORDERS ? { orders: outcomes.size } : id === PAYMENTS ? { balance } : { books, lamps };
@@ -59,7 +59,6 @@ export const saga = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   ownOperations,
   roles: {

@@ -1,7 +1,6 @@
 /** Every order should end, and every request get an answer. A cancelled order is a saga doing its job. */
 
 import {
-  type Fault,
   type Job,
   type Measure,
   operationJobs,
@@ -13,8 +12,7 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { isDownAtEnd, triggerOf, wipedAt } from '../common/past-events.ts';
-import { damageCount, diskMeasure, shareOf, tellAnswers, tellResent, waitingClient } from '../common/request-words.ts';
+import { damageCount, diskMeasure, shareOf, tellAnswers, waitingClient } from '../common/request-words.ts';
 
 import { type OrderStatus, stepsIn } from './messages.ts';
 import { ORDERS, PAYMENTS } from './options.ts';
@@ -84,23 +82,4 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   return request.args?.item === undefined
     ? { text: `${who} waits for the balance.`, needs: [PAYMENTS] }
     : { text: `${who} waits to hear how its order ended.`, needs: [ORDERS] };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  const { scenario, trace } = run;
-  if (effect === 'none') return undefined;
-  const repeats = stepsIn('ignore', trace).map(({ id }) => triggerOf(trace, id));
-  if (fault.kind === 'duplicate' && repeats.some((one) => one?.kind === 'receive' && one.message === fault.message))
-    return 'The receiver recognizes the copy and ignores it.';
-  if (
-    fault.kind !== 'crash' ||
-    isDownAtEnd(trace, fault.process) ||
-    scenario.flaws.includes('no-outbox') ||
-    wipedAt(run, fault.process) >= 0
-  )
-    return tellResent(fault, trace);
-  return (
-    stateIn(service, world, fault.process)?.outbox.first &&
-    `The outbox of ${fault.process} is on its disk, so its message survives.`
-  );
 }

@@ -7,7 +7,7 @@ import { roundsGrow, unanswered } from './monitors.ts';
 import { scene } from './scene.ts';
 import { options } from './state.ts';
 import { outcome, tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const skeleton = defineProtocol({
   id: 'skeleton',
@@ -32,7 +32,6 @@ export const skeleton = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   always: [roundsGrow],
   sometimes: [unanswered],

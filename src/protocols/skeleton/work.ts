@@ -5,7 +5,6 @@ import {
   type EndedRun,
   type EventId,
   eventsOfKind,
-  type Fault,
   type Measure,
   type ProcessId,
   recurringJobs,
@@ -52,9 +51,4 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   return state && waits
     ? { text: `${process} waits for pong ${state.round} from ${state.next}.`, needs: [state.next] }
     : undefined;
-}
-
-/** Give a reason only where it holds in every run, or check its premise. */
-export function whyHarmless(fault: Fault): string | undefined {
-  return fault.kind === 'duplicate' ? 'Only the first pong ends a round.' : undefined;
 }

@@ -95,9 +95,6 @@ export const repeatCount = 'The number of times that a command is applied again'
 export const logLength = 'The length of the log';
 export const needsSequencer = (process: string, sequencer: string) =>
   `${process} waits for entries from ${sequencer}, the sequencer.`;
-export const appliesOnce = 'A replica applies each command only once.';
-export const fetchesMissing = 'Replicas keep asking the sequencer for missing entries.';
-export const needsNoReplica = 'The sequencer waits for no other replica.';
 export const entriesLost = 'A disk was lost, and no replica’s log has all the entries that were appended.';
 export const lostCount = 'The number of entries that the sequencer loses';
 export const reusesIndex = (process: string, command: string, index: number) =>

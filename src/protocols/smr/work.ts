@@ -4,7 +4,6 @@ import { waitsForAnswer } from '#strings/cluster.ts';
 import { joined } from '../../core/base/words.ts';
 import {
   type EndedRun,
-  type Fault,
   inReach,
   type Job,
   type Measure,
@@ -22,9 +21,8 @@ import {
   type World,
 } from '../../core/sim/define.ts';
 import { hasWipe } from '../common/has-wipe.ts';
-import { takesAway } from '../common/leader.ts';
 import { outageJobs } from '../common/outages.ts';
-import { currentOperation, missedType } from '../common/retries.ts';
+import { currentOperation } from '../common/retries.ts';
 import { stepsIn } from './messages.ts';
 import { replica } from './replica.ts';
 import { digestOf } from './state-machine.ts';
@@ -132,22 +130,4 @@ export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFa
     waitingAt(id).some(({ client }) => client === process),
   );
   return holder ? ofReplica(holder) : { text: waitsForAnswer(process, operationText(operation)), needs: processes };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  const { processes, flaws } = run.scenario;
-  const [sequencer = '', ...others] = processes;
-  if (effect === 'none' || flaws.length > 0) return undefined;
-  if (fault.kind === 'duplicate') return strings.appliesOnce;
-  if (['Entries', 'Fetch'].includes(missedType(fault, run))) return strings.fetchesMissing;
-  const reached = inReach(world, sequencer, processes);
-  if (
-    reached.includes(sequencer) &&
-    takesAway(
-      fault,
-      others.filter((id) => !reached.includes(id)),
-    )
-  )
-    return strings.needsNoReplica;
-  return undefined;
 }

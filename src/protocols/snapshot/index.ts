@@ -10,7 +10,7 @@ import { flaws, MAX_DOLLARS, options, SOURCE } from './options.ts';
 import { outcome } from './outcome.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 function prompts(process: ProcessId, processes: readonly ProcessId[]): readonly Prompt[] {
   const peers = processes.filter((to) => to !== process);
@@ -68,7 +68,6 @@ export const snapshot = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   prompts,
   roles: { account: { says: 'is an account', tone: 'following' } },

@@ -4,7 +4,6 @@ import { listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   type Job,
   type Measure,
   type ProcessId,
@@ -17,7 +16,6 @@ import {
   type World,
   withStatus,
 } from '../../core/sim/define.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
 import { harmMeasure, runningWork } from '../common/upkeep.ts';
 import { account } from './account.ts';
 import { damageIn } from './damage.ts';
@@ -105,12 +103,4 @@ function lostMarkers(trace: Trace, to: ProcessId, snapshot: number): readonly Pr
     (id) => trace.lanes[trace.to(id)] === to && payloadAt('Marker', trace, trace.cause(id))?.snapshot === snapshot,
   );
   return trace.lanes.filter((_, lane) => lost.some((id) => trace.from(id) === lane));
-}
-
-export function whyHarmless(fault: Fault, _: string, world: World, { trace }: EndedRun): string | undefined {
-  if (fault.kind === 'skew' || fault.kind === 'drift') return 'Markers decide the cut, not clocks.';
-  const send = fault.kind === 'duplicate' ? findSend(trace, fault.message) : undefined;
-  if (send !== undefined && trace.word(send) === 'Marker') return 'Only the first copy of a marker counts.';
-  const isOver = totalsIn(world).isFinished && trace.steps('record', world.events).length === 0;
-  return isOver ? 'The snapshot was already finished.' : undefined;
 }

@@ -13,7 +13,6 @@ import { scene } from './scene.ts';
 import { server } from './server.ts';
 import { tell } from './tell.ts';
 import { versionsPlot } from './versions-plot.ts';
-import { whyHarmless } from './why-harmless.ts';
 import { measures, outcome, waitsFor, work } from './work.ts';
 
 /** The inspector lists only the newest versions. */
@@ -51,7 +50,6 @@ export const spanner = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   ownOperations,
   roles: peerRoles,

@@ -9,7 +9,7 @@ import { flaws, options } from './options.ts';
 import { outcome } from './outcome.ts';
 import { scene } from './scene.ts';
 import { sceneCaption, tell } from './tell.ts';
-import { measures, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, waitsFor, work } from './work.ts';
 
 export const swim = defineProtocol({
   id: 'swim',
@@ -46,7 +46,6 @@ export const swim = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   roles: {
     member: 'following',

@@ -4,7 +4,6 @@ import { joined, listOf } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   type Job,
   type Measure,
   type ProcessId,
@@ -15,7 +14,7 @@ import {
   type World,
   withStatus,
 } from '../../core/sim/define.ts';
-import { countMeasure, harmMeasure, isNetworkFault, runningWork } from '../common/upkeep.ts';
+import { countMeasure, harmMeasure, runningWork } from '../common/upkeep.ts';
 import { entryOf, hasLeft, othersWith } from './list.ts';
 import { member } from './member.ts';
 import { stepsIn } from './messages.ts';
@@ -72,16 +71,4 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   return text === ''
     ? undefined
     : { text, needs: [...suspects, ...(probe ? [probe.target, ...(probe.helpers ?? [])] : [])] };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, { trace }: EndedRun): string | undefined {
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'duplicate') return 'A probe ends with its first ack.';
-  const later = (name: string) => trace.steps(name, world.events);
-  if (isNetworkFault(fault) && later('indirect-ack').length > 0 && later('suspect').length === 0)
-    return 'Helpers pass acks on, so no new suspicion arises.';
-  if ((fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'isolate') || later('remove').length > 0)
-    return undefined;
-  const refutes = later('refute').some((id) => trace.lanes[trace.lane(id)] === fault.process);
-  return refutes ? `${fault.process} refutes a suspicion before anybody removes it.` : undefined;
 }

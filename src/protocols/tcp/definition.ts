@@ -17,7 +17,7 @@ import { options } from './options.ts';
 import { inFlight } from './sending.ts';
 import { numberOf, STATES } from './state.ts';
 import { waitsFor } from './waits-for.ts';
-import { measures, streamWork, whyHarmless } from './work.ts';
+import { measures, streamWork } from './work.ts';
 
 const end = kind({
   machine: tcpProcess,
@@ -69,7 +69,7 @@ const TIMERS = [
 export function defineTcp(spec: Omit<ProtocolSpec, 'kinds' | 'messages'>): ProtocolDefinition {
   const processes = { usual: 2, min: 2, max: 8 };
   const shared = { processes, kinds: { end }, readsClock: true, roles, messages, steps, options };
-  const effects = { work: streamWork, measures, waitsFor, whyHarmless };
+  const effects = { work: streamWork, measures, waitsFor };
   return { ...defineProtocol({ ...shared, ...effects, behaviours: ['garble'], lie, ...spec }), timers: TIMERS };
 }
 

@@ -4,7 +4,6 @@ import { count, inMs, joined, listOf, roundedLength } from '../../core/base/word
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   type Job,
   type Measure,
   type OutcomeTelling,
@@ -172,31 +171,6 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
       })),
     ),
   ];
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { scenario, trace }: EndedRun,
-): string | undefined {
-  const directions = directionsOf(world, trace);
-  if (directions.length === 0 || directions.some(({ ends, planned }) => ends.length < planned)) return undefined;
-  if (directions.every(({ ends }) => ends.every((at) => at <= world.at))) return 'All bytes have been read by then.';
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'duplicate') return 'Sequence numbers keep a copy from being read twice.';
-  if (fault.kind === 'delay') return 'Sequence numbers keep the bytes in order.';
-  if (fault.kind === 'corrupt')
-    return garbledIn(trace) === 0 ? 'The checksum keeps changed bytes from being read.' : undefined;
-  if (fault.kind === 'crash' || fault.kind === 'wipe') {
-    const reopens = stepsIn('state', trace, { process: fault.process }).some(
-      ({ at, detail }) => at > fault.at && detail.state === 'SYN-SENT',
-    );
-    return reopens ? `After its restart, ${fault.process} starts over on a new connection.` : undefined;
-  }
-  const loses =
-    ['drop', 'cut', 'isolate', 'partition'].includes(fault.kind) && !scenario.flaws.includes('no-retransmission');
-  return loses ? 'TCP sends unacknowledged segments again, and a later ack replaces a lost one.' : undefined;
 }
 
 /** When data, a SYN or a FIN was sent again. */

@@ -19,7 +19,7 @@ import { participant } from './participant.ts';
 import { phasesScene } from './phases-scene.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
-import { outcome, waitsFor, whyHarmless, work } from './work.ts';
+import { outcome, waitsFor, work } from './work.ts';
 
 export const threePhaseCommit = defineProtocol({
   id: 'three-phase-commit',
@@ -69,7 +69,6 @@ export const threePhaseCommit = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   operations: ['write'],
   fieldNotes: { decision: 'in its latest transaction' },

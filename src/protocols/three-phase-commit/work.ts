@@ -1,7 +1,6 @@
 /** What three-phase commit is for, and what each process waits for. */
 
 import {
-  type Fault,
   type OutcomeTelling,
   type ProcessId,
   type RunSoFar,
@@ -11,7 +10,6 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { typeHitBy } from '../common/request-words.ts';
 
 import {
   databasesText,
@@ -19,11 +17,9 @@ import {
   outcomeWith,
   waitForVotes,
   waitOfClient,
-  whyHarmlessWith,
   workWith,
 } from '../two-phase-commit/shared.ts';
 import { coordinator } from './coordinator.ts';
-import { stepsIn } from './messages.ts';
 import { participant } from './participant.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
@@ -60,15 +56,4 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
         text: `${who} voted yes on transaction ${txn}, and waits to hear from ${state.leader}.`,
         needs: [state.leader],
       };
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  if (effect === 'none') return undefined;
-  const isIgnored =
-    fault.kind === 'drop' &&
-    ['PreCommit', 'Ack'].includes(typeHitBy(fault, run.trace) ?? '') &&
-    stepsIn('suspect', run.trace).some(({ process, at }) => isCoordinator(process) && at >= world.at);
-  return isIgnored
-    ? 'At its timeout the coordinator commits without a missing ack.'
-    : whyHarmlessWith(statesIn(participant, world), fault, run);
 }

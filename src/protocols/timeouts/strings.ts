@@ -81,7 +81,6 @@ export const waitForOne = 'The wait for one reply';
 export const executionCount = 'The number of executions';
 export const falseFailureCount = 'The number of executed requests that are reported as failed';
 export const awaitsReply = (client: string, request: number) => `${client} waits for the reply to request ${request}.`;
-export const ignoresCopy = 'A client uses only the first reply to a request.';
 export const hasNoTimeout = 'It has no timeout, and does not ask again.';
 export const tradeOff = (timeout: string, share: number, detection: string) =>
   `With a timeout of ${timeout}, ${share} % of the replies come too late, and a crash is noticed after about ${detection}. A longer timeout trades one for the other.`;

@@ -5,7 +5,6 @@ import {
   type EndedRun,
   type EventId,
   eventsOfKind,
-  type Fault,
   type Job,
   type Measure,
   type OutcomeTelling,
@@ -98,10 +97,6 @@ export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFa
   if (!state || !isWaiting) return undefined;
   const flaw = scenario.flaws.includes('wait-for-ever') && strings.hasNoTimeout;
   return { text: joined([strings.awaitsReply(process, state.request), flaw]), needs: [state.server] };
-}
-
-export function whyHarmless({ kind }: Fault, effect: string): string | undefined {
-  return kind === 'duplicate' && effect === 'absorbed' ? strings.ignoresCopy : undefined;
 }
 
 function timeoutsIn(trace: Trace): readonly Timeout[] {

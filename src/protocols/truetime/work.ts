@@ -5,7 +5,6 @@ import type { ClientState } from '../../core/sim/define/retrying-client.ts';
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   inReach,
   type Measure,
   type ProcessId,
@@ -62,32 +61,4 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
   return current
     ? { text: `${process} waits for ${server}, the only server that stores ${current.key}.`, needs: [server] }
     : undefined;
-}
-
-export function whyHarmless(
-  fault: Fault,
-  _effect: string,
-  world: World,
-  { scenario, trace }: EndedRun,
-): string | undefined {
-  const { processes } = scenario;
-
-  const ends =
-    'message' in fault
-      ? fault.message.split(/[-.]/, 2)
-      : fault.kind === 'cut'
-        ? [fault.from, fault.to]
-        : fault.kind === 'partition'
-          ? fault.groups.flat()
-          : [];
-  if (ends.length > 0 && ends.every((id) => processes.includes(id)))
-    return 'Servers order their writes by their clocks, and need no messages from each other for that.';
-  if (fault.kind === 'duplicate') return 'A copy is recognized by its request number.';
-  if (!('process' in fault)) return undefined;
-  if (!processes.includes(fault.process))
-    return fault.kind === 'skew' ? 'Only the servers’ clocks give timestamps.' : undefined;
-  const isAsked = trace.operations.some(
-    (one) => (one.return ?? Infinity) >= world.at && ownerOf(one.key, processes) === fault.process,
-  );
-  return isAsked ? undefined : `From then on, no operation needs a key of ${fault.process}.`;
 }

@@ -3,7 +3,6 @@
 import { count, listOf, timeText } from '../../core/base/words.ts';
 import {
   type EventId,
-  type Fault,
   type Job,
   type Measure,
   type OutcomeTelling,
@@ -16,8 +15,8 @@ import {
   type World,
   withStatus,
 } from '../../core/sim/define.ts';
-import { isDownAtEnd, triggerOf, wipedAt } from '../common/past-events.ts';
-import { damageCount, tellAnswers, tellResent, typeHitBy, waitingClient } from '../common/request-words.ts';
+import { isDownAtEnd, triggerOf } from '../common/past-events.ts';
+import { damageCount, tellAnswers, waitingClient } from '../common/request-words.ts';
 
 import type { NamedDatabase } from './database.ts';
 import { missingVotes, stepsOf, votesAndDecisions } from './history.ts';
@@ -208,25 +207,4 @@ export function waitForVotes(who: ProcessId, { current, participants, yes }: Vot
 export function waitOfClient(who: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
   const needs = scenario.processes.filter(isCoordinator);
   return waitingClient(world, who) && { text: `${who} waits for the coordinator.`, needs };
-}
-
-/** The reasons that hold in both protocols. `databases` are those at the fault. */
-export function whyHarmlessWith(databases: Databases, fault: Fault, run: RunSoFar): string | undefined {
-  const { trace } = run;
-  const type = typeHitBy(fault, trace);
-  if (fault.kind === 'duplicate' && type === 'Prepare')
-    return 'A database does not lock its data twice for one transaction.';
-  if (fault.kind === 'duplicate' && type === 'Vote')
-    return 'The coordinator counts at most one vote from each database.';
-  if (fault.kind === 'duplicate' && type === 'Decision') return 'A database decides each transaction only once.';
-  // A peer may have told the decision long before it was sent again.
-  if (type === 'Decision' && run.scenario.options.termination === 'cooperative') return undefined;
-  if (fault.kind !== 'crash' || run.scenario.flaws.length > 0 || wipedAt(run, fault.process) >= 0)
-    return tellResent(fault, trace);
-  const txn = databases.find(({ id }) => id === fault.process)?.prepared?.txn;
-  const end = stepsIn('decide', trace, { process: fault.process }).find(({ detail }) => detail.txn === txn);
-  return (
-    end &&
-    `${fault.process} finds its vote on its disk after the restart, and ${end.detail.outcome}s at ${timeText(end.at)}.`
-  );
 }

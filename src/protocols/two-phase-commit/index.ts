@@ -14,7 +14,7 @@ import { phasesScene } from './phases-scene.ts';
 import { scene } from './scene.ts';
 import { tell } from './tell.ts';
 import { hasEnoughVotes } from './voting.ts';
-import { outcome, waitsFor, whyHarmless, work } from './work.ts';
+import { outcome, waitsFor, work } from './work.ts';
 
 export const twoPhaseCommit = defineProtocol({
   id: 'two-phase-commit',
@@ -74,7 +74,6 @@ export const twoPhaseCommit = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   whyImpossibleStart,
   impliedStorage,
   options,

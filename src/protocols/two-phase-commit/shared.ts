@@ -1,6 +1,6 @@
 /** What three-phase commit takes from two-phase commit. */
 export { cast, client, names } from './cast.ts';
-export { measures, outcomeWith, waitForVotes, waitOfClient, whyHarmlessWith, workWith } from './commit-work.ts';
+export { measures, outcomeWith, waitForVotes, waitOfClient, workWith } from './commit-work.ts';
 export {
   answerInquiry,
   canPrepare,

@@ -1,7 +1,6 @@
 /** What two-phase commit is for, and what each process waits for. */
 import { count } from '../../core/base/words.ts';
 import {
-  type Fault,
   type OutcomeTelling,
   type ProcessId,
   type RunSoFar,
@@ -11,7 +10,7 @@ import {
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { lostCommits, outcomeWith, waitForVotes, waitOfClient, whyHarmlessWith, workWith } from './commit-work.ts';
+import { lostCommits, outcomeWith, waitForVotes, waitOfClient, workWith } from './commit-work.ts';
 import { coordinator } from './coordinator.ts';
 import type { NamedDatabase } from './database.ts';
 import { type Participant, participant } from './participant.ts';
@@ -58,10 +57,6 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
 function informants({ coordinator, others, options, prepared }: Participant, world: World): readonly ProcessId[] {
   const peers = options.termination === 'cooperative' ? others : [];
   return [coordinator, ...peers.filter((id) => stateIn(participant, world, id)?.prepared?.txn !== prepared?.txn)];
-}
-
-export function whyHarmless(fault: Fault, effect: string, world: World, run: RunSoFar): string | undefined {
-  return effect === 'none' ? undefined : whyHarmlessWith(databasesIn(world), fault, run);
 }
 
 export function databasesIn(world: World): readonly NamedDatabase[] {

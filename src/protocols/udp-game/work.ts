@@ -4,7 +4,6 @@ import { count, inMs, joined, roundedLength } from '../../core/base/words.ts';
 import {
   type EndedRun,
   eventsOfKind,
-  type Fault,
   type Measure,
   type Micros,
   type OutcomeTelling,
@@ -93,23 +92,6 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
     ? `snapshot ${shown + 1}, and drops all later ones`
     : `a snapshot after number ${shown}`;
   return { text: `${process} waits for ${shown === 0 ? 'a first snapshot' : next}.`, needs: [state.server] };
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  _world: World,
-  { scenario, trace }: EndedRun,
-): string | undefined {
-  if (effect === 'none') return undefined;
-  if (fault.kind === 'crash' && isPlayer(fault.process)) return 'The server does not wait for any player.';
-  const source = 'message' in fault ? fault.message : fault.kind === 'cut' && !fault.bothWays ? fault.from : undefined;
-  if (trace.streams && fault.kind === 'duplicate') return 'The stream discards copies by their sequence numbers.';
-  if (source === undefined || trace.streams) return undefined;
-  if (isPlayer(source)) return 'It hits only input: the server steers by the newest input that it has.';
-  return scenario.flaws.length === 0
-    ? 'Each snapshot holds the whole game, and a player keeps only the newest.'
-    : undefined;
 }
 
 /** For each player, the greatest age that a picture reached before the next one, a crash or the end. */

@@ -8,7 +8,7 @@ import { flaws, options, ownOperations, PAPER } from './options.ts';
 import { scene } from './scene.ts';
 import { server } from './server.ts';
 import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, whyHarmless, work } from './work.ts';
+import { measures, outcome, waitsFor, work } from './work.ts';
 
 export const zookeeper = defineProtocol({
   id: 'zookeeper',
@@ -52,7 +52,6 @@ export const zookeeper = defineProtocol({
   work,
   measures,
   waitsFor,
-  whyHarmless,
   options,
   operations: ['read', 'write'],
   ownOperations,

@@ -1,7 +1,6 @@
 /** What the service is for, how a run ended, and what each process waits for. */
 import { count, joined, listOf } from '../../core/base/words.ts';
 import {
-  type Fault,
   inReach,
   type Measure,
   type OutcomeTelling,
@@ -10,18 +9,15 @@ import {
   type ProcessId,
   type RunSoFar,
   stateIn,
-  statesIn,
   type Trace,
   type Wait,
   type Work,
   type World,
 } from '../../core/sim/define.ts';
-import { findSend } from '../../core/sim/trace/find-send.ts';
-import { lackOfMajority, takesAway, whyMajority } from '../common/leader.ts';
-import { receivedSince, triggerOf } from '../common/past-events.ts';
-import { damageCount, tellAnswers, tellResent, typeHitBy } from '../common/request-words.ts';
+import { lackOfMajority } from '../common/leader.ts';
+import { receivedSince } from '../common/past-events.ts';
+import { damageCount, tellAnswers } from '../common/request-words.ts';
 import { countMeasure } from '../common/upkeep.ts';
-import { isLeader } from '../raft/embedded.ts';
 import { isServing } from './ensemble.ts';
 import { callText, payloadAt, stepsIn } from './messages.ts';
 import { clientIn, clientsIn, isOrphan, newestTree, type SeenClient } from './overview.ts';
@@ -177,74 +173,4 @@ function waitForSession({ id, servers, zxid }: SeenClient, world: World): Wait {
   if (reached[0] && waits[0] && waits.every(Boolean)) return { ...waits[0], via: reached[0] };
   if (zxid > newestTree(world).zxid) return { text: `${id} has seen updates that no server has now.` };
   return { text: `${id} looks for a server that has a leader and is up to date.`, needs: servers };
-}
-
-function whyServersSuffice(fault: Fault, world: World, servers: readonly ProcessId[]): string | undefined {
-  const leader = statesIn(server, world).find(
-    ({ id, member }) => isLeader(member) && inReach(world, id, [id]).length > 0,
-  );
-  const reached = leader === undefined ? [] : inReach(world, leader.id, servers);
-  const absent = servers.filter((id) => !reached.includes(id));
-  if (reached.length > absent.length && takesAway(fault, absent))
-    return `The leader is left with a majority: ${reached.length} of ${servers.length} servers.`;
-  return whyMajority({ world, servers, groupsOf: () => [servers] }, fault);
-}
-
-function whyRestored(who: ProcessId, wipedAt: number, trace: Trace): string | undefined {
-  const first = stepsIn('append', trace, { process: who }).find(({ at }) => at > wipedAt);
-  const trigger = first && triggerOf(trace, first.id);
-  return trigger?.kind === 'receive' && trigger.type === 'AppendEntries'
-    ? `${who} copies the leader’s data.`
-    : undefined;
-}
-
-function whyElected(fault: Fault, type: string, trace: Trace): string | undefined {
-  if (fault.kind === 'duplicate') return 'In an election, each server’s answer counts once.';
-  const send = fault.kind === 'drop' ? findSend(trace, fault.message) : undefined;
-  if (send === undefined) return undefined;
-  const winner = trace
-    .steps('role')
-    .map((id) => trace.seen(id))
-    .find((event) => event.id > send && event.kind === 'step' && event.detail.role === 'leader');
-  return (
-    joined([
-      type.startsWith('PreVote') && 'A pre-vote is a trial poll before an election.',
-      winner && `${winner.process} is elected without this message: a majority is enough.`,
-    ]) || undefined
-  );
-}
-
-export function whyHarmless(
-  fault: Fault,
-  effect: string,
-  world: World,
-  { scenario, trace }: RunSoFar,
-): string | undefined {
-  if (effect === 'none') return undefined;
-  const type = typeHitBy(fault, trace);
-  if (fault.kind === 'duplicate' && (type === 'Request' || type === 'Reply'))
-    return 'Requests are numbered, so each counts once.';
-  if (fault.kind === 'duplicate' && (type === 'Connect' || type === 'Connected' || type === 'Close'))
-    return 'Connections are numbered, so a copy neither opens nor closes another one.';
-  if (type?.includes('Vote')) return whyElected(fault, type, trace);
-  if ((fault.kind === 'drop' || fault.kind === 'delay') && type === 'AppendEntries')
-    return 'An update needs only a majority, and any later heartbeat carries what a follower still lacks.';
-  if (fault.kind === 'drop' && type === 'AppendEntriesReply') return 'A follower reports its progress with each reply.';
-  if (fault.kind === 'duplicate' && type === 'AppendEntries') return 'A follower stores each update only once.';
-  if (fault.kind === 'delay' && type === 'Notify') return 'A late notification does not change the order of the queue.';
-  if (fault.kind === 'trigger' && fault.timer === 'electionTimeout')
-    return 'An election needs a majority that misses the leader.';
-  if (fault.kind === 'wipe') return whyRestored(fault.process, fault.at, trace);
-  if (fault.kind === 'drop' && (type === 'Ping' || type === 'Pong'))
-    return 'A lost heartbeat can make a client change server. Its session ends only after a whole timeout of silence.';
-  if ('message' in fault) return tellResent(fault, trace);
-  const client = clientsIn(world).find(({ id }) => takesAway(fault, [id]));
-  if (client === undefined) return whyServersSuffice(fault, world, scenario.processes);
-  const who = client.id;
-  if (client.node === null) return undefined;
-  const expiry = stepsIn('expire', trace).find(({ detail }) => detail.session === client.session);
-  if (expiry === undefined) return fault.kind === 'crash' ? undefined : `${who}’s session does not expire in this run.`;
-  return fault.kind === 'crash' && expiry.detail.nodes.includes(client.node)
-    ? `The node ${client.node} is deleted when ${who}’s session expires.`
-    : undefined;
 }

@@ -1,4 +1,4 @@
-/** Why a fault does no damage, where the protocol or the kernel knows. */
+/** Why a fault does no damage, where the kernel knows. */
 
 import * as strings from '#strings/effects.ts';
 import { present } from '../../core/base/assert.ts';
@@ -13,10 +13,10 @@ import { isLostTo } from '../moments/fault-marks.ts';
 import { tellLost } from '../path/message-words.ts';
 import type { EffectKind } from './effect.ts';
 
-/** The fault must have been applied, unless its effect is unknown. A protocol's reasons hold only while its system works. */
-export function reasonFor(run: Simulation, index: number, kind: EffectKind, isWorking = true): string | undefined {
+/** The fault must have been applied, unless its effect is unknown. */
+export function reasonFor(run: Simulation, index: number, kind: EffectKind): string | undefined {
   if (kind !== 'none' && kind !== 'absorbed') return undefined;
-  const { scenario, protocol, trace } = run;
+  const { scenario, trace } = run;
   const fault = present(scenario.faults[index], 'fault');
   const begin = present(
     eventsOfKind(trace, 'fault').find((id) => trace.subject(id) === index),
@@ -25,13 +25,11 @@ export function reasonFor(run: Simulation, index: number, kind: EffectKind, isWo
   if (trace.at(begin) === run.reached) return strings.atTheEnd;
   if (fault.kind === 'crash' && !eventsOfKind(trace, 'crash').some((id) => trace.cause(id) === begin))
     return kind === 'none' ? strings.isDownAlready(fault.process) : undefined;
-  // A process that was stopped already would have drawn the protocol's reaction without this fault.
   const before = passingWorld(run, Math.max(trace.at(begin) - 1, 0));
   const target = before.processes.find(({ id }) => 'process' in fault && id === fault.process);
   if (target && target.status !== 'up' && fault.at > 0 && fault.kind !== 'restart')
     return (target.status === 'paused' ? strings.isPausedAlready : strings.isDownAlready)(target.id);
-  const own = isWorking ? protocol.whyHarmless?.(fault, kind, passingWorld(run, trace.at(begin)), run) : undefined;
-  if (own !== undefined || kind !== 'none') return own;
+  if (kind !== 'none') return undefined;
   const lost = eventsOfKind(trace, 'lost').filter(isLostTo(trace, fault));
   if (lost[0] === undefined) return ofNothing(run, fault);
   return joined([

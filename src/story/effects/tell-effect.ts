@@ -4,7 +4,6 @@ import type { Pieces } from '../../core/base/pieces.ts';
 import { joined } from '../../core/base/words.ts';
 import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { shortened } from '../moments/moment.ts';
-import { accountOf, lastDoneAt } from '../outcome/account.ts';
 import { firstCauseOf, isOutageAt, namesTrouble } from '../outcome/cause.ts';
 import { pathBetween } from '../path/path.ts';
 import type { Comparison } from './compare-runs.ts';
@@ -23,9 +22,7 @@ export function* tellEffect(
   const { kind, verdict, result, evidence, undone, remark } = comparison;
   const [index] = faults;
   const fault = run.scenario.faults[index ?? -1];
-  const account = yield* accountOf(run);
-  const isWorking = kind === 'none' || (account.status !== 'short' && verdict !== 'hides' && evidence === undefined);
-  const reason = index !== undefined && faults.length === 1 ? reasonFor(run, index, kind, isWorking) : undefined;
+  const reason = index !== undefined && faults.length === 1 ? reasonFor(run, index, kind) : undefined;
   if (kind === 'none')
     return plainEffect(
       kind,
@@ -35,20 +32,8 @@ export function* tellEffect(
   const { path, steps } = yield* pathBetween(run, without, faults, evidence);
   const meaning = fault ? undefined : tellSetting(run, without);
   const effect = { kind, verdict, path, steps: meaning ? [{ text: meaning }, ...steps] : steps, hides: [] };
-  if (kind === 'absorbed') {
-    const doneAt = lastDoneAt({ ...account, entries: account.entries.filter(({ work }) => !work.isOngoing) });
-    const isLate =
-      verdict === 'absorbed' &&
-      fault !== undefined &&
-      account.status === 'done' &&
-      doneAt > 0 &&
-      doneAt <= run.trace.at(path[0] ?? 0);
-    // A protocol's reason for a message is a rule of thumb. It yields to what the run shows.
-    const isShown =
-      isLate || steps.length > 1 || run.scenario.faults.some((one) => isOutageAt(one, run.trace.at(path.at(-1) ?? 0)));
-    const aside = fault && 'message' in fault && isShown ? undefined : reason;
-    return withResult(effect, aside ?? (steps.length < 2 && (yield* tellReach(run, without, fault))), result);
-  }
+  if (kind === 'absorbed')
+    return withResult(effect, reason ?? (steps.length < 2 && (yield* tellReach(run, without, fault))), result);
   const cause = undone && (yield* firstCauseOf(run, undone.entries, undone.job, faults));
   // A reaction has said why a job has ended. What a job waits for at the end may be due to another fault.
   const isOwn = (fault && isOutageAt(fault, run.reached)) || !namesTrouble(run, cause?.wait ?? '', run.reached);

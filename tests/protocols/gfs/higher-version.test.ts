@@ -1,7 +1,5 @@
 /** Ghemawat, Gobioff, Leung 2003, §4.5: the master fails while it grants a lease. */
 import { expect, it } from 'vitest';
-import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { whyHarmless } from '../../../src/protocols/gfs/work.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { brokenClaims, steps } from '../../support/run-queries.ts';
@@ -36,16 +34,4 @@ it.each([
 it('the master keeps its version if no replica has stored the new one', () => {
   const run = runWith('@15ms..100ms isolate S1', '@0s drop M1-S2.1', '@0s drop M1-S3.1', CRASH, '@1.5s C2 read-chunk');
   expect(steps(run, 'locate')[0].detail).toMatchObject({ version: 0, replicas: ['S1', 'S2', 'S3'] });
-});
-
-it.each([
-  [['@0s drop M1-S3.1'], true],
-  [['@0s drop M1-S3.1', CRASH], false],
-  // The next heartbeat confirms the version.
-  [['@0s drop S3-M1.1'], false],
-  [['@0s drop S3-M1.1', '@0s drop S3-M1.2'], true],
-])('with %j, a repeat is told: %s', (lines, isRepeated) => {
-  const run = runWith(...lines);
-  const reason = whyHarmless(run.scenario.faults[0], 'absorbed', passingWorld(run, 0), run) ?? '';
-  expect(reason.includes('repeats')).toBe(isRepeated);
 });

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { whyHarmless } from '../../../src/protocols/nakamoto/why-harmless.ts';
 import { measures } from '../../../src/protocols/nakamoto/work.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
@@ -22,11 +21,6 @@ it('does not say that an attacker switches when only the public chain does', () 
 it.each(['crash', 'isolate'])('counts an undone payment that the shop does not see: %s', (fault) => {
   const run = clicked('private-chain', `@700ms ${fault} S1`);
   expect(measures(passingWorld(run, run.reached), run)[0].text).toBe('1');
-});
-
-it('says who delivered a lost block', () => {
-  const run = clicked('fork', '@900ms drop M2-M1.1');
-  expect(whyHarmless(run.scenario.faults[0], 'absorbed', passingWorld(run, 0), run)).toBe('M1 got B1 from M3 anyway.');
 });
 
 it('says what a fast clock means', () => {

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
 import { zookeeper } from '../../../src/protocols/zookeeper/index.ts';
-import { whyHarmless } from '../../../src/protocols/zookeeper/work.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, sends, steps } from '../../support/run-queries.ts';
@@ -104,12 +102,4 @@ it('tells the second create, and that an expiry removed the unknown node', () =>
   expect(told).toContain('no longer blocks the queue');
   const known = runText('zookeeper duration=2s\n@100ms C1 lock\n@500ms crash C1\nbreak no-guid');
   expect(story(known)).not.toContain('never knew');
-});
-
-it.each([
-  ['drop S1-S3.1', 'S1 is elected without this message'],
-  ['duplicate C1-S1.1', 'Connections are numbered'],
-])('says why %s is harmless', (fault, reason) => {
-  const one = runText(`zookeeper duration=1s\n@0s ${fault}\n@100ms C1 lock`);
-  expect(whyHarmless(one.scenario.faults[0], 'absorbed', passingWorld(one, 0), one)).toContain(reason);
 });

@@ -68,7 +68,7 @@ function withRulesOf({ rules }: Pick<Scenario, 'rules'>, protocol: ProtocolDefin
 
 /** Any sentence that gives a reason may rest on the old rule. The run is told from its steps and decisions instead. */
 function changed(protocol: ProtocolDefinition): ProtocolDefinition {
-  const { tell, outcome, waitsFor, whyHarmless, whyImpossibleStart, sceneCaption, ...rest } = protocol;
+  const { tell, outcome, waitsFor, whyImpossibleStart, sceneCaption, ...rest } = protocol;
   return { ...rest, monitors: [...protocol.monitors, canGoOn] };
 }
 

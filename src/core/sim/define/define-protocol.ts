@@ -47,7 +47,6 @@ type PassThrough = Pick<
   | 'work'
   | 'measures'
   | 'waitsFor'
-  | 'whyHarmless'
   | 'whyImpossibleStart'
   | 'impliedStorage'
   | 'earlierWrites'

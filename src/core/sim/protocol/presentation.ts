@@ -1,7 +1,7 @@
 /** The part of a protocol that the page reads. */
 
 import type { DataTree } from '../../base/data-tree.ts';
-import type { Fault, Json, Micros, ProcessId, Scenario, TrueTime } from '../scenario.ts';
+import type { Json, Micros, ProcessId, Scenario, TrueTime } from '../scenario.ts';
 import type { Snapshot } from '../statechart/machine.ts';
 import type { ClockKind } from '../trace/logical-clock.ts';
 import type { Scan } from '../trace/scan.ts';
@@ -99,8 +99,6 @@ export interface ProtocolPresentation {
   measures?(world: World, run: EndedRun): readonly Measure[];
   /** What a process that is up waits for now; undefined if nothing. */
   waitsFor?(process: ProcessId, world: World, run: RunSoFar): Wait | undefined;
-  /** A sentence on why a fault cost no work and no time. `world` is that just after the fault began. */
-  whyHarmless?(fault: Fault, effect: 'none' | 'absorbed', world: World, run: EndedRun): string | undefined;
   describe(snapshot: Snapshot): ProcessDescription;
   /** The process's current values of the fields that `initial` accepts. Claims in user code can read these. */
   initialOf?(snapshot: Snapshot, isUp?: boolean): Readonly<Record<string, Json>>;
