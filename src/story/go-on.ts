@@ -8,7 +8,7 @@ import { extraRun } from './extra-run.ts';
 import { accountOf, lastDoneAt, toldOutcome } from './outcome/account.ts';
 
 /** An edit is followed by at least a third of the run's duration, up to this. */
-const MOST_AFTERMATH = 2_000_000;
+const MAX_AFTERMATH = 2_000_000;
 const ROUND_TO = 100_000;
 
 /** The finished run, made long enough to settle after an edit that acts until `last`; itself if it is long enough. */
@@ -30,7 +30,7 @@ export function* settledRun(run: Simulation, at: TrueTime, last: TrueTime = at, 
 }
 
 function aftermathOf({ duration }: Scenario): Micros {
-  return Math.min(Math.round(duration / 3), MOST_AFTERMATH);
+  return Math.min(Math.round(duration / 3), MAX_AFTERMATH);
 }
 
 /** Work that repeats until near the end goes on too. Nothing changes up to `at`, which the user has seen. */

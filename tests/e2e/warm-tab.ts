@@ -20,7 +20,7 @@ interface Options {
 }
 
 /** Two, so that the usual tab outlasts a file with options of its own. */
-const MOST_IDLE = 2;
+const MAX_IDLE = 2;
 const idle: Tab[] = [];
 
 /** Methods of a page, its context or its clock whose effect outlasts a journey. Their use spoils the tab. */
@@ -41,7 +41,7 @@ export const test = base.extend<Options>({
       await empty(tab.page, given);
       tab.isSpoiled = false; // `empty` has closed its own CDP session
       idle.unshift(tab);
-      idle.splice(MOST_IDLE);
+      idle.splice(MAX_IDLE);
     }
     // Also the contexts that the journey opened itself, where a run may still be playing.
     for (const context of browser.contexts())

@@ -10,7 +10,7 @@ import { mutated } from '../support/mutate.ts';
 const INPUTS = Number(process.env.LIGHTCONE_INPUTS ?? 2_500);
 const FIRST = Number(process.env.LIGHTCONE_FIRST ?? 0);
 const EACH = Math.ceil(INPUTS / entryPoints.length);
-const MOST_SHOWN = 20;
+const MAX_SHOWN = 20;
 /** In a long hunt every input is read, and one in so many that are understood runs as well. */
 const RUN_EVERY = INPUTS > 10_000 ? 10 : 1;
 
@@ -36,7 +36,7 @@ describe('mangled input', () => {
     const wrong = new Map<string, string>();
     let understood = 0;
     let slowest = { ms: 0, input: -1 };
-    for (let input = FIRST; input < FIRST + EACH && wrong.size < MOST_SHOWN; input += 1) {
+    for (let input = FIRST; input < FIRST + EACH && wrong.size < MAX_SHOWN; input += 1) {
       const text = mutated(texts, input);
       const start = performance.now();
       try {

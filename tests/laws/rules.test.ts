@@ -27,7 +27,7 @@ const SEED = Number(process.env.LIGHTCONE_SEED ?? 1);
 const GARBLED = /undefined|NaN|Infinity|\[object|Lightcone bug/;
 
 /** Far more than any gallery run takes. */
-const MOST_WORK = 1_000_000;
+const MAX_WORK = 1_000_000;
 
 /** These give reasons, and were written for the original rules. */
 const NARRATION = ['tell', 'outcome', 'waitsFor', 'whyImpossibleStart', 'sceneCaption'];
@@ -88,7 +88,7 @@ describe.each(protocols.filter(({ listing }) => listing))('the rules of $id', (p
     const text = printText(withRules(base, protocol, Object.fromEntries(lines)), protocol);
     try {
       const { scenario } = scenarioOf(text);
-      const run = advance(begin(scenario, { ...protocol, ...forbidden }), scenario.duration, MOST_WORK);
+      const run = advance(begin(scenario, { ...protocol, ...forbidden }), scenario.duration, MAX_WORK);
       expect(run.status).toBe('finished');
       // Only a recorded decision can make the run differ.
       if (!hasDifference(run, 0, run.reached))

@@ -9,7 +9,7 @@ import { protocols } from '../support/tested-protocols.ts';
 
 const NONSENSE = /undefined|NaN|\[object/;
 /** Of a crowd, only the last processes are wiped one by one. */
-const MOST_SINGLY = 8;
+const MAX_SINGLY = 8;
 
 it.each(protocols)('$id runs on after a wipe', (protocol) => {
   const runs = protocol.gallery.map(({ path }) => galleryRun(`${protocol.id}/${path}`));
@@ -17,7 +17,7 @@ it.each(protocols)('$id runs on after a wipe', (protocol) => {
   const { processes } = first.scenario;
   const cases = [
     { base: first, wiped: processes },
-    ...processes.slice(-MOST_SINGLY).map((process) => ({ base: first, wiped: [process] })),
+    ...processes.slice(-MAX_SINGLY).map((process) => ({ base: first, wiped: [process] })),
     ...others.map((base, index) => ({
       base,
       wiped: [base.scenario.processes[index % base.scenario.processes.length]],

@@ -19,7 +19,7 @@ export interface BrokenPromise {
 
 const SECOND = 1_000_000;
 /** Options at their extremes can fill a run with events; a run cut short says nothing false either. */
-const MOST_EVENTS = 150_000;
+const MAX_EVENTS = 150_000;
 
 /** Everything that may be set, as far as it may be set: options, network, clocks, models, transports, lies. */
 export function extremeScenarios(protocol: ProtocolDefinition, seed: number, count: number): readonly Scenario[] {
@@ -52,7 +52,7 @@ function othersOf(option: OptionDefinition, value: OptionValue): readonly Option
 export function brokenPromises(scenario: Scenario, protocol: ProtocolDefinition): readonly BrokenPromise[] {
   const text = printText(scenario, protocol);
   try {
-    const { verdicts } = advance(begin(scenario, protocol), scenario.duration, MOST_EVENTS);
+    const { verdicts } = advance(begin(scenario, protocol), scenario.duration, MAX_EVENTS);
     return verdicts
       .filter(({ holds }) => holds === false)
       .map(({ claim, message }) => ({ claim, message, scenario, text }));

@@ -96,7 +96,7 @@ const PIECES = [
 ];
 /** What a mutation takes for one thing: a word, a number, white space, or a mark. */
 const TOKENS = /[A-Za-z]+|\d+|\s+|[^\sA-Za-z\d]/g;
-const MOST_CHANGES = 3;
+const MAX_CHANGES = 3;
 
 /** `texts[…]` with one to three changes; `number` names the draws. */
 export function mutated(texts: readonly string[], number: number): string {
@@ -104,7 +104,7 @@ export function mutated(texts: readonly string[], number: number): string {
   const below = (limit: number): number => hash(number, `mutate/${draws++}`) % limit;
   const text = texts[below(texts.length)] ?? '';
   const tokens: string[] = text.match(TOKENS) ?? [];
-  for (let changes = 1 + below(MOST_CHANGES); changes > 0; changes -= 1) change(tokens, below, texts);
+  for (let changes = 1 + below(MAX_CHANGES); changes > 0; changes -= 1) change(tokens, below, texts);
   return tokens.join('');
 }
 

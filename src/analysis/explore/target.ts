@@ -58,7 +58,7 @@ export function isGoal([first]: readonly Target[], protocol: ProtocolDefinition)
 /** Simulation work between two checks for a hit, so that an early hit ends the run early. */
 const SLICE = 2_000;
 /** A run is abandoned after this many events without a hit, so that the search can try many runs. */
-export const MOST_EVENTS = 200_000;
+export const MAX_EVENTS = 200_000;
 
 /** Runs the scenario until it shows one of the targets; undefined if it never does. */
 export function hitIn(
@@ -70,7 +70,7 @@ export function hitIn(
   for (;;) {
     const hit = firstHitIn(simulation, targets);
     if (hit !== undefined) return hit;
-    if (simulation.status !== 'running' || simulation.trace.length > MOST_EVENTS) return undefined;
+    if (simulation.status !== 'running' || simulation.trace.length > MAX_EVENTS) return undefined;
     simulation = advance(simulation, scenario.duration, SLICE);
   }
 }

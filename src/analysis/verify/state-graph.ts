@@ -10,7 +10,7 @@ import type { System } from './system.ts';
 import type { Local, Message } from './tables.ts';
 
 /** The most states that a drawing can show legibly. */
-export const MOST_DRAWN = 300;
+export const MAX_DRAWN = 300;
 
 /** A transition, described for display. */
 export interface NamedStep {

@@ -1,7 +1,7 @@
 /** Reads a history and checks it against every model, in a thread of its own. */
 
 import { expose } from 'comlink';
-import { HISTORY_MODELS, type HistoryModel, MOST_STEPS, outOfBudget } from '../../core/check/check-history.ts';
+import { HISTORY_MODELS, type HistoryModel, MAX_STEPS, outOfBudget } from '../../core/check/check-history.ts';
 import { beginRecordedCheck, possibleInitial } from '../../core/check/check-recorded.ts';
 import { hasOwnCheck } from '../../core/check/recorded-history.ts';
 import { checkSessions, type SessionVerdict } from '../../core/check/sessions.ts';
@@ -87,7 +87,7 @@ function decide(history: OperationHistory, model: HistoryModel): HistoryVerdict 
   for (;;) {
     const verdict = check.advance(SLICE);
     if (verdict !== undefined) return verdict;
-    if (performance.now() > deadline || check.steps >= MOST_STEPS) return outOfBudget(check);
+    if (performance.now() > deadline || check.steps >= MAX_STEPS) return outOfBudget(check);
     if (isProgressDue()) report({ progress: { model, steps: check.steps, share: check.progress } });
   }
 }

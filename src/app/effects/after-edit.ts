@@ -12,7 +12,7 @@ import { session } from '../state/session.ts';
 import { useUi } from '../state/ui.ts';
 
 /** *Go on* adds half of the run's duration, up to this. */
-const MOST_ADDED = 5_000_000;
+const MAX_ADDED = 5_000_000;
 
 export function afterEdit({ before, after }: LastEdit): void {
   const { simulation, cursor, playing } = session.getState();
@@ -46,7 +46,7 @@ export function afterEdit({ before, after }: LastEdit): void {
 /** Makes a run longer at its end, and plays on. */
 export function goOn(): void {
   const { duration } = session.getState().simulation.scenario;
-  const until = duration + Math.min(Math.round(duration / 2), MOST_ADDED);
+  const until = duration + Math.min(Math.round(duration / 2), MAX_ADDED);
   session.editExactly((scenario) => lengthened(scenario, until, duration, !isInTask()), strings.moreTime);
   const end = session.getState().simulation.scenario.duration;
   if (allowsMotion() && end > duration) session.play(true);

@@ -13,12 +13,12 @@ import { useToldOutcome } from './told-outcome.ts';
 import { type Effects, useEffects, useHidesEffects } from './use-effects.ts';
 
 /** The others are at their clips. */
-const MOST_LISTED = 3;
+const MAX_LISTED = 3;
 
 /** Only the latest edit has its sentences. */
 export function EffectList({ outcome }: { readonly outcome: string | undefined }) {
   const hasPath = useUi(({ path }) => path !== undefined);
-  const answers = useAnswers().slice(0, MOST_LISTED);
+  const answers = useAnswers().slice(0, MAX_LISTED);
   return answers.map((answer, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: two faults can have the same label
     <EffectText key={index} answer={answer} outcome={outcome} extent={index > 0 || hasPath ? 'verdict' : 'cause'} />

@@ -7,7 +7,7 @@ import { violationIn } from '../../analysis/explore/target.ts';
 import { type BudgetReport, growingBudgets, searchBudgets } from '../../analysis/verify/growing.ts';
 import { isDecidable, situationNamed } from '../../analysis/verify/never.ts';
 import type { Limits, Order, Progress } from '../../analysis/verify/search.ts';
-import { Grapher, MOST_DRAWN, type StateGraph } from '../../analysis/verify/state-graph.ts';
+import { Grapher, MAX_DRAWN, type StateGraph } from '../../analysis/verify/state-graph.ts';
 import { type ReadyTask, readyTask, type Task } from '../../analysis/verify/task.ts';
 import { runTo } from '../../analysis/verify/to-scenario.ts';
 import { type Helper, type Host, helperFor, type SearchOutcome } from '../../analysis/verify/together.ts';
@@ -115,7 +115,7 @@ async function verify(request: VerifyRequest, helperPorts: readonly MessagePort[
   if (growsWithin?.isTimely && found?.actions.some(({ kind }) => kind === 'timeout'))
     return { report: best, result: undefined, graph: undefined };
   const states = best?.levels.slice(0, found?.actions.length).reduce((sum, level) => sum + level, 0) ?? 0;
-  const drawn = best?.answer !== 'limit' && states <= MOST_DRAWN ? best : undefined;
+  const drawn = best?.answer !== 'limit' && states <= MAX_DRAWN ? best : undefined;
   last = drawn && { task, grapher: Grapher.of(scenario, protocol, claim, drawn.limits, found) };
   const result = found && explain(found.shown, protocol, found.violation.claim);
   return { report: best, result, graph: last?.grapher.graph };

@@ -13,7 +13,7 @@ export const HISTORY_MODELS: readonly HistoryModel[] = ['linearizable', 'sequent
 /** The default step budget: a few seconds of work. */
 const BUDGET = 5_000_000;
 /** A hard limit, because each step may cache a configuration of about 100 bytes. */
-export const MOST_STEPS = 8_000_000;
+export const MAX_STEPS = 8_000_000;
 
 /** Each key is a separate register with the initial value `initial`. Only linearizability takes `earlier`. */
 export function beginCheck(
@@ -44,7 +44,7 @@ export function checkHistory(
   }: { readonly model: HistoryModel; readonly budget?: number; readonly earlier?: readonly EarlierWrite[] },
 ): HistoryVerdict {
   const check = beginCheck(operations, model, null, earlier);
-  return check.advance(Math.min(budget, MOST_STEPS)) ?? outOfBudget(check);
+  return check.advance(Math.min(budget, MAX_STEPS)) ?? outOfBudget(check);
 }
 
 export function outOfBudget({ steps, progress }: Check): HistoryVerdict {

@@ -14,7 +14,7 @@ const TOP = 40;
 const FONT = { ...FONTS.subscript, size: 11 };
 const BOLD = { ...FONTS.value, size: 11 };
 /** The maximum number of boxes drawn at once. More could not be told apart. */
-const MOST_BOXES = 2500;
+const MAX_BOXES = 2500;
 /** Room for each label of the axis, px. */
 const LABEL = 140;
 /** The minimum width per operation at the initial zoom, px. */
@@ -93,7 +93,7 @@ export function drawHistory(history: ArrangedHistory, view: View): DrawnHistory 
   const playhead = cursor === undefined ? '' : `M${rounded(x(cursor))},18V${history.height}`;
   return {
     ground: [...drawAxis(history, view, from, to), path(lanes, { stroke: 'line', strokeWidth: 2 })],
-    operations: boxesIn(history, from, to, MOST_BOXES, new Set(history.conflict)).map((box) => ({
+    operations: boxesIn(history, from, to, MAX_BOXES, new Set(history.conflict)).map((box) => ({
       ...box,
       shapes: drawOperation(history, view, box),
     })),

@@ -38,7 +38,7 @@ export interface HistoryLayout {
 }
 
 /** Rows drawn in one lane; more share the last one. */
-const MOST_ROWS = 4;
+const MAX_ROWS = 4;
 
 /** An excerpt orders its lanes by first appearance, and spaces calls and responses evenly regardless of time. */
 export function layoutOf(operations: readonly HistoryOperation[], isExcerpt = false): HistoryLayout {
@@ -61,7 +61,7 @@ export function layoutOf(operations: readonly HistoryOperation[], isExcerpt = fa
       // An unanswered operation occupies its row until the end.
       const to = operation.return ?? end;
       const free = ends.findIndex((until) => until <= operation.invoke);
-      const row = free >= 0 ? free : Math.min(ends.length, MOST_ROWS - 1);
+      const row = free >= 0 ? free : Math.min(ends.length, MAX_ROWS - 1);
       ends[row] = Math.max(ends[row] ?? 0, to);
       rows[lane] = Math.max(rows[lane] ?? 1, row + 1);
       return { index, operation, lane, row, from: operation.invoke, to };
@@ -123,7 +123,7 @@ function coveredBefore(boxes: readonly Box[], at: number): ReadonlySet<Box> {
   const covered = new Set<Box>();
   const reach = new Map<number, number>();
   for (const box of boxes.filter(({ from }) => from <= at).reverse()) {
-    const row = box.lane * MOST_ROWS + box.row;
+    const row = box.lane * MAX_ROWS + box.row;
     if (box.to <= (reach.get(row) ?? Number.NEGATIVE_INFINITY)) covered.add(box);
     else reach.set(row, box.to);
   }

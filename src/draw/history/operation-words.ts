@@ -54,7 +54,7 @@ function wordsOf({
       return `send ${abridged(value)}${known ? `@${result}` : ''}`;
     case 'poll':
       return known
-        ? `poll {${abridged(polled.slice(0, MOST_ELEMENTS).map(logText).join('; '))}${polled.length > MOST_ELEMENTS ? '; …' : ''}}`
+        ? `poll {${abridged(polled.slice(0, MAX_ELEMENTS).map(logText).join('; '))}${polled.length > MAX_ELEMENTS ? '; …' : ''}}`
         : op;
     case 'assign':
       return `assign ${resultText(assigned)}`;
@@ -73,13 +73,13 @@ function logText([key, entries]: PolledLog): string {
 }
 
 /** Elements of a set that are spelled out. */
-const MOST_ELEMENTS = 20;
+const MAX_ELEMENTS = 20;
 
 function resultText(result: HistoryOperation['result']): string {
   if (!Array.isArray(result)) return result === null ? '∅' : abridged(String(result));
   const shown =
-    result.length > MOST_ELEMENTS
-      ? [...result.slice(0, MOST_ELEMENTS / 2), '…', ...result.slice(-MOST_ELEMENTS / 2)]
+    result.length > MAX_ELEMENTS
+      ? [...result.slice(0, MAX_ELEMENTS / 2), '…', ...result.slice(-MAX_ELEMENTS / 2)]
       : result;
   return `{${abridged(shown.join(','))}}`;
 }

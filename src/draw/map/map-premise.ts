@@ -12,8 +12,8 @@ import { text } from '../shapes.ts';
 import { type Font, fitted, wrapped } from '../text.ts';
 import { faultLabels } from '../timeline/fault-label.ts';
 
-const MOST_FAULTS_NAMED = 2;
-const MOST_LINES = 2;
+const MAX_FAULTS_NAMED = 2;
+const MAX_LINES = 2;
 const GAP_BELOW = 10;
 
 /** Its corner is the origin. */
@@ -21,7 +21,7 @@ export function drawPremise(run: Simulation, { ending }: MapPlan, width: number,
   const paragraphs = [tellSetting(run), ending && strings.withoutNewFault(withNames(run, ending))];
   const lines = paragraphs.flatMap((paragraph) => {
     const all = wrapped(paragraph, font, width);
-    return [...all.slice(0, MOST_LINES - 1), fitted(all.slice(MOST_LINES - 1).join(' '), font, width)].filter(Boolean);
+    return [...all.slice(0, MAX_LINES - 1), fitted(all.slice(MAX_LINES - 1).join(' '), font, width)].filter(Boolean);
   });
   const lineHeight = font.size + 4;
   const shapes = lines.map((line, row) => text(line, { x: 0, y: (row + 0.5) * lineHeight }, font, 'muted'));
@@ -33,13 +33,13 @@ function tellSetting(run: Simulation): string {
   const faults = scenario.faults.filter((fault) => !isAction(run, fault));
   const labelOf = faultLabels(protocol, scenario);
   const named = faults
-    .slice(0, MOST_FAULTS_NAMED)
+    .slice(0, MAX_FAULTS_NAMED)
     .map((fault) => labelOf(fault) + timesOf(fault))
     .join('; ');
   return joined([
     strings.runOf(protocol.title),
     briefDepartures(run),
-    faults.length > 0 && strings.hasFaults(named, Math.max(faults.length - MOST_FAULTS_NAMED, 0)),
+    faults.length > 0 && strings.hasFaults(named, Math.max(faults.length - MAX_FAULTS_NAMED, 0)),
   ]);
 }
 

@@ -24,9 +24,9 @@ export function checkScene(value: unknown, processes: readonly ProcessId[]): Res
     logs: logs(ids),
     tree: tree(id, processes.length),
     crowd: crowd(ids),
-    groups: list(object({ of: ids, label: words, tone }, ['of']), limits.MOST_GROUPS),
-    pointers: list(object({ from: id, to: id, label: words, tone }, ['from', 'to']), limits.MOST_POINTERS),
-    plots: list(plot(), limits.MOST_PLOTS),
+    groups: list(object({ of: ids, label: words, tone }, ['of']), limits.MAX_GROUPS),
+    pointers: list(object({ from: id, to: id, label: words, tone }, ['from', 'to']), limits.MAX_POINTERS),
+    plots: list(plot(), limits.MAX_PLOTS),
     caption: string(limits.LONGEST_CAPTION),
     phases: object({ lanes: ids, roles: record(id, words, processes.length), bands }),
   });
@@ -58,22 +58,22 @@ const ROWS: Fields = {
     value: (value, path) => (value === null || typeof value === 'boolean' ? undefined : text(value, path)),
   }),
   cells: object(
-    { ...LABEL, cells: list(cell, limits.MOST_CELLS), marks: record(words, amount, limits.MOST_MARKS), span },
+    { ...LABEL, cells: list(cell, limits.MAX_CELLS), marks: record(words, amount, limits.MAX_MARKS), span },
     ['cells'],
   ),
   count: object({ ...LABEL, count: amount, of: amount }, ['count', 'of']),
   level: object({ ...LABEL, level: number, of: amount }, ['level', 'of']),
 };
 const row = byKey(ROWS, ROWS.value);
-const card = object({ name: words, role: words, tone, rows: list(row, limits.MOST_ROWS), note: words, idle: flag });
+const card = object({ name: words, role: words, tone, rows: list(row, limits.MAX_ROWS), note: words, idle: flag });
 const crowd = (ids: Check): Check =>
   object({
     order: ids,
     badge: flag,
-    timers: list(words, limits.MOST_ROWS),
+    timers: list(words, limits.MAX_ROWS),
     ring: flag,
-    legend: list(object({ label: words, mark: oneOf(LEGEND_MARKS), tone }, ['label']), limits.MOST_ROWS),
-    curve: object({ title: words, axis: words, values: list(amount, limits.MOST_CELLS), of: amount }, [
+    legend: list(object({ label: words, mark: oneOf(LEGEND_MARKS), tone }, ['label']), limits.MAX_ROWS),
+    curve: object({ title: words, axis: words, values: list(amount, limits.MAX_CELLS), of: amount }, [
       'title',
       'axis',
       'values',
@@ -84,7 +84,7 @@ const crowd = (ids: Check): Check =>
 /** Only a built-in protocol can give a function: users' scenes arrive as JSON. */
 function bands(value: unknown, path: string): string | undefined {
   const band = object({ title: words, says: words, needs: amount });
-  return typeof value === 'function' ? undefined : record(words, band, limits.MOST_BAND_TYPES)(value, path);
+  return typeof value === 'function' ? undefined : record(words, band, limits.MAX_BAND_TYPES)(value, path);
 }
 
 function layout(id: Check, processes: number): Check {
@@ -97,12 +97,12 @@ function layout(id: Check, processes: number): Check {
   };
   const size: Check = (value, path) =>
     number(value, path) ?? (Number(value) > 0 ? undefined : expected(path, 'more than 0', value));
-  const points = list(object({ at: number, text, color: text, marked: flag }, ['at']), limits.MOST_POINTS);
-  const arcs = list(object({ from: number, to: number, color: text }, ['from', 'to', 'color']), limits.MOST_ARCS);
+  const points = list(object({ at: number, text, color: text, marked: flag }, ['at']), limits.MAX_POINTS);
+  const arcs = list(object({ from: number, to: number, color: text }, ['from', 'to', 'color']), limits.MAX_ARCS);
   const positions: Check = (value, path) =>
-    (Array.isArray(value) ? list(number, limits.MOST_POINTS) : number)(value, path);
-  const entries = list(object({ label: words, to: id, marked: flag }, ['label']), limits.MOST_ROWS);
-  const tables = list(object({ of: id, title: words, rows: entries }, ['of', 'title', 'rows']), limits.MOST_TABLES);
+    (Array.isArray(value) ? list(number, limits.MAX_POINTS) : number)(value, path);
+  const entries = list(object({ label: words, to: id, marked: flag }, ['label']), limits.MAX_ROWS);
+  const tables = list(object({ of: id, title: words, rows: entries }, ['of', 'title', 'rows']), limits.MAX_TABLES);
   const drawn = byKey({
     columns: object({ columns: tiers, fixed: flag }, ['columns']),
     rows: object({ rows: tiers, fixed: flag }, ['rows']),
@@ -115,9 +115,9 @@ function layout(id: Check, processes: number): Check {
 }
 
 function logs(ids: Check): Check {
-  const fields = record(words, words, limits.MOST_POINTERS);
+  const fields = record(words, words, limits.MAX_POINTERS);
   const line = object({ label: words, before: position, left: words, right: words }, ['label', 'before']);
-  const key = list(cellObject, limits.MOST_ROWS);
+  const key = list(cellObject, limits.MAX_ROWS);
   return object(
     {
       of: ids,
@@ -149,7 +149,7 @@ function tree(id: Check, processes: number): Check {
     },
     ['id', 'height'],
   );
-  const shape = object({ blocks: list(block, limits.MOST_BLOCKS), tips: record(id, words, processes) }, ['blocks']);
+  const shape = object({ blocks: list(block, limits.MAX_BLOCKS), tips: record(id, words, processes) }, ['blocks']);
   return (value, path) => shape(value, path) ?? treeReferences(value as Tree, path); // its shape was checked
 }
 
@@ -176,7 +176,7 @@ function plot(): Check {
       list(item, 2)(value, path) ??
       (Array.isArray(value) && value.length < 2 ? `${path} needs two entries` : undefined);
   const pair = two(number);
-  const points = list(pair, limits.MOST_PLOT_POINTS);
+  const points = list(pair, limits.MAX_PLOT_POINTS);
   const style = { color: text, label: words, side: oneOf(SIDES), strong: flag, dashed: flag, send: number };
   const mark = byKey({
     curve: object({ curve: points, filled: flag, ...style }, ['curve']),
@@ -189,8 +189,8 @@ function plot(): Check {
     area: object({ area: points, ...style }, ['area']),
   });
   const axis = object({ title: words, from: number, to: number, unit: oneOf(UNITS) });
-  const lanes = list(words, limits.MOST_LANES);
-  const marks = list(mark, limits.MOST_PLOT_MARKS);
+  const lanes = list(words, limits.MAX_LANES);
+  const marks = list(mark, limits.MAX_PLOT_MARKS);
   return object({ x: axis, y: axis, lanes, of: lanes, marks, note: words, below: flag, minor: flag }, ['x', 'marks']);
 }
 

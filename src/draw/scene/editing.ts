@@ -10,7 +10,7 @@ import type { Picture } from './picture.ts';
 import { isAtRest, type Still } from './still.ts';
 
 /** Enough for a broadcast in the largest cluster. */
-const MOST_ADDED = 16;
+const MAX_ADDED = 16;
 const CROSS = { arm: 7, shares: [0.7, 0.85, 0.5, 0.3] } as const;
 
 /** A new fault or request takes the focus. The messages that are on their way stay, as grey arrows. */
@@ -24,7 +24,7 @@ export function withMessagesUnderWay(still: Still): Still {
     .map(({ flight }) => messageUnderWay(run, content.named, flight))
     .sort((a, b) => b.send - a.send);
   const notable = added.filter(({ isRoutine }) => !isRoutine);
-  const arrows = (notable.length > 0 ? notable : added).slice(0, MOST_ADDED).map((message): FocusArrow => {
+  const arrows = (notable.length > 0 ? notable : added).slice(0, MAX_ADDED).map((message): FocusArrow => {
     const { from, to, words, fate } = message;
     return { from, to, words, fate, message, weight: 'sibling', step: undefined };
   });

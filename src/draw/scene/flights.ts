@@ -21,7 +21,7 @@ export function foldedFlights({ drawnFlights, undelivered: waiting }: World): re
 }
 
 /** More queues than this could not be told apart or clicked. */
-const MOST_QUEUES = 100;
+const MAX_QUEUES = 100;
 
 /** Groups waiting messages by link and position, and returns the head of each queue. */
 function queues(waiting: readonly Flight[]): readonly Shown[] {
@@ -31,7 +31,7 @@ function queues(waiting: readonly Flight[]): readonly Shown[] {
     const known = heads.get(place) ?? { flight, behind: -1 };
     heads.set(place, { flight: known.flight, behind: known.behind + 1 + (flight.behind ?? 0) });
   }
-  return [...heads.values()].slice(0, MOST_QUEUES);
+  return [...heads.values()].slice(0, MAX_QUEUES);
 }
 
 /** The fraction of its path that a message has travelled at `at`. */

@@ -9,7 +9,7 @@ import type { ProcessId } from '../../core/sim/scenario.ts';
 import { FONTS, textWidth } from '../text.ts';
 import { type CardContent, type Content, FAULT_WORDS, type RowContent } from './content.ts';
 import type { FocusArrow } from './focus-arrows.ts';
-import { cellWidth, contentWidth, labelWidth, MOST_CELLS_SHOWN, oldWidth } from './row-size.ts';
+import { cellWidth, contentWidth, labelWidth, MAX_CELLS_SHOWN, oldWidth } from './row-size.ts';
 
 export interface Room {
   /** The scene at the start, which decides the form. */
@@ -106,7 +106,7 @@ const NO_CARD: CardRoom = {
 const NO_ROW: RowRoom = { label: 0, content: 0, together: 0, withOld: 0, cell: 0, cells: 0, hasMarks: false, mark: 0 };
 /** A card does not grow for a longer old value. */
 const WIDEST_OLD = 64;
-const MOST_NOTES = 6;
+const MAX_NOTES = 6;
 
 export function pairKey(a: ProcessId, b: ProcessId): string {
   return a < b ? `${a} ${b}` : `${b} ${a}`;
@@ -142,7 +142,7 @@ export function roomOf({ scene, layout, cards, groups, pointers, named }: Conten
 function rowRoom(row: RowContent, before: RowContent | undefined): RowRoom {
   const label = labelWidth(row);
   const content = contentWidth(row);
-  const cells = row.kind === 'cells' ? row.cells.slice(-MOST_CELLS_SHOWN) : [];
+  const cells = row.kind === 'cells' ? row.cells.slice(-MAX_CELLS_SHOWN) : [];
   const hasMarks = row.kind === 'cells' && (row.marks.length > 0 || row.span !== undefined);
   const names = row.kind === 'cells' ? [row.span?.label ?? '', ...row.marks.map(([name]) => name)] : [];
   const mark = Math.max(0, ...names.map((name) => textWidth(name, FONTS.strong)));
@@ -220,7 +220,7 @@ function mergeCards(card: CardRoom, more: CardRoom): CardRoom {
     notes:
       notes === card.notes
         ? notes
-        : reuseArray(card.notes, notes.toSorted((a, b) => widthOf(b) - widthOf(a)).slice(0, MOST_NOTES)),
+        : reuseArray(card.notes, notes.toSorted((a, b) => widthOf(b) - widthOf(a)).slice(0, MAX_NOTES)),
     timers: union(card.timers, more.timers),
   });
 }

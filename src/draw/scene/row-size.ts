@@ -13,7 +13,7 @@ export const PIP = { radius: 6, pitch: 15, most: 7 };
 export const DISK_WIDTH = 15;
 const LEVEL_WIDTH = 64;
 /** Only this many cells at the end of a row are measured. No card fits more. */
-export const MOST_CELLS_SHOWN = 40;
+export const MAX_CELLS_SHOWN = 40;
 
 export function labelWidth({ label, stable }: RowContent): number {
   return textWidth(label, FONTS.label) + (stable ? DISK_WIDTH : 0);
@@ -31,7 +31,7 @@ export function contentWidth(row: RowContent): number {
       return textWidth(row.text, FONTS.value);
     case 'cells':
       return Math.max(
-        row.cells.slice(-MOST_CELLS_SHOWN).reduce((sum, cell) => sum + cellWidth(cell) + CELL.gap, -CELL.gap),
+        row.cells.slice(-MAX_CELLS_SHOWN).reduce((sum, cell) => sum + cellWidth(cell) + CELL.gap, -CELL.gap),
         ...row.marks.map(([name]) => textWidth(name, FONTS.label)),
       );
     case 'count':

@@ -16,7 +16,7 @@ import { addPair, mergeRooms, NO_ROOM, type PairRoom, type Room, roomOf, withAct
 import { roomFor } from './room-for.ts';
 
 /** Only this many events are scanned. If later content needs more space, the room grows when it is shown. */
-const MOST_EVENTS = 20_000;
+const MAX_EVENTS = 20_000;
 /** After the start and after each fault, this many notable times are all sampled. Then sampling gets sparser. */
 const DENSE_SAMPLES = 30;
 const EVENTS_PER_YIELD = 128;
@@ -26,7 +26,7 @@ export function* surveyWith(formOf: FormOf, given: Simulation, figure?: string):
   const { trace, scenario } = simulation;
   const pairs = new Map<string, PairRoom>();
   const timers = new Map<string, Firings>();
-  const end = Math.min(trace.length, MOST_EVENTS);
+  const end = Math.min(trace.length, MAX_EVENTS);
   const first = contentOf(simulation, passingWorld(simulation, 0), figure);
   const atStart = first.cards.map((card) => JSON.stringify(card));
   const changed = new Set<ProcessId>();
@@ -80,7 +80,7 @@ export function* surveyWith(formOf: FormOf, given: Simulation, figure?: string):
 }
 
 function* runForSurvey(given: Simulation): Pieces<Simulation> {
-  const isShort = ({ status, trace }: Simulation) => status === 'running' && trace.length < MOST_EVENTS;
+  const isShort = ({ status, trace }: Simulation) => status === 'running' && trace.length < MAX_EVENTS;
   let simulation = furthestOf(given);
   while (isShort(simulation)) {
     yield;

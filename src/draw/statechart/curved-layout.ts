@@ -20,7 +20,7 @@ interface Label {
   readonly height: number;
 }
 
-const MOST_CHARACTERS = 22;
+const MAX_CHARACTERS = 22;
 const BOW = 0.16;
 /** A label's offset from its arrow: a fraction of the arrow's length, capped in px. */
 const LABEL_OFFSET = { share: 0.05, most: 16 } as const;
@@ -60,7 +60,7 @@ export function curvedLayout(chart: Statechart, places: Places, size: Size): Cha
 /** The line count of the longest self-loop label, or 0 if there are no loops. */
 function loopsOf(chart: Statechart): number {
   const loops = arrowsOf(chart).filter(({ from, to }) => from === to);
-  return Math.max(0, ...loops.map(({ words }) => wrap(words, MOST_CHARACTERS).length));
+  return Math.max(0, ...loops.map(({ words }) => wrap(words, MAX_CHARACTERS).length));
 }
 
 interface Draft {
@@ -74,7 +74,7 @@ interface Draft {
 function draft(arrow: Arrow, boxes: ReadonlyMap<string, StateBox>, centre: Point): Draft {
   const from = boxes.get(arrow.from) as StateBox;
   const to = boxes.get(arrow.to) as StateBox;
-  const lines = wrap(arrow.words, MOST_CHARACTERS);
+  const lines = wrap(arrow.words, MAX_CHARACTERS);
   const block = { width: Math.max(...lines.map((line) => line.length)) * CHARACTER, height: lines.length * LINE };
   if (from === to) {
     const up = from.y <= centre.y + ROUNDING ? -1 : 1;

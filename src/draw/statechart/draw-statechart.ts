@@ -29,7 +29,7 @@ export interface DrawnChart extends ChartLayout {
 }
 
 /** With more arrows, only those just taken or leaving the current state are labelled. */
-const MOST_ARROWS = 12;
+const MAX_ARROWS = 12;
 const HEADING = 24;
 
 /** Computes the layout, and returns a function that draws the process at one time. */
@@ -96,7 +96,7 @@ function drawTransitions(
     return [path(placed.path, { stroke: color, strokeWidth, opacity }), path(placed.head, { fill: color, opacity })];
   });
   const readable = readableWords(layout, rank);
-  const crowded = isCrowded(chart) || layout.arrows.length > MOST_ARROWS;
+  const crowded = isCrowded(chart) || layout.arrows.length > MAX_ARROWS;
   const labelled = layout.arrows.filter((placed) => readable.has(placed.arrow.key) && (!crowded || rank(placed) < 2));
   return [...arrows, ...labelled.flatMap((placed) => drawLabel(placed, takenWay(placed)))];
 }

@@ -8,11 +8,11 @@ import { rowLayout } from './row-layout.ts';
 /** A longer row of states would not fit in a figure. */
 const LONGEST_ROW = 5;
 /** More states would be too close together on an ellipse. */
-const MOST_AROUND = 7;
+const MAX_AROUND = 7;
 
 /** Whether the chart has too many states to label every arrow. */
 export function isCrowded(chart: Statechart): boolean {
-  return chart.states.length > MOST_AROUND;
+  return chart.states.length > MAX_AROUND;
 }
 
 export function layoutChart(chart: Statechart, size: { readonly width: number; readonly height: number }): ChartLayout {

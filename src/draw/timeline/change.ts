@@ -33,7 +33,7 @@ export interface ChangeMarks extends Arrows {
 /** Marks closer together than this are merged, px. */
 const MERGE_DISTANCE = 2;
 /** More arrows would form a solid area, so only dots are drawn. */
-const MOST_ARROWS = 2_500;
+const MAX_ARROWS = 2_500;
 /** How far beyond the view the light cone's polygon reaches, px. */
 const CONE_OVERHANG = 40;
 
@@ -78,7 +78,7 @@ function* flightsOf({ trace, rows, scale, reached }: Plane, { uniqueEvents }: Ch
   const drawn = new Set<string>();
   const plane = { trace, rows, scale, reached };
   const flights = walkFlights(trace, shown(scale), reached, (sendEvent, endEvent, fate) => {
-    if (drawn.size > MOST_ARROWS || (uniqueEvents[sendEvent] !== 1 && uniqueEvents[endEvent] !== 1)) return;
+    if (drawn.size > MAX_ARROWS || (uniqueEvents[sendEvent] !== 1 && uniqueEvents[endEvent] !== 1)) return;
     const line = arrowEnds(plane, sendEvent, endEvent, fate);
     if (line === undefined) return;
     const { x1, y1, x2, y2 } = line;
@@ -88,6 +88,6 @@ function* flightsOf({ trace, rows, scale, reached }: Plane, { uniqueEvents }: Ch
     addArrow(arrows, x1, y1, x2, y2, fate === 'arrived' ? HEAD_LENGTH.normal : 0);
     if (fate === 'lost') arrows.losses.push(x2, y2);
   });
-  while (drawn.size <= MOST_ARROWS && flights.next().done !== true) yield;
-  return drawn.size > MOST_ARROWS ? { lines: [], heads: [], losses: [] } : arrows;
+  while (drawn.size <= MAX_ARROWS && flights.next().done !== true) yield;
+  return drawn.size > MAX_ARROWS ? { lines: [], heads: [], losses: [] } : arrows;
 }

@@ -58,7 +58,7 @@ export interface ClockInput {
 }
 
 /** With more events in view, no timestamps are drawn. */
-const MOST_EVENTS = 1_200;
+const MAX_EVENTS = 1_200;
 /** The height of a mark, and the room beside its text, in ems. */
 const MARK = { height: 1.75, beside: 0.6 } as const;
 
@@ -92,7 +92,7 @@ function countedEvents({ trace, scale, reached, kind, own, events, first = [] }:
   const view = shown(scale);
   const start = firstFrom(trace, view.from);
   const end = trace.countAt(Math.min(view.to, reached));
-  const wanted = [...first, ...(events ?? (end - start > MOST_EVENTS ? [] : range(start, end)))].filter(
+  const wanted = [...first, ...(events ?? (end - start > MAX_EVENTS ? [] : range(start, end)))].filter(
     (id) => id >= start && id < end,
   );
   const exact = (event: EventId) => {

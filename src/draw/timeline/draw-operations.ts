@@ -13,7 +13,7 @@ import { shown, xOf } from './scale.ts';
 import type { Tones } from './tones.ts';
 
 /** The most labelled boxes in one lane. Above it, bars are drawn, at most one per two pixels. */
-const MOST_BOXES = 60;
+const MAX_BOXES = 60;
 /** The most boxes in all lanes together. Above it, each lane gets an equal share. */
 const MAX_TOTAL_BOXES = 120;
 /** Narrower boxes have no label, px. */
@@ -43,10 +43,10 @@ export function drawOperations(input: OperationsInput, calls: KnownCalls): reado
     end < from
       ? []
       : (chosen?.filter((one) => trace.lane(one.invoke) === lane && one.to >= from && one.from <= end) ??
-        intervalsIn(own, from, end, MOST_BOXES + 1)),
+        intervalsIn(own, from, end, MAX_BOXES + 1)),
   );
-  const boxed = inView.filter(({ length }) => length > 0 && length <= MOST_BOXES);
-  const most = boxed.flat().length > MAX_TOTAL_BOXES ? MAX_TOTAL_BOXES / boxed.length : MOST_BOXES;
+  const boxed = inView.filter(({ length }) => length > 0 && length <= MAX_BOXES);
+  const most = boxed.flat().length > MAX_TOTAL_BOXES ? MAX_TOTAL_BOXES / boxed.length : MAX_BOXES;
   return rows.rows.flatMap((row) => {
     const [own, found = []] = [byLane[row.lane], inView[row.lane]];
     if (own === undefined) return [];

@@ -44,7 +44,7 @@ export interface KnownCalls {
 }
 
 /** Intervals side by side in one lane; more share the last row. */
-const MOST_ROWS = 3;
+const MAX_ROWS = 3;
 
 function grownFrom(before: KnownCalls | undefined, trace: Trace): KnownCalls | undefined {
   return before?.trace.lanes === trace.lanes && trace.continues(before.trace) ? before : undefined;
@@ -83,7 +83,7 @@ function stack({ from, to }: Columns): Pick<Calls, 'row' | 'rows'> {
   const ends: TrueTime[] = [];
   from.forEach((at, place) => {
     let free = 0;
-    while (free < MOST_ROWS - 1 && (ends[free] ?? 0) > at) free += 1;
+    while (free < MAX_ROWS - 1 && (ends[free] ?? 0) > at) free += 1;
     ends[free] = Math.max(ends[free] ?? 0, to[place] ?? 0);
     row[place] = free;
   });
@@ -134,7 +134,7 @@ export function outcomeText(operation: Operation, outcome?: string): string {
 export function intervalsAt({ trace, byLane }: KnownCalls, events: readonly EventId[]): readonly Interval[] {
   const found = events.flatMap((event) => {
     const own = byLane[trace.lane(event)];
-    const open = own ? intervalsIn(own, trace.at(event), trace.at(event), MOST_ROWS) : [];
+    const open = own ? intervalsIn(own, trace.at(event), trace.at(event), MAX_ROWS) : [];
     return open.findLast(({ invoke }) => invoke <= event) ?? [];
   });
   return [...new Map(found.map((one) => [one.index, one])).values()].sort((a, b) => a.index - b.index);

@@ -23,7 +23,7 @@ export interface SegmentFlight {
 }
 
 /** An upper bound on the messages per link, used to build numeric keys. */
-const MOST_MESSAGES = 10_000_000;
+const MAX_MESSAGES = 10_000_000;
 
 interface Detail {
   readonly to?: string;
@@ -100,11 +100,11 @@ export function isData(trace: Trace, id: EventId): boolean {
 export function messageOfSegment(trace: Trace, id: EventId): number {
   const { from, to } = lanesOf(trace, id);
   const number = Number(detailOf(trace, id).message?.split('.')[1]);
-  return (from * trace.lanes.length + to) * MOST_MESSAGES + number;
+  return (from * trace.lanes.length + to) * MAX_MESSAGES + number;
 }
 
 export function keyOfSend(trace: Trace, send: EventId): number {
-  return (trace.from(send) * trace.lanes.length + trace.to(send)) * MOST_MESSAGES + trace.number(send);
+  return (trace.from(send) * trace.lanes.length + trace.to(send)) * MAX_MESSAGES + trace.number(send);
 }
 
 function lanesOf(trace: Trace, id: EventId): { readonly from: number; readonly to: number } {

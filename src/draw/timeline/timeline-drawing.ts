@@ -70,7 +70,7 @@ const MARGIN = 8;
 /** The hidden part begins just after the playhead, px. */
 const VEIL_GAP = 1;
 /** More events are aggregated as on the page. Otherwise the file would be unreadable and too large to open. */
-const MOST_EVENTS = 5000;
+const MAX_EVENTS = 5000;
 const SHOWN_BY_LANES: readonly FaultKind[] = [
   'crash',
   'restart',
@@ -90,7 +90,7 @@ export function* timelineDrawing(input: TimelineInput): Pieces<Drawing> {
   const { clips, header, names, left, height, plot } = frameOf(input);
   const { rows, scale, outline, spotlight } = plot;
   const view = shown(scale);
-  const dense = !outline && trace.countAt(view.to) - firstFrom(trace, view.from) > MOST_EVENTS;
+  const dense = !outline && trace.countAt(view.to) - firstFrom(trace, view.from) > MAX_EVENTS;
   const {
     layers: { ground, lines, ...labels },
   } = drawAnnotations(plot);

@@ -4,7 +4,7 @@ import { group, sum } from 'd3';
 import { countOf } from '#strings/scene.ts';
 import { isSame } from '../../core/sim/engine/difference.ts';
 import { type CellContent, NOTHING, type RowContent } from '../scene/content.ts';
-import { MOST_CELLS_SHOWN } from '../scene/row-size.ts';
+import { MAX_CELLS_SHOWN } from '../scene/row-size.ts';
 import { FONTS } from '../text.ts';
 import { emsOf } from './plane.ts';
 
@@ -27,7 +27,7 @@ export function itemsOf(row: RowContent, isSaid: IsSaid): readonly Item[] {
   const label = row.label === '' ? [] : [{ text: row.label, isLabel: true }];
   if (row.kind === 'count') return [...label, { text: countOf(row.count, row.of) }];
   if (row.kind === 'value') return row.text === NOTHING ? [] : [...label, { text: row.text }];
-  const cells = cellItems(row.kind === 'cells' ? row.cells.slice(-MOST_CELLS_SHOWN) : []);
+  const cells = cellItems(row.kind === 'cells' ? row.cells.slice(-MAX_CELLS_SHOWN) : []);
   const end = Math.max(cells.findLastIndex((one) => isSaid(one.text)) + 1 || cells.length, MAX_CELLS);
   const some = cells.slice(end - MAX_CELLS, end);
   while (some.length > 1 && sum([...label, ...some], itemWidth) > EM.widest - 3.5) some.shift();

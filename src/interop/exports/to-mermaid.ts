@@ -5,7 +5,7 @@ import type { Trace } from '../../core/sim/trace/trace.ts';
 import { valueText } from './value-text.ts';
 
 /** More than this cannot be read, and few renderers draw it. */
-export const MOST_MESSAGES = 200;
+export const MAX_MESSAGES = 200;
 
 /** Words of Mermaid's grammar for sequence diagrams, in any case: no participant can have one as its id. */
 const KEYWORDS: ReadonlySet<string> = new Set(
@@ -60,8 +60,8 @@ export function toMermaid(trace: Trace, protocol: Words, from: TrueTime, to: Tru
       default:
         break;
     }
-    if (messages > MOST_MESSAGES)
-      return fail(`more than ${MOST_MESSAGES} messages are in view: zoom in until fewer are`);
+    if (messages > MAX_MESSAGES)
+      return fail(`more than ${MAX_MESSAGES} messages are in view: zoom in until fewer are`);
   }
   return ok(`${lines.join('\n')}\n`);
 }

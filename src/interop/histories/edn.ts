@@ -21,8 +21,8 @@ export type Notation = 'edn' | 'json';
 /** Collections within collections: histories need five, a trace's messages and Jepsen's results some more. */
 const DEEPEST = 200;
 /** More than any history within the limit of operations has. Each takes memory that its few bytes do not show. */
-const MOST_COLLECTIONS = 3_000_000;
-const MOST_MEMBERS = 1_000_000;
+const MAX_COLLECTIONS = 3_000_000;
+const MAX_MEMBERS = 1_000_000;
 
 const ESCAPES: ReadonlyMap<string, string> = new Map(Object.entries({ n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' }));
 const BLANKS = { edn: /[\s,]*/y, json: /[\s,:]*/y };
@@ -115,11 +115,11 @@ class Reader {
   /** The values up to `closing`; '' stands for the end of the text. */
   values(closing: string, depth: number, most = Number.POSITIVE_INFINITY): Edn[] {
     this.collections += 1;
-    if (this.collections > MOST_COLLECTIONS) throw new SyntaxError(`more than ${MOST_COLLECTIONS} pairs of brackets`);
+    if (this.collections > MAX_COLLECTIONS) throw new SyntaxError(`more than ${MAX_COLLECTIONS} pairs of brackets`);
     const values: Edn[] = [];
     while (values.length < most && this.peek() !== closing) {
       if (this.at >= this.text.length) throw new SyntaxError(`the text ends where ${quote(closing)} is expected`);
-      if (values.length === MOST_MEMBERS) throw new SyntaxError(`more than ${MOST_MEMBERS} values in a row`);
+      if (values.length === MAX_MEMBERS) throw new SyntaxError(`more than ${MAX_MEMBERS} values in a row`);
       const value = this.value(depth);
       if (value !== undefined) values.push(value);
     }

@@ -49,7 +49,7 @@ export const OWN_OBJECTS: ReadonlyMap<string, Exclude<OwnCheck, 'bank'>> = new M
 ]);
 
 /** Names that a message lists. */
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 /** Every call is understood, or the history is refused. `asked`: the object, where the user named it. */
 export function workloadOf(
@@ -123,7 +123,7 @@ function refusal({ f, value, where }: Call, unknown: readonly string[], changes:
   if (f === '') return `${where}: :f is missing`;
   const object = OWN_OBJECTS.get(f);
   if (object !== undefined) return `${where}: ${keyword(f)} is an operation of the object ${object}`;
-  const names = listOf(unknown.slice(0, MOST_NAMED).map(keyword));
+  const names = listOf(unknown.slice(0, MAX_NAMED).map(keyword));
   const other = OTHERS.find(([, name]) => name.test(f))?.[0];
   const what =
     other === undefined

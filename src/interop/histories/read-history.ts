@@ -24,7 +24,7 @@ export type HistoryFormat = 'json' | 'edn' | 'jepsen-json' | 'log' | 'etcd';
 export type History = (Content | TransactionContent) & { readonly format: HistoryFormat };
 
 /** Each operation has two entries. */
-const MOST_ENTRIES = 2 * MAX_HISTORY_OPERATIONS;
+const MAX_ENTRIES = 2 * MAX_HISTORY_OPERATIONS;
 const TOO_MANY = `the history has more than ${MAX_HISTORY_OPERATIONS} operations`;
 
 export function readHistory(written: string, options: HistoryOptions = {}): Result<History, string> {
@@ -48,10 +48,10 @@ function hasAnswer(history: History): boolean {
 }
 
 function fromLines(text: string, options: HistoryOptions): Result<History, string> {
-  const entries = entriesOfLines(text, MOST_ENTRIES);
+  const entries = entriesOfLines(text, MAX_ENTRIES);
   if (!entries.ok) return entries;
   const { length } = entries.value.entries;
-  if (length > MOST_ENTRIES) return fail(TOO_MANY);
+  if (length > MAX_ENTRIES) return fail(TOO_MANY);
   if (length === 0 && entries.value.notes.length > 0)
     return fail(
       'this is no history: it is neither JSON nor EDN, and no line is an operation like "0 :invoke :read nil"',
@@ -100,7 +100,7 @@ function fromValues(text: string, notation: Notation, options: HistoryOptions): 
     return inFormat('json', ownHistory(items, '', options));
   const entries = entriesOfMaps(items);
   if (!entries.ok) return entries;
-  if (entries.value.entries.length > MOST_ENTRIES) return fail(TOO_MANY);
+  if (entries.value.entries.length > MAX_ENTRIES) return fail(TOO_MANY);
   return inFormat(notation === 'json' ? 'jepsen-json' : 'edn', jepsenHistory(entries.value, options));
 }
 

@@ -23,7 +23,7 @@ export interface Causality {
 
 const SLICE = 5_000;
 /** Steps of a circle that are told. */
-const MOST_STEPS = 4;
+const MAX_STEPS = 4;
 
 /** Yields the share of the events that stand in order. */
 export function* orderEvents(execution: MatchedExecution, clocks: Clocks): Generator<number, Result<Causality>> {
@@ -184,7 +184,7 @@ function circleOf({ events }: MatchedExecution, clocks: Clocks, done: Int32Array
     lane = clocks.pairs.lane[missingOf(clocks, done, event)] as number;
   }
   const ring = seen.slice(seen.indexOf(lane)).map((of) => clocks.byCounter[of]?.[done[of] as number] as number);
-  const steps = ring.slice(0, MOST_STEPS).map((event) => {
+  const steps = ring.slice(0, MAX_STEPS).map((event) => {
     const pair = missingOf(clocks, done, event);
     const known = `event ${clocks.pairs.counter[pair]} of ${quote(clocks.hosts[clocks.pairs.lane[pair] as number] ?? '')}`;
     return `event ${clocks.own[event]} of ${quote(events[event]?.host ?? '')} (line ${events[event]?.line}) knows of ${known}`;

@@ -2,7 +2,7 @@
 
 import { quote } from '../../core/base/sentences.ts';
 import { availabilityOf, checkAvailability } from '../../core/check/availability.ts';
-import { HISTORY_MODELS, MOST_STEPS, outOfBudget } from '../../core/check/check-history.ts';
+import { HISTORY_MODELS, MAX_STEPS, outOfBudget } from '../../core/check/check-history.ts';
 import { beginRecordedCheck, possibleInitial } from '../../core/check/check-recorded.ts';
 import {
   HISTORY_OBJECTS,
@@ -161,7 +161,7 @@ function decide(
   for (;;) {
     const verdict = check.advance(SLICE);
     if (verdict !== undefined) return verdict;
-    if (performance.now() >= deadline || check.steps >= MOST_STEPS) return outOfBudget(check);
+    if (performance.now() >= deadline || check.steps >= MAX_STEPS) return outOfBudget(check);
     onProgress?.({ steps: check.steps });
   }
 }

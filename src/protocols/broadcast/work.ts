@@ -20,7 +20,7 @@ import { idOf, stepsIn } from './messages.ts';
 import { misread } from './outcome.ts';
 
 /** A longer chat is not quoted. */
-const MOST_QUOTED = 4;
+const MAX_QUOTED = 4;
 
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
   const all = deliveriesIn(world, trace);
@@ -72,7 +72,7 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
     ...members.map(({ setup, chat }) => ({
       name: `The chat of ${setup.id}`,
       text:
-        chat.length > MOST_QUOTED
+        chat.length > MAX_QUOTED
           ? `${chat.length} messages long`
           : chat
               .slice(0)

@@ -11,8 +11,8 @@ import { type Period, periodsOf } from './periods.ts';
 /** In message delays: the least and the greatest length of the axis, and the room after the latest event. */
 const AXIS = { least: 10, most: 26, ahead: 2 };
 /** Limits that keep a busy run legible. */
-const MOST_EVENTS = 150;
-const MOST_LABELS = 10;
+const MAX_EVENTS = 150;
+const MAX_LABELS = 10;
 /** Arrows end at the edge of a bar: this share of the plot's height from its middle. */
 const HALF_BAR = 0.036;
 /** A refused set ends short of the bar. */
@@ -68,7 +68,7 @@ export function orderPlot(world: World, run: RunSoFar): Scene {
     ...cached.map((period) => barOf(period, 0, barsEnd, view)),
     ...periodsOf(DATABASE, key, from, world, run).map((period) => barOf(period, lanes.length - 1, barsEnd, view)),
     ...journeys.flatMap((one, index) =>
-      arrowOf(one, from, { isLatest: one === latest, hasLabel: journeys.length - index <= MOST_LABELS }, view),
+      arrowOf(one, from, { isLatest: one === latest, hasLabel: journeys.length - index <= MAX_LABELS }, view),
     ),
     { dots: starts },
     ...refusals.map(
@@ -88,7 +88,7 @@ export function orderPlot(world: World, run: RunSoFar): Scene {
 function timesInView(trace: Trace, delay: number): Pair {
   const latest = trace.length === 0 ? 0 : trace.at(trace.length - 1);
   const to = Math.max(AXIS.least * delay, latest + AXIS.ahead * delay);
-  const earliest = trace.length > MOST_EVENTS ? trace.at(trace.length - MOST_EVENTS) : 0;
+  const earliest = trace.length > MAX_EVENTS ? trace.at(trace.length - MAX_EVENTS) : 0;
   return [Math.max(earliest, to - AXIS.most * delay), to];
 }
 

@@ -169,7 +169,7 @@ function suspect(state: ControlState, event: Suspicion): Next {
 }
 
 /** A leader without a majority answers nobody; what it does not answer must not pile up. */
-const MOST_WAITING = 100;
+const MAX_WAITING = 100;
 
 /** The heartbeat of a server in the chain is answered: by a leader when a majority has shown that nobody led after it had come. */
 function hear(state: ControlState, event: Of<'Heartbeat'>): Next {
@@ -185,7 +185,7 @@ function hear(state: ControlState, event: Of<'Heartbeat'>): Next {
 }
 
 function awaitRound(state: ControlState, heartbeat: Waiting): ControlState {
-  const others = state.waiting.filter((one) => one.server !== heartbeat.server || state.waiting.length < MOST_WAITING);
+  const others = state.waiting.filter((one) => one.server !== heartbeat.server || state.waiting.length < MAX_WAITING);
   const next = copyOf(state);
   next.waiting = [...others, heartbeat];
   return next;

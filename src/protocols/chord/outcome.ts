@@ -25,7 +25,7 @@ import type { ChordNode } from './state.ts';
 import { hopsOf } from './tell.ts';
 
 const BROKEN = 'The ring is broken';
-const MOST_NAMED = 6;
+const MAX_NAMED = 6;
 
 export function outcome(world: World, { trace, matches, scenario }: EndedRun): OutcomeTelling {
   const members = membersAmong(world.processes);
@@ -113,7 +113,7 @@ function joinJobs(world: World, { trace }: RunSoFar): readonly Job[] {
 
 function tellDefect(members: Members): string | undefined {
   const [one = [], other, third] = ringsOf(members);
-  if (other && !third && one.length + other.length <= MOST_NAMED)
+  if (other && !third && one.length + other.length <= MAX_NAMED)
     return `${BROKEN} in two: ${one.join(' → ')}, and ${other.join(' → ')}.`;
   const defect = members.size === 0 ? 'no node is left on it' : ringDefect(members);
   return defect && `${BROKEN}: ${defect}.`;

@@ -1,7 +1,7 @@
 /** The nodes on the circle of identifiers, with the way of the latest lookup, or else with their successors. */
 
 import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../core/sim/define.ts';
-import { MOST_ROWS, MOST_TABLES } from '../../draw/scene/limits.ts';
+import { MAX_ROWS, MAX_TABLES } from '../../draw/scene/limits.ts';
 import {
   type Card,
   cardsOf,
@@ -88,8 +88,8 @@ function latestWay({ trace }: RunSoFar): Way | undefined {
 function tablesOf(members: Members, way: Way | undefined): readonly RoutingTable[] {
   const path = way === undefined ? [...members.keys()].slice(0, 1) : [...way.nodes, way.next];
   const passed = path.length - (way?.named === undefined ? 1 : 2);
-  const start = Math.max(0, passed - MOST_TABLES);
-  return path.slice(start, start + MOST_TABLES).flatMap((id, index) => {
+  const start = Math.max(0, passed - MAX_TABLES);
+  return path.slice(start, start + MAX_TABLES).flatMap((id, index) => {
     const state = members.get(id);
     return state?.options.fingers ? [fingerTable(state, path[start + index + 1])] : [];
   });
@@ -104,8 +104,8 @@ function fingerTable({ id, successors, fingers, options }: ChordNode, used: Proc
     to: to ?? undefined,
     marked: index === marked,
   }));
-  const start = Math.max(0, Math.min(rows.length - MOST_ROWS, marked < 0 ? rows.length : marked));
-  return { of: id, title: `Fingers of ${id}`, rows: rows.slice(start, start + MOST_ROWS) };
+  const start = Math.max(0, Math.min(rows.length - MAX_ROWS, marked < 0 ? rows.length : marked));
+  return { of: id, title: `Fingers of ${id}`, rows: rows.slice(start, start + MAX_ROWS) };
 }
 
 function successorPointers(members: Members, joined: ProcessId | undefined): readonly Pointer[] {

@@ -16,14 +16,14 @@ export interface Journey {
 }
 
 /** Keeps the cost of a picture from growing with the run. */
-const MOST_EVENTS = 4_000;
+const MAX_EVENTS = 4_000;
 /** The share of its way that is drawn of a message that has not arrived. */
 const PART_WAY = 0.6;
 
 /** The messages between different processes that were sent from `since` on. */
 export function journeysSince(trace: Trace, since: TrueTime, now: TrueTime): readonly Journey[] {
   const journeys = new Map<EventId, Journey>();
-  for (let id = Math.max(trace.countAt(since - 1), trace.length - MOST_EVENTS); id < trace.length; id += 1) {
+  for (let id = Math.max(trace.countAt(since - 1), trace.length - MAX_EVENTS); id < trace.length; id += 1) {
     const kind = trace.kind(id);
     const known = journeys.get(trace.cause(id));
     if (kind === 'send' && trace.from(id) !== trace.to(id))

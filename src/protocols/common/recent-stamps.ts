@@ -9,14 +9,14 @@ export interface Stamped<Value extends ClockValue> extends StampDetail<Value> {
 }
 
 /** Enough for a sentence, and few enough to be in view together. */
-const MOST_STAMPS = 16;
-const MOST_READ = 400;
+const MAX_STAMPS = 16;
+const MAX_READ = 400;
 
 /** The latest first. */
 export function recentStamps<Value extends ClockValue>(trace: Trace): readonly Stamped<Value>[] {
   const stamps: Stamped<Value>[] = [];
-  const first = Math.max(trace.length - MOST_READ, 0);
-  for (let event = trace.length - 1; event >= first && stamps.length < MOST_STAMPS; event -= 1) {
+  const first = Math.max(trace.length - MAX_READ, 0);
+  for (let event = trace.length - 1; event >= first && stamps.length < MAX_STAMPS; event -= 1) {
     if (isStamp(trace, event)) stamps.push(stampAt(trace, event));
   }
   return stamps;

@@ -8,9 +8,9 @@ import { FIRST_VALUE, hashOf, ownerAmong, percentOf, positionsOf, SIZE } from '.
 import { entriesOf, isSpare, type Server, server, serves } from './server.ts';
 
 /** More keys would hide the ring. */
-const MOST_KEYS = 48;
+const MAX_KEYS = 48;
 const KEYS_IN_A_ROW = 3;
-const MOST_ROWS = 4;
+const MAX_ROWS = 4;
 /** The colour of what two servers serve. */
 const TWICE = 'red';
 
@@ -36,7 +36,7 @@ export function scene(world: World, run: RunSoFar): Scene {
             size: SIZE,
             arcs: arcsOf(colors),
             rule: 'A key belongs to the next server clockwise',
-            points: keys.slice(0, MOST_KEYS).map(({ key, moves }) => ({
+            points: keys.slice(0, MAX_KEYS).map(({ key, moves }) => ({
               at: hashOf(key),
               text: key,
               color: colors[hashOf(key)] ?? 'grey',
@@ -90,7 +90,7 @@ function serverCard(state: Server, { change }: Controller, keys: readonly Key[])
   const moving = new Set(keys.flatMap(({ key, moves }) => (moves ? [key] : [])));
   const cells = entriesOf(state)
     .toSorted((a, b) => Number(moving.has(a.key)) - Number(moving.has(b.key)) || hashOf(a.key) - hashOf(b.key))
-    .slice(-MOST_KEYS)
+    .slice(-MAX_KEYS)
     .map(({ key, value }): Cell => {
       const text = value === FIRST_VALUE ? key : `${key}=${value}`;
       if (!serves(state, key)) return { text, color: 'grey', style: 'dashed' };
@@ -107,7 +107,7 @@ function serverCard(state: Server, { change }: Controller, keys: readonly Key[])
 
 /** The last row takes all that is left. */
 function keyRows(cells: readonly Cell[]): readonly Row[] {
-  const length = Math.min(MOST_ROWS, Math.max(1, Math.ceil(cells.length / KEYS_IN_A_ROW)));
+  const length = Math.min(MAX_ROWS, Math.max(1, Math.ceil(cells.length / KEYS_IN_A_ROW)));
   return Array.from({ length }, (_, row) => ({
     label: row === 0 ? 'keys' : '',
     cells: cells.slice(row * KEYS_IN_A_ROW, row === length - 1 ? undefined : (row + 1) * KEYS_IN_A_ROW),

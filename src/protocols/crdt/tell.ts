@@ -22,7 +22,7 @@ import { changeOf, changeText, contentOf } from './words.ts';
 
 /** Only so many of the latest updates are searched, and so many of their requests are drawn. */
 const LOOKED_AT = 16;
-const MOST_DRAWN = 3;
+const MAX_DRAWN = 3;
 
 export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
   if (event.kind === 'send' && payloadAt('Reply', past, event.id)?.ok === false) return ofRefusal(event, past);
@@ -269,7 +269,7 @@ function recentUpdates(past: Trace): readonly Update[] {
 function requestsOf(past: Trace, matches: (update: Update) => boolean): readonly MessageQuery[] {
   return stepsIn('update', past, { latest: LOOKED_AT })
     .filter(({ detail }) => matches(detail.update))
-    .slice(-MOST_DRAWN)
+    .slice(-MAX_DRAWN)
     .map(({ id }) => {
       const arrival = past.cause(id);
       const where = ({ request }: { readonly request: number }): boolean =>

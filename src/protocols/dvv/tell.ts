@@ -20,7 +20,7 @@ import { tellClient } from './waits.ts';
 /** Only so many of the latest steps are searched. */
 const LOOKED_AT = 60;
 /** The latest writes that a moment draws. */
-const MOST_DRAWN = 3;
+const MAX_DRAWN = 3;
 
 const CAUSES: Readonly<Record<string, string>> = {
   'no-dot': 'without a dot the new vector covers the old one',
@@ -163,7 +163,7 @@ function ofWrite(
     const text = `${isAnswerLost ? 'A reply was lost. ' : ''}${client} writes ${value} ${how}. So ${process} ${settled}.`;
     return { text, title: `${value} joins ${named(kept)}`, weight: 'key', phrases: { settled }, focus };
   }
-  if (kept.length > MOST_DRAWN && stamps === 'dotted' && scenario.clients.length > scenario.processes.length)
+  if (kept.length > MAX_DRAWN && stamps === 'dotted' && scenario.clients.length > scenario.processes.length)
     return ofManySiblings(process, siblings.length, scenario);
   const isFirst = states.filter((one) => one.because === 'put' && one.siblings.length > 1).length <= 2;
   return {
@@ -226,7 +226,7 @@ function has(versions: readonly Version[], { id }: Version): boolean {
 }
 
 function writesOf(versions: readonly Version[]): readonly MessageQuery[] {
-  return versions.slice(-MOST_DRAWN).map(({ id }) => ({ type: 'Put', where: (put: Put) => put.id === id }));
+  return versions.slice(-MAX_DRAWN).map(({ id }) => ({ type: 'Put', where: (put: Put) => put.id === id }));
 }
 
 function lastAnswerTo(client: ProcessId, key: string, write: string): MessageQuery {

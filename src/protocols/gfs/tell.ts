@@ -28,7 +28,7 @@ import {
 } from './tell-master.ts';
 
 /** A sentence names at most so many records. */
-const MOST_NAMED = 4;
+const MAX_NAMED = 4;
 const REFUSALS: Readonly<Record<Refusal, string>> = {
   'no lease': 'holds no valid lease',
   'no data': 'does not have the pushed data in memory',
@@ -363,7 +363,7 @@ function ofRead(step: StepNamed<'read'>, trace: Trace): Telling {
   const { records, holes, duplicates } = sift(slots);
   const remark = remarkOnRead(step, trace);
   const found =
-    records.length > MOST_NAMED || first > 0
+    records.length > MAX_NAMED || first > 0
       ? `${first > 0 ? 'the last ' : ''}${count(records.length, 'record')}`
       : listOf(records.map(quoted)) || 'no record';
   return {

@@ -6,7 +6,7 @@ import { intervalOf, options } from './options.ts';
 import { type Spread, scanSpread } from './spread.ts';
 
 /** Keeps the three runs within a frame or two. It is enough for 40 rounds of 16 nodes. */
-const MOST_EVENTS = 3000;
+const MAX_EVENTS = 3000;
 
 export interface ModeSpread {
   readonly mode: string;
@@ -17,7 +17,7 @@ export function spreadByMode(scenario: Scenario, protocol: ProtocolDefinition): 
   const nodes = scenario.processes.length;
   return options.mode.choices.map((mode) => {
     const start = begin({ ...scenario, options: { ...scenario.options, mode } }, protocol);
-    const { trace, reached } = advance(start, scenario.duration, MOST_EVENTS);
+    const { trace, reached } = advance(start, scenario.duration, MAX_EVENTS);
     const spread = scanned(scanSpread(intervalOf(scenario), nodes), trace);
     // A round that was cut short has no totals.
     return { mode, spread: spread.slice(0, Math.floor(reached / intervalOf(scenario)) + 1) };

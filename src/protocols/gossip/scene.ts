@@ -1,7 +1,7 @@
 /** Who knows the rumor and who has just learned it, beside their number after each round. */
 
 import { eventsOfKind, type RunSoFar, stateOf, statesIn, type World } from '../../core/sim/define.ts';
-import { MOST_CELLS } from '../../draw/scene/limits.ts';
+import { MAX_CELLS } from '../../draw/scene/limits.ts';
 import { type Card, cardsOf, type Scene } from '../../draw/scene/parts.ts';
 import { hasStopped, knows, node } from './node.ts';
 import { roundAt, startOfRound } from './options.ts';
@@ -21,7 +21,7 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   };
   const latest = latestRound(world, { scenario, trace });
   const last = informedAfter(trace.length) === all ? Math.max(...rounds) : latest;
-  const values = Array.from({ length: Math.min(last + 1, MOST_CELLS) }, (_, round) =>
+  const values = Array.from({ length: Math.min(last + 1, MAX_CELLS) }, (_, round) =>
     informedAfter(trace.countAt(startOfRound(scenario, round + 1) - 1)),
   );
   const note = hasDiedOut(world) ? 'will never hear' : undefined;

@@ -20,7 +20,7 @@ import { roundAt } from './options.ts';
 import { hasDiedOut } from './scene.ts';
 
 /** More nodes are counted, not named. */
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 function informedIn(world: World): readonly ProcessId[] {
   return statesIn(node, world)
@@ -42,7 +42,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
   const survivors = world.processes.filter(({ status }) => status !== 'crashed');
   const left = survivors.map(({ id }) => id).filter((id) => !informed.includes(id));
   const surviving = survivors.length < trace.lanes.length ? 'surviving ' : '';
-  const who = left.length > MOST_NAMED ? `${left.length} of ${survivors.length} ${surviving}nodes` : listOf(left);
+  const who = left.length > MAX_NAMED ? `${left.length} of ${survivors.length} ${surviving}nodes` : listOf(left);
   const rumor: Work = {
     id: 'rumor',
     jobs: survivors.flatMap(({ id, lane }): readonly Job[] =>

@@ -1,7 +1,7 @@
 /** A waterfall for each browser: a row for each resource, with its packets and the time that they were held back. */
 import { count, inMs } from '../../core/base/words.ts';
 import { type ProcessId, type RunSoFar, stateIn, type TrueTime, type World } from '../../core/sim/define.ts';
-import { MOST_PLOTS } from '../../draw/scene/limits.ts';
+import { MAX_PLOTS } from '../../draw/scene/limits.ts';
 import { type Pair, type Plot, type PlotMark, type Scene, tiles } from '../../draw/scene/plot/parts.ts';
 import { browser } from './browser.ts';
 import { VERSIONS } from './tell.ts';
@@ -11,7 +11,7 @@ import { blockedRows, latestPage, piecesOf, type Waterfall } from './waterfall.t
 const LONG_WAIT = 1_000_000;
 
 export function waterfallPlot(world: World, { scenario: { clients, processes }, trace }: RunSoFar): Scene {
-  const pages = clients.slice(0, MOST_PLOTS).map((client) => latestPage(trace, client));
+  const pages = clients.slice(0, MAX_PLOTS).map((client) => latestPage(trace, client));
   const longest = Math.max(0, ...pages.map((page) => (page ? (page.until ?? world.at) - page.from : 0)));
   const plots = pages.map((page, index): Plot => {
     const {

@@ -10,7 +10,7 @@ import type { HttpInput } from './options.ts';
 /** Later packets acknowledged before one that is missing counts as lost. */
 const REORDERING = 3;
 /** Transmissions of one packet before the browser counts as gone. */
-const MOST_TRIES = 10;
+const MAX_TRIES = 10;
 
 /** One resource on its way to one browser; `index` is the piece that goes next. */
 interface Response extends Pick<Data, 'load' | 'stream' | 'resource' | 'index'> {
@@ -95,7 +95,7 @@ function transmit(state: Server): Reaction<Server> {
 
 function sendPacket(state: Server, packet: Omit<Packet, 'order' | 'lost'>): Reaction<Server> {
   const { client, data, tries } = packet;
-  if (tries > MOST_TRIES) {
+  if (tries > MAX_TRIES) {
     // The browser may still ask for more of this page: a number used twice would put one packet in the place of another.
     const [dropped, timers] = dropClient(state, client);
     return [{ ...dropped, nextSeq: state.nextSeq }, timers];

@@ -6,7 +6,7 @@ import { predicateAnomaly } from './phantoms.ts';
 import { type Committed, nameOfTransaction, type Store } from './state.ts';
 
 /** So many commits are checked together at most, so that a long run costs the same for each. */
-export const MOST_COMMITS = 100;
+export const MAX_COMMITS = 100;
 
 /**
  * A dependency points back in the commit order only from a reader to an earlier commit that overwrote what it read. So a
@@ -14,10 +14,10 @@ export const MOST_COMMITS = 100;
  */
 export function commitsAround({ committed }: Store, commit: number) {
   let first = commit;
-  for (let at = commit; at >= first && commit - at < MOST_COMMITS; at -= 1)
+  for (let at = commit; at >= first && commit - at < MAX_COMMITS; at -= 1)
     first = Math.min(first, committed.get(at - 1)?.overwrittenBy ?? at);
-  const isComplete = commit - first < MOST_COMMITS;
-  return { commits: committed.slice(Math.max(first - 1, commit - MOST_COMMITS), commit), isComplete };
+  const isComplete = commit - first < MAX_COMMITS;
+  return { commits: committed.slice(Math.max(first - 1, commit - MAX_COMMITS), commit), isComplete };
 }
 
 /** The shortest cycle among these commits that the level forbids. Cycles without predicates come first. */
@@ -80,7 +80,7 @@ function anomalyWith(name: string, commits: readonly Committed[], few = 4): Anom
 }
 
 /** The latest one among the last `count` commits. */
-export function latestAnomaly(store: Store, count = MOST_COMMITS): Anomaly | undefined {
+export function latestAnomaly(store: Store, count = MAX_COMMITS): Anomaly | undefined {
   const last = store.committed.length;
   for (let commit = last; commit > Math.max(0, last - count); commit -= 1) {
     const anomaly = anomalyAt(store, commit);

@@ -7,7 +7,7 @@ import { ANOMALY_TITLES, drawAnomaly } from '../../draw/scene/marks/anomaly.ts';
 import { FONTS } from '../../draw/text.ts';
 import { nameOf, withNames } from '../../story/names.ts';
 import { runWith } from '../common/run-with.ts';
-import { latestAnomaly, MOST_COMMITS } from './anomalies.ts';
+import { latestAnomaly, MAX_COMMITS } from './anomalies.ts';
 import { type LevelRun, levelRun, summaryAt } from './level-summary.ts';
 import { LEVEL_TITLES, LEVELS, type Level, options } from './options.ts';
 import { readsDirty } from './state.ts';
@@ -19,7 +19,7 @@ const cycle: Diagram = (view) => {
   const [store] = statesIn(database, world);
   const anomaly = store && latestAnomaly(store);
   if (anomaly === undefined) {
-    const which = (store?.committed.length ?? 0) > MOST_COMMITS ? `among the last ${MOST_COMMITS} commits` : 'so far';
+    const which = (store?.committed.length ?? 0) > MAX_COMMITS ? `among the last ${MAX_COMMITS} commits` : 'so far';
     const skipped = store && readsDirty(store) ? ' Dirty reads are not counted.' : '';
     return [paragraph(`No cycle of dependencies ${which}.${skipped}`, width, 'muted')];
   }

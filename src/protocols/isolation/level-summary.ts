@@ -29,8 +29,8 @@ export interface Ending {
 }
 
 /** More transactions are counted instead of listed. */
-const MOST_ENDINGS = 3;
-const MOST_KEYS = 4;
+const MAX_ENDINGS = 3;
+const MAX_KEYS = 4;
 
 export function* levelRun(simulation: Simulation): Generator<undefined, LevelRun> {
   const { trace, reached } = simulation;
@@ -47,7 +47,7 @@ export function* levelRun(simulation: Simulation): Generator<undefined, LevelRun
     if (step?.name !== 'decide') continue;
     const { reason } = step.detail;
     const text = steps.decide(step.process, step.detail);
-    if (firstEndings.length < MOST_ENDINGS) firstEndings.push({ at, text, isAbort: reason !== undefined });
+    if (firstEndings.length < MAX_ENDINGS) firstEndings.push({ at, text, isAbort: reason !== undefined });
     (reason === undefined ? commits : aborts).push(at);
     const name = reason === undefined ? anomalyAt(store, commits.length)?.name : undefined;
     if (name !== undefined && !anomalies.has(name)) anomalies.set(name, at);
@@ -58,7 +58,7 @@ export function* levelRun(simulation: Simulation): Generator<undefined, LevelRun
 export function summaryAt(run: LevelRun, now: TrueTime) {
   const [commits, aborts] = [countUntil(run.commits, now), countUntil(run.aborts, now)];
   const endings: readonly Ending[] =
-    commits + aborts <= MOST_ENDINGS
+    commits + aborts <= MAX_ENDINGS
       ? run.firstEndings.slice(0, commits + aborts)
       : [
           { text: `${commits} committed`, isAbort: false },
@@ -66,11 +66,11 @@ export function summaryAt(run: LevelRun, now: TrueTime) {
         ];
   const keys = dataOf(run.store).map(({ key }) => key);
   const data = keys
-    .slice(0, MOST_KEYS)
+    .slice(0, MAX_KEYS)
     .map((key) => itemText({ key, value: versionAt(run.store, key, commits).value }));
   return {
     endings,
-    data: [...data, ...(keys.length > MOST_KEYS ? ['…'] : [])].join(' '),
+    data: [...data, ...(keys.length > MAX_KEYS ? ['…'] : [])].join(' '),
     anomalies: [...run.anomalies].flatMap(([name, at]) => (at <= now ? name : [])).join(', '),
     waits: countUntil(run.waits, now),
     messages: countUntil(run.sends, now),

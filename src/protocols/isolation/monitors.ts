@@ -5,7 +5,7 @@ import type { IsolationLevel } from '../../core/check/transactions/levels.ts';
 import type { Anomaly, AnomalyName } from '../../core/check/transactions/transaction.ts';
 import type { Claim, Finding, LiveWorld, Situation, Step } from '../../core/sim/define.ts';
 import { broken, situationAt, stateOf, undecided, upheld } from '../../core/sim/define.ts';
-import { anomalyAmong, anomalyAt, commitsAround, MOST_COMMITS } from './anomalies.ts';
+import { anomalyAmong, anomalyAt, commitsAround, MAX_COMMITS } from './anomalies.ts';
 import { deadlocked } from './locks.ts';
 import { itemText, steps } from './messages.ts';
 import { ADYA, BERENSON, LEVEL_TITLES, type Level } from './options.ts';
@@ -57,7 +57,7 @@ function noCycles(forbiddenBy: IsolationLevel, weaker: readonly Level[]): Omit<C
         return [false, broken([id], `This is ${anomalyText(anomaly.name)}. ${anomaly.explanation.join(' ')}`)];
       return [
         false,
-        isComplete ? undefined : undecided(`Cycles that span more than ${MOST_COMMITS} commits were not looked for.`),
+        isComplete ? undefined : undecided(`Cycles that span more than ${MAX_COMMITS} commits were not looked for.`),
       ];
     },
     conclude: (_, world) => excuse(world, weaker),

@@ -19,7 +19,7 @@ import { nameOfTransaction, type Store, sessionOf, versionAt, versionsOf, writeO
 import { database } from './store.ts';
 
 /** The card of the database has room for so many keys, and for so many committed versions of each. */
-const [MOST_KEYS, MOST_VERSIONS] = [6, 3];
+const [MAX_KEYS, MAX_VERSIONS] = [6, 3];
 const COLORS = ['purple', 'pink', 'yellow', 'blue', 'green', 'orange'];
 
 type Search = { readonly txn: number; readonly where: string };
@@ -119,7 +119,7 @@ function databaseCard(store: Store, keys: readonly string[], anomaly: Anomaly | 
     cells: locks.flatMap(({ mode, cell }) => (mode === wanted ? cell : [])),
   });
   const doctors = onCall(store);
-  const room = doctors === undefined ? MOST_KEYS : MOST_KEYS - 1;
+  const room = doctors === undefined ? MAX_KEYS : MAX_KEYS - 1;
   const shown = keys.slice(0, keys.length > room ? room - 1 : room);
   const rows = [
     ...shown.map((key) => versionsRow(store, key, colorOf)),
@@ -140,7 +140,7 @@ function onCallRow(doctors: readonly string[]): Row {
 /** The latest versions, then the writes that are not committed. An old version is struck once no snapshot has it. */
 function versionsRow(store: Store, key: string, colorOf: ColorOf): Row {
   const versions = versionsOf(store, key);
-  const first = Math.max(versions.get(0)?.value === null ? 1 : 0, versions.length - MOST_VERSIONS);
+  const first = Math.max(versions.get(0)?.value === null ? 1 : 0, versions.length - MAX_VERSIONS);
   const snapshots = readsSnapshot(store.level) ? store.open : [];
   const readersOf = (index: number) =>
     snapshots.filter((txn) => versionAt(store, key, txn.snapshot ?? Infinity).index === index);

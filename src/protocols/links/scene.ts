@@ -8,7 +8,7 @@ import * as strings from './strings.ts';
 
 const SHOWN = 8;
 /** The scene follows a receiver that is at most so many items behind. */
-const MOST_BEHIND = 200;
+const MAX_BEHIND = 200;
 /** Accepted items that stay in view before the receiver's position. */
 const CONTEXT = 3;
 
@@ -77,7 +77,7 @@ export function itemsInView(trace: Trace): readonly Delivery[] {
   const accepted = stepsIn('accept', trace, { latest: 5 * SHOWN }).filter(({ detail }) => detail.number < FORGED_FROM);
   const position = accepted.find(({ at }) => at === trace.at(trace.length - 1)) ?? accepted.at(-1);
   const behind = (latest.at(-1)?.number ?? 0) - (position?.detail.number ?? 0) + CONTEXT;
-  return behind <= SHOWN || behind > MOST_BEHIND ? latest : deliveries(trace, sender, receiver, behind).slice(0, SHOWN);
+  return behind <= SHOWN || behind > MAX_BEHIND ? latest : deliveries(trace, sender, receiver, behind).slice(0, SHOWN);
 }
 
 /** The outsider's own items have the same numbers as the sender's, so they go without. */

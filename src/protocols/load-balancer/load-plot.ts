@@ -10,11 +10,11 @@ import { PAGE } from './requests-plot.ts';
 
 const SAMPLE = SECOND / 5;
 /** A plot has at most 256 marks. */
-const MOST_PERIODS = 100;
+const MAX_PERIODS = 100;
 
 export function loadPlot(world: World, run: RunSoFar): Scene {
   const { from, to } = pageAt(world.at, run.scenario.duration, PAGE);
-  const periods = periodsSince(run, from).slice(-MOST_PERIODS);
+  const periods = periodsSince(run, from).slice(-MAX_PERIODS);
   const capacity = periods.flatMap(({ at, phases }, index) =>
     [at, periods[index + 1]?.at ?? world.at].map((x): Pair => [x, capacityOf(phases, world)]),
   );

@@ -13,7 +13,7 @@ export const PAGE = 10 * SECOND;
 /** How far a breaker's bar is below its server's requests, in lanes. */
 const BAR_OFFSET = 0.32;
 /** For all lanes together. A plot has at most 256 marks. */
-const MOST_BARS = 72;
+const MAX_BARS = 72;
 /** A phase of this length has room for more words, even on a phone. */
 const LONG_PHASE = 2 * SECOND;
 const COLORS = { closed: 'green', open: 'fault', 'half-open': 'now' } as const;
@@ -24,7 +24,7 @@ export function requestsPlot(world: World, run: RunSoFar): Scene {
   const calls = callsSince(run.trace, from);
   const periods = periodsSince(run, from);
   const callsTo = (id: string) => calls.filter(({ server }) => server === id);
-  const most = Math.floor(MOST_BARS / servers.length);
+  const most = Math.floor(MAX_BARS / servers.length);
   const showsBusy = prefersIdle(balancerIn(world).options);
   const rejected = run.trace.steps('reject', run.trace.countAt(from - 1)).length;
   const marks = servers.flatMap((id, lane) => {

@@ -16,11 +16,11 @@ export function writeText({ key, value }: Pick<Version, 'key' | 'value'>): strin
 }
 
 /** Events after a write that are searched for the loss of its copy. */
-const MOST_READ = 200;
+const MAX_READ = 200;
 
 /** Whether a partition stopped the first copy of a write for one replica. */
 export function wasCutOff(write: Accepted, to: string, trace: Trace): boolean {
-  const end = Math.min(trace.length, write.id + MOST_READ);
+  const end = Math.min(trace.length, write.id + MAX_READ);
   for (let id = trace.next('lost', write.id, end); id < end; id = trace.next('lost', id + 1, end)) {
     const send = trace.cause(id);
     if (trace.word(id) === 'cut' && trace.cause(send) === trace.cause(write.id) && trace.lanes[trace.to(send)] === to)

@@ -20,7 +20,7 @@ import { stepsIn, type Version } from './messages.ts';
 import { type Replica, replica } from './replica.ts';
 import { replicationOf } from './waits.ts';
 
-const MOST_NAMED = 2;
+const MAX_NAMED = 2;
 
 export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const { trace, verdicts } = run;
@@ -87,5 +87,5 @@ function survivingStates(world: World): readonly Replica[] {
 }
 
 function named(texts: readonly string[], noun: string): string {
-  return texts.length > MOST_NAMED ? count(texts.length, noun) : listOf(texts);
+  return texts.length > MAX_NAMED ? count(texts.length, noun) : listOf(texts);
 }

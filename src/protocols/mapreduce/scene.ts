@@ -2,7 +2,7 @@
 import { present } from '../../core/base/assert.ts';
 import { abridged } from '../../core/base/words.ts';
 import { type ProcessState, type RunSoFar, stateIn, stateOf, type World } from '../../core/sim/define.ts';
-import { MOST_ROWS } from '../../draw/scene/limits.ts';
+import { MAX_ROWS } from '../../draw/scene/limits.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { type FileSystem, fileSystem } from './file-system.ts';
 import { isCompleted, type Master, master } from './master.ts';
@@ -144,7 +144,7 @@ function wrapped(rows: readonly WordRow[], width = LINE_WIDTH): readonly Row[] {
   const lines = rows.flatMap((row) =>
     linesOf(row.cells, width).map((cells, index) => (index === 0 ? { ...row, cells } : { cells })),
   );
-  return lines.length > Math.max(MOST_ROWS, rows.length) ? wrapped(rows, width + LINE_WIDTH / 2) : lines;
+  return lines.length > Math.max(MAX_ROWS, rows.length) ? wrapped(rows, width + LINE_WIDTH / 2) : lines;
 }
 
 function linesOf(cells: readonly Cell[], width: number): readonly (readonly Cell[])[] {

@@ -26,7 +26,7 @@ import { FILE_SYSTEM, MASTER } from './options.ts';
 import { byCount, type Pairs, pairsText, reduce } from './word-count.ts';
 import { lackedMaps, worker } from './worker.ts';
 
-const MOST_COUNTS_TOLD = 6;
+const MAX_COUNTS_TOLD = 6;
 const JOB_TIME = 'The time for the job';
 
 export function work(world: World, { trace }: RunSoFar): readonly Work[] {
@@ -119,8 +119,8 @@ function tellCounts(lines: Pairs): string {
   if (spread !== undefined)
     return `no word is lost. But the random map has spread the count of “${spread[0]}” over several files`;
   const sorted = reduce(lines);
-  const more = sorted.length - MOST_COUNTS_TOLD;
-  const told = more > 0 ? byCount(sorted).slice(0, MOST_COUNTS_TOLD) : sorted;
+  const more = sorted.length - MAX_COUNTS_TOLD;
+  const told = more > 0 ? byCount(sorted).slice(0, MAX_COUNTS_TOLD) : sorted;
   return `every word is counted correctly: ${pairsText(told, told.length)}${more > 0 ? ` and ${more} more` : ''}`;
 }
 

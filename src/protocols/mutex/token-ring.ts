@@ -7,14 +7,14 @@ import type { Algorithm, Next, Node } from './state.ts';
 
 /** The numbers wrap around, so that `verify` has finitely many states. A copy that is 12 rounds late looks new. */
 const NUMBERS = 16;
-const MOST_AHEAD = 4;
+const MAX_AHEAD = 4;
 
 export const tokenRing: Algorithm = {
   title: 'Token ring',
   ask: (state) => [state, []],
   receive(state, { from, payload: { number = 0 } }) {
     const ahead = (number - (state.handled[from] ?? 0) + NUMBERS) % NUMBERS;
-    if (ahead === 0 || ahead > MOST_AHEAD) return [state, [step('ignore', {})]];
+    if (ahead === 0 || ahead > MAX_AHEAD) return [state, [step('ignore', {})]];
     return [{ ...state, hasToken: true, handled: { [from]: number } }, []];
   },
   mayEnter: ({ hasToken }) => hasToken,

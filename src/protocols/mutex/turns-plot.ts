@@ -17,9 +17,9 @@ import { stepsIn } from './messages.ts';
 import { node } from './node.ts';
 import type { Node } from './state.ts';
 
-const MOST_MARKS = 40;
+const MAX_MARKS = 40;
 /** More messages have no labels. */
-const MOST_LABELS = 12;
+const MAX_LABELS = 12;
 /** The least time that is shown, in message delays. */
 const SHOWN = 6.5;
 /** A turn lies beside its lane, clear of the arrows, by this share of the plot's height. */
@@ -32,12 +32,12 @@ export function turnsPlot(world: World, { scenario, trace }: RunSoFar): Scene {
   const x = recentTimes(trace, Math.max(first.options.hold, SHOWN * scenario.network.delay[1], 1));
   const journeys = journeysSince(trace, x.from, world.at)
     .filter(({ from, to }) => lanes.includes(from) && lanes.includes(to))
-    .slice(-MOST_MARKS);
+    .slice(-MAX_MARKS);
   const arrows = journeys.flatMap((one) => {
     const name = trace.word(one.send).toLowerCase().replace('acquire', 'request');
     const isSlow = one.endsAt - one.sentAt > scenario.network.delay[1];
     const color = isSlow ? 'fault' : name === 'request' ? 'now' : name === 'release' ? 'neutral' : 'leading';
-    const label = journeys.length > MOST_LABELS ? undefined : isSlow ? `slow ${name}` : name;
+    const label = journeys.length > MAX_LABELS ? undefined : isSlow ? `slow ${name}` : name;
     return journeyMarks(one, [lanes.indexOf(one.from), lanes.indexOf(one.to)], { color, label, side: 'right' });
   });
   const waits = world.processes
@@ -75,9 +75,9 @@ function lanesOf(state: Node, { faults }: Scenario): readonly ProcessId[] {
 }
 
 function turnMarks(lanes: readonly ProcessId[], world: World, trace: Trace): readonly PlotMark[] {
-  const exits = stepsIn('exit', trace, { latest: MOST_MARKS }).map(({ id }) => id);
+  const exits = stepsIn('exit', trace, { latest: MAX_MARKS }).map(({ id }) => id);
   const ends = [...exits, ...eventsOfKind(trace, 'crash')].sort((a, b) => a - b);
-  const turns = stepsIn('enter', trace, { latest: MOST_MARKS }).map((entry) => ({
+  const turns = stepsIn('enter', trace, { latest: MAX_MARKS }).map((entry) => ({
     ...entry,
     end: ends.find((id) => id > entry.id && trace.lane(id) === trace.lane(entry.id)),
   }));

@@ -14,7 +14,7 @@ import { payloadAt } from './messages.ts';
 import * as strings from './strings.ts';
 
 /** More peers have no row each. */
-const MOST_ROWS = 3;
+const MAX_ROWS = 3;
 
 export function scene(world: World, { scenario: { processes }, trace }: RunSoFar): Scene {
   return {
@@ -48,7 +48,7 @@ function cardOf(state: Detector, process: ProcessState, world: World, trace: Tra
   return {
     role: strings.timeout(lengthText(state.timeout)),
     tone: wrongly.length > 0 ? 'fault' : 'following',
-    rows: peers.length > MOST_ROWS ? manyRows : peers.map(peerRow),
+    rows: peers.length > MAX_ROWS ? manyRows : peers.map(peerRow),
     note: isUp ? noteOf(suspects, wrongly) : silentNote(state),
   };
 }

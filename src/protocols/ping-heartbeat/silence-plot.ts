@@ -11,7 +11,7 @@ import * as strings from './strings.ts';
 
 /** The time that is shown before and after the playhead, in timeouts. */
 const SHOWN = { before: 2.1, after: 0.7 };
-const MOST_MESSAGES = 40;
+const MAX_MESSAGES = 40;
 const LOOKED_AT = 50;
 /** The distance of a timeout from its lane, in lanes. */
 const ASIDE = 0.17;
@@ -66,7 +66,7 @@ function signsOfLife(
     .filter((one) =>
       isPing(one) ? one.from === observer && one.to === subject : one.from === subject && one.to === observer,
     )
-    .slice(-MOST_MESSAGES);
+    .slice(-MAX_MESSAGES);
   return journeys.flatMap((one) => {
     const type = trace.word(one.send);
     const isNamed = one === journeys.find(({ send, fate }) => fate === 'arrived' && trace.word(send) === type);

@@ -16,7 +16,7 @@ const SHOWN = 20;
 /** Logs that begin with this many entries fit only as terms, as in figure 7. */
 const LONG = 8;
 /** Bounds the search for a lost entry in a long run. */
-const MOST_APPLIED = 100;
+const MAX_APPLIED = 100;
 
 export function logsScene(world: World, { scenario, trace }: RunSoFar): Scene {
   const servers = statesIn(raftProcess, world);
@@ -102,7 +102,7 @@ export function lostEntry(
   if (servers.some(({ term }) => term > leader.term)) return undefined;
   return trace
     .steps('apply')
-    .slice(-MOST_APPLIED)
+    .slice(-MAX_APPLIED)
     .map((id) => Object(trace.extra(id)))
     .find(({ index, term }) => !hasEntry(leader.log, index, term));
 }

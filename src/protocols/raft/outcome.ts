@@ -39,7 +39,7 @@ export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): 
 }
 
 /** Counting stale reads takes quadratic time. */
-const MOST_OPERATIONS = 2000;
+const MAX_OPERATIONS = 2000;
 
 export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
   const { operations } = trace;
@@ -52,7 +52,7 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
   const deposed = deposedLeaders(trace);
   return [
     harm(strings.lostCount, lostEntries(world, trace)),
-    ...(operations.length > MOST_OPERATIONS
+    ...(operations.length > MAX_OPERATIONS
       ? []
       : [harm(strings.staleCount, operations.filter((one) => missedWrite(one, operations)).length)]),
     { name: lastLeader, text: leader ? strings.inTerm(leader, serverIn(world, leader).term) : nobody },

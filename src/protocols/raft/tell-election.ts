@@ -40,9 +40,9 @@ interface RoleChange {
 export const NO_CHAIN = { chain: 0, effects: false };
 
 /** Bounds the cost of a sentence in a long run. */
-const MOST_CHANGES = 100;
+const MAX_CHANGES = 100;
 
-export function roleChanges(past: Trace, most = MOST_CHANGES): readonly RoleChange[] {
+export function roleChanges(past: Trace, most = MAX_CHANGES): readonly RoleChange[] {
   return past
     .steps('role')
     .slice(-most)
@@ -99,7 +99,7 @@ export function ofRole(told: Told, role: unknown, term: number): Telling | undef
     .filter((one) => one.process === process)
     .at(-2);
   if (before?.role !== 'leader' || before.term >= term) return undefined;
-  if (past.steps('role').length <= MOST_CHANGES && deposedLeaders(past) === MANY_DEPOSED)
+  if (past.steps('role').length <= MAX_CHANGES && deposedLeaders(past) === MANY_DEPOSED)
     return {
       text: strings.isDeposedAgain(process, term, MANY_DEPOSED),
       title: strings.titleDeposedAgain,
@@ -165,7 +165,7 @@ export function ofSecondVote(told: Told, term: unknown, candidate: ProcessId): T
   if (scenario.faults.length === 0) return undefined;
   const first = past
     .steps('vote')
-    .slice(-MOST_CHANGES)
+    .slice(-MAX_CHANGES)
     .filter((id) => past.lanes[past.lane(id)] === process)
     .map((id) => Object(past.extra(id)))
     .find((vote) => vote.term === term && vote.candidate !== candidate);
@@ -189,7 +189,7 @@ export function ofSecondVote(told: Told, term: unknown, candidate: ProcessId): T
 export function ofLastVote(told: Told, term: number): Telling | undefined {
   const { past, world } = told;
   const votes = new Map<ProcessId, ProcessId>();
-  for (const id of past.steps('vote').slice(-MOST_CHANGES)) {
+  for (const id of past.steps('vote').slice(-MAX_CHANGES)) {
     const vote = Object(past.extra(id));
     if (vote.term === term) votes.set(past.lanes[past.lane(id)] ?? '', vote.candidate);
   }
@@ -225,7 +225,7 @@ function ofCandidate(told: Told, term: number): Telling {
   }
   // A server whose term lags needs the whole history.
   const lags = statesIn(raftProcess, world()).some((one) => one.term > term);
-  const last = roleChanges(past, lags ? Infinity : MOST_CHANGES).filter((one) => one.term === term - 1);
+  const last = roleChanges(past, lags ? Infinity : MAX_CHANGES).filter((one) => one.term === term - 1);
   const rivals = last.filter(({ role }) => role === 'candidate');
   if (rivals.length === 0 || last.some(({ role }) => role === 'leader')) {
     const covers = (fault: Fault) =>

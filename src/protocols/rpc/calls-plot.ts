@@ -12,7 +12,7 @@ import * as strings from './strings.ts';
 
 /** The least time that is shown of synchronous calls, µs. */
 const SHOWN = 1_100_000;
-const MOST_MESSAGES = 40;
+const MAX_MESSAGES = 40;
 /** Work that overlaps is stacked in so many rows, each this share of the plot's height. */
 const STACK = { rows: 3, height: 0.085 };
 
@@ -22,7 +22,7 @@ export function callsPlot(world: World, { scenario: { processes, clients, option
   const server = serverOf(processes);
   const lanes = [...clients, ...processes.filter(isBroker), server];
   const x = recentTimes(trace, options.style === 'asynchronous' ? SHOWN / 2 : SHOWN);
-  const journeys = journeysSince(trace, x.from, world.at).slice(-MOST_MESSAGES);
+  const journeys = journeysSince(trace, x.from, world.at).slice(-MAX_MESSAGES);
   const works = worksIn(world, trace, journeys);
   const arrows = journeys.flatMap((one) => {
     const key = keyIn(one, trace);
@@ -67,7 +67,7 @@ function keyIn({ send, from, to }: Journey, trace: Trace): string | undefined {
 /** A booking is caused by a timer, which the arrival of its payment has set. Unfinished work is dashed. */
 function worksIn(world: World, trace: Trace, journeys: readonly Journey[]): readonly Work[] {
   const lanes = world.processes.length;
-  const done = stepsIn('book', trace, { latest: MOST_MESSAGES }).map(({ id, at, detail }) => ({
+  const done = stepsIn('book', trace, { latest: MAX_MESSAGES }).map(({ id, at, detail }) => ({
     key: keyOf(detail.client, detail.request),
     bar: [trace.at(trace.cause(trace.cause(id))), at] as const,
     label: strings.booksPayment(detail.request),
@@ -92,8 +92,8 @@ function worksIn(world: World, trace: Trace, journeys: readonly Journey[]): read
 
 /** The time that a few payments took together, if all are answered and one was always under way. */
 export function totalOf(trace: Trace) {
-  const ends = stepsIn('answered', trace, { latest: MOST_MESSAGES }).map(({ at }) => at);
-  if (ends.length < 2 || ends.length === MOST_MESSAGES) return undefined;
+  const ends = stepsIn('answered', trace, { latest: MAX_MESSAGES }).map(({ at }) => at);
+  if (ends.length < 2 || ends.length === MAX_MESSAGES) return undefined;
   const starts = trace
     .calls(0, trace.length)
     .filter((id) => trace.kind(id) !== 'respond')

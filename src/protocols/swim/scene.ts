@@ -7,7 +7,7 @@ import { member } from './member.ts';
 import type { Status, Update } from './messages.ts';
 
 /** More nodes in doubt have no row each. */
-const MOST_ROWS = 2;
+const MAX_ROWS = 2;
 const COLORS: Readonly<Record<Status, string>> = { alive: 'leading', suspect: 'seeking', dead: 'fault' };
 
 export function scene(world: World, { scenario }: RunSoFar): Scene {
@@ -45,7 +45,7 @@ function isNews({ status, incarnation }: Update): boolean {
 function rowsOf({ id, list }: Member, doubted: ReadonlySet<ProcessId>, hasNumbers: boolean): readonly Row[] {
   if (doubted.size === 0) return [{ label: 'all others are', cells: ['alive'] }];
   const others = list.filter((entry) => entry.member !== id && doubted.has(entry.member));
-  if (others.length > MOST_ROWS)
+  if (others.length > MAX_ROWS)
     return (['suspect', 'dead'] as const).map((label) => ({
       label,
       cells: others

@@ -8,9 +8,9 @@ import { bytes, stepsNamed } from './messages.ts';
 export const progressFigure = { id: 'progress', title: 'Bytes over time', scene: progressPlot };
 
 /** A longer transfer is drawn from a sample of its reads. */
-const MOST_READS = 500;
+const MAX_READS = 500;
 /** The latest waits of each kind that are shaded. */
-const MOST_SHADED = 20;
+const MAX_SHADED = 20;
 
 interface Transfer extends Course {
   readonly read: number;
@@ -43,7 +43,7 @@ function progressPlot(world: World, { scenario, trace }: RunSoFar): Scene {
 
 function transferOf(course: Course, trace: Trace): Transfer {
   const reads = stepsNamed(trace, 'deliver', course.peer);
-  const stride = Math.ceil(reads.length / MOST_READS);
+  const stride = Math.ceil(reads.length / MAX_READS);
   const curve: Pair[] = [[0, 0]];
   let read = 0;
   for (const [index, { at, detail }] of reads.entries()) {
@@ -65,7 +65,7 @@ function shades(
     .flatMap(({ at, detail }, index, all): PlotMark[] =>
       detail.state === state && at < lastReadAt ? [{ span: [at, all[index + 1]?.at ?? at], color, label }] : [],
     )
-    .slice(-MOST_SHADED);
+    .slice(-MAX_SHADED);
 }
 
 function ofConnections({ id, read, lastReadAt }: Transfer, trace: Trace): string {

@@ -3,7 +3,7 @@ import { clamp } from '../../core/base/geometry.ts';
 import { count } from '../../core/base/words.ts';
 import { type ProtocolSpec, type RunSoFar, stateIn, stateOf, type Trace, type World } from '../../core/sim/define.ts';
 import type { Span } from '../../core/sim/protocol/scene.ts';
-import { MOST_CELLS } from '../../draw/scene/limits.ts';
+import { MAX_CELLS } from '../../draw/scene/limits.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../draw/scene/parts.ts';
 import { tcpProcess } from './machine.ts';
 import { bytes, stepsIn } from './messages.ts';
@@ -85,8 +85,8 @@ function bytesRow(
     send,
   } = sender;
   const all = Math.ceil(total / mss);
-  const length = Math.min(all, MOST_CELLS);
-  const skipped = clamp(Math.floor(send.una / mss) - MOST_CELLS / 2, 0, all - length);
+  const length = Math.min(all, MAX_CELLS);
+  const skipped = clamp(Math.floor(send.una / mss) - MAX_CELLS / 2, 0, all - length);
   const cells = Array.from({ length }, (_, index) => {
     const first = 1 + (skipped + index) * mss;
     return { text: first, ...lookOf(first, Math.min(first + mss, total + 1)) };

@@ -17,11 +17,11 @@ import { LENGTH, server } from './server.ts';
 /** The time in view, and how long before it a frozen picture is looked for; µs. */
 const SPAN = 6_000_000;
 const LOOK_BACK = 30_000_000;
-const MOST_PLAYERS = 4;
+const MAX_PLAYERS = 4;
 
 export function screensPlot(world: World, { scenario, trace }: RunSoFar): Scene {
   const { from, to } = pageAt(world.at, scenario.duration, SPAN);
-  const players = statesIn(player, world).slice(0, MOST_PLAYERS);
+  const players = statesIn(player, world).slice(0, MAX_PLAYERS);
   const truth = statesIn(server, world)[0]?.places ?? {};
   const screens = scanSince(scanScreens(), trace, from - LOOK_BACK);
   const positions = players.flatMap(({ id, places }, lane): PlotMark[] => {

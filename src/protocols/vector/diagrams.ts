@@ -13,8 +13,8 @@ import { COUNTER_BYTES, isLess, type Vector } from './clock.ts';
 /** The latest events, among which one is found to compare with. */
 const MOST = 40;
 /** Components shown; of more only the first of each sign that differs. */
-const MOST_COLUMNS = 5;
-const MOST_PROCESSES = 9;
+const MAX_COLUMNS = 5;
+const MAX_PROCESSES = 9;
 const LEGEND_WIDTH = 70;
 
 const VERDICTS = {
@@ -50,7 +50,7 @@ function vectors(view: DiagramView): readonly Block[] {
     return { lane, name, sign: upper < lower ? '<' : upper > lower ? '>' : '=' } as const;
   });
   const deciding = [columns.find(({ sign }) => sign === '<'), columns.find(({ sign }) => sign === '>')];
-  const shown = columns.length <= MOST_COLUMNS ? columns : deciding.filter((column) => column !== undefined);
+  const shown = columns.length <= MAX_COLUMNS ? columns : deciding.filter((column) => column !== undefined);
   const order = isLess(a.stamp, b.stamp) ? 'before' : isLess(b.stamp, a.stamp) ? 'after' : 'concurrent';
   const truth = compare(trace, a.event, b.event);
   const row = ({ lane, stamp }: Stamped) => ({
@@ -74,7 +74,7 @@ function counterpart(events: readonly Stamped[], focus: Stamped): Stamped | unde
 /** What a message carries by the number of processes: a vector against Lamport's one counter. */
 function size({ scenario, width, height: room }: DiagramView): readonly Block[] {
   const count = scenario.processes.length;
-  const most = Math.max(MOST_PROCESSES, count);
+  const most = Math.max(MAX_PROCESSES, count);
   const height = Math.max(room - 60, 120);
   const legend = ['Lamport:', `${COUNTER_BYTES} bytes`];
   const right = width - LEGEND_WIDTH;

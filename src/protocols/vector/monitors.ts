@@ -24,7 +24,7 @@ interface Past {
 }
 
 /** Events of one process. Comparing all pairs takes quadratic time. */
-const MOST_COMPARED = 300;
+const MAX_COMPARED = 300;
 
 const show = ({ process, value }: Stamped<Vector>) => `${process}’s [${value.join(' ')}]`;
 
@@ -47,7 +47,7 @@ export const lessIsBefore = held(
   'If V(a) < V(b), then a happened before b.',
   ({ stamps, hasFallen }, world, now) => {
     const lists = world.processes.map((process) => stampsOf(stamps, process));
-    if (hasFallen && lists.some(({ length }) => length > MOST_COMPARED))
+    if (hasFallen && lists.some(({ length }) => length > MAX_COMPARED))
       return undecided('A counter went back, and there are too many events to compare all pairs.');
     for (const list of lists) {
       const known = knownOf(list, list.get(0)?.process ?? '', now);

@@ -30,12 +30,12 @@ interface View extends RunSoFar {
 }
 
 /** More would not fit on a card. */
-const MOST_KEYS = 2;
+const MAX_KEYS = 2;
 const NODES_PER_ROW = 3;
 const LONGEST_TEXT = 16;
 
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
-  const keys = [...new Set(scenario.workload.map(({ key }) => key))].filter(Boolean).slice(0, MOST_KEYS);
+  const keys = [...new Set(scenario.workload.map(({ key }) => key))].filter(Boolean).slice(0, MAX_KEYS);
   const showsLock = keys.length === 0 || scenario.workload.some(isLock);
   const clients = clientsIn(world);
   const view: View = { world, scenario, trace, tree: newestTree(world), clients, showsLock, keys };

@@ -63,10 +63,10 @@ function holders(trace: Trace): readonly ProcessId[] {
 }
 
 /** More names would make the sentence too long. */
-const MOST_NAMES = 5;
+const MAX_NAMES = 5;
 
 function holdersText(all: readonly ProcessId[]): string {
-  if (all.length > MOST_NAMES) return `${count(new Set(all).size, 'client')}, ${all.length} times in all`;
+  if (all.length > MAX_NAMES) return `${count(new Set(all).size, 'client')}, ${all.length} times in all`;
   return all.map((id, place) => (id === all[place - 1] ? `${id} again` : id)).join(', then ');
 }
 

@@ -17,7 +17,7 @@ import { causeText, tellHandler, tellRestart } from './handler-telling.ts';
 import { ownCalls } from './own-calls.ts';
 import { tellFault } from './tell-fault.ts';
 
-const MOST_STEPS = 2;
+const MAX_STEPS = 2;
 
 export function defaultTelling(simulation: Simulation, event: TraceEvent): Telling | undefined {
   const { scenario, protocol, trace } = simulation;
@@ -79,7 +79,7 @@ function stepTexts({ trace, protocol }: Simulation, { id, at }: TraceEvent): rea
   const steps = later.filter((one) => trace.kind(one) === 'step' && handlerOf(trace, one) === id);
   const others = steps.filter((one) => trace.word(one) !== 'role');
   return (others.length > 0 ? others : steps)
-    .slice(0, MOST_STEPS)
+    .slice(0, MAX_STEPS)
     .map((one) => asSentence(protocol.sentence(trace.seen(one)) ?? ''));
 }
 

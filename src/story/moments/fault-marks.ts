@@ -23,10 +23,10 @@ export interface FaultMark {
 }
 
 /** With more faults than these, as a search makes them, those of one kind are told as a group. */
-const MOST_TOLD_SINGLY = 12;
+const MAX_TOLD_SINGLY = 12;
 const SMALLEST_GROUP = 4;
 /** A fault's first loss is looked for in this many events. */
-const MOST_READ = 4_000;
+const MAX_READ = 4_000;
 const RECORDS: readonly EventKind[] = ['crash', 'restart', 'pause', 'resume', 'clock'];
 
 const times = new WeakMap<Simulation, ReadonlyMap<TrueTime, readonly FaultMark[]>>();
@@ -65,7 +65,7 @@ function marksOf(run: Simulation, id: EventId): readonly FaultMark[] {
     return [mark('begin', loss ?? id)];
   }
   const events = [id];
-  for (let next = id + 1; next < trace.length && trace.at(next) === trace.at(id) && next < id + MOST_READ; next += 1)
+  for (let next = id + 1; next < trace.length && trace.at(next) === trace.at(id) && next < id + MAX_READ; next += 1)
     if (trace.cause(next) === id && RECORDS.includes(trace.kind(next))) events.push(next);
   const own = mark(isBegin ? 'begin' : 'end', events.findLast((one) => trace.kind(one) !== 'clock') ?? id, events);
   const { ownFaults, isEdited } = originOf(run);
@@ -103,7 +103,7 @@ export function isLostTo(trace: Trace, fault: Fault): (lost: EventId) => boolean
 }
 
 function firstLoss(trace: Trace, after: EventId, matches: (lost: EventId) => boolean): EventId | undefined {
-  const end = Math.min(trace.length, after + MOST_READ);
+  const end = Math.min(trace.length, after + MAX_READ);
   for (let id = trace.next('lost', after, end); id < end; id = trace.next('lost', id + 1, end))
     if (matches(id)) return id;
   return undefined;
@@ -112,11 +112,11 @@ function firstLoss(trace: Trace, after: EventId, matches: (lost: EventId) => boo
 /** The faults that are told together with this one, in the order of their times. The first speaks for all. */
 export function groupOf(run: Simulation, index: number): readonly number[] {
   const { faults } = run.scenario;
-  if (faults.length <= MOST_TOLD_SINGLY) return [index];
+  if (faults.length <= MAX_TOLD_SINGLY) return [index];
   const own = new Set(originOf(run).ownFaults);
   const peers = [...faults.entries()].filter(([other]) => own.has(other) === own.has(index));
   const group = peers.filter(([, { kind }]) => kind === faults[index]?.kind).sort(([, a], [, b]) => a.at - b.at);
-  return peers.length <= MOST_TOLD_SINGLY || group.length < SMALLEST_GROUP ? [index] : group.map(([other]) => other);
+  return peers.length <= MAX_TOLD_SINGLY || group.length < SMALLEST_GROUP ? [index] : group.map(([other]) => other);
 }
 
 /** Whether the story must stop here. The actions of a gallery run are its workload, and compete like other events. */

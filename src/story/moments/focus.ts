@@ -37,9 +37,9 @@ export interface Silence {
 const NO_FOCUS: Focus = { messages: [], silences: [] };
 
 /** A reader follows no more numbered steps than these. The oldest of a longer chain are left out. */
-const MOST_STEPS = 5;
+const MAX_STEPS = 5;
 /** A handler that sends a burst shows its first types of message. */
-const MOST_EFFECT_STEPS = 2;
+const MAX_EFFECT_STEPS = 2;
 
 type Run = Pick<Simulation, 'trace' | 'protocol'>;
 /** The sends of parallel messages. */
@@ -61,7 +61,7 @@ export function focusOf({ trace: whole, protocol }: Run, moment: Moment | undefi
   for (const send of chain) {
     const parallel = siblingsOf(trace, send).filter((one) => requests.includes(one));
     const longer = withStep(steps, [send, ...parallel]);
-    if (longer.length > MOST_STEPS && spec.chain === undefined) break;
+    if (longer.length > MAX_STEPS && spec.chain === undefined) break;
     steps = longer;
   }
   steps = steps.toSorted((a, b) => Math.min(...a) - Math.min(...b));
@@ -104,7 +104,7 @@ function chainOf(run: Run, event: EventId, length: number | undefined): readonly
   const { trace } = run;
   const chain: EventId[] = [];
   let send = triggerOf(trace, event);
-  while (send !== undefined && chain.length < (length ?? MOST_STEPS)) {
+  while (send !== undefined && chain.length < (length ?? MAX_STEPS)) {
     if (length === undefined && chain.length > 0 && isRoutine(run, send)) break;
     if (trace.from(send) !== trace.to(send)) chain.push(send);
     send = triggerOf(trace, send);
@@ -118,7 +118,7 @@ function effectsOf(run: Run, event: EventId, keyType: string | undefined): reado
   const sends = sendsOf(trace, event).filter(
     (send) => send === event || trace.word(send) === keyType || !isRoutine(run, send),
   );
-  const types = [...new Set(sends.map((send) => trace.word(send)))].slice(0, MOST_EFFECT_STEPS);
+  const types = [...new Set(sends.map((send) => trace.word(send)))].slice(0, MAX_EFFECT_STEPS);
   return types.map((type) => sends.filter((send) => trace.word(send) === type));
 }
 

@@ -11,15 +11,15 @@ import { endsOf, handlerOf, sendsOf } from '../find-messages.ts';
 
 /** Finding the changed fields needs a replay, so only the first events of a run name them. */
 const EVENTS_WITH_CHANGES = 2_000;
-const MOST_CHANGES = 2;
-const MOST_TYPES = 2;
+const MAX_CHANGES = 2;
+const MAX_TYPES = 2;
 const LONGEST_VALUE = 32;
 
 /** `step`: the sentence of the event, if it is a step. It takes the place of the changed fields. */
 export function tellHandler(simulation: Simulation, { id, process = '' }: TraceEvent, step?: string): Telling {
   const { trace, protocol } = simulation;
   const sends = sendsOf(trace, id).filter((send) => !protocol.isRoutine?.(trace.word(send), payloadOf(trace, send)));
-  const types = [...new Set(sends.map((send) => trace.word(send)))].slice(0, MOST_TYPES);
+  const types = [...new Set(sends.map((send) => trace.word(send)))].slice(0, MAX_TYPES);
   const changes = step === undefined ? changesAt(simulation, id) : [];
   const fields = changes.map(({ name, value }) => `${name} = ${abridged(value, LONGEST_VALUE)}`).join(', ');
   const text = [
@@ -106,5 +106,5 @@ function changesAt(simulation: Simulation, handler: EventId): readonly { name: s
   const old = before?.() ?? [];
   return facts
     .filter(({ name, value }) => old.some((one) => one.name === name && one.value !== value))
-    .slice(0, MOST_CHANGES);
+    .slice(0, MAX_CHANGES);
 }

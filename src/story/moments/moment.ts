@@ -27,7 +27,7 @@ export type { Moment };
 export const WEIGHTS: readonly Weight[] = ['detail', 'turn', 'key', 'harm'];
 
 /** Events that are read, back from the playhead, before the search gives up. */
-const MOST_LOOKED_AT = 4_000;
+const MAX_LOOKED_AT = 4_000;
 
 /** A run is a pure function of its scenario, so the sentence of one of its events never changes. */
 const cache = new WeakMap<Scenario, Map<EventId, Moment | undefined>>();
@@ -41,7 +41,7 @@ export function momentAt(simulation: Simulation, at: TrueTime): Moment | undefin
 export function* latestMoment(simulation: Simulation, at: TrueTime): Pieces<Moment | undefined> {
   const { trace } = simulation;
   const last = trace.countAt(at) - 1;
-  for (let event = last; event >= 0 && last - event < MOST_LOOKED_AT; event = trace.countAt(trace.at(event) - 1) - 1) {
+  for (let event = last; event >= 0 && last - event < MAX_LOOKED_AT; event = trace.countAt(trace.at(event) - 1) - 1) {
     const moment = yield* momentOfInstant(simulation, trace.at(event));
     if (moment !== undefined) return moment;
   }
@@ -57,7 +57,7 @@ export function* momentOfInstant(simulation: Simulation, at: TrueTime): Pieces<M
   const marks = marksAt(simulation, at);
   const turns: Moment[] = [];
   let best: Moment | undefined;
-  for (let event = Math.max(trace.countAt(at - 1), end - MOST_LOOKED_AT); event < end; event += 1) {
+  for (let event = Math.max(trace.countAt(at - 1), end - MAX_LOOKED_AT); event < end; event += 1) {
     if (marks.some(({ events }) => events.includes(event))) continue;
     const isNew = !cache.get(scenario)?.has(event);
     const moment = momentOfEvent(simulation, event);

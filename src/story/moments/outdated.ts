@@ -8,14 +8,14 @@ import { focusOf } from './focus.ts';
 import { type Moment, momentAt } from './moment.ts';
 
 /** After this many events a moment is outdated, whatever they are. */
-const MOST_READ = 600;
+const MAX_READ = 600;
 
 /** Routine traffic does not count, nor does the arrival of what was sent at the moment. Once true, it stays true. */
 export function isOutdated(run: Pick<Simulation, 'protocol' | 'trace'>, moment: Moment, at: TrueTime): boolean {
   const { trace } = run;
   const first = trace.countAt(moment.at);
   const end = trace.countAt(at);
-  if (end - first > MOST_READ) return true;
+  if (end - first > MAX_READ) return true;
   for (let event = first; event < end; event += 1) {
     if (!isNotable(run, event)) continue;
     const send = triggerOf(trace, event);
@@ -33,7 +33,7 @@ export function isReplaced(run: Simulation, moment: Moment, at: TrueTime): boole
   const { trace } = run;
   const first = trace.countAt(moment.at);
   const end = trace.countAt(at);
-  if (end - first > MOST_READ || trace.next('invoke', first, end) < end) return true;
+  if (end - first > MAX_READ || trace.next('invoke', first, end) < end) return true;
   const kindOf = (send: EventId) => `${trace.from(send)} ${trace.to(send)} ${trace.word(send)}`;
   const kinds = new Set(focusOf(run, moment).messages.map(({ send }) => kindOf(send)));
   for (let send = trace.next('send', first, end); send < end; send = trace.next('send', send + 1, end))

@@ -5,7 +5,7 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { originOf } from '../origin.ts';
 
 /** More than these are a workload, not presses. The latest are told. */
-const MOST_TOLD = 6;
+const MAX_TOLD = 6;
 
 const cache = new WeakMap<Simulation, readonly EventId[]>();
 
@@ -16,7 +16,7 @@ export function ownCalls(run: Simulation): readonly EventId[] {
 }
 
 function findCalls(run: Simulation): readonly EventId[] {
-  const requests = originOf(run).ownRequests.slice(-MOST_TOLD);
+  const requests = originOf(run).ownRequests.slice(-MAX_TOLD);
   if (requests.length === 0) return [];
   const { trace } = run;
   const jobs = operationJobs(run);

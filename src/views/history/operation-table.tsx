@@ -9,7 +9,7 @@ import { Table } from '../ui/table.tsx';
 import styles from './operation-table.module.css';
 
 /** The maximum number of rows rendered. */
-const MOST_ROWS = 500;
+const MAX_ROWS = 500;
 
 export interface OperationTableProps extends PartVerdict {
   readonly operations: readonly HistoryOperation[];
@@ -38,7 +38,7 @@ export const OperationTable = memo(function OperationTable({
   }, [chosen, isOpen]);
   const start = Math.max(
     0,
-    Math.min((chosen ?? [...conflict].at(-1) ?? 0) - MOST_ROWS / 2, operations.length - MOST_ROWS),
+    Math.min((chosen ?? [...conflict].at(-1) ?? 0) - MAX_ROWS / 2, operations.length - MAX_ROWS),
   );
   return (
     <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)} className={styles.box}>
@@ -47,7 +47,7 @@ export const OperationTable = memo(function OperationTable({
       <section className={styles.scroller} aria-label={strings.operations} tabIndex={0}>
         <Table columns={[strings.client, strings.operation, strings.call, strings.answer, strings.placeInTheOrder]}>
           {isOpen &&
-            operations.slice(start, start + MOST_ROWS).map((operation, offset) => {
+            operations.slice(start, start + MAX_ROWS).map((operation, offset) => {
               const index = start + offset;
               return (
                 <tr
@@ -66,8 +66,8 @@ export const OperationTable = memo(function OperationTable({
             })}
         </Table>
       </section>
-      {operations.length > MOST_ROWS && (
-        <p>{strings.operationsShown(start + 1, Math.min(start + MOST_ROWS, operations.length), operations.length)}</p>
+      {operations.length > MAX_ROWS && (
+        <p>{strings.operationsShown(start + 1, Math.min(start + MAX_ROWS, operations.length), operations.length)}</p>
       )}
     </details>
   );

@@ -5,7 +5,7 @@ import { type DataTree, isSameData, lineOf, partsOf } from '../../core/base/data
 import styles from './data-value.module.css';
 
 /** A longer list would hide everything below it. */
-export const MOST_SHOWN = 100;
+export const MAX_SHOWN = 100;
 
 interface DataValueProps {
   readonly value: DataTree;
@@ -23,7 +23,7 @@ export function DataValue({ value, before }: DataValueProps) {
       <summary>{open ? SIZES[value.kind](parts.length) : lineOf(value)}</summary>
       {open && (
         <ul>
-          {parts.slice(0, MOST_SHOWN).map(([name, part]) => {
+          {parts.slice(0, MAX_SHOWN).map(([name, part]) => {
             const was = earlier.get(name);
             return (
               <li key={name} data-changed={was === undefined || !isSameData(part, was) ? '' : undefined}>
@@ -32,7 +32,7 @@ export function DataValue({ value, before }: DataValueProps) {
               </li>
             );
           })}
-          {parts.length > MOST_SHOWN && <li>{strings.andMore(parts.length - MOST_SHOWN)}</li>}
+          {parts.length > MAX_SHOWN && <li>{strings.andMore(parts.length - MAX_SHOWN)}</li>}
         </ul>
       )}
     </details>

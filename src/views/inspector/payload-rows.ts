@@ -9,12 +9,12 @@ export interface PayloadRow {
 }
 
 /** Further rows are counted but not shown. */
-const MOST_ROWS = 40;
+const MAX_ROWS = 40;
 const LONGEST_VALUE = 600;
 
 export function payloadRows(json: Json): { readonly rows: readonly PayloadRow[]; readonly leftOut: number } {
   const rows: PayloadRow[] = [];
-  for (const row of flatten(json, '')) if (rows.push(row) === MOST_ROWS) break;
+  for (const row of flatten(json, '')) if (rows.push(row) === MAX_ROWS) break;
   return { rows, leftOut: countRows(json) - rows.length };
 }
 

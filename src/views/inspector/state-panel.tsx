@@ -14,7 +14,7 @@ import type { Selection } from '../../story/view/selection.ts';
 import controls from '../ui/controls.module.css';
 import { epochClass } from '../ui/epoch-colour.ts';
 import { toneClass } from '../ui/tone.ts';
-import { DataValue, MOST_SHOWN } from './data-value.tsx';
+import { DataValue, MAX_SHOWN } from './data-value.tsx';
 import styles from './state-panel.module.css';
 
 /** The maximum length of a value in characters. */
@@ -131,7 +131,7 @@ const Facts = memo(function Facts({ description, crashed }: FactsProps) {
   return (
     <>
       <dl className={styles.facts}>
-        {facts.slice(0, MOST_SHOWN).map((fact) => {
+        {facts.slice(0, MAX_SHOWN).map((fact) => {
           const before = earlier.find(({ name }) => name === fact.name);
           return (
             <div
@@ -149,7 +149,7 @@ const Facts = memo(function Facts({ description, crashed }: FactsProps) {
           );
         })}
       </dl>
-      {facts.length > MOST_SHOWN && <p className={controls.label}>{strings.andMore(facts.length - MOST_SHOWN)}</p>}
+      {facts.length > MAX_SHOWN && <p className={controls.label}>{strings.andMore(facts.length - MAX_SHOWN)}</p>}
     </>
   );
 });
@@ -174,7 +174,7 @@ function useEarlier({ facts, before }: ProcessDescription): readonly Fact[] {
   const [seen, setSeen] = useState({ facts, earlier: facts });
   if (reported !== undefined) return reported;
   if (seen.facts === facts) return seen.earlier;
-  const isChanged = facts.slice(0, MOST_SHOWN).some((fact) =>
+  const isChanged = facts.slice(0, MAX_SHOWN).some((fact) =>
     hasChanged(
       fact,
       seen.facts.find(({ name }) => name === fact.name),

@@ -56,10 +56,10 @@ export function Tip({ trace, protocol, scenario, event, clock, rows, scale, left
 }
 
 /** Components beyond these would make the tip taller than the lanes. */
-const MOST_COMPONENTS = 32;
+const MAX_COMPONENTS = 32;
 
 function valueText(value: ClockValue): string {
   if (typeof value === 'number') return strings.lamportClock(value);
-  const rest = value.length - MOST_COMPONENTS;
-  return `${clockText(value.slice(0, MOST_COMPONENTS))}${rest > 0 ? strings.moreValues(rest) : ''}`;
+  const rest = value.length - MAX_COMPONENTS;
+  return `${clockText(value.slice(0, MAX_COMPONENTS))}${rest > 0 ? strings.moreValues(rest) : ''}`;
 }

@@ -18,7 +18,7 @@ import { IS_LONG } from '../../support/run-count.ts';
 import { scenarioArbitrary } from '../../support/scenario-arbitrary.ts';
 
 const RUNS = IS_LONG ? 1_000 : 12;
-const MOST_EVENTS = 1_500;
+const MAX_EVENTS = 1_500;
 const ANY = { timeouts: 1e9, crashes: 1e9, duplicates: 1e9, losses: 1e9 };
 
 /** What they do depends on clocks, or their claims read them: `verify` says so, or refuses. */
@@ -120,7 +120,7 @@ class Follower {
 function expectFollowed(run: Simulation): void {
   const { trace, verdicts } = run;
   const broken = verdicts.filter(({ type, holds }) => type === 'safety' && holds === false);
-  const last = trace.at(Math.min(trace.length, MOST_EVENTS) - 1);
+  const last = trace.at(Math.min(trace.length, MAX_EVENTS) - 1);
   const end = Math.min(...broken.map(({ at }) => at ?? 0), last, firstTimedVote(run) - 1);
   const events = Array.from({ length: trace.countAt(end) }, (_, id) => trace.event(id));
   const follower = new Follower(run, events);

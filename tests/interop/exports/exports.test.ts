@@ -1,7 +1,7 @@
 /** What is taken away: every message of the window once, nothing that the other tool's grammar would take for its own. */
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
-import { MOST_MESSAGES, toMermaid } from '../../../src/interop/exports/to-mermaid.ts';
+import { MAX_MESSAGES, toMermaid } from '../../../src/interop/exports/to-mermaid.ts';
 import { toPerfetto } from '../../../src/interop/exports/to-perfetto.ts';
 import { pictureAt, svgOf } from '../../../src/media/picture-file.ts';
 import { scenarioOf, whole } from '../../laws/run.ts';
@@ -66,7 +66,7 @@ describe('Mermaid', () => {
     const { trace, protocol } = run();
     expect(toMermaid(trace, protocol, 0, 4_000_000)).toEqual({
       ok: false,
-      error: `more than ${MOST_MESSAGES} messages are in view: zoom in until fewer are`,
+      error: `more than ${MAX_MESSAGES} messages are in view: zoom in until fewer are`,
     });
   });
 });

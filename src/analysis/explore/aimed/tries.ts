@@ -2,7 +2,7 @@
 import { advance, begin, rewind } from '../../../core/sim/engine/simulation.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { isAllowed } from '../space.ts';
-import { firstHitIn, MOST_EVENTS, runUpTo } from '../target.ts';
+import { firstHitIn, MAX_EVENTS, runUpTo } from '../target.ts';
 import { Cues } from './cues.ts';
 import { Dice } from './dice.ts';
 import { Nemesis } from './nemesis.ts';
@@ -28,10 +28,10 @@ export function aimedTries(aiming: Aiming): (number: number) => Scenario | undef
 
 /** The cues of the scenario's own run, each counted by its rarity. */
 function weightOfCues({ base, protocol }: Aiming): number {
-  const run = runUpTo(base, protocol, MOST_EVENTS);
+  const run = runUpTo(base, protocol, MAX_EVENTS);
   const cues = new Cues();
   let weight = 0;
-  for (let id = 0; id < Math.min(run.trace.length, MOST_EVENTS); id += 1) {
+  for (let id = 0; id < Math.min(run.trace.length, MAX_EVENTS); id += 1) {
     const cue = cues.read(run.trace, id);
     if (cue !== undefined) weight += cues.rarity(cue);
   }
@@ -53,7 +53,7 @@ function play(aiming: Aiming, scenario: Scenario, nemesis: Nemesis | undefined):
     const until = Math.min(run.reached, hitAt - 1);
     let changed: Scenario | undefined;
     for (let id = trace.countAt(watched), end = trace.countAt(until); id < end && !changed; id += 1) {
-      if (id >= MOST_EVENTS) return undefined;
+      if (id >= MAX_EVENTS) return undefined;
       changed = nemesis?.after(run, id);
       watched = trace.at(id);
     }

@@ -17,7 +17,7 @@ export interface Failure extends Found {
 }
 
 /** Enough for a flood to build up. */
-const MOST_EVENTS = 6 * FLOOD;
+const MAX_EVENTS = 6 * FLOOD;
 const SLICE = 200;
 /** A stall must last this much beyond the run's duration, µs. */
 const MORE_TIME = 5_000_000;
@@ -65,7 +65,7 @@ export function runOf(scenario: Scenario, protocol: ProtocolDefinition, target?:
   const isOver = ({ verdicts }: Simulation) =>
     verdicts.some(({ claim, holds }) => holds === false && (claim === target?.id || claim === canGoOn.id));
   let run = begin(scenario, protocol);
-  while (run.status === 'running' && run.trace.length < MOST_EVENTS && !isOver(run))
+  while (run.status === 'running' && run.trace.length < MAX_EVENTS && !isOver(run))
     run = advance(run, scenario.duration, SLICE);
   return run;
 }

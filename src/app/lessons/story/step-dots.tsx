@@ -6,11 +6,11 @@ import { useRevealDialog } from '../reveal-warning.tsx';
 import styles from './story.module.css';
 
 /** More steps have no room for a dot each. */
-const MOST_DOTS = 16;
+const MAX_DOTS = 16;
 
 export function StepDots({ count, current }: { readonly count: number; readonly current: number }) {
   const { confirm, dialog } = useRevealDialog();
-  if (count > MOST_DOTS) return null;
+  if (count > MAX_DOTS) return null;
   return (
     <nav className={styles.dots} aria-label={strings.steps}>
       {Array.from({ length: count }, (_, step) => step).map((step) => (

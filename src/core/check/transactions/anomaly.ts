@@ -7,7 +7,7 @@ import type { Access, Anomaly, AnomalyName, CycleCode, Dependency, ReadCode, Tra
 import type { BadRead } from './versions.ts';
 
 /** Dependencies that get a sentence. */
-const MOST_EXPLAINED = 12;
+const MAX_EXPLAINED = 12;
 
 const SUFFIXES = { none: '', process: '-process', 'real-time': '-realtime' } as const;
 const ORDER_NAMES = { process: 'each client’s order', 'real-time': 'real time' } as const;
@@ -94,11 +94,11 @@ export function cycleAnomaly(
     dependencies,
     keys,
     explanation: [
-      ...dependencies.slice(0, MOST_EXPLAINED).flatMap((one) => {
+      ...dependencies.slice(0, MAX_EXPLAINED).flatMap((one) => {
         const [from, to] = [transactions[one.from], transactions[one.to]];
         return from && to ? [`${from.name} comes before ${to.name}: ${whyBefore(one, from, to)}.`] : [];
       }),
-      ...(steps.length > MOST_EXPLAINED ? [`The cycle has ${steps.length} transactions in all.`] : []),
+      ...(steps.length > MAX_EXPLAINED ? [`The cycle has ${steps.length} transactions in all.`] : []),
       ...(isAssumed
         ? [
             'The history does not tell the order of some writes. This cycle is for one order; every other has a forbidden cycle too.',

@@ -13,7 +13,7 @@ export interface Succession {
  * The readers of a version precede each later one. So many unordered ones are linked to them, which keeps the graph
  * linear. A missing dependency can hide a cycle here, but not from the complete order that `holds` needs.
  */
-const MOST_SUCCESSORS = 32;
+const MAX_SUCCESSORS = 32;
 
 /** Those that hold in every order of the unordered versions, or else a worse cycle does. */
 export function knownDependencies(keys: readonly KeyVersions[]): readonly Dependency[] {
@@ -24,12 +24,12 @@ export function knownDependencies(keys: readonly KeyVersions[]): readonly Depend
     const last = ordered.at(-1) ?? INITIAL;
     [...unordered].forEach((after, at) => {
       if (last !== INITIAL) found.push({ kind: 'write-write', from: last, to: after, key });
-      if (at < MOST_SUCCESSORS) addOverwrite(found, { of, before: last, after });
+      if (at < MAX_SUCCESSORS) addOverwrite(found, { of, before: last, after });
     });
     for (const [before, itsReaders] of readers) {
       if (before !== INITIAL) for (const to of itsReaders) found.push({ kind: 'write-read', from: before, to, key });
       // A transaction writes after what it has read.
-      for (const after of updatersOf(of, before).slice(0, MOST_SUCCESSORS)) addOverwrite(found, { of, before, after });
+      for (const after of updatersOf(of, before).slice(0, MAX_SUCCESSORS)) addOverwrite(found, { of, before, after });
     }
   }
   return found;

@@ -32,7 +32,7 @@ const DETAILS: readonly Detail[] = [
   ...[1, 0].map((lines) => ({ lines, hasNotes: false, hasSmallDisc: true })),
 ];
 /** With more servers than this, individual links are hidden. */
-const MOST_WITH_LINKS = 7;
+const MAX_WITH_LINKS = 7;
 const MARGIN = 8;
 /** Around the ring, for the frames of groups. */
 const GROUP_MARGIN = 24;
@@ -69,7 +69,7 @@ export function layOutCrowd(room: Room, size: Size): CrowdLayout {
 
 export function hidesLinks(room: Room): boolean {
   return (
-    room.scene.crowd?.ring === true || ringMembers(room).filter(([, card]) => !card.isClient).length > MOST_WITH_LINKS
+    room.scene.crowd?.ring === true || ringMembers(room).filter(([, card]) => !card.isClient).length > MAX_WITH_LINKS
   );
 }
 

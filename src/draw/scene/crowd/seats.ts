@@ -40,7 +40,7 @@ export interface Ring {
 }
 
 const PLATE_GAP = 7;
-const MOST_UNTURNED = 5;
+const MAX_UNTURNED = 5;
 /** Thresholds to try. A plate goes beside its disc if |sin(angle)| exceeds the threshold, else above or below. */
 const SIDE_LIMITS = [0.1, -1, 0.8, 2];
 /** The ellipse's maximum aspect ratio. With a visible outline it stays almost circular. */
@@ -55,7 +55,7 @@ export function seatRing(members: readonly Member[], area: Box, hasLine: boolean
   const opening = ((clients + 1) / 2 - squeeze) * step;
   // A few discs have one rotation, so that they do not move when an edit makes a plate wider.
   const free =
-    members.length <= MOST_UNTURNED ? [members.length % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
+    members.length <= MAX_UNTURNED ? [members.length % 2 === 0 ? -step / 2 : 0] : [0, -step / 2, 0.75 + step / 2];
   const starts = clients === 0 ? free : [0.75 + opening, 0.5 + opening];
   const rings = starts.flatMap((start) => {
     const turns = members.map(({ isClient }, index) => start + (index - (isClient ? squeeze : 0)) * step);

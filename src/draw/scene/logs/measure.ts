@@ -12,7 +12,7 @@ export interface LogsMeasures {
   readonly tailWidth: number;
   readonly rowHeight: number;
   readonly cellWidth: number;
-  /** The length of the longest log, up to `MOST_CELLS`. */
+  /** The length of the longest log, up to `MAX_CELLS`. */
   readonly cellCount: number;
   /** The most cells that a span frames, up to `LONGEST_SPAN`. */
   readonly spanLength: number;
@@ -39,7 +39,7 @@ export const CELL_GAP = 8;
 export const LABEL_HEIGHT = 22;
 const GROUP_LABEL_HEIGHT = 14;
 /** A longer log does not ask for more columns. */
-const MOST_CELLS = 14;
+const MAX_CELLS = 14;
 const LONGEST_SPAN = 8;
 
 export function isEver(room: Room, flag: Flag): boolean {
@@ -71,7 +71,7 @@ export function measureLogs({ scene, cards, groups }: Content): Record<string, n
     atLeast('tailWidth', body.length > 0 ? widthOf(body) + 2 * PADDING : CELL_GAP / 2);
     atLeast('rowHeight', Math.max(heightOf(head), heightOf(body), TALL_CELL + 2) + 4);
     atLeast('spanLength', span ? Math.min(span.to - span.from, LONGEST_SPAN) : 0);
-    atLeast('cellCount', Math.min(cells.length, MOST_CELLS));
+    atLeast('cellCount', Math.min(cells.length, MAX_CELLS));
     atLeast('legendLineHeight', marks.length > 0 ? LABEL_HEIGHT : 0);
     for (const cell of cells) {
       atLeast('cellWidth', narrowestCell(cell));

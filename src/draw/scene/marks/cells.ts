@@ -5,7 +5,7 @@ import { soft } from '../../colors.ts';
 import { line, rect, type Shape, type TextShape, text } from '../../shapes.ts';
 import { FONTS, fitted, textWidth } from '../../text.ts';
 import type { CellContent, RowContent } from '../content.ts';
-import { CELL, cellWidth, GAP, MOST_CELLS_SHOWN, ROW_HEIGHT, SMALL_LINE } from '../row-size.ts';
+import { CELL, cellWidth, GAP, MAX_CELLS_SHOWN, ROW_HEIGHT, SMALL_LINE } from '../row-size.ts';
 
 /** Shared by vertically aligned rows, so that they all show the same range of cells. */
 export interface CellRange {
@@ -58,7 +58,7 @@ export function drawCells(
       counterWidth(earlier(first)) + counterWidth(later(length - end)) - CELL.gap,
     );
   const firstBefore = (end: number) => {
-    let first = Math.max(0, end - MOST_CELLS_SHOWN);
+    let first = Math.max(0, end - MAX_CELLS_SHOWN);
     // Allow for floating-point error.
     while (first < end - 1 && widthBetween(first, end) > box.width + 0.01) first += 1;
     return first;

@@ -42,7 +42,7 @@ const COST = {
 const SHARES = [0.5, 0.44, 0.56, 0.37, 0.63, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
 /** The length of an arrow's head. */
 const HEAD = 14;
-const MOST_TRACKS = 6;
+const MAX_TRACKS = 6;
 const ATTEMPTS = 4;
 
 /** Greedy placement with retries: the label that lost most to the others goes first in the next attempt. */
@@ -75,7 +75,7 @@ function placeFinder(label: Label, occupied: Occupied): (others: readonly Box[])
     const at = (track: Track) =>
       boxesAt(track, size, EM.gap * label.fontSize).map(({ box, cost }) => ({ track, box, lines, cost: cost + least }));
     let all: readonly LabelPlace[] | undefined;
-    return { least, all: () => (all ??= label.tracks.slice(0, MOST_TRACKS).flatMap(at)) };
+    return { least, all: () => (all ??= label.tracks.slice(0, MAX_TRACKS).flatMap(at)) };
   });
   const rated = new Map<LabelPlace, number>();
   return (others) => {

@@ -43,7 +43,7 @@ type Link = Omit<LinkMark, 'isSeen'>;
 /** The cross before the arrowhead of a one-way cut. */
 const CROSS = { arm: 6, width: 14, height: 14, share: 0.7 };
 /** With more faulty links, one-way cuts share one label. */
-const MOST_LABELS = 2;
+const MAX_LABELS = 2;
 /** The farthest that a label stands from its cross. */
 const NEAR_CROSS = 24;
 const DOTTED = { strokeWidth: 2, dash: '1 6', opacity: 0.8 };
@@ -59,7 +59,7 @@ export function drawLinks(
   const hasNoWalls = hasTooManyWalls(scenario.faults, world.at);
   const hasFaults = scenario.faults.some(({ kind }) => kind === 'cut' || kind === 'degrade');
   const changed = hasFaults ? world.links.filter(({ cut, degraded }) => cut || degraded) : [];
-  const sharesLabels = new Set(changed.map(({ from, to }) => pairKey(from, to))).size > MOST_LABELS;
+  const sharesLabels = new Set(changed.map(({ from, to }) => pairKey(from, to))).size > MAX_LABELS;
   const labelled = new Set<string>();
   return [...board.routes.values()].map((route) => {
     const [from = '', to = ''] = [route.a, route.b].sort((a, b) => trace.lanes.indexOf(a) - trace.lanes.indexOf(b));

@@ -40,7 +40,7 @@ export const DOT = { width: 12, height: 12 };
 const ROUTINE_DOT = { radius: 3.5, paint: { fill: 'muted', opacity: 0.45 } } as const;
 const ARROW_WIDTH = 1.4;
 /** Simultaneous messages beyond this number are drawn as dots. */
-const MOST_PILLS = 16;
+const MAX_PILLS = 16;
 /** The gap between a pill and a card, which keeps the arrowhead visible. */
 const CARD_MARGIN = 9;
 const SAMPLES = Array.from({ length: 25 }, (_, index) => index / 24);
@@ -108,7 +108,7 @@ export function drawFlights(
       other !== message && other.sentAt === message.sentAt && line ? [line] : [],
     );
     const pills = others.filter(({ pill }) => pill !== undefined);
-    if (pills.length >= MOST_PILLS) trajectories.push(dot);
+    if (pills.length >= MAX_PILLS) trajectories.push(dot);
     else trajectories.push(placePill(dot, others, siblings, occupied) ?? placeDot(dot, pills));
   }
   // Dots pass under pills.

@@ -52,7 +52,7 @@ interface Reading {
 
 const STATUS_EVENTS: readonly string[] = ['crash', 'restart', 'pause', 'resume'];
 /** A process sends so many times in one band. Then the next band begins. */
-const MOST_SENDS = 4;
+const MAX_SENDS = 4;
 
 /** The bands are filled during this call and never changed afterwards. */
 export function readBands(
@@ -141,7 +141,7 @@ function startIn(reading: Reading, same: Band, send: Send, cause: Stop | undefin
   const sends = lane.filter(({ kind, band }) => kind === 'send' && band === index);
   const previous = sends.at(-1);
   if (previous?.at === at && (previous === last || previous.event >= (cause?.event ?? id))) return previous;
-  if ((last?.band ?? 0) > index || sends.length >= MOST_SENDS) return undefined;
+  if ((last?.band ?? 0) > index || sends.length >= MAX_SENDS) return undefined;
   if (cause?.sources.some(({ band }) => band === index)) return undefined;
   // A message that answers nothing, such as a retry, gets a band of its own once something else has happened.
   const isLatest = index === reading.bands.length - 1 && (previous === undefined || previous === last);

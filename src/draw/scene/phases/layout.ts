@@ -45,9 +45,9 @@ const GAP = 4;
 /** A narrower picture has steeper arrows, px. */
 const NARROW = 500;
 /** The first bands of a long run are widened by no more than this, in ems. */
-const MOST_SPARE = 14;
+const MAX_SPARE = 14;
 /** A run with more bands is never shown whole. */
-const MOST_BANDS = 10;
+const MAX_BANDS = 10;
 /** In a brief story, the room after an arrival with a note, in ems. */
 const NOTE_ROOM = 5;
 /** The least height of a lane with a name and a role, and of the headings, in ems. */
@@ -82,15 +82,15 @@ export function gridOf(story: Story, size: Size, names: number): Grid {
   const measure = (band: Band, hasTally = true) =>
     measureBand(story, band, hasTally ? tallyIn(timeless, whole, band.index) : undefined, size.width < NARROW);
   const told = whole.slice(firstBand(story));
-  const all = told.length <= MOST_BANDS ? told.map((band) => measure(band)) : [];
+  const all = told.length <= MAX_BANDS ? told.map((band) => measure(band)) : [];
   const fitting = size.width / (names + widthOf(all));
-  const showsAll = told.length <= MOST_BANDS && fitting >= least;
+  const showsAll = told.length <= MAX_BANDS && fitting >= least;
   const em = clamp(showsAll ? fitting : size.width / (lanes.length > 2 ? 68 : 54), least, largest);
   const left = Math.min(names * em, 0.4 * size.width);
   const room = (size.width - left) / em;
   const hasTally = (index: number) => [...story.wanted, ...story.context].includes(index);
   const needs = showsAll ? all : windowOf(story, room, (band) => measure(band, hasTally(band.index)));
-  const spare = Math.min((room - widthOf(needs)) / needs.length, showsAll ? room : MOST_SPARE);
+  const spare = Math.min((room - widthOf(needs)) / needs.length, showsAll ? room : MAX_SPARE);
   let x = left;
   const y = story.hasParts ? PARTS * em : 0;
   const columns = needs.map((need): Column => {

@@ -21,7 +21,7 @@ const EDGE = 8;
 const MARGIN = { x: 74, y: DOT_RADIUS + 10 };
 const RADIUS = { usual: 170, least: 110 };
 /** Processes that are not on the ring. Each gets a corner at the top. */
-const MOST_OUTSIDE = 2;
+const MAX_OUTSIDE = 2;
 
 /** undefined if the box is too small, or discs would touch or could not hold their names. */
 export function layOutRouting(room: Room, layout: Circle, size: Size): RoutingBoard | undefined {
@@ -45,7 +45,7 @@ export function layOutRouting(room: Room, layout: Circle, size: Size): RoutingBo
       (room.cards.get(id)?.name ?? 0) > 2 * DOT_RADIUS + 2 ||
       [...dots.values()].some((other) => other !== dot && distance(dot, other) < 2 * DOT_RADIUS),
   );
-  if (isCrowded || radius < RADIUS.least || outside.length > MOST_OUTSIDE || 2 * (table.width + EDGE) > width)
+  if (isCrowded || radius < RADIUS.least || outside.length > MAX_OUTSIDE || 2 * (table.width + EDGE) > width)
     return undefined;
   const reach = Math.min(width / 2 - EDGE, radius + MARGIN.x + table.width);
   const corners = outside.map(([id, card], index) => {

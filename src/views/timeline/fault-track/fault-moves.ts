@@ -37,12 +37,12 @@ export function draggedFault(
 }
 
 /** Pixels that a snap may move a clip by. */
-const MOST_SNAPPED = 8;
+const MAX_SNAPPED = 8;
 
 /** A folded axis can make a millisecond so wide that the places between two events need a finer snap. */
 function snapAt(scale: TimeScale, at: TrueTime): Micros {
   if (scale.spacing === undefined) return SNAP;
-  return [SNAP, 100, 10].find((snap) => xOf(scale, at + snap) - xOf(scale, at - snap) <= 2 * MOST_SNAPPED) ?? 1;
+  return [SNAP, 100, 10].find((snap) => xOf(scale, at + snap) - xOf(scale, at - snap) <= 2 * MAX_SNAPPED) ?? 1;
 }
 
 /** The fault shifted by `by` µs, its length kept, inside the run. */
