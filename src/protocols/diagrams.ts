@@ -3,11 +3,11 @@ import { own } from '../core/base/own.ts';
 import type { Diagram } from '../draw/diagram/diagram.ts';
 import { folderOf } from './modules.ts';
 
-const BY_FILE = import.meta.glob<Readonly<Record<string, Diagram>>>('./*/diagrams.ts', {
+const BY_FILE = import.meta.glob<Readonly<Record<string, Diagram>>>('./*/figures/diagrams.ts', {
   import: 'diagrams',
   eager: true,
 });
 
 export function diagramOf(protocol: string, figure = ''): Diagram | undefined {
-  return own(BY_FILE[`./${folderOf(protocol)}/diagrams.ts`] ?? {}, figure);
+  return own(BY_FILE[`./${folderOf(protocol)}/figures/diagrams.ts`] ?? {}, figure);
 }

@@ -4,7 +4,7 @@ import { compare } from '../../src/core/sim/trace/causality.ts';
 import { illustrator } from '../../src/media/illustrator.ts';
 import { DECK } from '../../src/media/slide-layout.ts';
 import { lamport } from '../../src/protocols/lamport/index.ts';
-import { isLess } from '../../src/protocols/vector/clock.ts';
+import { isLess } from '../../src/protocols/vector/algorithm/clock.ts';
 import { vector } from '../../src/protocols/vector/index.ts';
 import { compareEvents } from '../../src/views/inspector/compare-words.ts';
 import { runText } from '../support/gallery-run.ts';

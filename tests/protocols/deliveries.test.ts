@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../src/core/sim/engine/simulation.ts';
 import { deliveries } from '../../src/protocols/common/deliveries.ts';
-import { itemsInView } from '../../src/protocols/links/scene.ts';
+import { itemsInView } from '../../src/protocols/links/figures/scene.ts';
 import { scenarioOf } from '../laws/run.ts';
 import { galleryRun } from '../support/gallery-run.ts';
 

@@ -1,7 +1,7 @@
 /** The key moment of a gallery run shows what its title says. */
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
-import { chosenValues } from '../../src/protocols/consensus/chosen.ts';
+import { chosenValues } from '../../src/protocols/consensus/story/chosen.ts';
 import { keyMoment } from '../../src/story/moments/moments.ts';
 import { withNames } from '../../src/story/names.ts';
 import { galleryRun } from '../support/gallery-run.ts';

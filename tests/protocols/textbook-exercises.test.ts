@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { byRank, compareNames } from '../../src/core/base/rank.ts';
 import { type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
-import { compareBallots } from '../../src/protocols/consensus/ballot.ts';
-import { isNewer } from '../../src/protocols/quorum/entry.ts';
+import { compareBallots } from '../../src/protocols/consensus/algorithm/ballot.ts';
+import { isNewer } from '../../src/protocols/quorum/algorithm/entry.ts';
 import { runText } from '../support/gallery-run.ts';
 import { brokenClaims, events, sends, steps } from '../support/run-queries.ts';
 

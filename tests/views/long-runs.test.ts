@@ -9,9 +9,9 @@ import { partOf } from '../../src/draw/scene/clocks/clock-track.ts';
 import { courseOf } from '../../src/draw/scene/clocks/course.ts';
 import { outline, pageAt, spaced } from '../../src/draw/scene/plot/thinned.ts';
 import { walkFlights } from '../../src/draw/timeline/flights.ts';
-import { scanCaches } from '../../src/protocols/dns/cache-history.ts';
-import { periods } from '../../src/protocols/lease/timeline.ts';
-import { stepsIn } from '../../src/protocols/ntp/messages.ts';
+import { scanCaches } from '../../src/protocols/dns/figures/cache-history.ts';
+import { periods } from '../../src/protocols/lease/figures/timeline.ts';
+import { stepsIn } from '../../src/protocols/ntp/algorithm/messages.ts';
 import { advanceFor } from '../../src/store/advance.ts';
 import { runText } from '../support/gallery-run.ts';
 

@@ -60,8 +60,7 @@ export function toMermaid(trace: Trace, protocol: Words, from: TrueTime, to: Tru
       default:
         break;
     }
-    if (messages > MAX_MESSAGES)
-      return fail(`more than ${MAX_MESSAGES} messages are in view: zoom in until fewer are`);
+    if (messages > MAX_MESSAGES) return fail(`more than ${MAX_MESSAGES} messages are in view: zoom in until fewer are`);
   }
   return ok(`${lines.join('\n')}\n`);
 }

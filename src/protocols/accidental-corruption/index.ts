@@ -2,15 +2,15 @@
 
 import { timeText } from '../../core/base/words.ts';
 import { defineFlaws, defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { behaviours, lie } from './lies.ts';
-import { messages, steps } from './messages.ts';
-import { outvoted, rejected, validTime } from './monitors.ts';
-import { options } from './options.ts';
-import { outcome } from './outcome.ts';
-import { timeProcess } from './process.ts';
-import { scene, sceneCaption } from './scene.ts';
-import { tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { behaviours, lie } from './algorithm/lies.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { options } from './algorithm/options.ts';
+import { timeProcess } from './algorithm/process.ts';
+import { outvoted, rejected, validTime } from './claims/claims.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const accidentalCorruption = defineProtocol({
   id: 'accidental-corruption',

@@ -2,16 +2,16 @@
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
-import { PROMPTS } from './chat.ts';
-import { member } from './member.ts';
-import { messages, type Named, steps } from './messages.ts';
-import { causalOrder, deliveredOnce, fifoOrder, heldBack, replyFirst, totalOrder } from './monitors.ts';
-import { flaws, options } from './options.ts';
-import { outcome } from './outcome.ts';
-import { agreement, validity } from './reliability.ts';
-import { scene } from './scene.ts';
-import { tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { PROMPTS } from './algorithm/chat.ts';
+import { member } from './algorithm/member.ts';
+import { messages, type Named, steps } from './algorithm/messages.ts';
+import { flaws, options } from './algorithm/options.ts';
+import { agreement, validity } from './algorithm/reliability.ts';
+import { causalOrder, deliveredOnce, fifoOrder, heldBack, replyFirst, totalOrder } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const broadcast = defineProtocol({
   id: 'broadcast',

@@ -1,16 +1,16 @@
 /** A look-aside cache with leases, as in Facebook's memcache. */
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { cacheServer } from './cache-server.ts';
-import { cast, names } from './cast.ts';
-import { client } from './client.ts';
-import { database, initialRows } from './database.ts';
-import { messages, shown, steps } from './messages.ts';
-import { cacheConverges, noStaleFill, setRefused, staleHit } from './monitors.ts';
-import { flaws, options, PAPER } from './options.ts';
-import { orderPlot } from './order-plot.ts';
-import { scene } from './scene.ts';
-import { tell } from './tell.ts';
-import { measures, outcome, waitsFor } from './work.ts';
+import { cacheServer } from './algorithm/cache-server.ts';
+import { cast, names } from './algorithm/cast.ts';
+import { client } from './algorithm/client.ts';
+import { database, initialRows } from './algorithm/database.ts';
+import { messages, shown, steps } from './algorithm/messages.ts';
+import { flaws, options, PAPER } from './algorithm/options.ts';
+import { cacheConverges, noStaleFill, setRefused, staleHit } from './claims/claims.ts';
+import { orderPlot } from './figures/order-plot.ts';
+import { scene } from './figures/scene.ts';
+import { tell } from './story/tell.ts';
+import { measures, outcome, waitsFor } from './story/work.ts';
 
 export const cache = defineProtocol({
   id: 'cache',

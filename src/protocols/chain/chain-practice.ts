@@ -1,10 +1,10 @@
 import { roundedLength } from '../../core/base/words.ts';
 import { decision, fieldOf, type QuestionKind } from '../../core/sim/protocol/practice.ts';
-import { chainOf } from './configuration.ts';
-import type { Of } from './messages.ts';
+import { chainOf } from './algorithm/configuration.ts';
+import type { Of } from './algorithm/messages.ts';
+import { hasLease, servesReads } from './algorithm/reads.ts';
+import { isSynced, type ServerState } from './algorithm/state.ts';
 import { chainSettings, placeInChain, updateQuestions } from './practice-kinds.ts';
-import { hasLease, servesReads } from './reads.ts';
-import { isSynced, type ServerState } from './state.ts';
 
 const settings = chainSettings('chain');
 

@@ -1,7 +1,7 @@
 import type { Facts } from '../../core/rules/rule.ts';
 import { decision, fieldOf, type Given, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { answerVersion, isClean, readVersion } from './algorithm/reads.ts';
 import { chainSettings, updateQuestions } from './practice-kinds.ts';
-import { answerVersion, isClean, readVersion } from './reads.ts';
 
 const settings = chainSettings('craq');
 

@@ -1,10 +1,10 @@
 /** The practice questions that chain replication and CRAQ share. */
 
 import { decision, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
-import { chainOf, predecessorOf } from './configuration.ts';
-import type { Of } from './messages.ts';
-import { isSynced, lastSeq, type ServerState } from './state.ts';
-import { commits, isCurrentEpoch, isInOrder } from './updates.ts';
+import { chainOf, predecessorOf } from './algorithm/configuration.ts';
+import type { Of } from './algorithm/messages.ts';
+import { isSynced, lastSeq, type ServerState } from './algorithm/state.ts';
+import { commits, isCurrentEpoch, isInOrder } from './algorithm/updates.ts';
 
 /** Writes follow each other closely, so that updates overtake each other and reads meet dirty versions. */
 export function chainSettings(protocol: string): readonly Setting[] {

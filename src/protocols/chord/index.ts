@@ -1,17 +1,17 @@
 /** Chord: lookups on a ring in which each node knows only a few others, with Zave's corrections to its maintenance. */
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { client } from './client.ts';
-import { checkNames, fingerStart, usualNames } from './identifiers.ts';
-import { messages, steps } from './messages.ts';
-import { oneRing, rightOwner, ringHeals, situations } from './monitors.ts';
-import { node } from './node.ts';
-import { checkBits, flaws, options, ownOperations, STOICA, ZAVE } from './options.ts';
-import { measures, outcome, work } from './outcome.ts';
-import { scene } from './scene.ts';
-import type { Stored } from './state.ts';
-import { tell } from './tell.ts';
-import { waitsFor } from './waits.ts';
+import { client } from './algorithm/client.ts';
+import { checkNames, fingerStart, usualNames } from './algorithm/identifiers.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { node } from './algorithm/node.ts';
+import { checkBits, flaws, options, ownOperations, STOICA, ZAVE } from './algorithm/options.ts';
+import type { Stored } from './algorithm/state.ts';
+import { oneRing, rightOwner, ringHeals, situations } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { measures, outcome, work } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { waitsFor } from './story/work.ts';
 
 export const chord = defineProtocol({
   id: 'chord',

@@ -1,9 +1,9 @@
 import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
-import { type Acceptor, mayAccept, mayPromise } from './acceptor.ts';
-import { ballotText, isSame } from './ballot.ts';
-import type { Of, Proposal } from './messages.ts';
-import { adoptsValue, keepsReport, type Proposer, replyCounts } from './proposer.ts';
-import { hasEnoughAccepts, hasEnoughPromises } from './quorum.ts';
+import { type Acceptor, mayAccept, mayPromise } from './algorithm/acceptor.ts';
+import { ballotText, isSame } from './algorithm/ballot.ts';
+import type { Of, Proposal } from './algorithm/messages.ts';
+import { adoptsValue, keepsReport, type Proposer, replyCounts } from './algorithm/proposer.ts';
+import { hasEnoughAccepts, hasEnoughPromises } from './algorithm/quorum.ts';
 
 /** Proposers compete over a lossy network. */
 function setting(acceptors: string, initial = ''): Setting {

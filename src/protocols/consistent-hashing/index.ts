@@ -1,17 +1,17 @@
 /** A key-value store that is partitioned by hash, on a ring or mod n, and whose keys move while clients go on. */
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { client } from './client.ts';
-import { controller, prompts } from './controller.ts';
-import { messages, steps } from './messages.ts';
-import { nothingLost, oneOwner, situations } from './monitors.ts';
-import { flaws, isController, options } from './options.ts';
-import { measures, outcome, work } from './outcome.ts';
-import { percentOf, positionsOf } from './placement.ts';
-import { scene } from './scene.ts';
-import { entriesOf, server } from './server.ts';
-import { tell } from './tell.ts';
-import { waitsFor } from './waits.ts';
+import { client } from './algorithm/client.ts';
+import { controller, prompts } from './algorithm/controller.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, isController, options } from './algorithm/options.ts';
+import { percentOf, positionsOf } from './algorithm/placement.ts';
+import { entriesOf, server } from './algorithm/server.ts';
+import { nothingLost, oneOwner, situations } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { measures, outcome, work } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { waitsFor } from './story/work.ts';
 
 export const consistentHashing = defineProtocol({
   id: 'consistent-hashing',

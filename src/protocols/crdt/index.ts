@@ -1,7 +1,11 @@
 /** Conflict-free replicated data types: a counter, registers, a set and a text, replicated by state or by operations. */
 
 import { defineProtocol, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
-import { messages, send, steps } from './messages.ts';
+import { messages, send, steps } from './algorithm/messages.ts';
+import { flaws, options, ownOperations, SHAPIRO } from './algorithm/options.ts';
+import { replica } from './algorithm/replica.ts';
+import { LETTERS, tagText } from './algorithm/types/ids.ts';
+import { valuesOf } from './algorithm/words.ts';
 import {
   causalOrder,
   countedOnce,
@@ -9,15 +13,11 @@ import {
   removedStaysRemoved,
   replicasConverge,
   sameUpdatesSameState,
-} from './monitors.ts';
-import { flaws, options, ownOperations, SHAPIRO } from './options.ts';
-import { measures, outcome, work } from './outcome.ts';
-import { replica } from './replica.ts';
-import { scene, sceneCaption } from './scene.ts';
-import { tell } from './tell.ts';
-import { LETTERS, tagText } from './types/ids.ts';
-import { waitsFor } from './waits.ts';
-import { valuesOf } from './words.ts';
+} from './claims/claims.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
+import { measures, outcome, work } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { waitsFor } from './story/work.ts';
 
 const REPLICA_NAMES = LETTERS.map((letter, index) => [`S${index + 1}`, `Replica ${letter.toUpperCase()}`]);
 

@@ -3,14 +3,14 @@
 import { fail } from '../../core/base/result.ts';
 import { inMs } from '../../core/base/words.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { messages, steps } from './messages.ts';
-import { highestLeads, oneLeader, twoLeaders } from './monitors.ts';
-import { node } from './node.ts';
-import { flaws, options, SOURCE } from './options.ts';
-import { phasesScene } from './phases-scene.ts';
-import { scene } from './scene.ts';
-import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, work } from './work.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { node } from './algorithm/node.ts';
+import { flaws, options, SOURCE } from './algorithm/options.ts';
+import { highestLeads, oneLeader, twoLeaders } from './claims/claims.ts';
+import { phasesScene } from './figures/phases-scene.ts';
+import { scene } from './figures/scene.ts';
+import { tell } from './story/tell.ts';
+import { measures, outcome, waitsFor, work } from './story/work.ts';
 
 export const election = defineProtocol({
   id: 'election',

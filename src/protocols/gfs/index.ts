@@ -1,15 +1,15 @@
 /** Record append on one chunk of the Google File System. */
 import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
-import { NO_REPLICA } from './chunk.ts';
-import { chunkserver } from './chunkserver.ts';
-import { client } from './client.ts';
-import { available, master } from './master.ts';
-import { messages, steps } from './messages.ts';
-import { acknowledgedEverywhere, noStaleLocation, onePrimary, situations } from './monitors.ts';
-import { flaws, isMaster, options, ownOperations, PAPER } from './options.ts';
-import { scene } from './scene.ts';
-import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, work } from './work.ts';
+import { NO_REPLICA } from './algorithm/chunk.ts';
+import { chunkserver } from './algorithm/chunkserver.ts';
+import { client } from './algorithm/client.ts';
+import { available, master } from './algorithm/master.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, isMaster, options, ownOperations, PAPER } from './algorithm/options.ts';
+import { acknowledgedEverywhere, noStaleLocation, onePrimary, situations } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { tell } from './story/tell.ts';
+import { measures, outcome, waitsFor, work } from './story/work.ts';
 
 export const gfs = defineProtocol({
   id: 'gfs',

@@ -2,14 +2,14 @@
 
 import type { ProtocolDefinition } from '../../core/sim/define.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { messages, steps } from './messages.ts';
-import { allLearn, lastOne } from './monitors.ts';
-import { hasStopped, knows, node } from './node.ts';
-import { options } from './options.ts';
-import { curvePlot, modesPlot } from './plots.ts';
-import { scene } from './scene.ts';
-import { outcome, tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { hasStopped, knows, node } from './algorithm/node.ts';
+import { options } from './algorithm/options.ts';
+import { allLearn, lastOne } from './claims/claims.ts';
+import { curvePlot, modesPlot } from './figures/plots.ts';
+import { scene } from './figures/scene.ts';
+import { outcome, tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const gossip: ProtocolDefinition = defineProtocol({
   id: 'gossip',

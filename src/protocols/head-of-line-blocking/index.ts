@@ -1,16 +1,16 @@
 /** HTTP/1.1, HTTP/2 and HTTP/3 load one page: what is delivered in order decides who waits for a lost packet. */
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { browser } from './browser.ts';
-import { flaws } from './flaws.ts';
-import { messages, steps } from './messages.ts';
-import { blocked, inOrder, pageLoads, whole } from './monitors.ts';
-import { options } from './options.ts';
-import { waterfallPlot } from './plot.ts';
-import { scene } from './scene.ts';
-import { server } from './server.ts';
-import { outcome, tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { browser } from './algorithm/browser.ts';
+import { flaws } from './algorithm/flaws.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { options } from './algorithm/options.ts';
+import { server } from './algorithm/server.ts';
+import { blocked, inOrder, pageLoads, whole } from './claims/claims.ts';
+import { waterfallPlot } from './figures/plot.ts';
+import { scene } from './figures/scene.ts';
+import { outcome, tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const headOfLineBlocking = defineProtocol({
   id: 'head-of-line-blocking',

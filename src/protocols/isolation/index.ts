@@ -1,17 +1,17 @@
 /** Transactions on one database under a chosen isolation level. */
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { client } from './client.ts';
-import { locksOf } from './locks.ts';
-import { itemText, messages, statementText, steps } from './messages.ts';
-import { deadlocksEnd, noDirtyReads, noLostUpdateOrReadSkew, serializable, situations } from './monitors.ts';
-import { ADYA, BERENSON, flaws, LEVEL_TITLES, options, ownOperations } from './options.ts';
-import { outcome } from './outcome.ts';
-import { scene, sceneCaption } from './scene.ts';
-import { dataOf, nameOfTransaction } from './state.ts';
-import { database, initialData } from './store.ts';
-import { tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { client } from './algorithm/client.ts';
+import { locksOf } from './algorithm/locks.ts';
+import { itemText, messages, statementText, steps } from './algorithm/messages.ts';
+import { ADYA, BERENSON, flaws, LEVEL_TITLES, options, ownOperations } from './algorithm/options.ts';
+import { dataOf, nameOfTransaction } from './algorithm/state.ts';
+import { database, initialData } from './algorithm/store.ts';
+import { deadlocksEnd, noDirtyReads, noLostUpdateOrReadSkew, serializable, situations } from './claims/claims.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const isolation = defineProtocol({
   id: 'isolation',

@@ -1,10 +1,12 @@
 /** One partition of Apache Kafka: a leader, followers that fetch from it, and a controller that says who is in sync. */
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { broker } from './broker.ts';
-import { client } from './client.ts';
-import { controller } from './controller.ts';
-import { messages, steps } from './messages.ts';
+import { broker } from './algorithm/broker.ts';
+import { client } from './algorithm/client.ts';
+import { controller } from './algorithm/controller.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, isController, options } from './algorithm/options.ts';
+import { storedOf } from './algorithm/replica.ts';
 import {
   acknowledgedLost,
   acknowledgedSurvives,
@@ -12,13 +14,11 @@ import {
   duplicateRecord,
   logsAgree,
   uncleanElection,
-} from './monitors.ts';
-import { flaws, isController, options } from './options.ts';
-import { measures, outcome, work } from './outcome.ts';
-import { storedOf } from './replica.ts';
-import { scene } from './scene.ts';
-import { sceneCaption, tell } from './tell.ts';
-import { waitsFor } from './waits.ts';
+} from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { measures, outcome, work } from './story/outcome.ts';
+import { sceneCaption, tell } from './story/tell.ts';
+import { waitsFor } from './story/work.ts';
 
 export const kafka = defineProtocol({
   id: 'kafka',

@@ -1,7 +1,7 @@
 import { lamportNote } from '#strings/practice-topics.ts';
 import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
 import { clockQuestions } from '../common/stamped-practice-kinds.ts';
-import { onReceive, onSend, sentStamp } from './clock.ts';
+import { onReceive, onSend, sentStamp } from './algorithm/clock.ts';
 
 /** A few events from 0 would keep the numbers small and alike. */
 const starts = [

@@ -10,21 +10,21 @@ import {
   readFields,
   wholeNumber,
 } from '../../core/sim/define.ts';
-import { peerRoles, raftOf } from '../raft/embedded.ts';
-import { checkCast, namedCast, partOf } from './cast.ts';
-import { heldIn, stableGroup } from './group.ts';
-import { holderMachine } from './holder-machine.ts';
-import { messages, steps } from './messages.ts';
-import { options } from './options.ts';
-import { outcome } from './outcome.ts';
-import { keepsHighestToken, resourceMachine, stableResource } from './resource.ts';
-import { scene, sceneCaption } from './scene.ts';
-import { leaseSituations } from './situations.ts';
-import { keepsHolder, keepsToken, stableStore } from './store.ts';
-import { storeMachine } from './store-machine.ts';
-import { tell } from './tell.ts';
-import { marks, periods } from './timeline.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { peerRoles, raftOf } from '../raft/algorithm/embedded.ts';
+import { checkCast, namedCast, partOf } from './algorithm/cast.ts';
+import { heldIn, stableGroup } from './algorithm/group.ts';
+import { holderMachine } from './algorithm/holder-machine.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { options } from './algorithm/options.ts';
+import { keepsHighestToken, resourceMachine, stableResource } from './algorithm/resource.ts';
+import { keepsHolder, keepsToken, stableStore } from './algorithm/store.ts';
+import { storeMachine } from './algorithm/store-machine.ts';
+import { leaseSituations } from './claims/situations.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
+import { marks, periods } from './figures/timeline.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 /** The timers that the page and `explore` let run out early. The end of a lease is none of them. */
 const TIMERS = ['retry', 'renewEvery', 'interval', 'work', 'requestTimeout'];

@@ -1,6 +1,6 @@
 import { msText } from '../../core/base/words.ts';
 import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
-import { leaseEnd } from './holder.ts';
+import { leaseEnd } from './algorithm/holder.ts';
 import { grantQuestion, leaseSettings, renewQuestion, versionQuestion } from './practice-kinds.ts';
 
 export const kinds: readonly QuestionKind[] = [

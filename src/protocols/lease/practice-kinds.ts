@@ -2,9 +2,9 @@
 
 import { msText } from '../../core/base/words.ts';
 import { decision, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
-import type { Of } from './messages.ts';
-import { isCurrentToken, isCurrentVersion, type ResourceContext } from './resource.ts';
-import { mayGrant, mayRenew, type StoreContext } from './store.ts';
+import type { Of } from './algorithm/messages.ts';
+import { isCurrentToken, isCurrentVersion, type ResourceContext } from './algorithm/resource.ts';
+import { mayGrant, mayRenew, type StoreContext } from './algorithm/store.ts';
 
 /** All times are whole ms, so that the sums are easy. */
 export function leaseSettings(protocol: string): readonly Setting[] {

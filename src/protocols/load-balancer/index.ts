@@ -1,17 +1,17 @@
 /** A load balancer with a circuit breaker for each server. */
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { balancer } from './balancer.ts';
-import { cast, names } from './cast.ts';
-import { loadPlot } from './load-plot.ts';
-import { messages, steps } from './messages.ts';
-import { allEjected, anotherChance, failingIsEjected, onlyProbes } from './monitors.ts';
-import { flaws, options } from './options.ts';
-import { requestsPlot } from './requests-plot.ts';
-import { scene } from './scene.ts';
-import { sender } from './sender.ts';
-import { server } from './server.ts';
-import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, work } from './work.ts';
+import { balancer } from './algorithm/balancer.ts';
+import { cast, names } from './algorithm/cast.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, options } from './algorithm/options.ts';
+import { sender } from './algorithm/sender.ts';
+import { server } from './algorithm/server.ts';
+import { allEjected, anotherChance, failingIsEjected, onlyProbes } from './claims/claims.ts';
+import { loadPlot } from './figures/load-plot.ts';
+import { requestsPlot } from './figures/requests-plot.ts';
+import { scene } from './figures/scene.ts';
+import { tell } from './story/tell.ts';
+import { measures, outcome, waitsFor, work } from './story/work.ts';
 
 export const loadBalancer = defineProtocol({
   id: 'load-balancer',

@@ -1,16 +1,16 @@
 /** MapReduce: a job of many small tasks, each of which can simply run again. */
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { contentOf, fileSystem } from './file-system.ts';
-import { master, runnersOf } from './master.ts';
-import { fileOf, messages, steps, tasksOf } from './messages.ts';
-import { jobEnds, oneExecution, sameAsSequential, situations } from './monitors.ts';
-import { cast, flaws, options, PAPER } from './options.ts';
-import { scene } from './scene.ts';
-import { taskBars } from './task-bars.ts';
-import { tell } from './tell.ts';
-import { MOST, pairsText } from './word-count.ts';
-import { measures, outcome, waitsFor, work } from './work.ts';
-import { worker } from './worker.ts';
+import { contentOf, fileSystem } from './algorithm/file-system.ts';
+import { master, runnersOf } from './algorithm/master.ts';
+import { fileOf, messages, steps, tasksOf } from './algorithm/messages.ts';
+import { cast, flaws, options, PAPER } from './algorithm/options.ts';
+import { MOST, pairsText } from './algorithm/word-count.ts';
+import { worker } from './algorithm/worker.ts';
+import { jobEnds, oneExecution, sameAsSequential, situations } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { taskBars } from './figures/task-bars.ts';
+import { tell } from './story/tell.ts';
+import { measures, outcome, waitsFor, work } from './story/work.ts';
 
 export const mapreduce = defineProtocol({
   id: 'mapreduce',

@@ -2,16 +2,16 @@
 
 import { present } from '../../core/base/assert.ts';
 import { defineProtocol, kind, nextServer, type ProcessId, readRuns, retryingClient } from '../../core/sim/define.ts';
-import { ballotText } from '../consensus/ballot.ts';
-import { stateText } from '../smr/state-machine.ts';
-import { messages, send, steps } from './messages.ts';
-import { holesFilled, linearizable, oneValueASlot, situations } from './monitors.ts';
-import { flaws, options } from './options.ts';
-import { scene } from './scene.ts';
-import { server } from './server.ts';
-import { DURABLE } from './state.ts';
-import { sceneCaption, tell } from './tell.ts';
-import { measures, outcome, waitsFor, work } from './work.ts';
+import { ballotText } from '../consensus/algorithm/ballot.ts';
+import { stateText } from '../smr/algorithm/state-machine.ts';
+import { messages, send, steps } from './algorithm/messages.ts';
+import { flaws, options } from './algorithm/options.ts';
+import { server } from './algorithm/server.ts';
+import { DURABLE } from './algorithm/state.ts';
+import { holesFilled, linearizable, oneValueASlot, situations } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { sceneCaption, tell } from './story/tell.ts';
+import { measures, outcome, waitsFor, work } from './story/work.ts';
 
 /** Its memory is the server to ask first: the one that answered last, or after a timeout the next one. */
 const client = retryingClient<ProcessId, typeof messages>({

@@ -1,16 +1,16 @@
 /** Distributed mutual exclusion: four algorithms that let one process at a time into a critical section. */
 
 import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
-import { messages, steps } from './messages.ts';
-import { allGetIn, oneInside, tie } from './monitors.ts';
-import { node } from './node.ts';
-import { flaws, options, SOURCE } from './options.ts';
-import { outcome } from './outcome.ts';
-import { scene } from './scene.ts';
-import { storage } from './state.ts';
-import { tell } from './tell.ts';
-import { turnsPlot } from './turns-plot.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { node } from './algorithm/node.ts';
+import { flaws, options, SOURCE } from './algorithm/options.ts';
+import { storage } from './algorithm/state.ts';
+import { allGetIn, oneInside, tie } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { turnsPlot } from './figures/turns-plot.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const mutex = defineProtocol({
   id: 'mutex',

@@ -1,15 +1,15 @@
 /** Nakamoto consensus: proof of work picks who adds a block, and the longest chain wins. */
 import { defineProtocol, type Fact, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
-import { cast, isMiner, names, SHOP } from './cast.ts';
-import { type Mined, messages, steps } from './messages.ts';
-import { miner } from './miner.ts';
-import { catchesUp, longestKnown, situations, validChain } from './monitors.ts';
-import { type Node, pendingPayments } from './node.ts';
-import { flaws, options } from './options.ts';
-import { scene } from './scene.ts';
-import { shop } from './shop.ts';
-import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, work } from './work.ts';
+import { cast, isMiner, names, SHOP } from './algorithm/cast.ts';
+import { type Mined, messages, steps } from './algorithm/messages.ts';
+import { miner } from './algorithm/miner.ts';
+import { type Node, pendingPayments } from './algorithm/node.ts';
+import { flaws, options } from './algorithm/options.ts';
+import { shop } from './algorithm/shop.ts';
+import { catchesUp, longestKnown, situations, validChain } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { tell } from './story/tell.ts';
+import { measures, outcome, waitsFor, work } from './story/work.ts';
 
 const PROMPTS: readonly Prompt[] = [
   { name: 'mine', title: 'Find a block', event: { type: 'mine' } },

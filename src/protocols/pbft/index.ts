@@ -1,19 +1,19 @@
 /** Practical Byzantine Fault Tolerance: a replicated state machine of 3f + 1 replicas, of which f may lie. */
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { stateText } from '../smr/state-machine.ts';
-import { client } from './client.ts';
-import { behaviours, lie } from './lies.ts';
-import { commandText, entryText, messages, steps } from './messages.ts';
-import { agreement, linearizable, situations } from './monitors.ts';
-import { flaws, options } from './options.ts';
-import { measures, outcome } from './outcome.ts';
-import { phasesScene } from './phases-scene.ts';
-import { replica } from './replica.ts';
-import { scene } from './scene.ts';
-import { openSlots } from './state.ts';
-import { tell } from './tell.ts';
-import { waitsFor, work } from './work.ts';
+import { stateText } from '../smr/algorithm/state-machine.ts';
+import { client } from './algorithm/client.ts';
+import { commandText, entryText, messages, steps } from './algorithm/messages.ts';
+import { flaws, options } from './algorithm/options.ts';
+import { replica } from './algorithm/replica.ts';
+import { openSlots } from './algorithm/state.ts';
+import { agreement, linearizable, situations } from './claims/claims.ts';
+import { phasesScene } from './figures/phases-scene.ts';
+import { scene } from './figures/scene.ts';
+import { behaviours, lie } from './story/lies.ts';
+import { measures, outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { waitsFor, work } from './story/work.ts';
 
 export const pbft = defineProtocol({
   id: 'pbft',

@@ -1,17 +1,17 @@
 /** Primary-backup replication: one server takes the writes and ships its log, and a monitor replaces it when it fails. */
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { client } from './client.ts';
-import { monitor, monitorStorage } from './failover.ts';
-import { messages, steps } from './messages.ts';
-import { acknowledgedSurvives, linearizable, onePrimaryAnEpoch, readsInOrder, situations } from './monitors.ts';
-import { flaws, isMonitor, options } from './options.ts';
-import { measures, outcome, work } from './outcome.ts';
-import { scene } from './scene.ts';
-import { server } from './server.ts';
-import { DURABLE } from './state.ts';
-import { sceneCaption, tell } from './tell.ts';
-import { waitsFor } from './waits.ts';
+import { client } from './algorithm/client.ts';
+import { monitor, monitorStorage } from './algorithm/failover.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, isMonitor, options } from './algorithm/options.ts';
+import { server } from './algorithm/server.ts';
+import { DURABLE } from './algorithm/state.ts';
+import { acknowledgedSurvives, linearizable, onePrimaryAnEpoch, readsInOrder, situations } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { measures, outcome, work } from './story/outcome.ts';
+import { sceneCaption, tell } from './story/tell.ts';
+import { waitsFor } from './story/work.ts';
 
 export const primaryBackup = defineProtocol({
   id: 'primary-backup',

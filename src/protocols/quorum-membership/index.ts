@@ -1,16 +1,16 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
 
 import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../core/sim/define.ts';
-import { flaws, SOURCE } from './flaws.ts';
-import { member } from './machine.ts';
-import { type Member, messages, steps } from './messages.ts';
-import { actsWithConsent, declaredAlive, declaredByMajority, heardActs, obeys } from './monitors.ts';
-import { options } from './options.ts';
-import { outcome } from './outcome.ts';
-import { scene, sceneCaption } from './scene.ts';
-import { supporters } from './state.ts';
-import { tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { flaws, SOURCE } from './algorithm/flaws.ts';
+import { member } from './algorithm/machine.ts';
+import { type Member, messages, steps } from './algorithm/messages.ts';
+import { options } from './algorithm/options.ts';
+import { supporters } from './algorithm/state.ts';
+import { actsWithConsent, declaredAlive, declaredByMajority, heardActs, obeys } from './claims/claims.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const quorumMembership = defineProtocol({
   id: 'quorum-membership',

@@ -1,19 +1,19 @@
 /** Leaderless replication with read and write quorums: ABD's write-back, and the repairs of Amazon's Dynamo. */
 
 import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
-import { client, clientStorage } from './client.ts';
-import { entryText } from './entry.ts';
-import { checkVersions, earlierWrites, impliedStorage, initialReplica } from './initial.ts';
-import { listing } from './listing.ts';
-import { messages, steps } from './messages.ts';
-import { anomalies, linearizable, replicasConverge, seesLastWrite } from './monitors.ts';
-import { flaws, isStandIn, options } from './options.ts';
-import { measures, outcome, work } from './outcome.ts';
-import { keepsValues, replica, replicaStorage } from './replica.ts';
-import { scene, sceneCaption } from './scene.ts';
-import { standIn } from './stand-in.ts';
-import { tell } from './tell.ts';
-import { waitsFor } from './waits.ts';
+import { client, clientStorage } from './algorithm/client.ts';
+import { entryText } from './algorithm/entry.ts';
+import { checkVersions, earlierWrites, impliedStorage, initialReplica } from './algorithm/initial.ts';
+import { listing } from './algorithm/listing.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, isStandIn, options } from './algorithm/options.ts';
+import { keepsValues, replica, replicaStorage } from './algorithm/replica.ts';
+import { standIn } from './algorithm/stand-in.ts';
+import { anomalies, linearizable, replicasConverge, seesLastWrite } from './claims/claims.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
+import { measures, outcome, work } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { waitsFor } from './story/work.ts';
 
 export const quorum = defineProtocol({
   id: 'quorum',

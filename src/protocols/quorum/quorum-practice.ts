@@ -1,9 +1,9 @@
 import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
-import { type Client, nextVersion, prefersAnswer, replyCounts, writesBack } from './client.ts';
-import { type Entry, hasSameTag } from './entry.ts';
-import type { Of } from './messages.ts';
-import { type Replica, replaces } from './replica.ts';
-import { hasEnoughAcks } from './sizes.ts';
+import { type Client, nextVersion, prefersAnswer, replyCounts, writesBack } from './algorithm/client.ts';
+import { type Entry, hasSameTag } from './algorithm/entry.ts';
+import type { Of } from './algorithm/messages.ts';
+import { type Replica, replaces } from './algorithm/replica.ts';
+import { hasEnoughAcks } from './algorithm/sizes.ts';
 
 /** Three clients write at nearly the same time, and slow messages leave the replicas with different values. */
 function setting(servers: number, options: string): Setting {

@@ -15,11 +15,18 @@ import {
   isFreeToVote,
   isUpToDate,
   voteCounts,
-} from './election.ts';
-import { termsOf } from './log.ts';
-import type { Of } from './messages.ts';
-import { deletesRest, followerCommit, hasEnoughCopies, hasPrevious, isOfOwnTerm, replyCounts } from './replication.ts';
-import type { RaftContext } from './state.ts';
+} from './algorithm/election.ts';
+import { termsOf } from './algorithm/log.ts';
+import type { Of } from './algorithm/messages.ts';
+import {
+  deletesRest,
+  followerCommit,
+  hasEnoughCopies,
+  hasPrevious,
+  isOfOwnTerm,
+  replyCounts,
+} from './algorithm/replication.ts';
+import type { RaftContext } from './algorithm/state.ts';
 
 /** Each server's term, vote and log, as partitions can leave them. */
 const STARTS = [

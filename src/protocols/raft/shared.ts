@@ -1,8 +1,8 @@
 /** What an embedded group needs beyond `embedded.ts` if it uses PreVote and CheckQuorum, or reads at followers. */
 import type { WithReading } from '../../core/sim/define.ts';
-import { messages, type Of, steps } from './messages.ts';
+import { messages, type Of, steps } from './algorithm/messages.ts';
 
-export { knowsWhatIsCommitted } from './reads.ts';
+export { knowsWhatIsCommitted } from './algorithm/reads.ts';
 
 export const stabilityMessages = { PreVote: messages.PreVote, PreVoteReply: messages.PreVoteReply };
 export const stabilitySteps = { 'step-down': steps['step-down'] };

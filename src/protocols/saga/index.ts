@@ -1,15 +1,22 @@
 /** A saga: one order as a chain of local transactions in three services, undone backwards if one of them fails. */
 
 import { defineProtocol, type Fact, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
-import { messages, send, steps } from './messages.ts';
-import { allOrNothing, atMostOnce, compensation, everySagaEnds, halfDoneSeen, repeatedMessage } from './monitors.ts';
-import { flaws, ORDERS, options, ownOperations, PATTERNS, PAYMENTS, SAGAS, SERVICES } from './options.ts';
-import { phasesScene } from './phases-scene.ts';
-import { scene } from './scene.ts';
-import { service, serviceStorage } from './service.ts';
-import { outcome, tell } from './tell.ts';
-import type { Service } from './transactions.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { messages, send, steps } from './algorithm/messages.ts';
+import { flaws, ORDERS, options, ownOperations, PATTERNS, PAYMENTS, SAGAS, SERVICES } from './algorithm/options.ts';
+import { service, serviceStorage } from './algorithm/service.ts';
+import type { Service } from './algorithm/transactions.ts';
+import {
+  allOrNothing,
+  atMostOnce,
+  compensation,
+  everySagaEnds,
+  halfDoneSeen,
+  repeatedMessage,
+} from './claims/claims.ts';
+import { phasesScene } from './figures/phases-scene.ts';
+import { scene } from './figures/scene.ts';
+import { outcome, tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 function factsOf({ id, outcomes, balance, books, lamps, outbox, flaws }: Service): readonly Fact[] {
   const data = id === ORDERS ? { orders: outcomes.size } : id === PAYMENTS ? { balance } : { books, lamps };

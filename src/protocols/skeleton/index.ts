@@ -1,13 +1,13 @@
 /** The protocol one copies: each process pings the next one in a ring and counts the rounds. */
 
 import { defineFlaws, defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
-import { pinger } from './machine.ts';
-import { messages, steps } from './messages.ts';
-import { roundsGrow, unanswered } from './monitors.ts';
-import { scene } from './scene.ts';
-import { options } from './state.ts';
-import { outcome, tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { pinger } from './algorithm/machine.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { options } from './algorithm/state.ts';
+import { roundsGrow, unanswered } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { outcome, tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const skeleton = defineProtocol({
   id: 'skeleton',

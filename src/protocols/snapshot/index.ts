@@ -3,14 +3,14 @@
 import { fail, ok } from '../../core/base/result.ts';
 import { defineProtocol, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
-import { account } from './account.ts';
-import { dollars, type InTransit, messages, type Recorded, steps, type Unaffordable } from './messages.ts';
-import { allTheMoney, consistentCut, moneyInTransit, snapshotEnds, wrongTotal } from './monitors.ts';
-import { flaws, MAX_DOLLARS, options, SOURCE } from './options.ts';
-import { outcome } from './outcome.ts';
-import { scene } from './scene.ts';
-import { tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { account } from './algorithm/account.ts';
+import { dollars, type InTransit, messages, type Recorded, steps, type Unaffordable } from './algorithm/messages.ts';
+import { flaws, MAX_DOLLARS, options, SOURCE } from './algorithm/options.ts';
+import { allTheMoney, consistentCut, moneyInTransit, snapshotEnds, wrongTotal } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 function prompts(process: ProcessId, processes: readonly ProcessId[]): readonly Prompt[] {
   const peers = processes.filter((to) => to !== process);

@@ -1,19 +1,19 @@
 /** Spanner: two-phase commit between replicated groups, and reads at a timestamp that need no locks. */
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { isInCharge, peerRoles, raftOf, storageOf } from '../raft/embedded.ts';
-import { cast, dollars, names } from './accounts.ts';
-import { client } from './client.ts';
-import { messages, steps } from './messages.ts';
-import { atomicity, externalConsistency, situations, snapshotComplete } from './monitors.ts';
-import { nothingBlocked } from './nothing-blocked.ts';
-import { flaws, options, ownOperations, PAPER } from './options.ts';
-import { safeTime } from './reads.ts';
-import type { Server } from './replica.ts';
-import { scene } from './scene.ts';
-import { server } from './server.ts';
-import { tell } from './tell.ts';
-import { versionsPlot } from './versions-plot.ts';
-import { measures, outcome, waitsFor, work } from './work.ts';
+import { isInCharge, peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
+import { cast, dollars, names } from './algorithm/accounts.ts';
+import { client } from './algorithm/client.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { nothingBlocked } from './algorithm/nothing-blocked.ts';
+import { flaws, options, ownOperations, PAPER } from './algorithm/options.ts';
+import { safeTime } from './algorithm/reads.ts';
+import type { Server } from './algorithm/replica.ts';
+import { server } from './algorithm/server.ts';
+import { atomicity, externalConsistency, situations, snapshotComplete } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { versionsPlot } from './figures/versions-plot.ts';
+import { tell } from './story/tell.ts';
+import { measures, outcome, waitsFor, work } from './story/work.ts';
 
 /** The inspector lists only the newest versions. */
 const LISTED_VERSIONS = 4;

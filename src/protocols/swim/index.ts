@@ -1,15 +1,15 @@
 /** SWIM: group membership by random probes, with suspicions that a node can refute. */
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { entryOf, hasLeft, othersWith } from './list.ts';
-import { member, memberStorage } from './member.ts';
-import { messages, steps } from './messages.ts';
-import { crashedRemoved, livingRefute, refutationStands, secondPath, situations } from './monitors.ts';
-import { flaws, options } from './options.ts';
-import { outcome } from './outcome.ts';
-import { scene } from './scene.ts';
-import { sceneCaption, tell } from './tell.ts';
-import { measures, waitsFor, work } from './work.ts';
+import { entryOf, hasLeft, othersWith } from './algorithm/list.ts';
+import { member, memberStorage } from './algorithm/member.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, options } from './algorithm/options.ts';
+import { crashedRemoved, livingRefute, refutationStands, secondPath, situations } from './claims/claims.ts';
+import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
+import { sceneCaption, tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const swim = defineProtocol({
   id: 'swim',

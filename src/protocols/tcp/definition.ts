@@ -11,13 +11,13 @@ import {
   type ProtocolSpec,
 } from '../../core/sim/define.ts';
 import type { Tone } from '../../core/sim/protocol/presentation.ts';
-import { tcpProcess } from './machine.ts';
-import { bytes, messageOf, messages, steps } from './messages.ts';
-import { options } from './options.ts';
-import { inFlight } from './sending.ts';
-import { numberOf, STATES } from './state.ts';
-import { waitsFor } from './waits-for.ts';
-import { measures, streamWork } from './work.ts';
+import { tcpProcess } from './algorithm/machine.ts';
+import { bytes, messageOf, messages, steps } from './algorithm/messages.ts';
+import { options } from './algorithm/options.ts';
+import { inFlight } from './algorithm/sending.ts';
+import { numberOf, STATES } from './algorithm/state.ts';
+import { waitsFor } from './story/waits-for.ts';
+import { measures, streamWork } from './story/work.ts';
 
 const end = kind({
   machine: tcpProcess,

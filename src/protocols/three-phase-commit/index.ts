@@ -11,15 +11,15 @@ import {
   measures,
   names,
 } from '../two-phase-commit/shared.ts';
-import { coordinator } from './coordinator.ts';
-import { messages, steps } from './messages.ts';
-import { atomicity, nonBlocking, splitDecision, takesOver, wrongSuspicion } from './monitors.ts';
-import { BOOK, flaws, options } from './options.ts';
-import { participant } from './participant.ts';
-import { phasesScene } from './phases-scene.ts';
-import { scene } from './scene.ts';
-import { tell } from './tell.ts';
-import { outcome, waitsFor, work } from './work.ts';
+import { coordinator } from './algorithm/coordinator.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { BOOK, flaws, options } from './algorithm/options.ts';
+import { participant } from './algorithm/participant.ts';
+import { atomicity, nonBlocking, splitDecision, takesOver, wrongSuspicion } from './claims/claims.ts';
+import { phasesScene } from './figures/phases-scene.ts';
+import { scene } from './figures/scene.ts';
+import { tell } from './story/tell.ts';
+import { outcome, waitsFor, work } from './story/work.ts';
 
 export const threePhaseCommit = defineProtocol({
   id: 'three-phase-commit',

@@ -1,3 +1,3 @@
 /** What Spanner takes from TrueTime. */
-export { intervalAt } from './messages.ts';
-export { options } from './options.ts';
+export { intervalAt } from './algorithm/messages.ts';
+export { options } from './algorithm/options.ts';

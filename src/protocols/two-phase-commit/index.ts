@@ -1,20 +1,20 @@
 /** Two-phase commit with presumed abort: several databases change together, or not at all. */
 
 import { defineProtocol, fewest, kind, readRuns } from '../../core/sim/define.ts';
-import { cast, client, names } from './cast.ts';
-import { measures } from './commit-work.ts';
-import { coordinator, coordinatorStorage, keepsCommit } from './coordinator.ts';
-import { impliedStorage, initialCoordinator, initialDatabase, whyImpossibleStart } from './initial.ts';
-import { listing } from './listing.ts';
-import { messages, steps } from './messages.ts';
-import { atomicity, blocked, commitNeedsAll, nobodyLeftInDoubt } from './monitors.ts';
-import { flaws, options } from './options.ts';
-import { keepsVote, participant, participantStorage } from './participant.ts';
-import { phasesScene } from './phases-scene.ts';
-import { scene } from './scene.ts';
-import { tell } from './tell.ts';
-import { hasEnoughVotes } from './voting.ts';
-import { outcome, waitsFor, work } from './work.ts';
+import { cast, client, names } from './algorithm/cast.ts';
+import { coordinator, coordinatorStorage, keepsCommit } from './algorithm/coordinator.ts';
+import { impliedStorage, initialCoordinator, initialDatabase, whyImpossibleStart } from './algorithm/initial.ts';
+import { listing } from './algorithm/listing.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, options } from './algorithm/options.ts';
+import { keepsVote, participant, participantStorage } from './algorithm/participant.ts';
+import { hasEnoughVotes } from './algorithm/voting.ts';
+import { atomicity, blocked, commitNeedsAll, nobodyLeftInDoubt } from './claims/claims.ts';
+import { phasesScene } from './figures/phases-scene.ts';
+import { scene } from './figures/scene.ts';
+import { measures } from './story/commit-work.ts';
+import { tell } from './story/tell.ts';
+import { outcome, waitsFor, work } from './story/work.ts';
 
 export const twoPhaseCommit = defineProtocol({
   id: 'two-phase-commit',

@@ -1,6 +1,5 @@
 /** What three-phase commit takes from two-phase commit. */
-export { cast, client, names } from './cast.ts';
-export { measures, outcomeWith, waitForVotes, waitOfClient, workWith } from './commit-work.ts';
+export { cast, client, names } from './algorithm/cast.ts';
 export {
   answerInquiry,
   canPrepare,
@@ -11,13 +10,15 @@ export {
   voteAgain,
   voteNo,
   voteYes,
-} from './database.ts';
-export { stepsOf } from './history.ts';
-export { messages, type Resolution, steps } from './messages.ts';
-export { atomicity, commitNeedsAll } from './monitors.ts';
-export { isCoordinator, options } from './options.ts';
-export { commitBands } from './phases-scene.ts';
-export { latestTransaction, outcomeCells, type Transaction } from './scene.ts';
+} from './algorithm/database.ts';
+export { messages, type Resolution, steps } from './algorithm/messages.ts';
+export { isCoordinator, options } from './algorithm/options.ts';
+export { allYes, countVote, enqueue, isCounted, isNo, prepare, type Voting } from './algorithm/voting.ts';
+export { atomicity, commitNeedsAll } from './claims/claims.ts';
+export { commitBands } from './figures/phases-scene.ts';
+export { latestTransaction, outcomeCells, type Transaction } from './figures/scene.ts';
+export { measures, outcomeWith, waitForVotes, waitOfClient, workWith } from './story/commit-work.ts';
+export { stepsOf } from './story/history.ts';
 export {
   about,
   type Cause,
@@ -31,5 +32,4 @@ export {
   ofExchange,
   ofSplit,
   ofVote,
-} from './tell-shared.ts';
-export { allYes, countVote, enqueue, isCounted, isNo, prepare, type Voting } from './voting.ts';
+} from './story/tell-shared.ts';

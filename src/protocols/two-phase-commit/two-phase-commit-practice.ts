@@ -1,9 +1,9 @@
 import { decision, fieldOf, type Given, type QuestionKind, type Setting } from '../../core/sim/protocol/practice.ts';
-import { atTimeout, type Coordinator, coordinatorAnswer, mayForget } from './coordinator.ts';
-import { type Database, peerAnswer, votesYes } from './database.ts';
-import type { Of } from './messages.ts';
-import { whenInDoubt } from './participant.ts';
-import { hasEnoughVotes, voteAborts, voteCounts } from './voting.ts';
+import { atTimeout, type Coordinator, coordinatorAnswer, mayForget } from './algorithm/coordinator.ts';
+import { type Database, peerAnswer, votesYes } from './algorithm/database.ts';
+import type { Of } from './algorithm/messages.ts';
+import { whenInDoubt } from './algorithm/participant.ts';
+import { hasEnoughVotes, voteAborts, voteCounts } from './algorithm/voting.ts';
 
 function settingsWith(operations: string): readonly Setting[] {
   return ['processes=3', 'processes=4', 'processes=5', 'processes=4\nset S3 vote=no'].map((cast) => ({

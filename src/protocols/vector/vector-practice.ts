@@ -1,7 +1,7 @@
 import { vectorNote } from '#strings/practice-topics.ts';
 import type { QuestionKind } from '../../core/sim/protocol/practice.ts';
 import { clockQuestions } from '../common/stamped-practice-kinds.ts';
-import { onReceive, onSend, sentStamp } from './clock.ts';
+import { onReceive, onSend, sentStamp } from './algorithm/clock.ts';
 
 export const kinds: readonly QuestionKind[] = clockQuestions({
   protocol: 'vector',

@@ -1,14 +1,14 @@
 /** ZooKeeper: sessions, ephemeral nodes and watches, and the lock that clients build from them. */
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
-import { peerRoles, raftOf, storageOf } from '../raft/embedded.ts';
-import { client } from './client.ts';
-import { messages, steps } from './messages.ts';
-import { lockGranted, oneHolder, readsInOrder, twoBelievers } from './monitors.ts';
-import { flaws, options, ownOperations, PAPER } from './options.ts';
-import { scene } from './scene.ts';
-import { server } from './server.ts';
-import { tell } from './tell.ts';
-import { measures, outcome, waitsFor, work } from './work.ts';
+import { peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
+import { client } from './algorithm/client.ts';
+import { messages, steps } from './algorithm/messages.ts';
+import { flaws, options, ownOperations, PAPER } from './algorithm/options.ts';
+import { lockGranted, oneHolder, readsInOrder, twoBelievers } from './claims/claims.ts';
+import { server } from './claims/server.ts';
+import { scene } from './figures/scene.ts';
+import { tell } from './story/tell.ts';
+import { measures, outcome, waitsFor, work } from './story/work.ts';
 
 export const zookeeper = defineProtocol({
   id: 'zookeeper',

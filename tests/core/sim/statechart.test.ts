@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
 import { activeStates, statechartOf } from '../../../src/core/sim/statechart/statechart.ts';
-import { raftClient } from '../../../src/protocols/raft/client.ts';
-import { raftProcess } from '../../../src/protocols/raft/machine.ts';
+import { raftClient } from '../../../src/protocols/raft/algorithm/client.ts';
+import { raftProcess } from '../../../src/protocols/raft/algorithm/machine.ts';
 
 describe('the statechart of a machine', () => {
   it('lists its states, the first one marked', () => {

@@ -2,8 +2,8 @@
 
 import { type ProtocolDefinition, type RunSoFar, stateOf, type World } from '../../../src/core/sim/define.ts';
 import { cardsOf, clientCard, type Scene } from '../../../src/draw/scene/parts.ts';
+import { raftProcess } from '../../../src/protocols/raft/algorithm/machine.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
-import { raftProcess } from '../../../src/protocols/raft/machine.ts';
 
 const withScene = (scene: (world: World, run: RunSoFar) => Scene): ProtocolDefinition => ({ ...raft, scene });
 

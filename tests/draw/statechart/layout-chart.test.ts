@@ -5,9 +5,9 @@ import { statechartOf } from '../../../src/core/sim/statechart/statechart.ts';
 import { CHARACTER, type ChartLayout, LINE, layersOf } from '../../../src/draw/statechart/chart-layout.ts';
 import { arrowsOf, handledBy, waysOf, wrap } from '../../../src/draw/statechart/edges.ts';
 import { layoutChart } from '../../../src/draw/statechart/layout-chart.ts';
-import { raftClient } from '../../../src/protocols/raft/client.ts';
+import { raftClient } from '../../../src/protocols/raft/algorithm/client.ts';
+import { raftProcess } from '../../../src/protocols/raft/algorithm/machine.ts';
 import { raft } from '../../../src/protocols/raft/index.ts';
-import { raftProcess } from '../../../src/protocols/raft/machine.ts';
 
 const branching = createMachine({
   id: 'b',

@@ -1,7 +1,7 @@
 /** What each run of the gallery says must be seen in its trace. */
 import { expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import { agree } from '../../../src/protocols/accidental-corruption/agree.ts';
+import { agree } from '../../../src/protocols/accidental-corruption/algorithm/agree.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims, steps } from '../../support/run-queries.ts';
 

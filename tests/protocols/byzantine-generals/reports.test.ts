@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { byzantineGenerals } from '../../../src/protocols/byzantine-generals/index.ts';
-import { reportsOf } from '../../../src/protocols/byzantine-generals/reports.ts';
+import { reportsOf } from '../../../src/protocols/byzantine-generals/story/reports.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 function reportsIn(path: string, behaviour?: string): string[] {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import type { Acceptor } from '../../../src/protocols/consensus/acceptor.ts';
-import { type Ballot, ballotText } from '../../../src/protocols/consensus/ballot.ts';
+import type { Acceptor } from '../../../src/protocols/consensus/algorithm/acceptor.ts';
+import { type Ballot, ballotText } from '../../../src/protocols/consensus/algorithm/ballot.ts';
 import { consensus } from '../../../src/protocols/consensus/index.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, steps, stepsBy } from '../../support/run-queries.ts';

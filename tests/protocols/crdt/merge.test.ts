@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { apply, emptyData, markSeen, merge, prepare } from '../../../src/protocols/crdt/data.ts';
-import { counterValue } from '../../../src/protocols/crdt/types/counter.ts';
-import { compareStamps, covers } from '../../../src/protocols/crdt/types/ids.ts';
-import { elementsOf } from '../../../src/protocols/crdt/types/or-set.ts';
-import { textValue } from '../../../src/protocols/crdt/types/text.ts';
+import { apply, emptyData, markSeen, merge, prepare } from '../../../src/protocols/crdt/algorithm/data.ts';
+import { counterValue } from '../../../src/protocols/crdt/algorithm/types/counter.ts';
+import { compareStamps, covers } from '../../../src/protocols/crdt/algorithm/types/ids.ts';
+import { elementsOf } from '../../../src/protocols/crdt/algorithm/types/or-set.ts';
+import { textValue } from '../../../src/protocols/crdt/algorithm/types/text.ts';
 import { runCount } from '../../support/run-count.ts';
 
 const LETTERS = ['a', 'b', 'c'];

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
-import { outdatedAt, scanCaches } from '../../../src/protocols/dns/cache-history.ts';
+import { outdatedAt, scanCaches } from '../../../src/protocols/dns/figures/cache-history.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 

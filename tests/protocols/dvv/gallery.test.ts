@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { runToEnd, type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
+import type { SchemeId } from '../../../src/protocols/dvv/algorithm/messages.ts';
+import type { Replica } from '../../../src/protocols/dvv/algorithm/replica.ts';
 import { dvv } from '../../../src/protocols/dvv/index.ts';
-import type { SchemeId } from '../../../src/protocols/dvv/messages.ts';
-import type { Replica } from '../../../src/protocols/dvv/replica.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, events, matches } from '../../support/run-queries.ts';
 import { scanTally } from './tally.ts';

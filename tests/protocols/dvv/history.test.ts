@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { PersistentMap } from '../../../src/core/base/persistent-map.ts';
-import { falseOf, type History } from '../../../src/protocols/dvv/history.ts';
+import { falseOf, type History } from '../../../src/protocols/dvv/claims/history.ts';
 
 /** By write: the earlier ones that its writer had read, the newest first. */
 function historyOf(bases: readonly (readonly string[])[]): History {

@@ -4,7 +4,7 @@ import { statesIn } from '../../../src/core/sim/define.ts';
 import { runToEnd, type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { draw } from '../../../src/core/sim/randomness.ts';
 import { catalog } from '../../../src/protocols/catalog.ts';
-import { node } from '../../../src/protocols/election/node.ts';
+import { node } from '../../../src/protocols/election/algorithm/node.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, events, matches } from '../../support/run-queries.ts';

@@ -1,7 +1,7 @@
 import { statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { slotsOf } from '../../../src/protocols/gfs/chunk.ts';
-import { chunkserver } from '../../../src/protocols/gfs/chunkserver.ts';
+import { slotsOf } from '../../../src/protocols/gfs/algorithm/chunk.ts';
+import { chunkserver } from '../../../src/protocols/gfs/algorithm/chunkserver.ts';
 
 export function replicasOf(run: Simulation) {
   return statesIn(chunkserver, worldAt(run, run.reached));

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
-import { blockedFor, type Row, scanWaterfall } from '../../../src/protocols/head-of-line-blocking/waterfall.ts';
+import { blockedFor, type Row, scanWaterfall } from '../../../src/protocols/head-of-line-blocking/story/waterfall.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 

@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { draw, statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { anomalyAmong } from '../../../src/protocols/isolation/anomalies.ts';
-import { LEVELS } from '../../../src/protocols/isolation/options.ts';
-import type { Committed } from '../../../src/protocols/isolation/state.ts';
-import { database } from '../../../src/protocols/isolation/store.ts';
+import { LEVELS } from '../../../src/protocols/isolation/algorithm/options.ts';
+import type { Committed } from '../../../src/protocols/isolation/algorithm/state.ts';
+import { database } from '../../../src/protocols/isolation/algorithm/store.ts';
+import { anomalyAmong } from '../../../src/protocols/isolation/claims/anomalies.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches, steps } from '../../support/run-queries.ts';

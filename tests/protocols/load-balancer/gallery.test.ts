@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import { loadAt } from '../../../src/protocols/load-balancer/load.ts';
-import { stepsIn } from '../../../src/protocols/load-balancer/messages.ts';
+import { stepsIn } from '../../../src/protocols/load-balancer/algorithm/messages.ts';
+import { loadAt } from '../../../src/protocols/load-balancer/story/load.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, events } from '../../support/run-queries.ts';
 

@@ -4,9 +4,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import { defaultsOf } from '../../../src/core/sim/define/options.ts';
-import { type Breaker, breakerAfter, createBreaker, permits } from '../../../src/protocols/load-balancer/breaker.ts';
-import { stepsIn } from '../../../src/protocols/load-balancer/messages.ts';
-import { options } from '../../../src/protocols/load-balancer/options.ts';
+import {
+  type Breaker,
+  breakerAfter,
+  createBreaker,
+  permits,
+} from '../../../src/protocols/load-balancer/algorithm/breaker.ts';
+import { stepsIn } from '../../../src/protocols/load-balancer/algorithm/messages.ts';
+import { options } from '../../../src/protocols/load-balancer/algorithm/options.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 /** `x` is a failed call, and `.` a successful one. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { balancerIn } from '../../../src/protocols/load-balancer/balancer.ts';
+import { balancerIn } from '../../../src/protocols/load-balancer/algorithm/balancer.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 import { seeds } from '../../support/storm.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import type { Stamp } from '../../../src/protocols/lww/messages.ts';
-import type { Replica } from '../../../src/protocols/lww/replica.ts';
+import type { Stamp } from '../../../src/protocols/lww/algorithm/messages.ts';
+import type { Replica } from '../../../src/protocols/lww/algorithm/replica.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, steps } from '../../support/run-queries.ts';
 

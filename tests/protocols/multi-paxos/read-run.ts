@@ -2,8 +2,8 @@
 
 import { statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { commandText } from '../../../src/protocols/multi-paxos/messages.ts';
-import { server } from '../../../src/protocols/multi-paxos/server.ts';
+import { commandText } from '../../../src/protocols/multi-paxos/algorithm/messages.ts';
+import { server } from '../../../src/protocols/multi-paxos/algorithm/server.ts';
 
 export function serversAtEnd(run: Simulation) {
   return statesIn(server, worldAt(run, run.scenario.duration));

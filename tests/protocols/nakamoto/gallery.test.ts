@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { stepsIn } from '../../../src/protocols/nakamoto/messages.ts';
-import { parseShares } from '../../../src/protocols/nakamoto/options.ts';
+import { stepsIn } from '../../../src/protocols/nakamoto/algorithm/messages.ts';
+import { parseShares } from '../../../src/protocols/nakamoto/algorithm/options.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 

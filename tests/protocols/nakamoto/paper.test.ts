@@ -1,6 +1,6 @@
 /** The race of Nakamoto 2008, §11, for an attacker with q = 0.3. Each tolerance is about three standard errors. */
 import { expect, it } from 'vitest';
-import { stepsIn } from '../../../src/protocols/nakamoto/messages.ts';
+import { stepsIn } from '../../../src/protocols/nakamoto/algorithm/messages.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 const SETTINGS = 'network delay=100us\nset shares=30,70 giveUpBehind=100';

@@ -1,6 +1,6 @@
 /** Random faults and frauds. To hunt: `LIGHTCONE_RUNS=3000 npx vitest run tests/protocols/nakamoto/storms`. */
 import { expect, it } from 'vitest';
-import { stepsIn } from '../../../src/protocols/nakamoto/messages.ts';
+import { stepsIn } from '../../../src/protocols/nakamoto/algorithm/messages.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 import { dice, seeds } from '../../support/storm.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { measures } from '../../../src/protocols/nakamoto/work.ts';
+import { measures } from '../../../src/protocols/nakamoto/story/work.ts';
 import { moments } from '../../../src/story/moments/moments.ts';
 import { runText, textOf } from '../../support/gallery-run.ts';
 

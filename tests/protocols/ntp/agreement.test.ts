@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { agreementOf, intervalOf } from '../../../src/protocols/ntp/agreement.ts';
-import type { Exchange } from '../../../src/protocols/ntp/messages.ts';
-import { slewTime } from '../../../src/protocols/ntp/state.ts';
+import { agreementOf, intervalOf } from '../../../src/protocols/ntp/algorithm/agreement.ts';
+import type { Exchange } from '../../../src/protocols/ntp/algorithm/messages.ts';
+import { slewTime } from '../../../src/protocols/ntp/algorithm/state.ts';
 
 const exchange = (server: string, offset: number, delay: number): Exchange => ({
   ...{ server, offset, delay },

@@ -1,8 +1,8 @@
 /** The published costs and rules, and what the runs of the gallery and their tries say that they show. */
 import { describe, expect, it } from 'vitest';
-import { entryText } from '../../../src/protocols/pbft/messages.ts';
-import { quorumOf, toleratedLiars } from '../../../src/protocols/pbft/quorums.ts';
-import { proposalsFor } from '../../../src/protocols/pbft/view-change.ts';
+import { entryText } from '../../../src/protocols/pbft/algorithm/messages.ts';
+import { quorumOf, toleratedLiars } from '../../../src/protocols/pbft/algorithm/quorums.ts';
+import { proposalsFor } from '../../../src/protocols/pbft/algorithm/view-change.ts';
 import { galleryOf, runText, textOf } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, sends, steps, stepsBy } from '../../support/run-queries.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { chanceOf, distributionOf, firstGuess, phi } from '../../../src/protocols/phi-accrual/formula.ts';
+import { chanceOf, distributionOf, firstGuess, phi } from '../../../src/protocols/phi-accrual/algorithm/formula.ts';
 
 const steady = { mean: 100_000, deviation: 10_000 };
 

@@ -2,9 +2,9 @@
 
 import { statesIn } from '../../../src/core/sim/define.ts';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { entriesAfter } from '../../../src/protocols/primary-backup/log.ts';
-import { pairText } from '../../../src/protocols/primary-backup/messages.ts';
-import { server } from '../../../src/protocols/primary-backup/server.ts';
+import { entriesAfter } from '../../../src/protocols/primary-backup/algorithm/log.ts';
+import { pairText } from '../../../src/protocols/primary-backup/algorithm/messages.ts';
+import { server } from '../../../src/protocols/primary-backup/algorithm/server.ts';
 
 function serversAtEnd(run: Simulation) {
   return statesIn(server, worldAt(run, run.scenario.duration));

@@ -1,7 +1,7 @@
 /** The gallery of the majority shows what its sentences say, each flaw only with the flaw. */
 import { describe, expect, it } from 'vitest';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { statusesOf } from '../../../src/protocols/quorum-membership/opinions.ts';
+import { statusesOf } from '../../../src/protocols/quorum-membership/story/opinions.ts';
 import { sentenceOf } from '../../../src/story/moments/moment.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, matches, s, steps } from '../../support/run-queries.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entriesBetween, lastIndex } from '../../../src/protocols/raft/log.ts';
+import { entriesBetween, lastIndex } from '../../../src/protocols/raft/algorithm/log.ts';
 import { brokenClaims, events, matches, s, sends, steps } from '../../support/run-queries.ts';
 import { answeredIn, became, edited, galleryRun, logAt, stateAt } from './raft-run.ts';
 

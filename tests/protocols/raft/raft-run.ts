@@ -2,7 +2,7 @@
 
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import type { Operation } from '../../../src/core/sim/trace/trace-event.ts';
-import type { RaftContext } from '../../../src/protocols/raft/state.ts';
+import type { RaftContext } from '../../../src/protocols/raft/algorithm/state.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { steps } from '../../support/run-queries.ts';
 

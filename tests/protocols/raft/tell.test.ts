@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
-import { missedWrite } from '../../../src/protocols/raft/outcome.ts';
+import { missedWrite } from '../../../src/protocols/raft/story/outcome.ts';
 import { momentAt } from '../../../src/story/moments/moment.ts';
 import { keyMoment } from '../../../src/story/moments/moments.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { draw } from '../../../src/core/sim/randomness.ts';
-import { PRICE, SERVICES } from '../../../src/protocols/saga/options.ts';
+import { PRICE, SERVICES } from '../../../src/protocols/saga/algorithm/options.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { runCount } from '../../support/run-count.ts';
 import { brokenClaims, steps } from '../../support/run-queries.ts';

@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
-import type { Entry } from '../../../src/protocols/smr/messages.ts';
-import { applyEntry, digestAfter, digestOf, EMPTY, type State } from '../../../src/protocols/smr/state-machine.ts';
+import type { Entry } from '../../../src/protocols/smr/algorithm/messages.ts';
+import {
+  applyEntry,
+  digestAfter,
+  digestOf,
+  EMPTY,
+  type State,
+} from '../../../src/protocols/smr/algorithm/state-machine.ts';
 
 it('a large state is read once for its digest, and again after another log with the same last entry', () => {
   const entry: Entry = { client: 'C1', request: 1, op: 'append', key: 'x', value: 'a'.repeat(2000), time: 0 };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
+import type { Replica } from '../../../src/protocols/smr/algorithm/replica.ts';
+import { digestOf } from '../../../src/protocols/smr/algorithm/state-machine.ts';
 import { smr } from '../../../src/protocols/smr/index.ts';
-import type { Replica } from '../../../src/protocols/smr/replica.ts';
-import { digestOf } from '../../../src/protocols/smr/state-machine.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims, s, steps, stepsBy } from '../../support/run-queries.ts';
 

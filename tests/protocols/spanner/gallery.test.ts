@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
-import { stepsIn } from '../../../src/protocols/spanner/messages.ts';
-import { nothingBlocked } from '../../../src/protocols/spanner/nothing-blocked.ts';
+import { stepsIn } from '../../../src/protocols/spanner/algorithm/messages.ts';
+import { nothingBlocked } from '../../../src/protocols/spanner/algorithm/nothing-blocked.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 

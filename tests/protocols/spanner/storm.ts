@@ -1,9 +1,9 @@
 import { statesIn } from '../../../src/core/sim/define.ts';
 import { passingWorld, type Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { isDownAtEnd, wipedAt } from '../../../src/protocols/common/past-events.ts';
-import { newestIn } from '../../../src/protocols/spanner/ledger.ts';
-import { stepsIn } from '../../../src/protocols/spanner/messages.ts';
-import { server } from '../../../src/protocols/spanner/server.ts';
+import { newestIn } from '../../../src/protocols/spanner/algorithm/ledger.ts';
+import { stepsIn } from '../../../src/protocols/spanner/algorithm/messages.ts';
+import { server } from '../../../src/protocols/spanner/algorithm/server.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 import { dice } from '../../support/storm.ts';
 

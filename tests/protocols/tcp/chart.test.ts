@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { statechartOf } from '../../../src/core/sim/statechart/statechart.ts';
+import { STATES, type StateName } from '../../../src/protocols/tcp/algorithm/state.ts';
 import { tcpConnection } from '../../../src/protocols/tcp/index.ts';
-import { STATES, type StateName } from '../../../src/protocols/tcp/state.ts';
 
 it('the chart has the ways of RFC 9293, figure 5, and those of RST and of the last try', () => {
   const { states, transitions } = statechartOf(tcpConnection.machines.process);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import type { Trace } from '../../../src/core/sim/trace/trace.ts';
+import { stepsNamed } from '../../../src/protocols/tcp/algorithm/messages.ts';
+import { windowHistory } from '../../../src/protocols/tcp/figures/window-history.ts';
 import { tcpCongestion, tcpConnection, tcpFlow, tcpReliability } from '../../../src/protocols/tcp/index.ts';
-import { stepsNamed } from '../../../src/protocols/tcp/messages.ts';
-import { windowHistory } from '../../../src/protocols/tcp/window-history.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { events } from '../../support/run-queries.ts';
 

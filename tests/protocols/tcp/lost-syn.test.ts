@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stepsNamed } from '../../../src/protocols/tcp/messages.ts';
+import { stepsNamed } from '../../../src/protocols/tcp/algorithm/messages.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 const windowsWith = (fault: string) =>

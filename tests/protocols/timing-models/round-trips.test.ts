@@ -3,8 +3,8 @@
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
+import { type RoundTrip, scanRoundTrips } from '../../../src/protocols/timing-models/figures/round-trips.ts';
 import { timingModels } from '../../../src/protocols/timing-models/index.ts';
-import { type RoundTrip, scanRoundTrips } from '../../../src/protocols/timing-models/round-trips.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 function tripsOf(path: string): readonly RoundTrip[] {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
-import { scanWrites } from '../../../src/protocols/truetime/writes.ts';
+import { scanWrites } from '../../../src/protocols/truetime/story/writes.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 
 const { run, edited } = galleryOf('truetime');

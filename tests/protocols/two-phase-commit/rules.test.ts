@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { worldAt } from '../../../src/core/sim/engine/simulation.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
+import { scene } from '../../../src/protocols/two-phase-commit/figures/scene.ts';
 import { twoPhaseCommit } from '../../../src/protocols/two-phase-commit/index.ts';
-import { scene } from '../../../src/protocols/two-phase-commit/scene.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { offeredLines } from '../../support/offered-lines.ts';
 import { brokenClaims } from '../../support/run-queries.ts';

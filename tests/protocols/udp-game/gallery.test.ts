@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
-import { ageLine, type Screen, scanScreens } from '../../../src/protocols/udp-game/freshness.ts';
+import { ageLine, type Screen, scanScreens } from '../../../src/protocols/udp-game/figures/freshness.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 

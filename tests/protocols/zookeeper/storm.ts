@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { clientsIn, newestTree } from '../../../src/protocols/zookeeper/overview.ts';
+import { clientsIn, newestTree } from '../../../src/protocols/zookeeper/story/overview.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 import { dice } from '../../support/storm.ts';
 

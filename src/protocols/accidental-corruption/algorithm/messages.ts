@@ -1,0 +1,47 @@
+/** What a time server is asked and answers, with a checksum against accidents on the way. */
+import { count, listOf, timeText } from '../../../core/base/words.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
+import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
+
+/** The server's time of day, µs. */
+export type Time = { readonly round: number; readonly time: number; readonly checksum: string };
+export type Reason = 'checksum' | 'range';
+
+export const messages = {
+  TimeRequest: message<{ readonly round: number }>({ tone: 'seeking', caption: () => 'time?' }),
+  Time: message<Time>({ reply: true, tone: 'leading', caption: ({ time }) => `time: ${toldText(time)}` }),
+};
+
+export const steps = {
+  reject: (
+    who: ProcessId,
+    { server, reason }: { readonly server: ProcessId; readonly reason: Reason; readonly time: number },
+  ) =>
+    `${who} rejects the answer of ${server}: ${reason === 'checksum' ? 'its checksum is wrong' : 'its time is out of range'}`,
+  outvote: (who: ProcessId, { server }: { readonly server: ProcessId }) =>
+    `${who} ignores ${server}: the majority says otherwise`,
+  undecided: (who: ProcessId, { answers }: { readonly answers: number }) =>
+    `${who} has ${answers} valid answers, but no majority agrees`,
+  /** `bound`: how far from true time it can be, µs. */
+  accept: (
+    who: ProcessId,
+    { time, servers }: { readonly time: number; readonly bound: number; readonly servers: readonly ProcessId[] },
+  ) => `${who} accepts ${timeText(time)}, as ${listOf(servers)} say`,
+};
+
+export type TimeEvent = (EventsOf<typeof messages> | { readonly type: 'interval' | 'timeout' }) & WithReading;
+export type Of<Type extends TimeEvent['type']> = Extract<TimeEvent, { readonly type: Type }>;
+export const { send, step, stepOf, stepAt, stepsIn, payloadAt, messageOf } = vocabularyOf(messages, steps);
+
+/** An accident on the way changes the time and not the checksum. Who means to lie makes a right one. */
+export function checksumOf(round: number, time: number): string {
+  const sum = new Fnv64();
+  sum.add(`${round}/${time}`);
+  return sum.digest();
+}
+
+/** `12.000 s`; a time that is nonsense as `31 years`. */
+export function toldText(micros: number): string {
+  const years = Math.floor(micros / 31_557_600e6);
+  return years > 0 ? count(years, 'year') : timeText(micros);
+}

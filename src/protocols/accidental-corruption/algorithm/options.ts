@@ -1,0 +1,22 @@
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+
+export const options = defineOptions({
+  interval: {
+    title: 'Interval',
+    hint: 'How long S1 rests between two rounds.',
+    fallback: 100 * MS,
+  },
+  timeout: {
+    title: 'Timeout',
+    hint: 'How long S1 waits for answers in each round.',
+    fallback: 60 * MS,
+    formerly: 'patience',
+  },
+  plausible: {
+    title: 'Plausible range',
+    hint: 'S1 rejects a time that is further than this from its own clock.',
+    fallback: 10_000 * MS,
+  },
+});
+
+export type TimeInput = ProcessInput<OptionsOf<typeof options>>;

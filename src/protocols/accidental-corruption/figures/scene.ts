@@ -1,0 +1,120 @@
+/** The servers and the times that they sent. Of the three tests only the one that catches an answer is shown. */
+import { roundedLength, timeText } from '../../../core/base/words.ts';
+import type { EventId, ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, type Group, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import { checksumOf, payloadAt, type Time, toldText } from '../algorithm/messages.ts';
+import { type Answer, lastRound, type Round } from '../story/readings.ts';
+
+/** The bits of a time that are shown, worth 4 s down to 66 ms. */
+const BITS = [22, 21, 20, 19, 18, 17, 16];
+/** Hex digits of a checksum that are shown. */
+const DIGITS = 4;
+/** An accepted time that is further from true time is called wrong, µs. */
+const WRONG = 300_000;
+const NOTES: Partial<Record<Answer['verdict'], string>> = {
+  outvoted: 'outvoted',
+  range: 'impossible',
+  unused: 'ignored',
+};
+
+export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
+  const [asker = '', ...servers] = scenario.processes;
+  const round = lastRound(trace);
+  const flipping = scenario.faults.flatMap((fault) =>
+    fault.kind === 'corrupt' && fault.behaviour === 'flip-bit' ? [fault.process] : [],
+  );
+  const watched = servers.find((id) => flipping.includes(id));
+  // A checksum needs no other server.
+  const idle =
+    round.accepted === undefined && [...round.answers.values()].some(({ verdict }) => verdict === 'checksum');
+  const isSkewed = (id: ProcessId) => Number(scenario.faults.some((one) => one.kind === 'skew' && one.process === id));
+  // Wrong clocks come first, so that one frame holds the servers that agree.
+  const others = servers.filter((id) => id !== watched).sort((a, b) => isSkewed(b) - isSkewed(a));
+  return {
+    layout: { rows: [watched === undefined ? [asker] : [watched, asker], others] },
+    cards: cardsOf(world, ({ id }) =>
+      id === asker ? askerCard(round, watched) : { ...serverCard(round.answers.get(id), id === watched), idle },
+    ),
+    groups: majority(round, servers.length),
+  };
+}
+
+export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
+  const answer = payloadAt('Time', trace, send);
+  return answer && answer.checksum !== checksumOf(answer.round, answer.time) ? 'one bit flips' : undefined;
+}
+
+function serverCard(answer: Answer | undefined, showsBits: boolean): Card {
+  const note = answer && NOTES[answer.verdict];
+  const rows: readonly Row[] = showsBits
+    ? [
+        { label: 'says', value: answer && toldText(answer.sent) },
+        { label: 'in binary (part)', cells: bitCells(answer, 'sent') },
+        { label: 'checksum', value: answer?.message.checksum.slice(-DIGITS) },
+      ]
+    : [{ label: 'says', value: answer && toldText(answer.message.time) }];
+  return { role: '', tone: note === undefined || answer?.verdict === 'unused' ? 'neutral' : 'fault', rows, note };
+}
+
+/** `watched`: the server whose bits are flipped. */
+function askerCard({ answers, accepted }: Round, watched: ProcessId | undefined): Card {
+  const sent = answers.get(watched ?? '');
+  const answer = sent?.verdict === 'under way' ? undefined : sent;
+  const note = noteOf(answers, accepted);
+  const accepts: Row = { label: 'accepts', value: accepted && timeText(accepted.time) };
+  const received: readonly Row[] = [
+    { label: 'reads', value: answer && toldText(answer.message.time) },
+    { label: 'in binary (part)', cells: bitCells(answer, 'received') },
+    {
+      label: 'checksum',
+      value: answer && checksumsOf(answer.message),
+    },
+  ];
+  return {
+    role: '',
+    tone: accepted === null || isWrong(accepted) ? 'fault' : 'following',
+    rows: watched === undefined ? [accepts] : [...received, accepts],
+    note,
+  };
+}
+
+function checksumsOf({ round, time, checksum }: Time): string {
+  const computed = checksumOf(round, time);
+  return `${computed.slice(-DIGITS)} ${checksum === computed ? '=' : '≠'} ${checksum.slice(-DIGITS)}`;
+}
+
+function isWrong(accepted: Round['accepted']): boolean {
+  return Math.abs(accepted?.error ?? 0) > WRONG;
+}
+
+function noteOf(answers: Round['answers'], accepted: Round['accepted']): string | undefined {
+  if (accepted === null) return 'no majority: accepts no time';
+  if (accepted !== undefined && isWrong(accepted)) return `${roundedLength(Math.abs(accepted.error))} wrong`;
+  const [server] = [...answers].find(([, { verdict }]) => verdict === 'checksum') ?? [];
+  if (server !== undefined) return `recomputed checksum differs: ignores ${server}`;
+  const [implausible] = [...answers].find(([, { verdict }]) => verdict === 'range') ?? [];
+  return implausible && `too far from its own clock: rejects ${implausible}`;
+}
+
+/** The first bit that differs between what was sent and what was received has a cell of its own. */
+function bitCells(answer: Answer | undefined, side: 'sent' | 'received'): readonly Cell[] {
+  if (answer === undefined) return [];
+  // Without bitwise operators, which know 32 bits only.
+  const bitsOf = (time: number) => BITS.map((bit) => Math.floor(Math.abs(time) / 2 ** bit) % 2).join('');
+  const both = { sent: bitsOf(answer.sent), received: bitsOf(answer.message.time) };
+  const [text, flipped] = [both[side], [...both.sent].findIndex((bit, place) => bit !== both.received[place])];
+  if (flipped < 0) return [{ text }];
+  return [
+    { text: text.slice(0, flipped) },
+    { text: text[flipped], color: side === 'sent' ? 'blue' : 'red', style: 'solid' },
+    { text: text.slice(flipped + 1) },
+  ];
+}
+
+/** Shown only where it outvotes somebody. */
+function majority({ answers }: Round, servers: number): readonly Group[] {
+  const those = (wanted: Answer['verdict']) =>
+    [...answers].flatMap(([id, { verdict }]) => (verdict === wanted ? [id] : []));
+  const of = those('agrees');
+  return those('outvoted').length === 0 ? [] : [{ of, label: `${of.length} of ${servers} agree`, tone: 'leading' }];
+}

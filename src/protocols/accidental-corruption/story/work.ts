@@ -1,0 +1,69 @@
+/** The client is there to learn the time, round after round. */
+
+import { count, timeText } from '../../../core/base/words.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  type Scenario,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import { countMeasure, harmMeasure, retriedJobs, runningWork } from '../../common/upkeep.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { timeProcess } from '../algorithm/process.ts';
+import { isOutOfBound } from '../claims/claims.ts';
+
+export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
+  const [client = ''] = scenario.processes;
+  const asks = eventsOfKind(trace, 'timer').filter((id) => trace.word(id) === 'interval');
+  const jobs = retriedJobs(world, trace, client, asks, trace.steps('accept'));
+  const times: Work = {
+    id: 'times',
+    isOngoing: true,
+    jobs,
+    wait: 'The longest wait for a time',
+    tell: ({ waiting, done }) =>
+      waiting > 0
+        ? `${client} has got no time since it asked at ${timeText(jobs.at(-1)?.from ?? 0)}.`
+        : `${client} accepted a time in ${count(done, 'round')}.`,
+  };
+  return [times, runningWork(world, [client], 'Nobody asks for the time any more.')];
+}
+
+export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
+  const accepted = stepsIn('accept', trace);
+  return [
+    harmMeasure('The number of wrong times accepted', accepted.filter(isOutOfBound).length),
+    countMeasure('The number of rounds with an accepted time', accepted.length),
+    countMeasure('The number of answers filtered out', trace.steps('reject').length + trace.steps('outvote').length),
+    countMeasure('The number of answers used', accepted.flatMap(({ detail }) => detail.servers).length),
+  ];
+}
+
+export function whyUndecided(answers: number, { processes }: Scenario): string {
+  const servers = processes.length - 1;
+  if (answers === 0) return 'No valid answer came in time.';
+  const valid = `${answers} of ${servers} servers gave a valid answer in time`;
+  return 2 * answers <= servers
+    ? `Only ${valid}, which is not a majority.`
+    : `${valid}, but fewer than ${Math.floor(servers / 2) + 1} agreed.`;
+}
+
+export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
+  const { servers = [], offers = [], isCollecting } = stateIn(timeProcess, world, process) ?? {};
+  const [failed] = stepsIn('undecided', trace, { process, latest: 1 });
+  if (failed !== undefined && trace.steps('accept', failed.id).length === 0)
+    return {
+      text: `The round that ended at ${timeText(failed.at)} failed. ${whyUndecided(failed.detail.answers, scenario)}`,
+      needs: servers,
+    };
+  const text = `${process} has ${count(offers.length, 'valid answer')}, and decides when its timeout ends.`;
+  return isCollecting
+    ? { text, needs: servers.filter((id) => !offers.some(({ server }) => server === id)) }
+    : undefined;
+}

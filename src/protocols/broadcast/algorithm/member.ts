@@ -1,0 +1,197 @@
+/**
+ * A member of the group, in two layers. The lower one makes a broadcast reliable by relaying it (eager reliable
+ * broadcast). The upper one holds a message back until its turn has come. Total order uses a fixed sequencer.
+ */
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
+import { PersistentVector } from '../../../core/base/persistent-vector.ts';
+import {
+  drawWithin,
+  type Effect,
+  MS,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  startTimer,
+} from '../../../core/sim/define.ts';
+import { lineFor, type Wish } from './chat.ts';
+import { idOf, type Line, type Named, type Post, type Received, send, step } from './messages.ts';
+import type { BroadcastInput } from './options.ts';
+
+export interface Member {
+  readonly setup: Pick<BroadcastInput, 'id' | 'processes' | 'seed' | 'options' | 'flaws'>;
+  /** The number of its own broadcasts. */
+  readonly sent: number;
+  /** The ids of the messages that it has received, to recognize further copies. */
+  readonly received: PersistentMap<true>;
+  /** The hold-back queue, in the order of arrival. */
+  readonly queue: readonly Post[];
+  /** How many messages of each member it has delivered. */
+  readonly delivered: readonly number[];
+  /** What it has delivered, in order. */
+  readonly chat: PersistentVector<Post>;
+  readonly wishes: Readonly<Record<Wish, number>>;
+  /** How many lines it has said by itself. */
+  readonly chattered: number;
+  /** The replies that it is typing. */
+  readonly drafts: readonly Line[];
+}
+
+type Next = Reaction<Member>;
+type MemberEvent =
+  | Received
+  | { readonly type: Wish | 'reply' | 'chatter' }
+  | { readonly type: 'broadcast'; readonly text?: string };
+
+/** The time between two lines that a member says by itself. */
+const PAUSE = [50 * MS, 800 * MS] as const;
+
+export const member = reducer<Member, MemberEvent>({
+  id: 'member',
+  create: ({ id, processes, seed, options, flaws }: BroadcastInput) => ({
+    setup: { id, processes, seed, options, flaws },
+    sent: 0,
+    received: PersistentMap.empty(),
+    queue: [],
+    delivered: processes.map(() => 0),
+    chat: PersistentVector.empty(),
+    wishes: { ask: 0, suggest: 0 },
+    chattered: 0,
+    drafts: [],
+  }),
+  start: (state) => [state, pause(state)],
+  on: {
+    chatter,
+    ask: (state) => speak(state, 'ask'),
+    suggest: (state) => speak(state, 'suggest'),
+    broadcast: (state, { text = nextName(state) }) => broadcast(state, { text }),
+    reply,
+    Post: receive,
+    Relay: receive,
+    Submit: (state, { payload }) => sequence(state, payload),
+  },
+});
+
+export function isSequencer({ setup }: Member): boolean {
+  return setup.options.order === 'total' && setup.id === setup.processes[0];
+}
+
+/** The message that must be delivered before `post`, in words; undefined if its turn has come. */
+export function awaitedBy({ setup, delivered, chat }: Member, post: Post): string | undefined {
+  const { processes, options } = setup;
+  if (post.position !== undefined) return post.position > chat.length + 1 ? `#${chat.length + 1}` : undefined;
+  const fromSender = (id: ProcessId) => (options.order === 'fifo' && id === post.sender ? post.number - 1 : 0);
+  const needs = post.needs ? shiftOwnEntry(setup, post.needs, post.sender, -1) : processes.map(fromSender);
+  const place = needs.findIndex((needed, index) => needed > (delivered[index] ?? 0));
+  return place < 0 ? undefined : `message ${(delivered[place] ?? 0) + 1} of ${processes[place]}`;
+}
+
+/** The two conventions differ only in the sender's entry: Birman, Schiper and Stephenson increment it before sending. */
+function shiftOwnEntry(
+  { options, processes }: Member['setup'],
+  vector: readonly number[],
+  sender: ProcessId,
+  by: 1 | -1,
+): readonly number[] {
+  if (options.vectors === 'kleppmann') return vector;
+  return vector.map((count, index) => (processes[index] === sender ? count + by : count));
+}
+
+/** For a message without a name: `b1` is the first broadcast of the second member. */
+function nextName({ setup, sent }: Member): string {
+  return `${String.fromCharCode('a'.charCodeAt(0) + setup.processes.indexOf(setup.id))}${sent + 1}`;
+}
+
+function speak(state: Member, wish: Wish): Next {
+  const { setup, wishes } = state;
+  const line = lineFor(wish, setup.processes.indexOf(setup.id), setup.processes.length, wishes[wish]);
+  return broadcast({ ...state, wishes: { ...wishes, [wish]: wishes[wish] + 1 } }, line);
+}
+
+function chatter(before: Member): Next {
+  const { id, seed } = before.setup;
+  const state = { ...before, chattered: before.chattered + 1 };
+  const wish = drawWithin(seed, `${id}/wish/${state.chattered}`, [0, 1]) === 0 ? 'ask' : 'suggest';
+  return after(pause(state), speak(state, wish));
+}
+
+function pause({ setup: { id, seed, options }, chattered }: Member): readonly Effect[] {
+  return chattered < options.chatter
+    ? [startTimer('chatter', drawWithin(seed, `${id}/pause/${chattered}`, PAUSE))]
+    : [];
+}
+
+function reply(state: Member): Next {
+  const [line, ...drafts] = state.drafts;
+  if (line === undefined) return [state, []];
+  return after(drafts.length > 0 ? [typing(state)] : [], broadcast({ ...state, drafts }, line));
+}
+
+function broadcast(before: Member, line: Line): Next {
+  const { id, processes, options, flaws } = before.setup;
+  const state = { ...before, sent: before.sent + 1 };
+  const plain: Post = { ...line, sender: id, number: state.sent };
+  const post =
+    options.order === 'causal' ? { ...plain, needs: shiftOwnEntry(state.setup, state.delivered, id, 1) } : plain;
+  const told = step('broadcast', named(post));
+  if (options.order !== 'total') return after([told, ...toOthers(state, 'Post', post)], accept(state, post));
+  if (isSequencer(state)) return after([told], sequence(state, post));
+  const submitted = [told, send(processes[0] ?? id, 'Submit', post)];
+  return after(submitted, flaws.includes('own-message-first') ? accept(state, post) : [state, []]);
+}
+
+/** The order in which messages reach the sequencer becomes the order of all. */
+function sequence(state: Member, submitted: Post): Next {
+  if (state.received.get(idOf(submitted))) return [state, []];
+  const post = { ...submitted, position: state.chat.length + 1 };
+  return after(toOthers(state, 'Post', post), accept(state, post));
+}
+
+/** The first copy is relayed, even if it must wait: the sender may have crashed before it reached everybody. */
+function receive(state: Member, { payload: post }: Received): Next {
+  const { options, flaws } = state.setup;
+  if (state.received.get(idOf(post))) return flaws.includes('deliver-every-copy') ? deliver(state, post) : [state, []];
+  const relays = options.relay && options.order !== 'best-effort' && !flaws.includes('no-relay');
+  return after(relays ? toOthers(state, 'Relay', post) : [], accept(state, post));
+}
+
+function accept(before: Member, post: Post): Next {
+  const state = { ...before, received: before.received.set(idOf(post), true) };
+  const awaited = state.setup.flaws.includes('deliver-at-once') ? undefined : awaitedBy(state, post);
+  if (awaited === undefined) return release(deliver(state, post));
+  return [{ ...state, queue: [...state.queue, post] }, [step('hold', { ...named(post), awaited })]];
+}
+
+/** One delivery can end the wait of others. */
+function release([state, effects]: Next): Next {
+  const post = state.queue.find((held) => awaitedBy(state, held) === undefined);
+  if (post === undefined) return [state, effects];
+  return release(after(effects, deliver({ ...state, queue: state.queue.filter((held) => held !== post) }, post)));
+}
+
+/** Hands the message to the chat. A question is answered by the member after its sender. */
+function deliver(state: Member, post: Post): Next {
+  const { id, processes } = state.setup;
+  const place = processes.indexOf(post.sender);
+  const delivered = state.delivered.map((count, index) => (index === place ? count + 1 : count));
+  const next = { ...state, delivered, chat: state.chat.push(post) };
+  const told = step('deliver', named(post));
+  if (post.expects === undefined || processes[(place + 1) % processes.length] !== id) return [next, [told]];
+  const drafts = [...state.drafts, { text: post.expects, replyTo: idOf(post) }];
+  return [{ ...next, drafts }, drafts.length === 1 ? [told, typing(state)] : [told]];
+}
+
+function toOthers({ setup }: Member, type: 'Post' | 'Relay', post: Post): readonly Effect[] {
+  return setup.processes.filter((to) => to !== setup.id).map((to) => send(to, type, post));
+}
+
+function typing({ setup }: Member): Effect {
+  return startTimer('reply', setup.options.typing);
+}
+
+function named(post: Post): Named {
+  return { id: idOf(post), text: post.text };
+}
+
+function after(earlier: readonly Effect[], [state, effects]: Next): Next {
+  return [state, [...earlier, ...effects]];
+}

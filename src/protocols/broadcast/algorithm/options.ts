@@ -1,0 +1,82 @@
+/** What a scenario can choose: the order of delivery, and rules to leave out. */
+import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+
+export const KLEPPMANN = 'Kleppmann: Distributed Systems, lecture notes, “Broadcast”';
+
+export const options = defineOptions({
+  order: {
+    title: 'Order',
+    hint: 'Best-effort sends once to each member. Reliable also relays. FIFO, causal and total add a hold-back queue to that. For total order the first member is the sequencer.',
+    fallback: 'causal',
+    choices: ['best-effort', 'reliable', 'fifo', 'causal', 'total'],
+  },
+  relay: {
+    title: 'Relay',
+    hint: 'A member sends each new message on to all others, except with best-effort. Without relays a message takes only the direct link, as in most exercises, and agreement is not promised.',
+    fallback: true,
+  },
+  vectors: {
+    title: 'Vectors',
+    hint: 'In causal order, a vector counts the messages that the sender has delivered. Kleppmann’s notes leave the message itself out, so the first carries [0,0,0]. Birman, Schiper and Stephenson count it: [1,0,0].',
+    fallback: 'kleppmann',
+    choices: ['kleppmann', 'birman'],
+    needs: { option: 'order', values: ['causal'] },
+  },
+  chatter: {
+    kind: 'integer',
+    title: 'Random lines',
+    hint: 'How many questions and suggestions each member makes by itself, at random times. With 0 it says only what you press.',
+    fallback: 2,
+    min: 0,
+    max: 20,
+    perProcess: true,
+  },
+  typing: {
+    title: 'Time to reply',
+    hint: 'Each member replies to the questions of the member before it, this long after it has delivered one.',
+    fallback: 20 * MS,
+    perProcess: true,
+  },
+});
+
+export type BroadcastInput = ProcessInput<OptionsOf<typeof options>>;
+export type Order = BroadcastInput['options']['order'];
+
+export const ORDER_TITLES: Readonly<Record<Order, string>> = {
+  'best-effort': 'best-effort broadcast',
+  reliable: 'reliable broadcast',
+  fifo: 'FIFO broadcast',
+  causal: 'causal broadcast',
+  total: 'total order broadcast',
+};
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-relay',
+    title: 'No relay',
+    rule: 'A member that receives a message for the first time sends it on to all others.',
+    source: KLEPPMANN,
+    breaks: ['agreement'],
+  },
+  {
+    id: 'deliver-at-once',
+    title: 'Deliver at once',
+    rule: 'A member holds a message back until it has delivered all that must come before it.',
+    source: KLEPPMANN,
+    breaks: ['fifo-order', 'causal-order', 'total-order'],
+  },
+  {
+    id: 'own-message-first',
+    title: 'The sender does not wait',
+    rule: 'In total order, even the sender waits for the sequencer’s number.',
+    source: KLEPPMANN,
+    breaks: ['total-order'],
+  },
+  {
+    id: 'deliver-every-copy',
+    title: 'Deliver every copy',
+    rule: 'A member ignores a message that it has received before.',
+    source: KLEPPMANN,
+    breaks: ['delivered-once'],
+  },
+]);

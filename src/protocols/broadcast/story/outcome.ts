@@ -1,0 +1,108 @@
+/** How a chat ends. */
+import { count } from '../../../core/base/words.ts';
+import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../../core/sim/define.ts';
+import { type Member, member } from '../algorithm/member.ts';
+import { idOf, lacksQuestion, type Post, stepsIn } from '../algorithm/messages.ts';
+import { ORDER_TITLES, type Order } from '../algorithm/options.ts';
+import { deliveriesIn, orderNotes } from './deliveries.ts';
+
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const members = statesIn(member, world);
+  if (run.trace.steps('broadcast').length === 0) return { result: 'open', text: 'Nobody has broadcast a message.' };
+  const found = [
+    ...members.map((state) => forgotten(state, run)),
+    ...members.map(misread),
+    ...members.flatMap((first, place) => members.slice(place + 1).map((other) => differing(first, other, run))),
+    missing(world, run),
+  ];
+  const survivors = members.filter((_, lane) => world.processes[lane]?.status !== 'crashed');
+  return found.find(Boolean) ?? { result: 'fine', text: tellAgreement(survivors, members.length) };
+}
+
+function tellAgreement([first, ...others]: readonly Member[], all: number): string {
+  if (!first?.chat.length)
+    return 'No surviving member has read a message. A crashed sender’s message may reach nobody.';
+  if (others.length === 0)
+    return `Only ${first.setup.id} is left, and has read ${count(first.chat.length, 'message')}.`;
+  return `All ${others.length + 1 < all ? 'surviving ' : ''}members have read the same messages in the same order.`;
+}
+
+function forgotten({ setup: { id }, chat }: Member, { trace }: EndedRun): OutcomeTelling | undefined {
+  const lost = stepsIn('deliver', trace, { process: id }).length - chat.length;
+  return lost > 0
+    ? { result: 'harm', text: `The disk of ${id} was lost, and with it ${count(lost, 'message')} of the chat.` }
+    : undefined;
+}
+
+function harm({ setup }: Member, text: string, allowedBy: readonly Order[]): OutcomeTelling {
+  const { order } = setup.options;
+  return {
+    result: 'harm',
+    text: allowedBy.includes(order) ? `${text} That is allowed in ${ORDER_TITLES[order]}.` : text,
+  };
+}
+
+export function misread(state: Member): OutcomeTelling | undefined {
+  const who = state.setup.id;
+  const chat = state.chat.slice(0);
+  for (const [place, post] of chat.entries()) {
+    const earlier = chat.slice(0, place).find(({ sender, number }) => sender === post.sender && number >= post.number);
+    if (earlier?.number === post.number) return harm(state, `${who} read "${post.text}" more than once.`, []);
+    if (earlier)
+      return harm(state, `${who} read "${earlier.text}" before "${post.text}", which ${post.sender} sent first.`, [
+        'best-effort',
+        'reliable',
+        'total',
+      ]);
+    if (lacksQuestion(chat, place))
+      return harm(
+        state,
+        `${who} read the reply "${post.text}" ${chat.some((one) => idOf(one) === post.replyTo) ? 'before' : 'without'} its question.`,
+        ['best-effort', 'reliable', 'fifo'],
+      );
+  }
+  return undefined;
+}
+
+/** The account tells a missing delivery, unless it breaks a claim. */
+function missing(world: World, { trace, verdicts, scenario }: EndedRun): OutcomeTelling | undefined {
+  const due = deliveriesIn(world, trace).find(({ until }) => until === undefined);
+  if (due === undefined) return undefined;
+  const { reader, text, isRead } = due;
+  return {
+    result: verdicts.some(({ holds }) => holds === false) ? 'harm' : 'open',
+    text: `${reader} has not read "${text}"${isRead ? ', although another member has' : ''}.${isRead && scenario.flaws.includes('no-relay') ? ' The direct copy did not arrive, and nobody relays the message.' : ''}`,
+    phrases: { fault: `${reader} has not read` },
+    isKey: true,
+    focus: {
+      missing: { type: isRead ? 'Post' : 'Submit', to: isRead ? reader : trace.lanes },
+      also: isRead ? [{ type: 'Post', where: (post: Post) => idOf(post) === due.id }] : [],
+    },
+  };
+}
+
+/** Compares the order of the messages that both have read. */
+function differing(first: Member, other: Member, { trace }: EndedRun): OutcomeTelling | undefined {
+  const shared = (one: Member, peer: Member) => {
+    const known = new Set(peer.chat.slice(0).map(idOf));
+    return one.chat.slice(0).filter((post) => known.delete(idOf(post)));
+  };
+  const ours = shared(first, other);
+  const theirs = shared(other, first);
+  const ids = theirs.map(idOf);
+  const place = ours.findIndex((post, index) => idOf(post) !== ids[index]);
+  if (place < 0) return undefined;
+  const posts = [ours, theirs].flatMap((chat) => chat[place] ?? []);
+  const settled = `${first.setup.id} delivered "${ours[place]?.text}" before "${theirs[place]?.text}"`;
+  const fault = `${other.setup.id} the other way round`;
+  const to = [first.setup.id, other.setup.id];
+  return {
+    ...harm(first, `${settled}, and ${fault}.`, ['best-effort', 'reliable', 'fifo', 'causal']),
+    isKey: true,
+    phrases: { settled, fault },
+    focus: {
+      also: posts.map((post) => ({ type: 'Post', to, where: (one: Post) => idOf(one) === idOf(post) })),
+      notes: orderNotes(trace, first.setup.id, other.setup.id, posts),
+    },
+  };
+}

@@ -1,0 +1,44 @@
+/** A band for each round, and one for the deadline at which the generals decide. */
+
+import type { RunSoFar, Scenario, Trace, TraceEvent, World } from '../../../core/sim/define.ts';
+import type { Badge, PhaseReader, Scene } from '../../../draw/scene/parts.ts';
+import { messageOf, stepOf } from '../algorithm/messages.ts';
+import { traitorsIn } from '../story/lies.ts';
+import { reportKey, reportsOf } from '../story/reports.ts';
+import { scene } from './scene.ts';
+
+const ROUNDS = ['orders', 'reports', 'reports of reports'];
+
+export function phasesScene(world: World, run: RunSoFar): Scene {
+  return { ...scene(world, run), phases: { bands } };
+}
+
+function bands(scenario: Scenario, trace: Trace): PhaseReader {
+  let reports: ReturnType<typeof reportsOf> | undefined;
+  return {
+    usual: ROUNDS,
+    phaseOf(send) {
+      const report = messageOf(send)?.payload;
+      if (report === undefined) return undefined;
+      reports ??= reportsOf(trace, trace.length);
+      const { path, value } = report;
+      const round = path.length;
+      return {
+        title: ROUNDS[round - 1] ?? 'more reports',
+        says: [value, `I heard ${value}`][round - 1] ?? 'this is what they told me',
+        round,
+        part: `Round ${round}`,
+        isBad: reports.get(reportKey(path, send.to))?.isLie,
+      };
+    },
+    badgeOf: (event) => badgeOf(event, scenario),
+  };
+}
+
+function badgeOf(event: TraceEvent, scenario: Scenario): Badge | undefined {
+  const step = stepOf(event);
+  if (step?.name === 'late') return { text: 'too late', tone: 'fault' };
+  if (step?.name === 'refuse') return { text: 'rejects', tone: 'fault' };
+  if (step?.name !== 'decide' || traitorsIn(scenario, step.at).has(step.process)) return undefined;
+  return { text: `${step.detail.value}s`, tone: 'settled', title: 'time is up' };
+}

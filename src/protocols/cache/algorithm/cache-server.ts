@@ -1,0 +1,112 @@
+/** The cache keeps values and leases in memory only, and never asks the database (Nishtala et al. 2013, §2, §3.2.1). */
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
+import {
+  cancelTimer,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  startTimer,
+  stateIn,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import { CACHE } from './cast.ts';
+import { type CacheEvent, type Entry, type Of, send, step, type Value } from './messages.ts';
+import type { CacheInput, Settings } from './options.ts';
+
+export interface CacheServer extends Settings {
+  readonly entries: PersistentMap<Entry>;
+  readonly incarnation: number;
+  readonly leasesGiven: number;
+}
+
+type Expiry = { readonly type: 'expiry'; readonly key: string };
+
+export const EMPTY: Entry = { kind: 'empty' };
+
+export const cacheServer = reducer<CacheServer, CacheEvent | Expiry>({
+  id: 'cache',
+  create: ({ options, flaws, incarnation }: CacheInput) => ({
+    options,
+    flaws,
+    incarnation,
+    entries: PersistentMap.empty(),
+    leasesGiven: 0,
+  }),
+  on: { Get: handleGet, Set: handleSet, Delete: handleDelete, Overwrite: handleOverwrite, expiry: expire },
+});
+
+/** undefined while the cache is down, because its last state is lost. */
+export function cacheIn(world: World): CacheServer | undefined {
+  return withStatus(world, 'crashed', [CACHE]).length > 0 ? undefined : stateIn(cacheServer, world, CACHE);
+}
+
+export function entryOf(state: CacheServer | undefined, key: string): Entry {
+  return state?.entries.get(key) ?? EMPTY;
+}
+
+/** §3.2.1: the first reader that misses gets a lease, and the others wait. */
+function handleGet(state: CacheServer, { from, payload }: Of<'Get'>): Reaction<CacheServer> {
+  const { key } = payload;
+  const entry = entryOf(state, key);
+  if (entry.kind === 'value') return [state, [send(from, 'Hit', { ...payload, value: entry.value })]];
+  if (entry.kind === 'lease')
+    return [
+      state,
+      [step('defer', { key, by: from, token: entry.token, holder: entry.holder }), send(from, 'Wait', payload)],
+    ];
+  if (state.flaws.includes('no-lease')) return [state, [send(from, 'Miss', { ...payload, token: null })]];
+  const leasesGiven = state.leasesGiven + 1;
+  // A set from before a restart must not match a new lease.
+  const token = `${state.incarnation}/${leasesGiven}`;
+  return [
+    { ...state, leasesGiven, entries: state.entries.set(key, { kind: 'lease', token, holder: from }) },
+    [
+      step('lease', { key, token, holder: from }),
+      startTimer('expiry', state.options.leaseTime, { key }, key),
+      send(from, 'Miss', { ...payload, token }),
+    ],
+  ];
+}
+
+/** §3.2.1: a set needs the token of the key's current lease. */
+function handleSet(state: CacheServer, { from, payload }: Of<'Set'>): Reaction<CacheServer> {
+  const entry = entryOf(state, payload.key);
+  const hasLease = entry.kind === 'lease' && entry.token === payload.token;
+  if (hasLease || state.flaws.includes('no-lease')) return store(state, payload.key, payload.value, from);
+  return [state, [step('refuse', { ...payload, by: from })]];
+}
+
+/** §3.2.1: a delete also cancels the key's lease. */
+function handleDelete(state: CacheServer, { from, payload }: Of<'Delete'>): Reaction<CacheServer> {
+  const { key } = payload;
+  return [
+    { ...state, entries: state.entries.delete(key) },
+    [
+      step('delete', { ...payload, by: from, old: entryOf(state, key) }),
+      cancelTimer('expiry', key),
+      send(from, 'Ack', payload),
+    ],
+  ];
+}
+
+function handleOverwrite(state: CacheServer, { from, payload }: Of<'Overwrite'>): Reaction<CacheServer> {
+  const { key, value, request } = payload;
+  const [next, effects] = store(state, key, value, from);
+  return [next, [...effects, send(from, 'Ack', { key, request })]];
+}
+
+function store(state: CacheServer, key: string, value: Value, by: ProcessId): Reaction<CacheServer> {
+  const { ttl } = state.options;
+  return [
+    { ...state, entries: state.entries.set(key, { kind: 'value', value }) },
+    [
+      step('store', { key, value, by, old: entryOf(state, key) }),
+      ttl > 0 ? startTimer('expiry', ttl, { key }, key) : cancelTimer('expiry', key),
+    ],
+  ];
+}
+
+function expire(state: CacheServer, { key }: Expiry): Reaction<CacheServer> {
+  return [{ ...state, entries: state.entries.delete(key) }, [step('expire', { key, old: entryOf(state, key) })]];
+}

@@ -1,0 +1,73 @@
+/** What a scenario can choose: options, and rules to leave out. */
+import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+
+export const PAPER = 'Nishtala et al. 2013';
+
+export const options = defineOptions({
+  databaseDeletes: {
+    title: 'The database sends deletes',
+    hint: 'Whether the database also deletes each written key from the cache, in case the writer fails to.',
+    fallback: true,
+  },
+  deleteInterval: {
+    title: 'Delete interval',
+    hint: 'How long the database collects deletes before it sends them, and waits before it repeats them.',
+    fallback: 200 * MS,
+  },
+  leaseTime: {
+    title: 'Lease time',
+    hint: 'How long the cache waits for a set before another reader can get the lease.',
+    fallback: 300 * MS,
+  },
+  retryDelay: {
+    title: 'Retry delay',
+    hint: 'How long a reader that was told to wait does so, before it asks the cache again.',
+    fallback: 50 * MS,
+  },
+  ttl: {
+    title: 'Time to live',
+    hint: 'How long the cache keeps a value. With 0, values never expire.',
+    fallback: 0,
+    min: 0,
+  },
+  requestTimeout: {
+    title: 'Request timeout',
+    hint: 'How long a client waits before it goes on without the cache, or asks the database again.',
+    fallback: 200 * MS,
+  },
+  maxTries: {
+    kind: 'integer',
+    title: 'Tries',
+    hint: 'How often a client asks a silent database, or a cache that tells it to wait.',
+    fallback: 10,
+    min: 1,
+    max: 1000,
+  },
+});
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-lease',
+    title: 'No leases',
+    rule: 'A reader may fill the cache only with a lease, a permission that any delete cancels.',
+    source: `${PAPER}, §3.2.1`,
+    breaks: ['no-stale-fill', 'cache-converges'],
+  },
+  {
+    id: 'set-on-write',
+    title: 'Writers set the cache',
+    rule: 'A writer deletes the cached value, and does not set the new one.',
+    source: `${PAPER}, §2`,
+    breaks: ['cache-converges', 'no-stale-fill'],
+  },
+  {
+    id: 'delete-before-commit',
+    title: 'Writers delete first',
+    rule: 'A writer changes the database first, and then deletes the cached value.',
+    source: `${PAPER}, §2, figure 1`,
+    breaks: ['cache-converges'],
+  },
+]);
+
+export type CacheInput = ProcessInput<OptionsOf<typeof options>>;
+export type Settings = Pick<CacheInput, 'options' | 'flaws'>;

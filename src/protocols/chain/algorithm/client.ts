@@ -1,0 +1,56 @@
+/** A client of the chain: writes go to the head, reads to the tail (with CRAQ to any server). */
+
+import type { ClientState, Effect, OperationInput, ProcessId, RuleChanges } from '../../../core/sim/define.ts';
+import { retryingClient } from '../../../core/sim/define.ts';
+import { type Configuration, chainOf, headOf, isController, UNCONFIGURED } from './configuration.ts';
+import { type messages, send } from './messages.ts';
+import { servesReads } from './reads.ts';
+
+interface Memory {
+  /** Its place among the clients: they are spread over the chain. */
+  readonly number: number;
+  /** The latest chain that it was told. */
+  readonly configuration: Configuration;
+  readonly rules: RuleChanges;
+}
+type Client = ClientState<Memory>;
+
+export function chainClient(readsAnywhere: boolean) {
+  const isNews = (configuration: Configuration, { memory }: Client) => configuration.epoch > memory.configuration.epoch;
+  const learn = (client: Client, configuration: Configuration) =>
+    isNews(configuration, client) ? { ...client.memory, configuration } : client.memory;
+  return retryingClient<Memory, typeof messages>({
+    memory: ({ id, clients, rules }) => ({ number: clients.indexOf(id), configuration: UNCONFIGURED, rules }),
+    ask: (client, operation) => ask(client, operation, readsAnywhere),
+    replies: {
+      Reply: {
+        isAnswer: ({ done }) => done,
+        redirects: (reply, client) => !reply.done && isNews(reply.configuration, client),
+        learn: (client, reply) => (reply.done ? client.memory : learn(client, reply.configuration)),
+        result: (reply) => (reply.done ? reply.result : null),
+      },
+      // The control plane tells of a new chain: what is under way is asked of whom it names.
+      Configure: { redirects: isNews, learn },
+    },
+  });
+}
+
+/** A client that was told nothing asks the control plane first; so does one without an answer: the chain may have changed. */
+function ask(client: Client, operation: OperationInput, readsAnywhere: boolean): readonly Effect[] {
+  const { id, request, servers, tries, redirects, memory } = client;
+  const { op, key, value = null, expected = null } = operation;
+  const target = op === 'read' ? readerIn(client, readsAnywhere) : headOf(memory.configuration);
+  const locate = () => servers.filter(isController).map((controller) => send(controller, 'Locate', {}));
+  if (target === undefined) return locate();
+  const asked = send(target, 'Request', { op, key, value, expected, client: id, request });
+  return tries > 1 && redirects === 0 ? [asked, ...locate()] : [asked];
+}
+
+/** Reads go round the servers that take them; a retry goes to the next one. */
+function readerIn({ memory, request, tries }: Client, readsAnywhere: boolean): ProcessId | undefined {
+  const chain = chainOf(memory.configuration);
+  const readers = chain.filter(
+    (_, index) => readsAnywhere || servesReads(memory.rules, { position: index + 1, servers: chain.length }),
+  );
+  return readers[(memory.number + request + tries) % readers.length];
+}

@@ -1,0 +1,76 @@
+/** The two algorithms as the page lists them, with the usual mistakes in each rule. */
+import { offer, section } from '../../../core/sim/define.ts';
+import { isTimedOut, joinPosition, storesFirst } from './control.ts';
+import { answerVersion, hasLease, isCaughtUp, isClean, readVersion, servesReads } from './reads.ts';
+import { commits, getsMissing, isCurrentEpoch, isInOrder, isNewRequest, resends, waitsForCommit } from './updates.ts';
+
+const writes = [
+  section(
+    'When the head gets a write',
+    offer(isNewRequest, { leftOut: 'true' }),
+    'If so, the head makes it an update with the next sequence number, stores it and passes it on.',
+    offer(waitsForCommit, { leftOut: 'false' }),
+  ),
+  section(
+    'When an update arrives',
+    offer(isCurrentEpoch, { leftOut: 'true' }),
+    offer(isInOrder, { leftOut: 'true' }),
+    'If both hold, the server stores it as dirty and passes it on. An early update waits for its turn.',
+    offer(commits, {
+      mistakes: {
+        'Commit at the second server': 'position >= min(2, servers)',
+        'Commit at a majority': 'position > servers / 2',
+      },
+    }),
+  ),
+  section(
+    'When a server waits for an ack',
+    offer(resends, { leftOut: 'false' }),
+    'An ack makes its updates clean, and goes on up the chain.',
+    'Then the head answers the client. In the chain replication paper the tail does: that is reply=tail.',
+  ),
+];
+
+const mayAnswer = [offer(isCaughtUp, { leftOut: 'true' }), offer(hasLease, { leftOut: 'true' })];
+
+const repairs = [
+  section(
+    'When the control plane checks the heartbeats',
+    'Its answer to a heartbeat renews the lease of a server in the chain.',
+    offer(isTimedOut, { leftOut: 'false', mistakes: { 'Do not wait for the lease to end': 'silence > lease / 2' } }),
+    offer(joinPosition, { mistakes: { 'Join as the head': '1' } }),
+    offer(storesFirst, { leftOut: 'false' }),
+  ),
+  section(
+    'When a server learns of a new chain',
+    offer(getsMissing, { leftOut: 'false' }),
+    'A new tail then commits all that it has. Clients repeat their unanswered requests.',
+  ),
+];
+
+export const chainListing = [
+  ...writes,
+  section(
+    'When a client reads',
+    offer(servesReads, { leftOut: 'true', mistakes: { 'Read at the head': 'position = 1' } }),
+    ...mayAnswer,
+    'If all three hold, the server answers with its newest value. Otherwise the read waits, or is sent elsewhere.',
+  ),
+  ...repairs,
+];
+
+export const craqListing = [
+  ...writes,
+  section(
+    'When any server gets a read',
+    ...mayAnswer,
+    'A server has the versions of each object. Those that are not acknowledged yet are dirty.',
+    offer(readVersion, { mistakes: { 'Serve the last clean version': 'clean' } }),
+    offer(isClean, { leftOut: 'true' }),
+    'If so, it answers at once. Otherwise it asks the tail which version is committed.',
+    offer(answerVersion, {
+      mistakes: { 'Answer with the newest version': 'newest', 'Answer with the last clean version': 'clean' },
+    }),
+  ),
+  ...repairs,
+];

@@ -1,0 +1,184 @@
+/** The servers from head to tail, with what is committed and what is still dirty. Below them, who decides on the chain. */
+
+import {
+  type EventId,
+  isCut,
+  operationText,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  type Scenario,
+  stateOf,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
+import {
+  type Card,
+  type ClientOperation,
+  cardsOf,
+  clientCard,
+  type Pointer,
+  type Row,
+  type Scene,
+} from '../../../draw/scene/parts.ts';
+import { chainOf, isController, positionOf, predecessorOf, shortChain } from '../algorithm/configuration.ts';
+import { storesFirst } from '../algorithm/control.ts';
+import { controlPlane } from '../algorithm/control-plane.ts';
+import { pairText, payloadAt, stepsIn, updatesText } from '../algorithm/messages.ts';
+import { cleanOf } from '../algorithm/objects.ts';
+import { serverIn, serverOf } from '../algorithm/server.ts';
+import { inProcess, isSynced, lastSeq, placeOf, type ServerState, successorIn } from '../algorithm/state.ts';
+import { decidedChain } from '../story/decided-chain.ts';
+import { proposedChain, rivalOf } from '../story/tell-control.ts';
+import { skippedBy } from '../story/tell-harm.ts';
+import { lacksLease } from '../story/work.ts';
+
+/** Objects and dirty versions that a card has room for. */
+const SHOWN = 3;
+/** How many events before an answer are searched for its request. */
+const RECALLED = 500;
+
+export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
+  const chain = chainOf(decidedChain(world));
+  return {
+    layout: { rows: rowsOf(scenario), fixed: true },
+    cards: cardsOf(world, (process) => {
+      if (process.client) return clientCard(process, trace, requestRows);
+      const server = serverOf(process.snapshot);
+      return server === undefined ? controlCard(process, trace) : serverCard(server, process, world);
+    }),
+    pointers: rivalChains(world, trace) ?? world.processes.flatMap((process) => pointerOf(process, chain)),
+  };
+}
+
+export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
+  const configuration = payloadAt('Configure', trace, send);
+  if (configuration !== undefined) return `chain ${shortChain(chainOf(configuration))}`;
+  const reply = payloadAt('Reply', trace, send);
+  if (reply?.done) return doneCaption(send, reply.request, trace);
+  if (payloadAt('AppendEntriesReply', trace, send)?.success) return 'stored';
+  const missed = payloadAt('Attached', trace, send)?.updates;
+  if (missed !== undefined) return updatesText(missed) || 'nothing';
+  if (payloadAt('AppendEntries', trace, send)?.entries.some(({ command }) => command)) return 'proposal';
+  return trace.word(send) === 'Attach' ? 'what did I miss?' : undefined;
+}
+
+/** Controllers stand where faults are easy to see: below their side of a partition, or beside a client they cannot reach. */
+function rowsOf({ processes, clients, faults }: Scenario): readonly (readonly ProcessId[])[] {
+  const servers = processes.filter((id) => !isController(id));
+  const controllers = processes.filter(isController);
+  const isClientCut = faults.some((one) => one.kind === 'cut' && clients.includes(one.from) && isController(one.to));
+  if (isClientCut && controllers.length === 1) return [clients.toSpliced(1, 0, ...controllers), servers];
+  const groups = faults.find((fault) => fault.kind === 'partition')?.groups;
+  if (groups === undefined) return [clients, servers, controllers];
+  const sideOf = (id: ProcessId) =>
+    servers.findIndex((one) => groups.some((group) => group.includes(id) && group.includes(one)));
+  return [clients, servers, controllers.toReversed().sort((a, b) => sideOf(a) - sideOf(b))];
+}
+
+/** Names the write, because its client may have begun another by now. */
+function doneCaption(send: EventId, request: number, trace: Trace): string | undefined {
+  for (let id = send; id >= Math.max(0, send - RECALLED); id -= 1) {
+    const asked = trace.kind(id) === 'send' && trace.lane(id) === trace.to(send) && payloadAt('Request', trace, id);
+    if (asked && asked.request === request) return asked.op === 'write' ? `${pairText(asked)} done` : undefined;
+  }
+  return undefined;
+}
+
+/** A read that is over says so: its value may be older than what the servers hold now. */
+function requestRows(last: ClientOperation | undefined): readonly Row[] {
+  if (last === undefined) return [{ label: 'request', value: 'none yet' }];
+  if (last.op !== 'read') return [{ label: 'writes', value: operationText(last) }];
+  return last.answer?.status === 'ok'
+    ? [{ label: 'has read', value: `${last.key}=${last.answer.result ?? 'nothing'}` }]
+    : [{ label: 'reads', value: `${last.key}=?` }];
+}
+
+/** To the successor that the server knows, or at the start is about to learn. A crashed one keeps it until it is taken out. */
+function pointerOf({ id, status, snapshot }: ProcessState, chain: readonly ProcessId[]): readonly Pointer[] {
+  const state = status === 'crashed' && !chain.includes(id) ? undefined : serverOf(snapshot);
+  const to =
+    state?.configuration.epoch === 0 && chain.includes(id) ? chain[chain.indexOf(id) + 1] : state && successorIn(state);
+  if (to === undefined) return [];
+  return [{ from: id, to, label: chain.includes(id) === chain.includes(to) ? undefined : 'old chain' }];
+}
+
+/** Both chains, at the instant when a lone controller uses an epoch again. */
+function rivalChains(world: World, trace: Trace): readonly Pointer[] | undefined {
+  const [state] = statesIn(controlPlane, world);
+  if (!state || storesFirst(state) || state.member !== null) return undefined;
+  const rival = rivalOf(state.configuration, trace);
+  if (!rival || stepsIn('configure', trace, { process: rival.process, latest: 1 })[0]?.at !== world.at)
+    return undefined;
+  const along = (chain: readonly ProcessId[], label: string): readonly Pointer[] =>
+    chain.flatMap((from, index) =>
+      chain.slice(index + 1, index + 2).map((to): Pointer => ({ from, to, label, tone: 'fault' })),
+    );
+  const first = along(rival.detail.chain, 'first chain');
+  const second = along(chainOf(state.configuration), 'second chain');
+  return [...first, ...second.filter(({ from, to }) => !first.some((one) => one.from === from && one.to === to))];
+}
+
+function controlCard({ id, snapshot, status }: ProcessState, trace: Trace): Card {
+  const state = stateOf(controlPlane, snapshot);
+  if (state === undefined) return {};
+  const { configuration, member } = state;
+  const { epoch } = configuration;
+  const card = {
+    role: member === null ? 'watches for crashes' : undefined,
+    idle: member === null,
+    rows: [{ label: `epoch ${epoch}`, value: epoch === 0 ? null : `chain ${shortChain(chainOf(configuration))}` }],
+  };
+  const rival = storesFirst(state) ? undefined : rivalOf(configuration, trace);
+  if (rival !== undefined)
+    return {
+      ...card,
+      role: member === null ? '' : undefined,
+      tone: 'fault',
+      note: rival.process === id ? `before its crash: chain ${shortChain(rival.detail.chain)}` : undefined,
+    };
+  const proposed = status === 'up' && epoch > 0 && proposedChain(state);
+  return proposed ? { ...card, note: `proposed: ${shortChain(proposed)}` } : card;
+}
+
+function serverCard(state: ServerState, process: ProcessState, world: World): Card {
+  const { objects, acked } = state;
+  const clean = objects.versions.entries().flatMap(([key]) => cleanOf(objects, key, acked) ?? []);
+  const isOut = decidedChain(world).epoch > 0 && positionOf(decidedChain(world), process.id) === 'outside';
+  const note =
+    process.status === 'up' ? noteOf(state, process, isOut, world) : isOut ? 'taken out of the chain' : undefined;
+  return {
+    role: state.configuration.epoch === 0 ? positionOf(decidedChain(world), process.id) : undefined,
+    tone: note !== undefined ? (isOut && placeOf(state) !== 'outside' ? 'fault' : 'seeking') : 'following',
+    rows: [
+      {
+        label: 'committed',
+        cells: clean.slice(0, SHOWN).map((one) => ({ text: pairText(one), color: 'green', style: 'solid' })),
+      },
+      {
+        label: 'dirty',
+        cells: inProcess(state)
+          .slice(-SHOWN)
+          .map((one) => ({ text: pairText(one), color: 'blue', style: 'dashed' })),
+      },
+    ],
+    note,
+  };
+}
+
+function noteOf(state: ServerState, { clock }: ProcessState, isOut: boolean, world: World): string | undefined {
+  const place = placeOf(state);
+  if (state.configuration.epoch === 0) return undefined;
+  if (place === 'outside') return state.ready > 0 ? 'waits to rejoin' : 'needs the tail’s data to rejoin';
+  const isRival = state.configuration.epoch === decidedChain(world).epoch;
+  if (isOut) return isRival ? 'in a rival chain' : 'taken out, and does not know it';
+  const before = serverIn(world, predecessorOf(state.configuration, state.self.id));
+  if (!isSynced(state)) return before && lastSeq(before) > lastSeq(state) ? 'fetches what it missed' : undefined;
+  const skipped = skippedBy(state, world);
+  if (skipped.length > 0) return `never got ${updatesText(skipped)}`;
+  const next = world.processes.find(({ id }) => id === successorIn(state));
+  if (next !== undefined && (next.status !== 'up' || isCut(world, state.self.id, next.id)))
+    return inProcess(state).length > 0 ? 'writes are stuck here' : 'cannot pass writes on';
+  return state.leaseUntil > 0 && lacksLease(state, clock.monotonic) ? 'no lease: answers no reads' : undefined;
+}

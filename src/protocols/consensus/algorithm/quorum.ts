@@ -1,0 +1,43 @@
+/** How many acceptors each phase needs. */
+
+import { rulesOver } from '../../../core/rules/rule.ts';
+import { changesIn, fewest, type RuleChanges, type Scenario } from '../../../core/sim/define.ts';
+import { those } from './cast.ts';
+import { consensusFlaws } from './flaws.ts';
+
+const rule = rulesOver(({ rules }: { readonly rules: RuleChanges }) => rules, {
+  promises: ['number', 'the acceptors whose promise was counted'],
+  accepts: ['number', 'the acceptors whose acceptance was counted'],
+  acceptors: ['number', 'all acceptors'],
+});
+
+export const hasEnoughPromises = rule('enough-promises', {
+  says: 'It goes on once a majority has promised.',
+  source: 'Paxos Made Simple §2.2, phase 2a',
+  facts: ['promises', 'acceptors'],
+  is: 'promises > acceptors / 2',
+});
+
+export const hasEnoughAccepts = rule('enough-accepts', {
+  says: 'The value is chosen once a majority has accepted it in one ballot.',
+  source: 'Paxos Made Simple §2.3',
+  facts: ['accepts', 'acceptors'],
+  is: 'accepts > acceptors / 2',
+});
+
+/** The same as numbers, for claims, cards and sentences. */
+interface Quorums {
+  readonly promises: number;
+  readonly accepts: number;
+}
+
+export function quorumsOf(rules: RuleChanges, acceptors: number): Quorums {
+  return {
+    promises: fewest(acceptors, (promises) => hasEnoughPromises({ rules }, { promises, acceptors })),
+    accepts: fewest(acceptors, (accepts) => hasEnoughAccepts({ rules }, { accepts, acceptors })),
+  };
+}
+
+export function quorumsIn(scenario: Scenario): Quorums {
+  return quorumsOf(changesIn(scenario, { flaws: consensusFlaws }), those('acceptor', scenario.processes).length);
+}

@@ -1,0 +1,112 @@
+/** Everybody who waits learns a value: not always (Fischer, Lynch, Paterson), but once delays are bounded. */
+import { timeText } from '../../../core/base/words.ts';
+import { whileTimely } from '../../../core/check/timely.ts';
+import { boundedFrom } from '../../../core/scenario/check-model.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
+import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import { majorityOf, partOf, those } from '../algorithm/cast.ts';
+import { learner } from '../algorithm/learner.ts';
+import { proposer } from '../algorithm/proposer.ts';
+
+/** Attempts, each as long as one can be, before a decision counts as missing: back-off at random ends a duel much sooner. */
+const ATTEMPTS = 20;
+
+interface Waiting {
+  /** Since when a decision could come, and delays were bounded; null: not yet, or not now. */
+  readonly since: { readonly at: TrueTime; readonly event: EventId } | null;
+  readonly said: string;
+}
+
+const terminationInTime: Claim<Waiting> = {
+  id: 'termination',
+  claim: 'Once delays are bounded, every proposer and learner that reaches a majority of acceptors decides.',
+  source: 'Dwork, Lynch, Stockmeyer 1988; Fischer, Lynch, Paterson 1985; Lamport 2001, §2.4',
+  on: ['role', 'decide', 'crash', 'restart', 'pause', 'resume', 'fault', 'refuse'],
+  start: { since: null, said: '' },
+  observe: look,
+  conclude: (waiting, world) => look(waiting, world, undefined)[1],
+};
+
+export const termination = whileTimely(terminationInTime, () => Number.POSITIVE_INFINITY);
+
+function look(
+  { since, said }: Waiting,
+  world: LiveWorld,
+  event: TraceEvent | undefined,
+): readonly [Waiting, Finding | undefined] {
+  const waiting = awaitedIn(world);
+  const bounded = world.now >= boundedFrom(world.model);
+  const from = waiting.length > 0 && bounded ? (since ?? { at: world.now, event: event?.id ?? 0 }) : null;
+  const finding = judge(world, waiting, from);
+  const now = { since: from, said: `${finding.holds} ${finding.message}` };
+  return [now, now.said === said ? undefined : finding];
+}
+
+function judge(world: LiveWorld, waiting: readonly ProcessId[], since: Waiting['since']): Finding {
+  const names = waiting.join(', ');
+  if (waiting.length === 0) {
+    const stuck = world.processes.filter((process) => world.statusOf(process) === 'up' && waits(world, process));
+    if (stuck.some((process) => partOf(process) === 'proposer'))
+      return undecided(`Awaited: that ${stuck.join(', ')} can reach a majority of acceptors that is up.`);
+    return world.processes.some((process) => hasDecided(world, process))
+      ? upheld('Everybody who waits and reaches a majority knows the value.')
+      : undecided('Awaited: that a proposer is up and has been asked for something.');
+  }
+  if (since === null) {
+    const when = boundedFrom(world.model);
+    return when === Number.POSITIVE_INFINITY
+      ? undecided(`Awaited: ${names}. Nobody says when delays are bounded, and until they are nothing is promised.`)
+      : undecided(`Awaited: ${names}. Nothing is promised before ${timeText(when)}, when delays are bounded.`);
+  }
+  if (!isOverdue(world, since.at)) return undecided(`Awaited since ${timeText(since.at)}: ${names}.`);
+  return broken(
+    [since.event],
+    `${names} could decide since ${timeText(since.at)}, delays are bounded, and ${ATTEMPTS} attempts were not enough.`,
+  );
+}
+
+/** Who has not decided and could. */
+function awaitedIn(world: LiveWorld): readonly ProcessId[] {
+  const able = world.processes.filter(
+    (process) => partOf(process) !== 'acceptor' && world.statusOf(process) === 'up' && reachesMajority(world, process),
+  );
+  const source = able.some(
+    (process) => partOf(process) === 'proposer' && (hasRequest(world, process) || hasDecided(world, process)),
+  );
+  if (!source) return [];
+  return able.filter((process) => waits(world, process));
+}
+
+/** A learner waits from the start, a proposer once it has been asked for something. */
+function waits(world: LiveWorld, process: ProcessId): boolean {
+  if (partOf(process) === 'acceptor' || hasDecided(world, process)) return false;
+  return partOf(process) === 'learner' || hasRequest(world, process);
+}
+
+/** Connected both ways with enough acceptors that are up. */
+function reachesMajority(world: LiveWorld, process: ProcessId): boolean {
+  const acceptors = those('acceptor', world.processes);
+  const reached = acceptors.filter(
+    (other) => world.statusOf(other) === 'up' && connectedBothWays(world, process, other),
+  );
+  return reached.length >= majorityOf(acceptors.length);
+}
+
+/** Judged only where the timeout covers a round trip: with less no bound on delays helps. */
+function isOverdue(world: LiveWorld, since: TrueTime): boolean {
+  const snapshots = world.processes.map((process) => world.snapshotOf(process));
+  const proposers = snapshots.flatMap((snapshot) => stateOf(proposer, snapshot) ?? []);
+  const longest = proposers.map(({ options }) => 2 * options.timeout + options.thinking + options.backoff[1]);
+  const polls = snapshots.map((snapshot) => stateOf(learner, snapshot)?.poll ?? 0);
+  const attempt = Math.max(0, ...longest) + Math.max(0, ...polls);
+  return proposers.every(({ coversRoundTrip }) => coversRoundTrip) && world.now - since > ATTEMPTS * attempt;
+}
+
+function hasRequest(world: LiveWorld, process: ProcessId): boolean {
+  return (stateOf(proposer, world.snapshotOf(process))?.requested ?? null) !== null;
+}
+
+function hasDecided(world: LiveWorld, process: ProcessId): boolean {
+  const snapshot = world.snapshotOf(process);
+  return ((stateOf(proposer, snapshot) ?? stateOf(learner, snapshot))?.decided ?? null) !== null;
+}

@@ -1,0 +1,216 @@
+/** Each replica shows the objects that the workload uses, the updates that it has seen, and its hold-back queue. */
+import { abridged, listOf } from '../../../core/base/words.ts';
+import { type EventId, type RunSoFar, type Scenario, stateIn, stateOf, type World } from '../../../core/sim/define.ts';
+import {
+  type Card,
+  type Cell,
+  type ClientOperation,
+  cardsOf,
+  clientCard,
+  type Group,
+  type Row,
+  type Scene,
+} from '../../../draw/scene/parts.ts';
+import { areConcurrent, type Data, type Update } from '../algorithm/data.ts';
+import { payloadAt, requestText, stepsIn } from '../algorithm/messages.ts';
+import { appliedEarly, hasApplied, isByState, type Replica, replica, updatesKey } from '../algorithm/replica.ts';
+import { counterValue } from '../algorithm/types/counter.ts';
+import { combine, covers, LETTERS, type Letter, tagText, unseenIn, type Vector } from '../algorithm/types/ids.ts';
+import { textValue } from '../algorithm/types/text.ts';
+import { changeOf, changeText } from '../algorithm/words.ts';
+import { haveSameState } from '../claims/claims.ts';
+import { lastMerge, type Merge } from '../story/last-merge.ts';
+
+/** The most registers that a card shows. */
+const MAX_KEYS = 3;
+const MAX_ROWS = 8;
+const LONGEST_TEXT = 24;
+/** How many updates the scene looks back. */
+const RECENT = 16;
+
+export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
+  const { processes, clients, workload } = scenario;
+  const recent = stepsIn('update', trace, { latest: RECENT }).map(({ detail }) => detail.update);
+  const isCounter = workload.some(({ op }) => String(op) === 'increment');
+  return {
+    layout: { rows: [clients, processes].filter(isFilled) },
+    groups: recent.length === 0 ? [] : agreement(world, scenario),
+    cards: cardsOf(world, (process) => {
+      const state = stateOf(replica, process.snapshot);
+      if (state !== undefined) {
+        const merge = isByState(state) ? lastMerge(process.id, state, trace) : undefined;
+        const merged = merge === undefined ? [] : isCounter ? [mergeRow(state, merge)] : setBefore(merge);
+        return replicaCard(state, workload, recent, merged);
+      }
+      return clientCard(process, trace, (operation) => [
+        { label: 'request', value: operation && outcomeText(operation) },
+      ]);
+    }),
+  };
+}
+
+/** Where the cards show tags, the messages have them too. */
+export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
+  const [only, other] = payloadAt('Operations', trace, send)?.updates ?? [];
+  return only && !other && 'element' in only ? `${changeText(only)} (${tagText(only)})` : undefined;
+}
+
+function outcomeText(operation: ClientOperation): string {
+  const { op, key, answer } = operation;
+  const text =
+    op === 'read' && answer !== undefined ? `read ${key}: ${answer.result ?? 'nothing'}` : requestText(operation);
+  return abridged(text, LONGEST_TEXT);
+}
+
+function isFilled(list: readonly unknown[]): boolean {
+  return list.length > 0;
+}
+
+/** A frame around all replicas, once they have applied the same updates. */
+function agreement(world: World, { processes }: Scenario): readonly Group[] {
+  const states = processes.flatMap((id) => stateIn(replica, world, id) ?? []);
+  if (new Set(states.map(updatesKey)).size > 1) return [];
+  return states.every((state) => haveSameState(state, states[0]))
+    ? [{ of: processes, label: 'same updates, same state', tone: 'leading' }]
+    : [{ of: processes, label: 'same updates, different states', tone: 'fault' }];
+}
+
+function replicaCard(
+  state: Replica,
+  workload: Scenario['workload'],
+  recent: readonly Update[],
+  merged: readonly Row[],
+): Card {
+  const { data, queue } = state;
+  const objects = [...objectRows(data, workload), ...merged];
+  const isEarly = isFilled(appliedEarly(state));
+  const waiting = queue.map(
+    (update): Cell => ({
+      text: changeText(update),
+      color: colorOf(update.origin),
+      style: 'dashed',
+    }),
+  );
+  const needsTags = workload.some(({ args }) => args?.element !== undefined);
+  const delivery: Row[] = [
+    ...(needsTags ? [{ label: 'seen', cells: seenCells(state) }] : []),
+    ...(isEarly || !isFilled(waiting) ? [] : [{ label: 'held back', cells: waiting }]),
+  ];
+  const rows = [...objects.slice(0, MAX_ROWS - delivery.length), ...delivery];
+  return { role: '', tone: 'following', rows, ...consequence(state, recent) };
+}
+
+/** The tags of the updates that the replica has applied. */
+function seenCells(state: Replica): readonly Cell[] {
+  const ranges = vectorCells(state.data.seen, (origin, number) =>
+    number === 0 ? '' : number === 1 ? `${origin}1` : `${origin}1–${origin}${number}`,
+  );
+  return [
+    ...ranges.filter(({ text }) => text !== ''),
+    ...appliedEarly(state).map((tag) => ({ text: tagText(tag), color: 'fault' })),
+  ];
+}
+
+/** How the last merge computed each entry of the increments. */
+function mergeRow({ setup }: Replica, merge: Merge): Row {
+  const cells = vectorCells(merge.own.counter.increment, (origin, own) => {
+    const arrived = merge.arrived.counter.increment[origin];
+    return setup.flaws.includes('merge-by-sum') ? `${own}+${arrived}` : `max(${own},${arrived})`;
+  });
+  return { label: 'merge', cells };
+}
+
+function setBefore({ own }: Merge): readonly Row[] {
+  const cells = own.set.map((member) => ({ text: member.element, subscript: tagText(member) }));
+  return isFilled(cells) ? [{ label: 'set before', cells }] : [];
+}
+
+function objectRows({ counter, registers, set, text }: Data, workload: Scenario['workload']): readonly Row[] {
+  const uses = (...ops: string[]) => workload.some(({ op }) => ops.includes(op));
+  const keys = [...new Set(workload.map(({ key }) => key))].filter((key) => key !== '').slice(0, MAX_KEYS);
+  const entries = (vector: Vector) => vectorCells(vector, (origin, number) => `${origin.toUpperCase()}: ${number}`);
+  const isContested = (label: string) =>
+    new Set(workload.filter(({ op, key }) => op === 'write' && key === label).map(({ client }) => client)).size > 1;
+  const rows: Row[] = keys.map((label) => ({
+    label,
+    cells: registers
+      .filter(({ key }) => key === label)
+      .flatMap(({ value, time, origin }) => [
+        { text: value, color: colorOf(origin) },
+        ...(isContested(label) ? [{ text: `time ${time}` }] : []),
+      ]),
+  }));
+  if (uses('increment', 'decrement') || workload.length === 0)
+    rows.push(
+      { label: 'counter', value: counterValue(counter) },
+      { label: 'increments', cells: entries(counter.increment) },
+    );
+  if (uses('decrement')) rows.push({ label: 'decrements', cells: entries(counter.decrement) });
+  if (uses('add', 'remove'))
+    rows.push({
+      label: 'set',
+      cells: set.map((member) => ({ text: member.element, subscript: tagText(member), color: colorOf(member.origin) })),
+    });
+  if (uses('insert', 'delete')) {
+    const cells = text.map(
+      ({ char, time, origin, deleted }): Cell => ({
+        text: char === ' ' ? '␣' : char,
+        subscript: time,
+        color: colorOf(origin),
+        style: deleted ? 'struck' : undefined,
+      }),
+    );
+    rows.push(
+      { label: 'text', value: text.length === 0 ? null : `"${abridged(textValue(text), LONGEST_TEXT)}"` },
+      { label: 'stored', cells },
+    );
+  }
+  return rows;
+}
+
+function vectorCells(vector: Vector, textOf: (origin: Letter, number: number) => string): readonly Cell[] {
+  return Object.entries(vector).map(([origin, number]) => ({ text: textOf(origin, number), color: colorOf(origin) }));
+}
+
+/** Everything has the colour of the replica that it came from. */
+function colorOf(origin: Letter): number {
+  return LETTERS.indexOf(origin) + 1;
+}
+
+function consequence(state: Replica, recent: readonly Update[]): Card {
+  const { data, queue } = state;
+  const [first] = queue;
+  if (first !== undefined) {
+    const missing = listOf(unseenIn(first.needs, data.seen).map((tag) => changeOf(tag, recent)));
+    return isFilled(appliedEarly(state))
+      ? { tone: 'fault', note: `${changeText(first)} before ${missing}` }
+      : { tone: 'seeking', note: `waits for ${missing}` };
+  }
+  const { increment, decrement } = data.counter;
+  if (
+    isFilled(
+      unseenIn(
+        combine(increment, decrement, (a, b) => a + b),
+        data.seen,
+      ),
+    )
+  )
+    return { tone: 'fault', note: 'counted twice' };
+  const known = recent.filter((update) => hasApplied(state, update));
+  const remove = known.findLast(({ op }) => op === 'remove');
+  if (remove?.op === 'remove') {
+    const members = data.set.filter(({ element }) => element === remove.element);
+    if (members.some((member) => covers(remove.needs, member)))
+      return { tone: 'fault', note: `${remove.element}: removed, but back` };
+    if (members.length === 0) return { note: `${remove.element} removed` };
+    if (known.some((add) => add.op === 'add' && add.element === remove.element && areConcurrent(add, remove)))
+      return { note: 'the unseen add wins' };
+  }
+  const winner = known.findLast((one) =>
+    data.registers.some(({ time, origin }) => time === one.time && origin === one.origin),
+  );
+  const loser = known.findLast(
+    (one) => one.op === 'write' && winner?.op === 'write' && one.key === winner.key && areConcurrent(one, winner),
+  );
+  return loser === undefined ? {} : { note: `${changeText(loser)} is discarded: time ${loser.time}` };
+}

@@ -1,0 +1,115 @@
+/** Clients, their resolver with its cache, and the name servers from the root down to the authority. */
+
+import { type ProcessState, type RunSoFar, stateIn, stateOf, type World } from '../../../core/sim/define.ts';
+import {
+  type Card,
+  type ClientOperation,
+  cardsOf,
+  clientCard,
+  type Row,
+  type Scene,
+} from '../../../draw/scene/parts.ts';
+import { EMPTY_CACHE } from '../algorithm/cache.ts';
+import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from '../algorithm/cast.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { nameServer } from '../algorithm/name-server.ts';
+import { resolver } from '../algorithm/resolver.ts';
+import { hasLostCache, recordOf } from '../story/tell.ts';
+
+export function scene(world: World, run: RunSoFar): Scene {
+  const { processes, clients, workload } = run.scenario;
+  const owners = clients.filter(
+    (id) =>
+      workload.some(({ client }) => client === id) &&
+      !workload.some(({ client, op }) => client === id && op === 'read'),
+  );
+  const cardOf = (process: ProcessState): Card => {
+    if (process.client) return dnsClientCard(process, world, run);
+    if (isResolver(process.id)) return resolverCard(process, world, run);
+    if (process.id === AUTHORITY) return authorityCard(world);
+    return {
+      tone: 'following',
+      idle: stepsIn('store', run.trace, { latest: 1 }).length > 0,
+      rows: [{ label: 'refers to', value: process.id === ROOT ? TOP_LEVEL : AUTHORITY }],
+    };
+  };
+  return {
+    layout: {
+      columns: [
+        clients.filter((id) => !owners.includes(id)),
+        [...processes.filter(isResolver), ...owners],
+        [ROOT, TOP_LEVEL, AUTHORITY],
+      ],
+    },
+    cards: cardsOf(world, cardOf),
+  };
+}
+
+/** Green while it is what the authority says. */
+function addressRow(name: string, value: string | null, world: World): Row {
+  return {
+    label: name,
+    cells: [{ text: value ?? 'no such name', color: value === recordOf(world, name) ? 'green' : 'fault' }],
+  };
+}
+
+function authorityCard(world: World): Card {
+  const records = stateIn(nameServer, world, AUTHORITY)?.records.entries() ?? [];
+  const rows = records.slice(0, 3).map(([name, { value }]) => addressRow(name, value, world));
+  return { tone: 'following', rows: rows.length > 0 ? rows : [{ label: 'names', value: null }] };
+}
+
+function dnsClientCard(client: ProcessState, world: World, { trace }: RunSoFar): Card {
+  return clientCard(client, trace, (asked: ClientOperation | undefined) => {
+    if (asked === undefined) return [{ label: 'looks up', value: null }];
+    if (asked.op !== 'read') return [{ label: `sets ${asked.key}`, value: asked.value }];
+    if (asked.answer?.status !== 'ok') return [{ label: 'looks up', value: asked.key }];
+    return [addressRow(asked.key, asked.answer.result === null ? null : String(asked.answer.result), world)];
+  });
+}
+
+/** Shows the answer that it stored last. */
+function resolverCard({ id, snapshot, status, clock }: ProcessState, world: World, { trace }: RunSoFar): Card {
+  const { cache = EMPTY_CACHE, searches = {} } = (status === 'crashed' ? undefined : stateOf(resolver, snapshot)) ?? {};
+  const [stored] = stepsIn('store', trace, { process: id, latest: 1 });
+  const { name = '', ttl = 0 } = stored?.detail ?? {};
+  const entry = cache.answers.get(name);
+  const [search] = Object.values(searches);
+  const card: Card = { role: 'cache', tone: 'following', note: search && `waits for ${search.server}` };
+  if (entry === undefined || stored === undefined)
+    return {
+      ...card,
+      rows: [
+        { label: 'address', value: null },
+        { label: 'TTL', value: null },
+      ],
+    };
+  const left = entry.until - clock.monotonic;
+  if (left <= 0) {
+    const cells = [{ text: entry.value ?? 'no such name', style: 'struck' as const }];
+    return {
+      ...card,
+      rows: [
+        { label: name, cells },
+        { label: 'TTL', value: 'expired' },
+      ],
+    };
+  }
+  const rows = [
+    addressRow(name, entry.value, world),
+    Number.isFinite(left)
+      ? { label: `TTL ${tenths(left)}`, level: left, of: ttl }
+      : { label: 'expires', value: 'never' },
+  ];
+  const age = world.at - stored.at;
+  if (age > ttl) return { ...card, rows, tone: 'fault', note: `kept ${tenths(age - ttl)} too long` };
+  if (entry.value !== recordOf(world, name)) return { ...card, rows, tone: 'fault', note: 'gives an old answer' };
+  return stored.at === world.at && hasLostCache(id, trace)
+    ? { ...card, rows, note: 'refilled after a crash' }
+    : { ...card, rows };
+}
+
+/** Rounds up, so that a valid entry never shows 0. */
+function tenths(micros: number): string {
+  return `${(Math.ceil(micros / 1e5) / 10).toFixed(1)} s`;
+}

@@ -1,0 +1,53 @@
+/** How a run ended for the clients that looked names up. */
+
+import { count } from '../../../core/base/words.ts';
+import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
+
+import { AUTHORITY } from '../algorithm/cast.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+
+export function outcome(_: World, run: RunSoFar): OutcomeTelling {
+  const { trace, scenario } = run;
+  const lookups = trace.operations.filter(({ op }) => op === 'read');
+  const answers = stepsIn('answer', trace);
+  if (hasLostZone(run))
+    return { result: 'harm', text: `${AUTHORITY} lost its disk, and with it the records of its zone.` };
+  const old = oldAnswers(run);
+  if (old.length > 0) {
+    const fault = `${old.length} of ${count(answers.length, 'answer')} ${old.length === 1 ? 'was' : 'were'} out of date`;
+    const why =
+      scenario.flaws.length === 0 && old.some(({ detail }) => detail.cached)
+        ? ' A cache keeps an answer until its own clock says that the time to live is over.'
+        : '';
+    return { result: 'harm', text: `${fault}.${why}`, phrases: { fault } };
+  }
+  if (lookups.length === 0) return { result: 'open', text: 'Nobody has looked up a name.' };
+  const settled = 'Every answer was up to date when it was sent';
+  const cached = answers.filter(({ detail }) => detail.cached).length;
+  return {
+    result: 'fine',
+    safe: answers.length > 0 ? 'No answer was out of date.' : '',
+    text: `${settled}. ${cached} of ${count(answers.length, 'answer')} came from the cache.`,
+    phrases: { settled },
+  };
+}
+
+/** The answers that differed from the authority's record when they were sent. */
+export function oldAnswers(run: RunSoFar) {
+  const changes = stepsIn('change', run.trace);
+  const wipe = wipedAt(run, AUTHORITY);
+  return stepsIn('answer', run.trace).filter(({ id, at, detail }) => {
+    const latest = changes.findLast((change) => change.id < id && change.detail.name === detail.name);
+    if (wipe <= at && wipe > (latest?.at ?? -1)) return detail.value !== null;
+    return latest !== undefined && latest.detail.value !== detail.value;
+  });
+}
+
+export function hasLostZone(run: RunSoFar): boolean {
+  const wipe = wipedAt(run, AUTHORITY);
+  return (
+    wipe >= 0 &&
+    (run.scenario.initial[AUTHORITY] !== undefined || stepsIn('change', run.trace).some(({ at }) => at < wipe))
+  );
+}

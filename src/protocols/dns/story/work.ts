@@ -1,0 +1,83 @@
+/** Lookups and changes should be answered. "No such name" is an answer. */
+
+import { timeText } from '../../../core/base/words.ts';
+import {
+  inReach,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import { isDownAtEnd, receivedSince } from '../../common/past-events.ts';
+import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
+
+import { AUTHORITY } from '../algorithm/cast.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { resolver } from '../algorithm/resolver.ts';
+import { hasLostZone, oldAnswers } from './outcome.ts';
+
+export function work(_: World, run: RunSoFar): readonly Work[] {
+  const jobs = operationJobs(run).map((job) => ({
+    ...job,
+    // Lazy, because it searches the trace and few reasons are shown.
+    get reason() {
+      return job.status === 'refused' ? whyFailed(job, run.trace) : undefined;
+    },
+  }));
+  return ['lookup', 'change'].map((id) => ({
+    id,
+    jobs: jobs.filter(({ input }) => (input.op === 'read') === (id === 'lookup')),
+    tell: (tally) => tellAnswers(tally, id),
+    wait: `The wait for one ${id}`,
+  }));
+}
+
+function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | undefined {
+  const [result] = receivedSince(trace.prefix(trace.countAt(until)), process, 'Result', until);
+  const [failure] = result
+    ? stepsIn('fail', trace, { process: result.from, events: trace.cause(result.id), latest: 1 })
+    : [];
+  if (failure === undefined) return undefined;
+  const { server } = failure.detail;
+  return `At ${timeText(failure.at)} ${failure.process} gave up on ${server}, ${isDownAtEnd(trace.prefix(failure.id), server) ? 'which was down' : 'from which no answer came in time'}.`;
+}
+
+export function measures(_: World, run: RunSoFar): readonly Measure[] {
+  const { trace } = run;
+  return [
+    diskMeasure(hasLostZone(run)),
+    damageCount('outdated answers', oldAnswers(run).length),
+    {
+      name: 'The number of answers from a cache',
+      text: String(stepsIn('answer', trace).filter(({ detail }) => detail.cached).length),
+    },
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World): Wait | undefined {
+  const client = waitingClient<{ readonly resolver: ProcessId }>(world, who);
+  if (!client?.current) return waitOfResolver(who, world);
+  const { op, key } = client.current;
+  const server = op === 'read' ? client.memory.resolver : AUTHORITY;
+  const behind = inReach(world, who, [server]).length > 0 ? waitOfResolver(server, world, key) : undefined;
+  const text = `${who} waits for ${server}.`;
+  return behind ? { ...behind, text: `${text} ${behind.text}`, via: server } : { text, needs: [server] };
+}
+
+function waitOfResolver(who: ProcessId, world: World, wanted?: string): Wait | undefined {
+  const state = stateIn(resolver, world, who);
+  const [name, search] =
+    Object.entries(state?.searches ?? {}).find(([one]) => wanted === undefined || one === wanted) ?? [];
+  return (
+    search && {
+      text: `${who} has asked ${search.server} about ${name}, and has no answer${state?.flaws.includes('ask-once') ? '. It asks only once' : ''}.`,
+      needs: [search.server],
+    }
+  );
+}

@@ -1,0 +1,158 @@
+/** What an election is for, how a run ends, and what a node waits for. */
+
+import { lastLeader, nobody } from '#strings/cluster.ts';
+import { byRank } from '../../../core/base/rank.ts';
+import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  inReach,
+  type Measure,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import { roleIn } from '../../common/leader.ts';
+import { outageJobs } from '../../common/outages.ts';
+import { node } from '../algorithm/node.ts';
+import { higherThan, type Node } from '../algorithm/state.ts';
+import { twoLeaders } from '../claims/claims.ts';
+import { livingNodes } from '../figures/scene.ts';
+
+const UNLED = 'Not every running node has a leader that it can reach.';
+
+function runningNodes(world: World): readonly Node[] {
+  return livingNodes(world).filter(({ id }) => withStatus(world, 'up', [id]).length > 0);
+}
+
+function leadersAmong(nodes: readonly Node[]): readonly ProcessId[] {
+  return nodes.flatMap(({ id, leader }) => (id === leader ? id : []));
+}
+
+function firstUnled(world: World): Node | undefined {
+  const running = runningNodes(world);
+  return running.find(
+    ({ id, leader }) => leader === null || !inReach(world, id, leadersAmong(running)).includes(leader),
+  );
+}
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const highest = byRank(run.scenario.processes).at(-1);
+  const jobs = outageJobs(run, ['role', 'follow'], firstUnled(world)?.id, ({ running, reach, latest }) => {
+    const isLed = (id: ProcessId) => {
+      const leader = latest(id, 'role').role === 'follower' ? String(latest(id, 'follow').leader ?? highest) : id;
+      return latest(leader, 'role').role === 'leader' && reach(id).includes(leader);
+    };
+    return running.length > 0 && running.every(isLed);
+  });
+  const lack = leadersAmong(runningNodes(world)).length === 0 ? 'No running node leads.' : UNLED;
+  const success = firstUnled(world) ? 'The nodes had a leader.' : 'Every running node has a leader.';
+  return [
+    {
+      id: 'leader',
+      isOngoing: true,
+      jobs,
+      tell: ({ waiting }) => (waiting > 0 ? lack : success),
+      wait: 'The longest time in which a running node has no leader in reach',
+    },
+  ];
+}
+
+export function outcome(world: World, { matches, trace, verdicts, scenario }: EndedRun): OutcomeTelling {
+  const living = livingNodes(world);
+  const leaders = leadersAmong(living);
+  const harm = (fault: string, text: string): OutcomeTelling => ({ result: 'harm', text, phrases: { fault } });
+  if (leaders.length > 1) {
+    const fault = `${listOf(leaders)} lead at the same time`;
+    return harm(
+      fault,
+      joined([
+        `${fault}.`,
+        tellObstacles(world, undefined, leaders),
+        'These elections cannot tell a silent node from a crashed one.',
+      ]),
+    );
+  }
+  const [leader] = leadersAmong(runningNodes(world));
+  const isSettled = leader !== undefined && firstUnled(world) === undefined;
+  const every = `every ${living.every((one) => one.leader === leader) ? 'living' : 'running'} node`;
+  const isBroken = verdicts.some(({ holds }) => holds === false);
+  if (!isBroken && matches.some(({ situation }) => situation === twoLeaders.id)) {
+    const fault = 'two nodes led at the same time';
+    return harm(
+      fault,
+      isSettled ? `In the end ${every} follows ${leader}, but for a while ${fault}.` : `For a while ${fault}.`,
+    );
+  }
+  if (!isSettled) return { result: 'open', text: UNLED, safe: 'No two nodes led at the same time.' };
+  const sent = electionMessages(trace);
+  const settled = `${leader} leads`;
+  const cost = sent === 0 ? 'No election was held.' : `That took ${count(sent, 'election message')}.`;
+  // Without a failure the leader stays the same, and the cost is all that Bully shows.
+  const isKey =
+    scenario.options.algorithm !== 'ring' &&
+    sent > living.length &&
+    scenario.faults.every(({ kind }) => kind === 'trigger');
+  const text = joined([
+    `${settled}, and ${every} knows it.`,
+    cost,
+    isKey && 'In Bully, each node passes the question on to all higher nodes.',
+  ]);
+  return { result: 'fine', text, phrases: { settled }, isKey };
+}
+
+function electionMessages(trace: Trace): number {
+  return eventsOfKind(trace, 'send').filter((id) => !['Ping', 'Pong', 'Ack'].includes(trace.word(id))).length;
+}
+
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const leaders = leadersAmong(livingNodes(world));
+  const rivalry = outageJobs(
+    run,
+    ['role'],
+    undefined,
+    ({ running, latest }) => running.filter((id) => latest(id, 'role').role === 'leader').length < 2,
+  ).reduce((sum, { from, until = world.at }) => sum + until - from, 0);
+  return [
+    {
+      name: lastLeader,
+      text: leaders.length > 1 ? `${listOf(leaders)} at once` : (leaders[0] ?? nobody),
+      cost: { value: Math.max(1, leaders.length), kind: 'harm' },
+    },
+    {
+      name: 'The time with more than one running leader',
+      text: roundedLength(rivalry),
+      cost: { value: rivalry, tolerance: 2 * run.scenario.network.delay[1], kind: 'harm' },
+    },
+    { name: 'The number of election messages', text: String(electionMessages(run.trace)) },
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const state = stateIn(node, world, process);
+  if (state === undefined) return undefined;
+  const { leader, answers, processes } = state;
+  if (leader !== null) {
+    if (roleIn(world, process) === 'checking')
+      return { text: `${process} waits for ${leader} to answer its ping.`, needs: [leader] };
+    const isLed = inReach(world, process, leadersAmong(livingNodes(world))).includes(leader);
+    return isLed
+      ? undefined
+      : { text: `${process} takes ${leader} for the leader until a ping goes unanswered.`, needs: [leader] };
+  }
+  if (answers.length > 0)
+    return {
+      text: `${process} has yielded to ${listOf(answers)}, and waits to hear who leads.`,
+      needs: higherThan(state),
+    };
+  return state.passed === null
+    ? { text: `${process} waits for an OK from a higher node.`, needs: higherThan(state) }
+    : { text: `${process} waits for the election to come round the ring.`, needs: processes };
+}

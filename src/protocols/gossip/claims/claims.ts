@@ -1,0 +1,41 @@
+/** Gossip has no deadline: any node can be missed in any round. So a run can confirm the claim, but never refute it. */
+import { count, listOf } from '../../../core/base/words.ts';
+import type { Claim, LiveWorld, ProcessId, Situation } from '../../../core/sim/define.ts';
+import { stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import { knows, node } from '../algorithm/node.ts';
+
+export const allLearn: Claim<null> = {
+  id: 'all-learn',
+  claim: 'Every node learns the rumor with probability 1, provided that it can be reached and the gossip never stops.',
+  source: 'Demers et al. 1987; Pittel 1987',
+  on: ['learn'],
+  start: null,
+  observe: (_, world) => [null, unaware(world).length === 0 ? upheld('Every node knows the rumor.') : undefined],
+  conclude(_, world) {
+    const left = unaware(world).filter((id) => world.statusOf(id) !== 'crashed');
+    if (unaware(world).length === 0) return undefined;
+    if (left.length === 0) return upheld('Every node that is up knows the rumor.');
+    const who = left.length > 3 ? count(left.length, 'node') : listOf(left);
+    const stopAfter = Number(world.option('stopAfter'));
+    return world.option('mode') === 'push' && stopAfter > 0
+      ? undecided(
+          `Nothing is promised: nodes stop after ${count(stopAfter, 'round')}. The rumor has not reached ${who}.`,
+        )
+      : undecided(`The rumor has not reached ${who} yet.`);
+  },
+};
+
+export const lastOne: Situation<null> = {
+  id: 'last-one',
+  title: 'All nodes but one know the rumor',
+  on: ['learn'],
+  start: null,
+  observe: (_, world, { id }) => [null, unaware(world).length === 1 ? [id] : undefined],
+};
+
+function unaware(world: LiveWorld): readonly ProcessId[] {
+  return world.processes.filter((id) => {
+    const state = stateOf(node, world.snapshotOf(id));
+    return state === undefined || !knows(state);
+  });
+}

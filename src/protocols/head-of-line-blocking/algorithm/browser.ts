@@ -1,0 +1,182 @@
+/**
+ * The browser: it asks for the document, and once that is complete for the resources it names; with HTTP/1.1 one at a
+ * time on each connection, otherwise all at once. The page is loaded when every resource is complete.
+ */
+import { present } from '../../../core/base/assert.ts';
+import { Queue } from '../../../core/base/queue.ts';
+import type { Effect, OperationInput, ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { cancelTimer, chart, invoke, respond, startTimer } from '../../../core/sim/define.ts';
+import { type Data, type Get, type HttpEvent, type Of, send, step, type Version } from './messages.ts';
+import type { HttpInput } from './options.ts';
+import { EMPTY_BUFFER, type ReceiveBuffer, type Rules, receive } from './receive-buffer.ts';
+
+/** In timeouts: after so long without any packet the browser gives up the page. */
+export const PAGE_TIMEOUT = 8;
+
+export interface Browser {
+  readonly server: ProcessId;
+  readonly version: Version;
+  readonly connections: number;
+  readonly resources: number;
+  readonly timeout: number;
+  readonly rules: Rules;
+  /** Pages asked for while another one loads. */
+  readonly queue: Queue<OperationInput>;
+  /** Survives a crash: packets of an earlier page are not taken for this one's. */
+  readonly load: number;
+  /** Of the server that answered first; null: none yet. Packets of another incarnation belong to no connection of this page. */
+  readonly incarnation: number | null;
+  /** Resources that are known and not asked for: with HTTP/1.1 they wait for a connection. */
+  readonly waiting: readonly number[];
+  /** By connection: the resource that it carries. */
+  readonly busy: Readonly<Record<number, number>>;
+  readonly buffers: Readonly<Record<number, ReceiveBuffer>>;
+  /** By resource: pieces delivered. */
+  readonly pieces: Readonly<Record<number, number>>;
+  readonly complete: readonly number[];
+}
+
+type Ask = { readonly type: 'ask'; readonly operation: OperationInput };
+type RequestTimeout = { readonly type: 'requestTimeout'; readonly get: Get };
+
+const NEW_PAGE = { incarnation: null, waiting: [0], busy: {}, buffers: {}, pieces: {}, complete: [] };
+
+function create({ id, processes, clients, options, flaws }: HttpInput): Browser {
+  return {
+    server: present(processes[clients.indexOf(id) % processes.length], 'server'),
+    version: options.version,
+    connections: options.connections,
+    resources: options.resources,
+    timeout: options.timeout,
+    rules: { anyOrder: flaws.includes('deliver-out-of-order'), keepsDuplicates: flaws.includes('no-de-duplication') },
+    queue: Queue.empty(),
+    load: 0,
+    ...NEW_PAGE,
+  };
+}
+
+function begin(state: Browser): Reaction<Browser> {
+  const operation = state.queue.first;
+  if (operation === undefined) return [state, []];
+  const load = state.load + 1;
+  const [next, effects] = request({ ...state, ...NEW_PAGE, queue: state.queue.rest(), load });
+  return [next, [invoke(operation), step('discover', { load, resources: [0] }), ...effects]];
+}
+
+/** Asks for whatever may be asked for now. */
+function request(state: Browser): Reaction<Browser> {
+  const { version, waiting, load, connections, busy } = state;
+  const [resource, ...others] = waiting;
+  if (resource === undefined) return [state, []];
+  if (version !== 'http1')
+    return [{ ...state, waiting: [] }, sendGet(state, { load, version, connection: 1, resources: waiting })];
+  const all = Array.from({ length: connections }, (_, index) => index + 1);
+  const connection = all.find((one) => busy[one] === undefined);
+  if (connection === undefined) return [state, []];
+  const [next, effects] = request({ ...state, waiting: others, busy: { ...busy, [connection]: resource } });
+  return [next, [...sendGet(state, { load, version, connection, resources: [resource] }), ...effects]];
+}
+
+function sendGet(state: Browser, get: Get): readonly Effect[] {
+  const { load, connection, resources } = get;
+  return [step('request', { load, connection, resources }), ...transmitGet(state, get)];
+}
+
+/** No resource is asked for in two requests: the first one names the timer. */
+function transmitGet({ server, timeout }: Browser, get: Get): readonly Effect[] {
+  return [send(server, 'Get', get), startTimer('requestTimeout', timeout, { get }, String(get.resources[0]))];
+}
+
+function handleGetAck(state: Browser, { payload }: Of<'GetAck'>): Reaction<Browser> {
+  const { load, incarnation, resources } = payload;
+  if (load !== state.load || !isOfPage(state, incarnation)) return [state, []];
+  return [{ ...state, incarnation }, [cancelTimer('requestTimeout', String(resources[0]))]];
+}
+
+function isOfPage(state: Browser, incarnation: number): boolean {
+  return state.incarnation === null || state.incarnation === incarnation;
+}
+
+function ackOf({ from, payload: { load, incarnation, stream, seq } }: Of<'Data'>): Effect {
+  return send(from, 'Ack', { load, incarnation, stream, seq });
+}
+
+function handleData(state: Browser, event: Of<'Data'>): Reaction<Browser> {
+  const { load, incarnation, stream, resource, index } = event.payload;
+  if (load !== state.load) return [state, [ackOf(event)]];
+  if (!isOfPage(state, incarnation)) return [state, []];
+  const before = state.buffers[stream] ?? EMPTY_BUFFER;
+  const { buffer, delivered, outcome } = receive(before, event.payload, state.rules);
+  const told = {
+    held: [step('hold', { load, resource, index, missing: { stream, seq: before.next } })],
+    duplicate: [step('duplicate', { load, resource, index })],
+    delivered: [],
+  }[outcome];
+  const [next, effects] = deliver(
+    { ...state, incarnation, buffers: { ...state.buffers, [stream]: buffer } },
+    delivered,
+  );
+  return [next, [ackOf(event), ...told, ...effects]];
+}
+
+function deliver(state: Browser, [data, ...others]: readonly Data[]): Reaction<Browser> {
+  if (data === undefined) return [state, []];
+  const { load, resource, index, of } = data;
+  const expected = state.pieces[resource] ?? 0;
+  const pieces = expected + 1;
+  const counted = { ...state, pieces: { ...state.pieces, [resource]: pieces } };
+  const isComplete = pieces >= of && !state.complete.includes(resource);
+  const [after, effects] = isComplete ? complete(counted, resource, of) : [counted, []];
+  const [next, more] = deliver(after, others);
+  return [next, [step('deliver', { load, resource, index, expected }), ...effects, ...more]];
+}
+
+/** The document names the others; any other resource frees its connection. */
+function complete(state: Browser, resource: number, of: number): Reaction<Browser> {
+  const { load } = state;
+  const named = resource === 0 ? Array.from({ length: state.resources }, (_, index) => index + 1) : [];
+  const found = named.length > 0 ? [step('discover', { load, resources: named })] : [];
+  const busy = Object.fromEntries(Object.entries(state.busy).filter(([, other]) => other !== resource));
+  const waiting = [...state.waiting, ...named];
+  const [next, effects] = request({ ...state, busy, waiting, complete: [...state.complete, resource] });
+  return [next, [step('complete', { load, resource, of }), ...found, ...effects]];
+}
+
+export const browser = chart<Browser, HttpEvent | Ask | RequestTimeout>(create)({
+  id: 'browser',
+  delays: { pageTimeout: (state) => PAGE_TIMEOUT * state.timeout },
+  guards: {
+    hasNext: (state) => state.queue.length > 0,
+    isLoaded: (state) => state.complete.length > state.resources,
+  },
+  actions: {
+    enqueue: (state, { operation }: Ask) => [{ ...state, queue: state.queue.push(operation) }, []],
+    begin,
+    requestAgain: (state, { get }: RequestTimeout) => [state, get.load === state.load ? transmitGet(state, get) : []],
+    handleGetAck,
+    handleData,
+    acknowledge: (state, event: Of<'Data'>) => [state, [ackOf(event)]],
+    finish: (state) => [state, [respond(`${state.complete.length} resources`)]],
+    giveUp: (state) => {
+      const told = step('give-up', { load: state.load, complete: state.complete.length });
+      return [state, [told, respond(null, 'fail')]];
+    },
+  },
+  initial: 'idle',
+  on: { ask: { actions: 'enqueue' } },
+  states: {
+    idle: {
+      always: { guard: 'hasNext', target: 'loading', actions: 'begin' },
+      on: { Data: { actions: 'acknowledge' } },
+    },
+    loading: {
+      always: { guard: 'isLoaded', target: 'idle', actions: 'finish' },
+      after: { pageTimeout: { target: 'idle', actions: 'giveUp' } },
+      on: {
+        Data: { target: 'loading', reenter: true, actions: 'handleData' },
+        GetAck: { actions: 'handleGetAck' },
+        requestTimeout: { actions: 'requestAgain' },
+      },
+    },
+  },
+});

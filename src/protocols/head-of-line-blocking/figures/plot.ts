@@ -1,0 +1,155 @@
+/** A waterfall for each browser: a row for each resource, with its packets and the time that they were held back. */
+import { count, inMs } from '../../../core/base/words.ts';
+import { type ProcessId, type RunSoFar, stateIn, type TrueTime, type World } from '../../../core/sim/define.ts';
+import { MAX_PLOTS } from '../../../draw/scene/limits.ts';
+import { type Pair, type Plot, type PlotMark, type Scene, tiles } from '../../../draw/scene/plot/parts.ts';
+import { browser } from '../algorithm/browser.ts';
+import { VERSIONS } from '../story/tell.ts';
+import { blockedRows, latestPage, piecesOf, type Waterfall } from '../story/waterfall.ts';
+
+/** A packet that has waited for this long has a label, µs. */
+const LONG_WAIT = 1_000_000;
+
+export function waterfallPlot(world: World, { scenario: { clients, processes }, trace }: RunSoFar): Scene {
+  const pages = clients.slice(0, MAX_PLOTS).map((client) => latestPage(trace, client));
+  const longest = Math.max(0, ...pages.map((page) => (page ? (page.until ?? world.at) - page.from : 0)));
+  const plots = pages.map((page, index): Plot => {
+    const {
+      version = 'http2',
+      resources = 0,
+      connections = 1,
+      server = '',
+    } = stateIn(browser, world, clients[index]) ?? {};
+    const streams = { http1: count(connections, 'TCP connection'), http2: '1 TCP connection', http3: 'QUIC streams' };
+    const client = clients[index] ?? '';
+    const from = page?.from ?? 0;
+    // The point gives every waterfall the same scale.
+    const marks: PlotMark[] = [
+      { point: [from + (pages.length === 1 ? 1.25 : 1) * longest, 0] },
+      ...(page ? pageMarks(page, world.at, index === 0, pages.length === 1) : []),
+    ];
+    return {
+      x: { unit: 'time', from },
+      y: { title: `${VERSIONS[version]}: ${streams[version]}`, to: resources + 1.7 },
+      of: [client, server],
+      lanes: Array.from({ length: resources + 1 }, (_, resource) =>
+        index > 0 ? '' : resource === 0 ? 'page' : `resource ${resource}`,
+      ),
+      marks,
+      note: page?.until ? `Loaded in ${inMs(page.until - from, 0)}` : `${server} → ${client}`,
+    };
+  });
+  const roleOf = (id: ProcessId) => {
+    const state = stateIn(browser, world, id);
+    return state ? VERSIONS[state.version] : '';
+  };
+  return { cards: tiles([...clients, ...processes], roleOf), plots };
+}
+
+/** `hasKey`: it names the marks that all waterfalls share. `isAlone`: there is room for labels among the rows. */
+function pageMarks(page: Waterfall, now: TrueTime, hasKey: boolean, isAlone: boolean): readonly PlotMark[] {
+  const { rows } = page;
+  const blocked = blockedRows(page).length;
+  const packets = rows.flatMap(({ resource, packets }) => packets.map((packet) => ({ ...packet, resource })));
+  const held = packets.filter(({ waitsFor }) => waitsFor !== null);
+  const isOneBar = isAlone && held.length === 1;
+  const pointsOf = (some: typeof packets) => some.map(({ at, resource }): Pair => [at, resource]);
+  const marks: PlotMark[] = [
+    ...rows.flatMap(({ resource: y, discovered, requested, complete }): PlotMark[] => [
+      ...((requested ?? now) > discovered
+        ? [{ bar: [discovered, requested ?? now], y, dashed: true, label: 'queued' } as const]
+        : []),
+      {
+        curve:
+          requested === null
+            ? []
+            : [
+                [requested, y],
+                [complete ?? now, y],
+              ],
+        color: complete === null ? 'grey' : 'green',
+      },
+    ]),
+    ...held
+      .filter(({ resource, used }, index) => held[index - 1]?.resource !== resource || held[index - 1]?.used !== used)
+      .map(
+        ({ at, used, resource }): PlotMark => ({
+          bar: [at, used ?? now],
+          y: resource,
+          color: 'fault',
+          label:
+            used === null && now - at > LONG_WAIT ? 'waits for the missing packet' : isOneBar ? 'blocked' : undefined,
+        }),
+      ),
+    { dots: pointsOf(packets.filter(({ resource }) => resource > 0)), color: 'green' },
+    {
+      dots: pointsOf(packets.filter(({ resource }) => resource === 0)),
+      color: 'green',
+      label: hasKey ? 'packets arrive' : undefined,
+      side: 'right',
+    },
+    { dots: pointsOf(held), color: 'fault' },
+    ...misuseMarks(page),
+    {
+      dots: rows.flatMap(({ resource, lost }) => lost.map((at): Pair => [at, resource])),
+      crosses: true,
+      color: 'fault',
+      label: 'lost',
+    },
+  ];
+  if (blocked === 0) return marks;
+  const start = Math.min(...held.map(({ at }) => at));
+  const end = Math.max(...held.map(({ used }) => used ?? now));
+  return [
+    ...marks,
+    {
+      dots: pointsOf(packets.filter(({ at, waitsFor }) => at === end && waitsFor === null)),
+      color: isAlone ? 'now' : 'green',
+      label: isAlone ? 'missing packet arrives' : undefined,
+      side: 'right',
+    },
+    {
+      point: [(start + end) / 2, Math.max(...(isAlone ? held : rows).map(({ resource }) => resource)) + 0.5],
+      color: 'fault',
+      strong: isAlone || blocked > 1,
+      label: isOneBar ? undefined : `${blocked} blocked`,
+      side: 'below',
+    },
+  ];
+}
+
+/** Packets that were used twice or out of order, and resources that lack a piece because of it. */
+function misuseMarks({ rows, until }: Waterfall): readonly PlotMark[] {
+  const wrong = rows
+    .flatMap(({ resource, packets }) =>
+      packets.map((packet) => ({
+        ...packet,
+        resource,
+        isCopy: packets.some(({ index, event }) => index === packet.index && event < packet.event),
+      })),
+    )
+    .filter(({ isWrong, isCopy }) => isWrong || isCopy)
+    .sort((a, b) => a.at - b.at);
+  const copies = wrong.filter(({ isCopy }) => isCopy);
+  const shown = copies.length > 0 ? copies : wrong;
+  const label = copies.length > 0 ? 'counted twice' : `piece ${(shown.at(-1)?.index ?? 0) + 1} used out of order`;
+  const short = until === null ? [] : rows.filter((row) => piecesOf(row) < row.packets.length);
+  const dots = shown.map(({ at, resource }): Pair => [at, resource]);
+  return [
+    {
+      dots: copies.length > 0 ? dots.reverse() : dots,
+      color: 'fault',
+      strong: true,
+      label,
+      side: copies.length > 0 ? 'left' : 'right',
+    },
+    ...short.map(
+      (row): PlotMark => ({
+        point: [until ?? 0, row.resource],
+        color: 'fault',
+        label: `${piecesOf(row)} of ${row.packets.length} pieces`,
+        side: 'right',
+      }),
+    ),
+  ];
+}

@@ -1,0 +1,82 @@
+/** How the transactions ended, and whether the level allowed an anomaly. */
+
+import { count, listOf } from '../../../core/base/words.ts';
+import type { Anomaly } from '../../../core/check/transactions/transaction.ts';
+import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
+import { deadlocked } from '../algorithm/locks.ts';
+import { itemText, stepsIn } from '../algorithm/messages.ts';
+import { LEVEL_TITLES } from '../algorithm/options.ts';
+import type { Store } from '../algorithm/state.ts';
+import { database } from '../algorithm/store.ts';
+import { anomalyAt, latestAnomaly } from '../claims/anomalies.ts';
+import { capitalized, explanationOf, isCurrent, messagesOf, onCall } from './explain.ts';
+
+const NOBODY = 'Nobody is on call';
+
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const [store] = statesIn(database, world);
+  const lost = lostData(run);
+  if (lost !== undefined) return lost;
+  if (store === undefined || store.begun === 0) return { text: 'No transaction has begun.', result: 'open' };
+  const broken = run.verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
+  const allows = broken.length > 0 ? '' : ` ${capitalized(LEVEL_TITLES[store.level])} allows that.`;
+  const stuck = `${listOf(deadlocked(store).map(({ client }) => client))} wait for each other`;
+  if (broken.includes('deadlocks-end'))
+    return { text: `${stuck} to the end: nothing breaks the deadlock.`, result: 'harm', phrases: { fault: stuck } };
+  const dirty = stepsIn('read', run.trace).find(({ detail }) => detail.dirty)?.detail;
+  if (dirty !== undefined) {
+    const text = `${dirty.client} read ${itemText(dirty)}, which was not committed: a dirty read.${allows}`;
+    return { text, title: 'A dirty read', result: 'harm', phrases: { fault: 'a dirty read' } };
+  }
+  const anomaly = latestAnomaly(store) ?? firstAnomaly(store, run);
+  if (anomaly === undefined) return { ...withoutAnomaly(store), safe: 'No anomaly was found.' };
+  const isNobodyLeft = onCall(store)?.length === 0;
+  const isShown = isCurrent(anomaly, store);
+  return {
+    text: `${isNobodyLeft ? `${NOBODY}. ` : ''}${explanationOf(anomaly)}${allows}`,
+    title: isNobodyLeft ? NOBODY : undefined,
+    result: 'harm',
+    isKey: isShown,
+    phrases: { fault: isNobodyLeft ? NOBODY : anomaly.name },
+    focus: { also: isShown ? messagesOf(anomaly) : [] },
+  };
+}
+
+export function lostData(run: RunSoFar): OutcomeTelling | undefined {
+  const [id = ''] = run.scenario.processes;
+  const wipe = wipedAt(run, id);
+  const hadData = run.scenario.initial[id] !== undefined || stepsIn('begin', run.trace).some(({ at }) => at < wipe);
+  return wipe >= 0 && hadData
+    ? { result: 'harm', text: `${id} lost its disk, and with it all that it had stored.` }
+    : undefined;
+}
+
+function firstAnomaly(store: Store, { matches, trace }: EndedRun): Anomaly | undefined {
+  const event = matches.find(({ situation }) => situation === 'cycle')?.events[0];
+  if (event === undefined) return undefined;
+  const commits = stepsIn('decide', trace).filter(({ id, detail }) => id <= event && detail.outcome === 'commit');
+  return anomalyAt(store, commits.length);
+}
+
+function withoutAnomaly(store: Store): OutcomeTelling {
+  const { committed, open, begun } = store;
+  const doctors = onCall(store);
+  if (doctors?.length === 0) {
+    const text = `${NOBODY}, although no anomaly was found. Isolation cannot keep a rule that a transaction does not check.`;
+    return { text, title: NOBODY, result: 'harm', phrases: { fault: NOBODY } };
+  }
+  if (open.length > 0)
+    return {
+      text: `The run ends with ${count(open.length, 'open transaction')}. No anomaly was found so far.`,
+      result: 'open',
+    };
+  const aborted = begun - committed.length;
+  const endings = `${count(committed.length, 'transaction')} committed${aborted > 0 ? ` and ${aborted} aborted` : ''}`;
+  const settled = doctors && `${count(doctors.length, 'doctor')} ${doctors.length === 1 ? 'is' : 'are'} still on call`;
+  return {
+    text: `${settled === undefined ? '' : `${settled}. `}${endings}. No anomaly was found.`,
+    result: 'fine',
+    phrases: { settled: settled ?? 'No anomaly' },
+  };
+}

@@ -1,0 +1,87 @@
+/** Every statement should be answered. An abort that the isolation level prescribes is such an answer. */
+
+import { abridged, listOf } from '../../../core/base/words.ts';
+import {
+  eventsOfKind,
+  inReach,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
+
+import { statementOf } from '../algorithm/client.ts';
+import { obstaclesOf } from '../algorithm/locks.ts';
+import { itemText, payloadAt, short, statementText, stepsIn } from '../algorithm/messages.ts';
+import { dataOf } from '../algorithm/state.ts';
+import { database } from '../algorithm/store.ts';
+import { lostData } from './outcome.ts';
+
+export function work(_: World, run: RunSoFar): readonly Work[] {
+  const { trace } = run;
+  const interrupted = new Map(
+    eventsOfKind(trace, 'respond').flatMap((id) => {
+      const reply = payloadAt('Result', trace, trace.cause(id));
+      return reply?.reason === 'disconnected' ? [[`${trace.lanes[trace.lane(id)]} ${trace.at(id)}`, reply.txn]] : [];
+    }),
+  );
+  const jobs = operationJobs(run).map((job): Job => {
+    if (job.status !== 'refused') return job;
+    const txn = interrupted.get(`${job.process} ${job.until}`);
+    return txn === undefined
+      ? { ...job, status: 'done' }
+      : { ...job, reason: `${job.process}’s transaction T${txn} was interrupted and rolled back.` };
+  });
+  return [
+    {
+      id: 'statements',
+      jobs,
+      tell: (tally) =>
+        tellAnswers(tally, 'statement', { done: 'got an answer', refused: 'failed on a lost connection' }),
+      wait: 'The wait for one statement',
+    },
+  ];
+}
+
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const { trace } = run;
+  const ends = stepsIn('decide', trace).map(({ detail }) => detail);
+  const commits = ends.filter(({ outcome }) => outcome === 'commit');
+  return [
+    diskMeasure(lostData(run) !== undefined),
+    damageCount('dirty reads', stepsIn('read', trace).filter(({ detail }) => detail.dirty).length),
+    { name: 'The number of commits', text: String(commits.length) },
+    {
+      name: 'The committed state at the end',
+      text: abridged(statesIn(database, world).flatMap(dataOf).map(itemText).join(', '), 60) || 'empty',
+    },
+    { name: 'The first to commit', text: commits[0]?.client ?? 'nobody' },
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World, { scenario: { processes } }: RunSoFar): Wait | undefined {
+  const [store] = statesIn(database, world);
+  if (store === undefined) return undefined;
+  if (processes.includes(who)) {
+    const needs = store.open
+      .map(({ client }) => client)
+      .filter((id) => !store.waiting.some(({ client }) => client === id));
+    return needs.length === 0
+      ? undefined
+      : { text: `${who} waits for the next statement from ${listOf(needs)}.`, needs };
+  }
+  const request = waitingClient(world, who)?.current;
+  if (!request) return undefined;
+  const [via] = inReach(world, who, processes);
+  const waiter = store.waiting.find(({ client }) => client === who);
+  const [lock] = waiter ? obstaclesOf(store, waiter) : [];
+  return lock && via
+    ? { text: `${who} waits for the lock on ${short(lock.key)}, held by ${lock.holder}.`, needs: [lock.holder], via }
+    : { text: `${who} waits for the answer to “${statementText(statementOf(request))}”.`, needs: processes };
+}

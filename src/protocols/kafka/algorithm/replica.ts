@@ -1,0 +1,78 @@
+/** The state of a broker's replica, and what leader and follower both do with it. */
+import { present } from '../../../core/base/assert.ts';
+import { PersistentVector } from '../../../core/base/persistent-vector.ts';
+import type { ProcessId } from '../../../core/sim/define.ts';
+import { firstPartition } from './controller.ts';
+import type { Log, LogRecord } from './log.ts';
+import type { Fetch, Partition } from './messages.ts';
+import { isController, type KafkaInput, type Settings, settingsOf } from './options.ts';
+
+/** What the leader knows of a follower. */
+export interface Progress {
+  /** Its latest fetch in this epoch. The offset says how much of the log it has. */
+  readonly fetch: Fetch | null;
+  /** That fetch waits for news. */
+  readonly isWaiting: boolean;
+  /** The leader's log end at its last answer: a follower that gets there has caught up. */
+  readonly target: number | null;
+  /** It has not caught up for `replica.lag.time.max.ms`. */
+  readonly isLate: boolean;
+}
+
+/** An acknowledgement that waits for the high watermark to pass `offset`. */
+export interface PendingAck {
+  readonly client: ProcessId;
+  readonly request: number;
+  readonly offset: number;
+}
+
+export interface Replica {
+  readonly settings: Settings;
+  readonly controller: ProcessId;
+  readonly brokerEpoch: number;
+  readonly partition: Partition;
+  readonly log: Log;
+  /** The end of what is on disk. */
+  readonly flushed: number;
+  /** The end of the records that it knows to be committed. */
+  readonly highWatermark: number;
+  /** Follower: it has finished truncating for this leader. */
+  readonly isMatched: boolean;
+  /** Leader: where its epoch starts. */
+  readonly epochStart: number;
+  readonly followers: Readonly<Record<ProcessId, Progress>>;
+  /** Leader: the in-sync replicas that it has asked the controller for. */
+  readonly proposed: readonly ProcessId[] | null;
+  readonly pending: readonly PendingAck[];
+}
+
+/** The fields that last for one leader epoch. */
+export const NEW_EPOCH = { isMatched: false, epochStart: 0, followers: {}, proposed: null, pending: [] };
+
+export function createReplica(input: KafkaInput): Replica {
+  const settings = settingsOf(input);
+  const first = firstPartition(settings.brokers);
+  const isFirstStart = input.incarnation === 0;
+  return {
+    settings,
+    controller: present(input.processes.find(isController), 'controller'),
+    brokerEpoch: input.incarnation,
+    // After a restart it does nothing until the controller has registered it.
+    partition: isFirstStart ? first : { ...first, leader: null, partitionEpoch: -1 },
+    log: PersistentVector.empty(),
+    flushed: 0,
+    highWatermark: 0,
+    ...NEW_EPOCH,
+    isMatched: isFirstStart,
+  };
+}
+
+export function storedOf({ log, flushed, highWatermark }: Replica): Pick<Replica, 'log' | 'flushed' | 'highWatermark'> {
+  return { log: log.take(flushed), flushed, highWatermark: Math.min(highWatermark, flushed) };
+}
+
+export function appended(state: Replica, records: readonly LogRecord[]): Replica {
+  const log = records.reduce((longer, record) => longer.push(record), state.log);
+  const isDue = log.length - state.flushed >= state.settings.options['flush.messages'];
+  return { ...state, log, flushed: isDue ? log.length : state.flushed };
+}

@@ -1,0 +1,97 @@
+/** What a record waits for, and why some faults do not stop it. */
+
+import { joined, listOf } from '../../../core/base/words.ts';
+import {
+  inReach,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  tellObstacles,
+  type Wait,
+  type World,
+} from '../../../core/sim/define.ts';
+import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
+import { isUp, type Outage } from '../../common/store-work.ts';
+import { broker } from '../algorithm/broker.ts';
+import { controller } from '../algorithm/controller.ts';
+import { isController } from '../algorithm/options.ts';
+import type { Replica } from '../algorithm/replica.ts';
+
+export const { tellClient, clientWait } = storeClients({
+  name: ({ op, value }) => (op === 'read' ? 'its read' : `record ${value}`),
+  hindrance(call, world) {
+    const state = stateIn(broker, world, call.server);
+    const isHeld =
+      state &&
+      (state.partition.leader === null || (call.operation.op !== 'read' && state.settings.options.acks === 'all'));
+    return tellUnreachable(call, world) || (isHeld ? tellBrokerWait(state, world) : '');
+  },
+  outage: (world, isRead) => {
+    const waitsForCommit = !isRead && statesIn(controller, world)[0]?.options.acks === 'all';
+    return waitsForCommit || leadersIn(world).length === 0 ? outageOf(world)?.reason : undefined;
+  },
+});
+
+export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
+  const state = stateIn(broker, world, process);
+  if (state === undefined && !isController(process)) return clientWait(process, world, trace);
+  const text = state ? tellBrokerWait(state, world) : tellNoCandidate(world);
+  return text === '' ? undefined : { text };
+}
+
+function tellBrokerWait(state: Replica, world: World): string {
+  const { settings, partition, proposed, log, highWatermark, followers } = state;
+  const { id, minIsr, brokers } = settings;
+  const say = (text: string, needs: readonly ProcessId[]) =>
+    joined([`${id} ${text}.`, tellObstacles(world, id, needs)]);
+  if (partition.leader === null) return say('knows of no leader', [state.controller]);
+  if (partition.leader !== id)
+    return inReach(world, id, [partition.leader]).length > 0
+      ? ''
+      : say('cannot fetch from its leader', [partition.leader]);
+  if (proposed !== null)
+    return say('waits for the controller to change the in-sync set', [state.controller, ...partition.isr]);
+  if (partition.isr.length < minIsr)
+    return say(`needs ${minIsr} replicas in sync, and has ${partition.isr.length}`, brokers);
+  const record = log.get(highWatermark);
+  const late = partition.isr.filter((one) => one !== id && (followers[one]?.fetch?.fetchOffset ?? 0) <= highWatermark);
+  return record && late.length > 0 ? say(`waits for ${listOf(late)} to confirm ${record.value}`, late) : '';
+}
+
+function tellNoCandidate(world: World): string {
+  const [state] = statesIn(controller, world);
+  if (state?.partition.leader !== null || !isUp(world, state.id)) return '';
+  return joined(['The controller has no broker that it may elect.', tellObstacles(world, state.id, state.brokers)]);
+}
+
+/** The running brokers that act as the leader, newest first. A leader goes on without the controller. */
+function leadersIn(world: World): readonly Replica[] {
+  return statesIn(broker, world)
+    .filter(({ settings: { id }, partition }) => partition.leader === id && isUp(world, id))
+    .sort((a, b) => b.partition.leaderEpoch - a.partition.leaderEpoch);
+}
+
+/** It may first have to shrink the in-sync set, which needs the controller. */
+function canCommit({ settings: { id, minIsr }, partition, controller: control }: Replica, world: World): boolean {
+  const isAlike = (other: Replica['partition'] | undefined) =>
+    other?.leader === id && other.leaderEpoch === partition.leaderEpoch;
+  const { length } = inReach(world, id, partition.isr).filter((one) => isAlike(stateIn(broker, world, one)?.partition));
+  const canShrink = inReach(world, id, [control]).length > 0 && isAlike(stateIn(controller, world, control)?.partition);
+  return length >= minIsr && (length === partition.isr.length || canShrink);
+}
+
+export function outageOf(world: World): Outage | undefined {
+  const leaders = leadersIn(world);
+  if (leaders.some((one) => canCommit(one, world))) return undefined;
+  const [leader] = leaders;
+  const ids = world.processes.filter(({ client }) => !client).map(({ id }) => id);
+  const obstacles = tellObstacles(
+    world,
+    leader?.settings.id ?? ids.find((id) => isController(id) && isUp(world, id)),
+    ids,
+  );
+  return leader === undefined
+    ? { text: 'The partition is offline.', reason: tellNoCandidate(world) || obstacles }
+    : { text: 'No new record can be committed.', reason: tellBrokerWait(leader, world) || obstacles };
+}

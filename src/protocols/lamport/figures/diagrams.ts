@@ -1,0 +1,102 @@
+/** Under the timeline: all events in the one order that Lamport's numbers make of them. The newest stands out. */
+
+import { present } from '../../../core/base/assert.ts';
+import { centreOf } from '../../../core/base/geometry.ts';
+import { byRank } from '../../../core/base/rank.ts';
+import type { Trace } from '../../../core/sim/define.ts';
+import { compare } from '../../../core/sim/trace/causality.ts';
+import {
+  type Block,
+  type Diagram,
+  type DiagramButton,
+  type DiagramView,
+  paragraph,
+} from '../../../draw/diagram/diagram.ts';
+import { rect, type Shape, text } from '../../../draw/shapes.ts';
+import { FONTS, textWidth } from '../../../draw/text.ts';
+import { nameOf } from '../../../story/names.ts';
+import { afterPress, chosenStamps, type StampedEvent, sentBy, stampedEvents } from '../../common/stamped-events.ts';
+import * as strings from '../strings.ts';
+
+/** The latest events that are listed. */
+const MOST = 16;
+const CHIP = { height: 28, padding: 10, gap: 6 };
+
+type Stamped = StampedEvent<number>;
+
+export const diagrams: Readonly<Record<string, Diagram>> = { order };
+
+function order(view: DiagramView): readonly Block[] {
+  const { world, trace, width } = view;
+  const events = stampedEvents<number>(trace, world.events, MOST);
+  const blocks = [
+    paragraph(strings.totalOrder, width, 'muted'),
+    chips(view, events),
+    paragraph(pointsBack(trace, events) ? strings.orderIsWrong : strings.orderIsRight, width),
+  ];
+  const [a, b] = unrelatedPair(trace, events) ?? [];
+  if (a === undefined || b === undefined) return blocks;
+  const name = strings.didNotCause(`${a.stamp} (${ownerOf(view, a)})`, `${b.stamp} (${ownerOf(view, b)})`);
+  const remark = paragraph(name, width, 'accent');
+  const box = { x: -4, y: -3, width: remark.width + 8, height: remark.height + 6 };
+  return [
+    ...blocks,
+    { ...remark, buttons: [{ box, name, selects: { kind: 'event', event: a.event, other: b.event } }] },
+  ];
+}
+
+function chips(view: DiagramView, events: readonly Stamped[]): Block {
+  const { trace, selection } = view;
+  const shapes: Shape[] = [];
+  const buttons: DiagramButton[] = [];
+  let [x, y] = [0, 0];
+  for (const one of inOrder(trace, events)) {
+    const name = `${one.stamp} ${ownerOf(view, one)}`;
+    const width = textWidth(name, FONTS.strong) + 2 * CHIP.padding;
+    if (x > 0 && x + width > view.width) [x, y] = [0, y + CHIP.height + CHIP.gap];
+    const box = { x, y, width, height: CHIP.height };
+    const isPressed = chosenStamps(trace, selection).includes(one.event);
+    const fill = isPressed ? 'accent' : one === events.at(-1) ? 'accent-soft' : 'surface';
+    shapes.push(
+      rect(box, 8, { fill, stroke: fill === 'surface' ? 'line' : 'accent' }),
+      text(name, centreOf(box), FONTS.strong, isPressed ? 'surface' : 'ink', 'middle'),
+    );
+    buttons.push({ box, name, isPressed, selects: afterPress(selection, one.event) });
+    x += width + CHIP.gap;
+  }
+  const words = `${strings.eventsInOrder}: ${buttons.map(({ name }) => name).join(', ')}.`;
+  return {
+    shapes,
+    buttons,
+    words,
+    width: Math.max(0, ...buttons.map(({ box }) => box.x + box.width)),
+    height: y + CHIP.height,
+  };
+}
+
+function ownerOf(view: DiagramView, { lane }: Stamped): string {
+  return nameOf(view, present(view.trace.lanes[lane], 'process of the lane'));
+}
+
+/** Ties go to the process with the lower number. */
+function inOrder({ lanes }: Trace, events: readonly Stamped[]): readonly Stamped[] {
+  const ranked = byRank(lanes);
+  const rankOf = ({ lane }: Stamped) => ranked.indexOf(present(lanes[lane], 'process of the lane'));
+  return [...events].sort((a, b) => a.stamp - b.stamp || rankOf(a) - rankOf(b) || a.event - b.event);
+}
+
+/** Whether a receive event stands before its send event. */
+function pointsBack(trace: Trace, events: readonly Stamped[]): boolean {
+  const order = inOrder(trace, events).map(({ event }) => event);
+  return order.some((event, place) => order.indexOf(sentBy(trace, event) ?? -1) > place);
+}
+
+/** The latest event with another that has a smaller number and did not happen before it. */
+function unrelatedPair(trace: Trace, events: readonly Stamped[]): readonly [Stamped, Stamped] | undefined {
+  const order = inOrder(trace, events);
+  for (const b of [...events].reverse()) {
+    const a = order.findLast((one) => one.stamp < b.stamp && compare(trace, one.event, b.event) === 'concurrent');
+    if (a !== undefined) return [a, b];
+  }
+  return undefined;
+}

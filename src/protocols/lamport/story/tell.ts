@@ -1,0 +1,63 @@
+/** The moments of a Lamport clock: how each number comes about, and what the numbers do not say. */
+
+import { byRank } from '../../../core/base/rank.ts';
+import type { EndedRun, OutcomeTelling, Telling, Trace, World } from '../../../core/sim/define.ts';
+import { leadsTo, messageTo, recentStamps, type Stamped } from '../../common/recent-stamps.ts';
+import { wrongOrder } from '../../common/stamped-faults.ts';
+import { onLocal, onReceive, onSend } from '../algorithm/clock.ts';
+import * as strings from '../strings.ts';
+
+export function tell(stamp: Stamped<number>, past: Trace): Telling {
+  const { process, value, of, before, received = 0 } = stamp;
+  const title = strings.countsTo(process, value);
+  if (of === 'send')
+    return { text: strings.sendEvent(process, before, value), title: strings.sends(process, value), rule: onSend };
+  if (of === 'local')
+    return (
+      comparison(stamp, past) ?? {
+        text: strings.localEvent(process, before, value),
+        title,
+        rule: onLocal,
+        weight: before === 0 ? 'turn' : 'detail',
+      }
+    );
+  if (value <= received) {
+    const text = strings.ignoresNumber(process, before, received, value);
+    const focus = { fault: { type: 'Message', from: stamp.from, to: process } };
+    return { text, title, rule: onReceive, weight: 'harm', phrases: { fault: `${before} + 1 = ${value}` }, focus };
+  }
+  const relayed = recentStamps<number>(past).filter(
+    (one) => one.of === 'receive' && one.process === stamp.from && one.value === received - 1 && received > before,
+  );
+  return {
+    focus: { also: relayed.map(messageTo) },
+    text: strings.receiveEvent(process, before, received, value),
+    title,
+    // Between close numbers, taking the maximum hardly shows.
+    weight: Math.abs(received - before) > 1 ? 'key' : 'turn',
+    phrases: { now: `max(${before}, ${received}) + 1 = ${value}` },
+  };
+}
+
+/** The first event of a process, beside an earlier event elsewhere whose number is not smaller. */
+function comparison({ process, event, value, before }: Stamped<number>, past: Trace): Telling | undefined {
+  const [, other] = before === 0 ? recentStamps<number>(past) : [];
+  if (other === undefined || leadsTo(past, other.event, event)) return undefined;
+  const [first = '', second = ''] = byRank([other.process, process]);
+  const isEqual = other.value === value;
+  const notes = [other.event, event].map((one) => ({ event: one, words: strings.concurrent, tone: 'now' as const }));
+  return {
+    text: isEqual
+      ? strings.equalNumbers(first, second, value)
+      : strings.smallerButLater(process, value, other.process, other.value),
+    title: isEqual ? strings.equalTitle : strings.smallerTitle,
+    weight: 'key',
+    focus: { notes },
+  };
+}
+
+/** A broken claim overrules this. */
+export function outcome(_: World, run: EndedRun): OutcomeTelling | undefined {
+  if (recentStamps(run.trace).length === 0) return undefined;
+  return wrongOrder(run) ?? { result: 'fine', text: strings.causesAreSmaller };
+}

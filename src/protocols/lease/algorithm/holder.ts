@@ -1,0 +1,211 @@
+/** One that wants the lease: asks for it, believes in it by its own clock, renews it, loses it. */
+
+import { present } from '../../../core/base/assert.ts';
+import { rulesOver } from '../../../core/rules/rule.ts';
+import type { ClockReading, Effect, ProcessId, WithReading } from '../../../core/sim/define.ts';
+import { drawWithin, nextServer } from '../../../core/sim/define.ts';
+import { resourceOf, storesOf } from './cast.ts';
+import { type Of, send } from './messages.ts';
+import type { LeaseInput } from './options.ts';
+
+/** A request to the store that is under way. */
+interface Asked {
+  readonly request: number;
+  /** The own clocks when it was sent for the first time: what the lease is counted from. */
+  readonly at: ClockReading;
+}
+
+export interface HolderContext extends Pick<LeaseInput, 'id' | 'seed' | 'options' | 'rules'> {
+  readonly part: 'holder';
+  readonly stores: readonly ProcessId[];
+  readonly resource: ProcessId;
+  /** Survives a crash, or a new request could be taken for an old one's repetition. */
+  readonly request: number;
+  /** How often it has waited for its next try, for addresses of chance. */
+  readonly waits: number;
+  /** The store that is asked: where there are several, the one that granted last. */
+  readonly store: ProcessId;
+  readonly asked: Asked | null;
+  /** The lease as it believes it to be; token 0: none. */
+  readonly token: number;
+  readonly heldSince: number;
+  /** The lease is trusted up to this reading of `clockOf`. */
+  readonly validUntil: number;
+  /** Counts its read-modify-writes under this lease. */
+  readonly number: number;
+  readonly seen: number;
+  readonly value: number;
+}
+
+export type HolderOutcome = readonly [HolderContext, readonly Effect[]];
+
+const rule = rulesOver(({ rules }: HolderContext) => rules, {
+  now: ['time', 'the client’s clock'],
+  askedAt: ['time', 'the client’s clock when it first sent this request'],
+  ttl: ['time', 'the time to live'],
+  drift: ['time', 'how much the client’s clock may lose during one lease, by the assumed drift'],
+  margin: ['time', 'the safety margin', ({ options }) => options.margin],
+  storeEnd: ['time', 'the end of the lease by the store’s time of day'],
+  validUntil: ['time', 'the end of the lease, as the client has worked it out'],
+});
+
+export function createHolder({ id, seed, processes, options, rules }: LeaseInput): HolderContext {
+  const stores = storesOf(processes);
+  return {
+    part: 'holder',
+    id,
+    seed,
+    options,
+    stores,
+    resource: resourceOf(processes),
+    rules,
+    request: 0,
+    waits: 0,
+    store: present(stores[0], 'store'),
+    asked: null,
+    token: 0,
+    heldSince: 0,
+    validUntil: 0,
+    number: 0,
+    seen: 0,
+    value: 0,
+  };
+}
+
+/** Local µs until it asks for the lease. */
+export function retryDelay({ seed, id, request, waits, options }: HolderContext): number {
+  return drawWithin(seed, `${id}/retry/${request}.${waits}`, options.retry);
+}
+
+/** The same request goes out again while its answer could still be worth something; after that a new one. */
+export function ask(context: HolderContext, { reading }: WithReading): HolderOutcome {
+  const { asked, options } = context;
+  const repeated = asked !== null && reading.monotonic - asked.at.monotonic < options.ttl / 2;
+  const request = repeated ? asked.request : context.request + 1;
+  const next = repeated ? nextStore(context) : { ...context, request, asked: { request, at: reading } };
+  return [next, [send(next.store, 'Acquire', { request })]];
+}
+
+/** With several stores, whoever did not answer may be down, or may not be the one that grants. */
+function nextStore(context: HolderContext): HolderContext {
+  return { ...context, store: nextServer(context.stores, context.store) };
+}
+
+export function isAnswer({ asked }: HolderContext, { payload }: Of<'Grant' | 'Renewed' | 'Deny'>): boolean {
+  return asked !== null && asked.request === payload.request;
+}
+
+export const usesMonotonicClock = rule('monotonic-clock', {
+  says: 'A client times the lease on its monotonic clock, not by the time of day.',
+  source: 'Kleppmann, chapter 8, “Process pauses”',
+  is: 'true',
+});
+
+function clockOf(context: HolderContext, { monotonic, wall }: ClockReading): number {
+  return usesMonotonicClock(context) ? monotonic : wall;
+}
+
+export const leaseEnd = rule('valid-until', {
+  says: 'It counts the lease from when it asked, and allows for drift.',
+  source: 'After Gray and Cheriton 1989',
+  facts: ['askedAt', 'now', 'ttl', 'drift', 'margin', 'storeEnd'],
+  gives: 'time',
+  is: 'askedAt + ttl - drift - margin',
+});
+
+function trustedUntil(context: HolderContext, { payload: { ttl, until }, reading }: Of<'Grant' | 'Renewed'>): number {
+  return leaseEnd(context, {
+    askedAt: clockOf(context, present(context.asked, 'request').at),
+    now: clockOf(context, reading),
+    ttl,
+    drift: ttl - Math.floor((ttl * (1_000_000 - context.options.assumedDrift)) / 1_000_000),
+    storeEnd: until,
+  });
+}
+
+export function timeLeft(context: HolderContext, reading: ClockReading): number {
+  return context.validUntil - clockOf(context, reading);
+}
+
+/** Local µs until it looks whether the lease is over. Under a changed rule it can hold one that has no time left. */
+export function validityDelay(context: HolderContext, { reading }: WithReading): number {
+  const left = timeLeft(context, reading);
+  return left > 0 ? left : context.options.ttl;
+}
+
+export const stillValid = rule('still-valid', {
+  says: 'By its own clock, the lease is not over.',
+  source: 'Kleppmann, chapter 8, “Process pauses”',
+  facts: ['now', 'validUntil'],
+  is: 'now < validUntil',
+});
+
+export function isValid(context: HolderContext, { reading }: WithReading): boolean {
+  return stillValid(context, { now: clockOf(context, reading), validUntil: context.validUntil });
+}
+
+export function isUsable(context: HolderContext, event: Of<'Grant' | 'Renewed'>): boolean {
+  if (!isAnswer(context, event)) return false;
+  return stillValid(context, { now: clockOf(context, event.reading), validUntil: trustedUntil(context, event) });
+}
+
+export function takeHold(context: HolderContext, event: Of<'Grant'>): HolderOutcome {
+  const { payload, reading, from } = event;
+  return [
+    {
+      ...context,
+      validUntil: trustedUntil(context, event),
+      store: from,
+      asked: null,
+      token: payload.token,
+      heldSince: reading.monotonic,
+      number: 0,
+    },
+    [],
+  ];
+}
+
+/** As holder: asks for more time; a repetition keeps its number, and the time it is counted from. */
+export function askForMore(context: HolderContext, { reading }: WithReading): HolderOutcome {
+  const { asked, token } = context;
+  const request = asked?.request ?? context.request + 1;
+  const next = asked === null ? { ...context, request, asked: { request, at: reading } } : nextStore(context);
+  return [next, [send(next.store, 'Renew', { request, token })]];
+}
+
+export function extend(context: HolderContext, event: Of<'Renewed'>): HolderOutcome {
+  return [{ ...context, validUntil: trustedUntil(context, event), store: event.from, asked: null }, []];
+}
+
+export function heldLongEnough({ heldSince, options }: HolderContext, { reading }: WithReading): boolean {
+  return options.hold > 0 && reading.monotonic - heldSince >= options.hold;
+}
+
+/** A hint that leads on: another store than the one that was asked. */
+export function isHint({ asked, store, stores }: HolderContext, { payload }: Of<'Redirect'>): boolean {
+  return asked?.request === payload.request && payload.store !== store && stores.includes(payload.store);
+}
+
+/** The same request, to the store that is said to lead. */
+export function turn(context: HolderContext, { payload }: Of<'Redirect'>): HolderOutcome {
+  const { request, store } = payload;
+  const { token } = context;
+  const repeated = token === 0 ? send(store, 'Acquire', { request }) : send(store, 'Renew', { request, token });
+  return [{ ...context, store }, [repeated]];
+}
+
+export function giveBack(context: HolderContext): HolderOutcome {
+  const [waiting, effects] = lose(context);
+  return [waiting, [send(context.store, 'Release', { token: context.token }), ...effects]];
+}
+
+/** It has no lease any more, or none that it trusts. */
+export function lose(context: HolderContext): HolderOutcome {
+  return [{ ...context, token: 0, asked: null, waits: context.waits + 1 }, []];
+}
+
+/** Somebody else has it: the next try comes later. Where another process grants the lease, that one is asked. */
+export function wait(context: HolderContext, { payload }: Of<'Deny'>): HolderOutcome {
+  const { store } = payload;
+  return lose(store === null || !context.stores.includes(store) ? nextStore(context) : { ...context, store });
+}

@@ -1,0 +1,71 @@
+/** Leases with fencing tokens, as the page lists them. */
+import { offer, section } from '../../../core/sim/define.ts';
+import { leaseEnd, stillValid, usesMonotonicClock } from './holder.ts';
+import { isCurrentToken, isCurrentVersion, keepsHighestToken, readCounts } from './resource.ts';
+import { expires, keepsHolder, keepsToken, mayGrant, mayRelease, mayRenew, nextToken } from './store.ts';
+
+export function listingOf(protocol: 'lease' | 'fencing') {
+  // These mistakes give two holders at once, which breaks no claim of `fencing`.
+  const forLeases = (mistakes: Readonly<Record<string, string>>) => (protocol === 'lease' ? mistakes : {});
+  return [
+    section(
+      'When the store gets Acquire',
+      offer(mayGrant, { leftOut: 'true', guards: ['mayGrant'] }),
+      'If so, it grants the lease for the time to live, with a token of at least 1. Otherwise it denies it, or repeats its Grant to a repeated request.',
+      offer(nextToken, {
+        mistakes: {
+          'Give everyone the same token': '1',
+          'Use the time of day': 'timestamp',
+        },
+      }),
+    ),
+    section(
+      'When a client gets Grant or Renewed',
+      offer(usesMonotonicClock, { leftOut: 'false' }),
+      offer(leaseEnd, {
+        mistakes: forLeases({
+          'Count from the answer': 'now + ttl - drift - margin',
+          'Allow for no drift': 'askedAt + ttl - margin',
+        }),
+      }),
+      'If the lease is still valid, it holds it, and sends Renew after the renewal interval.',
+    ),
+    section(
+      'When a holder begins an update, or its time is up',
+      offer(stillValid, { leftOut: 'true', guards: ['isValid', 'isUsable', 'mayWrite'] }),
+      'If so, it may read, work and write, with its token. If not, or if its renewal or token is refused, it waits and sends Acquire.',
+    ),
+    section(
+      'When the store gets Renew or Release for a running lease',
+      offer(mayRenew, { leftOut: 'true', guards: ['mayRenew'] }),
+      offer(mayRelease, {
+        leftOut: 'true',
+        mistakes: forLeases({ 'Check only the name': 'client = holder' }),
+        guards: ['mayRelease'],
+      }),
+      'A renewal starts the time to live anew. A release frees the lease.',
+    ),
+    section('When the time to live runs out', offer(expires, { leftOut: 'false', guards: ['ends', 'isOver'] })),
+    section(
+      'When the resource gets a read or a write',
+      offer(isCurrentToken, {
+        leftOut: 'true',
+        mistakes: {
+          'Demand a higher token': 'token > highestToken',
+          'Ignore the order within one lease': 'token >= highestToken',
+          'Check only reads': 'isWrite or token >= highestToken',
+        },
+      }),
+      offer(isCurrentVersion, { leftOut: 'true' }),
+      'It refuses what fails its check. It applies a write once, and notes the highest token.',
+      offer(readCounts, { leftOut: 'false' }),
+    ),
+    section(
+      'When a process crashes',
+      offer(keepsToken, { leftOut: 'false' }),
+      offer(keepsHolder, { leftOut: 'false' }),
+      'A replicated store has both in its Raft log. A client forgets its lease.',
+      offer(keepsHighestToken, { leftOut: 'false' }),
+    ),
+  ];
+}

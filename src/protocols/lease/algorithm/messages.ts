@@ -1,0 +1,111 @@
+/** What holders say to the store that grants the lease and to the resource that the lease protects. */
+import {
+  type EventsOf,
+  message,
+  type ProcessId,
+  vocabularyOf,
+  type WithReading,
+  type World,
+} from '../../../core/sim/define.ts';
+import { peerMessages, peerSteps } from '../../raft/algorithm/embedded.ts';
+
+/** Compare-and-swap: “the lease is mine if nobody has it”. Sent again with the same number until it is answered. */
+export type Acquire = { readonly request: number };
+/** “Mine for longer”, only while the store still has it under this token. */
+export type Renew = { readonly request: number; readonly token: number };
+/** Given back early; nobody answers, for a release that is lost is made good by expiry. */
+export type Release = { readonly token: number };
+/**
+ * The lease is the asker's for `ttl` µs. `until` is the store's own time of day at which it ends: no other clock
+ * can be held against it, and only the flaw `trust-local-clock` does.
+ */
+export type Grant = {
+  readonly request: number;
+  readonly token: number;
+  readonly ttl: number;
+  readonly until: number;
+};
+/** `store`: where the lease is granted, as far as the one who was asked knows; null: ask any. */
+export type Deny = { readonly request: number; readonly store: string | null };
+
+/** Where the store is a group: the one that was asked does not lead it, and knows who does. */
+export type Redirect = { readonly request: number; readonly store: string };
+
+/** A read-modify-write begins: what is there now? It shows the token, so that the resource knows the newest. */
+export type Fetch = { readonly token: number; readonly number: number };
+/** `number` begins again with each lease, so an answer names the token too. */
+export type Value = Fetch & { readonly accepted: boolean; readonly version: number; readonly value: number };
+/** `seen`: the version that the new value was made from. */
+export type Write = Fetch & { readonly seen: number; readonly value: number };
+export type Written = { readonly token: number; readonly number: number; readonly accepted: boolean };
+
+export const messages = {
+  Acquire: message<Acquire>({ tone: 'seeking', caption: () => 'acquire lease' }),
+  Grant: message<Grant>({ reply: true, tone: 'leading', caption: ({ token }) => `lease, token ${token}` }),
+  Deny: message<Deny>({ reply: true, tone: 'following', caption: () => 'lease denied' }),
+  Renew: message<Renew>({ tone: 'leading', caption: () => 'renew lease' }),
+  Renewed: message<Grant>({
+    reply: true,
+    tone: 'leading',
+    caption: () => 'lease renewed',
+  }),
+  Release: message<Release>({ tone: 'following', caption: () => 'release lease' }),
+  Redirect: message<Redirect>({ reply: true, caption: ({ store }) => `ask ${store}` }),
+  Fetch: message<Fetch>({ title: 'Read', caption: ({ token }) => `read, token ${token}` }),
+  Value: message<Value>({
+    reply: true,
+    caption: ({ accepted, value }) => (accepted ? `value is ${value}` : 'read refused'),
+  }),
+  Write: message<Write>({ caption: ({ token }) => `write, token ${token}` }),
+  Written: message<Written>({ reply: true, caption: ({ accepted }) => (accepted ? 'write done' : 'write refused') }),
+  ...peerMessages,
+};
+
+/** `ttl`: µs that the lease lasts from now on. */
+type Lease = { readonly client: ProcessId | null; readonly token: number; readonly ttl: number };
+type Served = {
+  readonly client: ProcessId;
+  readonly token: number;
+  readonly version: number;
+  readonly accepted: boolean;
+};
+
+export const steps = {
+  ...peerSteps,
+  role: (
+    who: ProcessId,
+    { role, token, term }: { readonly role: string; readonly token?: number; readonly term?: number },
+  ) =>
+    role === 'holder'
+      ? `${who} believes that it holds the lease, token ${token}`
+      : `${who} is ${role}${term === undefined ? '' : ` in term ${term}`}`,
+  grant: (who: ProcessId, { client, token }: Lease) => `${who} grants the lease to ${client} with token ${token}`,
+  renew: (who: ProcessId, { client, token }: Lease) => `${who} renews the lease of ${client}, token ${token}`,
+  deny: (who: ProcessId, { client }: Lease) => `${who} denies ${client} the lease`,
+  release: (_: ProcessId, { client, token }: Lease) => `${client} has released the lease, token ${token}`,
+  expire: (who: ProcessId, { client, token }: Lease) =>
+    `${who} ends the lease of ${client}, token ${token}: it has expired`,
+  check: (who: ProcessId, { token, valid }: { readonly token: number; readonly valid: boolean }) =>
+    `${who} looks at its clock, and finds its lease, token ${token}, ${valid ? 'valid' : 'over'}`,
+  read: (who: ProcessId, { client, token, version, accepted }: Served) =>
+    accepted
+      ? `${client} reads version ${version} at ${who} with token ${token}`
+      : `${who} refuses ${client} a read with token ${token}`,
+  write: (
+    who: ProcessId,
+    { client, token, value, accepted }: Served & { readonly seen: number; readonly value: number },
+  ) => `${who} ${accepted ? 'accepts' : 'refuses'} ${value} from ${client} with token ${token}`,
+};
+
+type LeaseEvent = EventsOf<typeof messages> & WithReading;
+export type Of<Type extends LeaseEvent['type']> = Extract<LeaseEvent, { type: Type }>;
+export type StoreEvent = Of<'Acquire' | 'Renew' | 'Release'>;
+export type ResourceEvent = Of<'Fetch' | 'Write'>;
+export type HolderEvent = Of<'Grant' | 'Renewed' | 'Deny' | 'Redirect' | 'Value' | 'Written'>;
+export const { send, step, messageOf, payloadAt, detailOf, stepOf, stepsIn } = vocabularyOf(messages, steps);
+
+/** A write of this process that has not reached the resource yet. */
+export function writeUnderWay({ flights }: World, process: ProcessId): Write | undefined {
+  const message = flights.flatMap((one) => (one.from === process && one.type === 'Write' ? [messageOf(one)] : []))[0];
+  return message?.type === 'Write' ? message.payload : undefined;
+}

@@ -1,0 +1,98 @@
+/** The knobs of leases; durations in µs. */
+
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import type { ProcessId, Scenario } from '../../../core/sim/scenario.ts';
+import { partOf } from './cast.ts';
+
+export const options = defineOptions({
+  ttl: {
+    title: 'Time to live',
+    hint: 'How long a lease lasts if its holder does not renew it.',
+    fallback: 1000 * MS,
+    min: 10 * MS,
+    dial: { from: 100 * MS, to: 3000 * MS, step: 50 * MS },
+  },
+  renewEvery: {
+    title: 'Renewal interval',
+    hint: 'How long after a grant or a renewal a holder renews the lease again.',
+    perProcess: true,
+    fallback: 400 * MS,
+    usedBy: holders,
+  },
+  retry: {
+    title: 'Retry delay',
+    hint: 'How long a process waits before it asks for the lease. It picks a random time in this range.',
+    perProcess: true,
+    fallback: [200 * MS, 400 * MS],
+    usedBy: holders,
+  },
+  requestTimeout: {
+    title: 'Request timeout',
+    hint: 'How long a process waits for a reply from the store or the resource.',
+    perProcess: true,
+    fallback: 150 * MS,
+    usedBy: holders,
+  },
+  interval: {
+    title: 'Write interval',
+    hint: 'How long a holder waits between two updates.',
+    perProcess: true,
+    fallback: 250 * MS,
+    usedBy: holders,
+  },
+  work: {
+    title: 'Work per update',
+    hint: 'How long a holder needs between reading the value and writing it back.',
+    perProcess: true,
+    fallback: 100 * MS,
+    min: 0,
+    usedBy: holders,
+  },
+  hold: {
+    title: 'Release after',
+    hint: 'How long a process keeps the lease before it releases it; 0: as long as it can.',
+    perProcess: true,
+    fallback: 0,
+    min: 0,
+    usedBy: holders,
+  },
+  margin: {
+    title: 'Safety margin',
+    hint: 'How long before its lease expires a holder stops writing.',
+    perProcess: true,
+    fallback: 0,
+    min: 0,
+    dial: { from: 0, to: 1000 * MS, step: 25 * MS },
+    usedBy: holders,
+  },
+  assumedDrift: {
+    title: 'Assumed drift',
+    hint: 'How much slower than the store’s clock a holder’s clock may run, in ppm. The holder trusts its lease for that much less.',
+    kind: 'integer',
+    unit: 'ppm',
+    fallback: 1000,
+    min: 0,
+    max: 500_000,
+  },
+  recheck: {
+    title: 'Check again before writing',
+    hint: 'A holder checks its lease just before it sends its write, not only before it reads.',
+    perProcess: true,
+    fallback: false,
+    usedBy: holders,
+  },
+  check: {
+    title: 'Check at the resource',
+    hint: 'What the resource compares: the token of the lease, or the version that the writer has read.',
+    fallback: 'token',
+    choices: ['token', 'version'],
+  },
+});
+
+export type LeaseOptions = OptionsOf<typeof options>;
+/** What processes are started with. */
+export type LeaseInput<Stable = unknown> = ProcessInput<LeaseOptions, Stable>;
+
+function holders({ processes }: Pick<Scenario, 'processes'>): readonly ProcessId[] {
+  return processes.filter((id) => partOf(id) === 'holder');
+}

@@ -1,0 +1,78 @@
+/** How a run ended for the data that the lease protects. */
+
+import { count, listOf } from '../../../core/base/words.ts';
+import {
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
+
+import { resourceOf } from '../algorithm/cast.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { resourceMachine } from '../algorithm/resource.ts';
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const { scenario, trace } = run;
+  const writes = stepsIn('write', trace).map(({ detail }) => detail);
+  const accepted = writes.filter((one) => one.accepted);
+  const late = accepted.find(({ seen, version }) => seen < version);
+  if (late !== undefined) {
+    const fault = 'An update is lost';
+    const overwritten = accepted[accepted.indexOf(late) - 1];
+    return {
+      result: 'harm',
+      text:
+        overwritten && overwritten.token < late.token
+          ? `${fault}: ${late.client} overwrote a late write from ${overwritten.client}, which it had not read.`
+          : `${fault}: a late write from ${late.client} overwrote a newer value.`,
+      phrases: { fault },
+    };
+  }
+  const [skipped] = skippedWrites(trace);
+  if (skipped !== undefined)
+    return {
+      result: 'harm',
+      text: `An update is lost: ${skipped} used a token that had been used before, and its write was taken for a copy.`,
+    };
+  const lost = lostUpdates(world, trace);
+  const resource = resourceOf(scenario.processes);
+  if (lost > 0 && wipedAt(run, resource) >= 0)
+    return { result: 'harm', text: `${resource} lost its disk, and with it ${count(lost, 'update')}.` };
+  if (accepted.length === 0)
+    return { result: 'open', safe: '', text: 'The run ends before the resource has accepted a write.' };
+  const settled = 'No update is lost';
+  const writers = [...new Set(accepted.map(({ client }) => client))];
+  const who = writers.length > 3 ? count(writers.length, 'client') : listOf(writers);
+  const refusals =
+    writes.length > accepted.length ? `, and refused ${count(writes.length - accepted.length, 'late write')}` : '';
+  return {
+    result: 'fine',
+    safe: `${settled}.`,
+    text: `${settled}. The resource accepted ${count(accepted.length, 'write')} from ${who}${refusals}.`,
+    phrases: { settled },
+  };
+}
+
+export function acceptedWrites(trace: Trace) {
+  return stepsIn('write', trace).filter(({ detail }) => detail.accepted);
+}
+
+/** Each update adds one, so the value shows how many are missing. */
+export function lostUpdates(world: World, trace: Trace): number {
+  const writes = acceptedWrites(trace);
+  const value = statesIn(resourceMachine, world)[0]?.value ?? 0;
+  return Math.min(writes.length, Math.max(0, (writes[0]?.detail.value ?? 0) - 1 + writes.length - value));
+}
+
+/** The senders of writes that were confirmed but never handled, because their token and number had been seen before. */
+export function skippedWrites(trace: Trace): readonly ProcessId[] {
+  const handled = new Set(trace.steps('write').map((id) => trace.address(trace.cause(id))));
+  return eventsOfKind(trace, 'receive')
+    .filter((id) => trace.word(id) === 'Write' && !handled.has(trace.address(id)))
+    .map((id) => trace.lanes[trace.from(id)] ?? '');
+}

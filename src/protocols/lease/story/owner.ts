@@ -1,0 +1,54 @@
+/** Who has the lease, and who believes so. */
+
+import {
+  eventsOfKind,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Trace,
+  type TrueTime,
+  type World,
+} from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
+import { heldIn } from '../algorithm/group.ts';
+import { holderMachine } from '../algorithm/holder-machine.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { expires, keepsHolder, keepsToken } from '../algorithm/store.ts';
+import { storeMachine } from '../algorithm/store-machine.ts';
+
+/** The latest grant, unless the store has ended it. */
+export function currentGrant(trace: Trace) {
+  const [grant] = stepsIn('grant', trace, { latest: 1 });
+  const hasEnded = ['expire', 'release'].some((name) => grant && trace.steps(name, grant.id).length > 0);
+  return hasEnded ? undefined : grant;
+}
+
+/** The token under which a client believes that it holds the lease; 0: none. */
+export function tokenOf(world: World, process: ProcessId): number {
+  return stateIn(holderMachine, world, process)?.token ?? 0;
+}
+
+/** Whether client and store agree that the client holds the lease. */
+export function holdsLease(process: ProcessId, world: World, trace: Trace): boolean {
+  const grant = currentGrant(trace)?.detail;
+  const isForgotten = statesIn(storeMachine, world).some((one) => one.part === 'store' && one.holder !== process);
+  return !isForgotten && grant?.client === process && grant.token === tokenOf(world, process);
+}
+
+/** What a single store has lost in a crash since that time. */
+export function forgottenBy(store: ProcessId, since: TrueTime, world: World, run: RunSoFar) {
+  const { trace } = run;
+  const state = stateIn(storeMachine, world, store);
+  if (state?.part !== 'store') return undefined;
+  if (wipedAt(run, store) >= since) return 'its grants';
+  if (keepsHolder(state) && keepsToken(state)) return undefined;
+  const isLater = (id: number) => trace.lanes[trace.lane(id)] === store && trace.at(id) >= since;
+  if (!eventsOfKind(trace, 'restart').some(isLater)) return undefined;
+  if (keepsHolder(state)) return 'its last token';
+  return keepsToken(state) ? 'the holder' : 'its grants';
+}
+
+export function leasesExpire(world: World): boolean {
+  return statesIn(storeMachine, world).every((store) => expires(store.part === 'group' ? heldIn(store) : store));
+}

@@ -1,0 +1,90 @@
+/** A lease is there so that somebody can write. Says who waits for what, and why a fault did not stop the writes. */
+
+import { timeText } from '../../../core/base/words.ts';
+import {
+  inReach,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  recurringJobs,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import { damageCount } from '../../common/request-words.ts';
+
+import { partOf, resourceOf, storesOf } from '../algorithm/cast.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { storeMachine } from '../algorithm/store-machine.ts';
+import { acceptedWrites, lostUpdates, skippedWrites } from './outcome.ts';
+import { currentGrant, leasesExpire, tokenOf } from './owner.ts';
+
+export function work(world: World, { scenario, trace }: RunSoFar): readonly Work[] {
+  const times = acceptedWrites(trace).map(({ at }) => at);
+  const last = times.at(-1);
+  const clients = withStatus(
+    world,
+    'up',
+    scenario.processes.filter((id) => partOf(id) === 'holder'),
+  );
+  const outage = last === undefined ? 'No write succeeds.' : `No write succeeds after ${timeText(last)}.`;
+  return [
+    {
+      id: 'writes',
+      jobs: recurringJobs(times, clients.find((id) => tokenOf(world, id) > 0) ?? clients[0]),
+      isOngoing: true,
+      tell: ({ waiting }) => (waiting > 0 ? outage : 'The writes go on.'),
+      wait: 'The longest time without a write',
+    },
+  ];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const writes = acceptedWrites(trace);
+  return [
+    damageCount('lost updates', lostUpdates(world, trace) + skippedWrites(trace).length),
+    { name: 'The last writer', text: writes.at(-1)?.detail.client ?? 'nobody' },
+    {
+      name: 'The number of accepted writes',
+      text: String(writes.length),
+      cost: { value: -writes.length, tolerance: 1, kind: 'slower' },
+    },
+    { name: 'The number of refused writes', text: String(stepsIn('write', trace).length - writes.length) },
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {
+  const stores = storesOf(scenario.processes);
+  const resource = resourceOf(scenario.processes);
+  const store = stateIn(storeMachine, world, stores[0]);
+  const owner = store?.part === 'store' ? store.holder : currentGrant(trace)?.detail.client;
+  const majority = `${Math.floor(stores.length / 2) + 1} of its ${stores.length} members`;
+  const reached = inReach(world, who, stores);
+  if (who === resource) return undefined;
+  if (stores.includes(who)) {
+    if (2 * reached.length <= stores.length)
+      return { text: `To grant or renew a lease, the store needs ${majority}.`, needs: stores };
+    return owner
+      ? {
+          text: `The store keeps the lease for ${owner} until it is released${leasesExpire(world) ? ' or expires' : ''}.`,
+          needs: [owner],
+        }
+      : undefined;
+  }
+  const hasToken = tokenOf(world, who) > 0;
+  if (hasToken && inReach(world, who, [resource]).length === 0)
+    return { text: `${who} has a token, but needs ${resource} to write.`, needs: [resource] };
+  const via = reached.find((id) => 2 * inReach(world, id, stores).length > stores.length);
+  if (via === undefined) {
+    const text = `${who} needs the store to ${hasToken ? 'renew' : 'get'} the lease`;
+    return reached[0] === undefined
+      ? { text: `${text}.`, needs: stores }
+      : { text: `${text}, and the store needs ${majority}.`, needs: stores, via: reached[0] };
+  }
+  if (hasToken) return undefined;
+  return owner && owner !== who
+    ? { text: `${who} waits for the lease, which the store keeps for ${owner}.`, needs: [owner], via }
+    : { text: `${who} waits for a grant of the lease.`, needs: [resource] };
+}

@@ -1,0 +1,77 @@
+/** A sender counts items to a receiver, which accepts whatever comes from the sender. Others send items nobody asked for. */
+
+import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
+import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../../core/sim/define.ts';
+import * as strings from '../strings.ts';
+import { FORGED_FROM, type ItemEvent, send, step } from './messages.ts';
+
+export const options = defineOptions({
+  interval: {
+    title: 'Interval',
+    hint: 'The time between two items of a sender.',
+    fallback: 30 * MS,
+    perProcess: true,
+    usedBy: ({ processes }) => processes.toSpliced(1, 1),
+  },
+});
+
+interface LinkProcess {
+  readonly sender: ProcessId;
+  readonly receiver: ProcessId;
+  readonly receives: boolean;
+  readonly interval: number;
+  /** Items sent so far; on stable storage, so that no number is used twice. */
+  readonly sent: number;
+  /** Of the receiver: the item accepted last, and how many there were. */
+  readonly last: number;
+  readonly accepted: number;
+}
+
+type Input = ProcessInput<OptionsOf<typeof options>>;
+
+function create({ id, processes, options: { interval } }: Input): LinkProcess {
+  const [sender = id, receiver = id] = processes;
+  return { sender, receiver, receives: id === receiver, interval, sent: 0, last: 0, accepted: 0 };
+}
+
+function sendItem(process: LinkProcess): Reaction<LinkProcess> {
+  const number = process.sent + 1;
+  return [
+    { ...process, sent: number },
+    [send(process.receiver, 'Item', { number }), startTimer('interval', process.interval)],
+  ];
+}
+
+/** Only the sender's items count. Who sent one is what the link says. */
+function handleItem(process: LinkProcess, { from, payload: { number } }: ItemEvent): Reaction<LinkProcess> {
+  if (!process.receives) return [process, []];
+  if (from !== process.sender) return [process, [step('ignore', { number, from })]];
+  return [
+    { ...process, last: number, accepted: process.accepted + 1 },
+    [step('accept', { number, from, previous: process.last })],
+  ];
+}
+
+export const linkProcess = reducer<LinkProcess, ItemEvent | { readonly type: 'interval' }>({
+  id: 'links',
+  create,
+  start: (state) => [state, state.receives ? [] : [startTimer('interval', state.interval)]],
+  on: { interval: sendItem, Item: handleItem },
+});
+
+export const linkKind = kind({
+  machine: linkProcess,
+  timers: ['interval'],
+  durable: ['sent'],
+  initial: { sent: wholeNumber(0, FORGED_FROM - 1) },
+  role: ({ receives }) => (receives ? 'receiving' : 'sending'),
+  describe: ({ receives, sent, accepted, last }) => ({
+    badge: String(receives ? last : sent),
+    facts: receives
+      ? [
+          { name: strings.accepted, value: String(accepted) },
+          { name: strings.lastItem, value: String(last) },
+        ]
+      : [{ name: strings.sentCount, value: String(sent), stable: true }],
+  }),
+});

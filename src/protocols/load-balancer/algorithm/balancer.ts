@@ -1,0 +1,119 @@
+/** The balancer forwards each request to one server, and reports the result to that server's breaker. */
+import { present } from '../../../core/base/assert.ts';
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
+import type { ProcessId, Reaction, World } from '../../../core/sim/define.ts';
+import { andThen, cancelTimer, reducer, startTimer, stateIn } from '../../../core/sim/define.ts';
+import { type BreakerEvent, breakerAfter, createBreaker, permits, windowWith } from './breaker.ts';
+import { BALANCER, CLIENT, serversOf } from './cast.ts';
+import { type Of, type Result, send, step } from './messages.ts';
+import type { Input, Settings } from './options.ts';
+import { type Backend, candidatesOf, choose, phasesOf } from './policy.ts';
+
+export interface Balancer extends Settings {
+  readonly seed: number;
+  readonly backends: readonly Backend[];
+  /** The index after that of the latest choice. */
+  readonly turn: number;
+  /** The unanswered requests, by number. */
+  readonly calls: PersistentMap<{ readonly server: ProcessId; readonly probe: boolean }>;
+}
+
+type Timer =
+  | { readonly type: 'timeout'; readonly request: number }
+  | { readonly type: 'breakerWait'; readonly server: ProcessId };
+
+function create(input: Input): Balancer {
+  const { seed, options, flaws } = input;
+  const breaker = createBreaker(input);
+  const backends = serversOf(input).map((server) => ({ server, breaker, unanswered: 0, lastResult: null }));
+  return { seed, options, flaws, backends, turn: 0, calls: PersistentMap.empty() };
+}
+
+function forward(state: Balancer, { payload: { request } }: Of<'Request'>): Reaction<Balancer> {
+  const { backends, calls, options } = state;
+  const key = String(request);
+  if (calls.get(key) !== undefined) return [state, []];
+  const candidates = candidatesOf(backends, state.turn, options);
+  const chosen = choose(candidates, options, state.seed, request);
+  if (chosen === undefined)
+    return [state, [step('reject', { request }), send(CLIENT, 'Reply', { request, ok: false })]];
+  const { server, breaker, unanswered } = chosen;
+  const probe = breaker.phase === 'half-open' && permits(breaker);
+  const idle = candidates.find((one) => one.unanswered === 0)?.server ?? null;
+  const next = {
+    ...withBackend(state, server, { unanswered: unanswered + 1, breaker: breakerAfter(breaker, { type: 'request' }) }),
+    turn: backends.indexOf(chosen) + 1,
+    calls: calls.set(key, { server, probe }),
+  };
+  const effects = [
+    step('forward', { request, server, policy: options.policy, probe, ahead: unanswered, idle }),
+    send(server, 'Request', { request }),
+    startTimer('timeout', options.timeout, { request }, key),
+  ];
+  return [next, effects];
+}
+
+/** A reply after the timeout is ignored: its request has already failed. */
+function handleReply(state: Balancer, { from, payload: { request, ok } }: Of<'Reply'>): Reaction<Balancer> {
+  return state.calls.get(String(request))?.server === from ? finish(state, request, ok ? 'ok' : 'error') : [state, []];
+}
+
+function finish(state: Balancer, request: number, result: Result): Reaction<Balancer> {
+  const key = String(request);
+  const { server, probe } = present(state.calls.get(key), 'call');
+  const { unanswered, lastResult } = backendOf(state, server);
+  const failed = state.flaws.includes('ignore-errors') ? result === 'timeout' : result !== 'ok';
+  const next = {
+    ...withBackend(state, server, { unanswered: unanswered - 1, lastResult: result }),
+    calls: state.calls.delete(key),
+  };
+  const effects = [
+    cancelTimer('timeout', key),
+    step('finish', { request, server, result, isChange: result !== lastResult }),
+    send(CLIENT, 'Reply', { request, ok: result === 'ok' }),
+  ];
+  return andThen<Balancer>([next, effects], (now) => informBreaker(now, server, { type: 'result', failed, probe }));
+}
+
+function informBreaker(state: Balancer, server: ProcessId, event: BreakerEvent): Reaction<Balancer> {
+  const before = backendOf(state, server).breaker;
+  const breaker = breakerAfter(before, event);
+  const next = withBackend(state, server, { breaker });
+  if (breaker.phase === before.phase) return [next, []];
+  const results = event.type === 'result' ? windowWith(before, event) : [];
+  const change = step('breaker', {
+    server,
+    was: before.phase,
+    phase: breaker.phase,
+    phases: phasesOf(next.backends),
+    results: results.length,
+    failures: results.filter(({ failed }) => failed).length,
+    probes: results.filter(({ probe }) => probe).length,
+  });
+  if (breaker.phase !== 'open' || state.flaws.includes('never-half-open')) return [next, [change]];
+  return [next, [change, startTimer('breakerWait', state.options.waitDurationInOpenState, { server }, server)]];
+}
+
+export function backendOf({ backends }: Balancer, server: ProcessId): Backend {
+  const found = backends.find((one) => one.server === server);
+  return present(found, 'backend');
+}
+
+function withBackend(state: Balancer, server: ProcessId, change: Partial<Backend>): Balancer {
+  return { ...state, backends: state.backends.map((one) => (one.server === server ? { ...one, ...change } : one)) };
+}
+
+export const balancer = reducer<Balancer, Of<'Request' | 'Reply'> | Timer>({
+  id: 'balancing',
+  create,
+  on: {
+    Request: forward,
+    Reply: handleReply,
+    timeout: (state, { request }) => finish(state, request, 'timeout'),
+    breakerWait: (state, { server }) => informBreaker(state, server, { type: 'waitOver' }),
+  },
+});
+
+export function balancerIn(world: World): Balancer {
+  return present(stateIn(balancer, world, BALANCER), 'balancer');
+}

@@ -1,0 +1,64 @@
+/** A request keeps its number from the client to the server and back. */
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import type { Options } from './options.ts';
+
+export type Phase = 'closed' | 'open' | 'half-open';
+export type Result = 'ok' | 'error' | 'timeout';
+
+export type Request = { readonly request: number };
+type Reply = Request & { readonly ok: boolean };
+
+export type Forward = Request & {
+  readonly server: ProcessId;
+  readonly policy: Options['policy'];
+  readonly probe: boolean;
+  /** The server's unanswered requests before this one. */
+  readonly ahead: number;
+  /** A server without unanswered requests that the balancer could have chosen. */
+  readonly idle: ProcessId | null;
+};
+
+export type Finish = Request & {
+  readonly server: ProcessId;
+  readonly result: Result;
+  /** The server's previous request had another result. */
+  readonly isChange: boolean;
+};
+
+export type PhaseChange = {
+  readonly server: ProcessId;
+  readonly was: Phase;
+  readonly phase: Phase;
+  /** The phases of all breakers afterwards, in the order of the servers. */
+  readonly phases: readonly Phase[];
+  /** How many results decided it, how many of them are failures, and how many come from probes. */
+  readonly results: number;
+  readonly failures: number;
+  readonly probes: number;
+};
+
+export const messages = {
+  Request: message<Request>({ tone: 'seeking', caption: ({ request }) => `request ${request}` }),
+  Reply: message<Reply>({
+    reply: true,
+    tone: 'leading',
+    caption: ({ request, ok }) => `${ok ? 'reply' : 'error for'} ${request}`,
+  }),
+};
+
+const RESULTS = { ok: 'a reply', error: 'an error', timeout: 'no reply in time' } as const;
+
+export const steps = {
+  ask: (who: ProcessId, { request }: Request) => `${who} sends request ${request}`,
+  answered: (who: ProcessId, { request, ok }: Reply) =>
+    `${who} learns that request ${request} ${ok ? 'succeeded' : 'failed'}`,
+  forward: (who: ProcessId, { request, server, probe }: Forward) =>
+    `${who} forwards request ${request} to ${server}${probe ? ' as a probe' : ''}`,
+  reject: (who: ProcessId, { request }: Request) => `${who} rejects request ${request}: no breaker lets it through`,
+  finish: (who: ProcessId, { request, server, result }: Finish) =>
+    `${who} gets ${RESULTS[result]} from ${server} for request ${request}`,
+  breaker: (_: ProcessId, { server, phase }: PhaseChange) => `the breaker for ${server} is now ${phase}`,
+};
+
+export type Of<Type extends keyof typeof messages> = Extract<EventsOf<typeof messages>, { type: Type }>;
+export const { send, step, stepOf, stepAt, stepsIn, messageOf } = vocabularyOf(messages, steps);

@@ -1,0 +1,67 @@
+/** Which servers may get a request, and which of them does. */
+import { unreachable } from '../../../core/base/assert.ts';
+import { drawWithin, type ProcessId } from '../../../core/sim/define.ts';
+import { type Breaker, permits } from './breaker.ts';
+import type { Phase, Result } from './messages.ts';
+import type { Options } from './options.ts';
+
+/** What the balancer knows about one server. */
+export interface Backend {
+  readonly server: ProcessId;
+  readonly breaker: Breaker;
+  /** Requests that have neither a reply nor a timeout yet. */
+  readonly unanswered: number;
+  readonly lastResult: Result | null;
+}
+
+/** Envoy, "Panic threshold": with too few servers available, the balancer disregards their health. */
+export function isPanic(phases: readonly Phase[], { panicThreshold }: Options): boolean {
+  return 100 * phases.filter((phase) => phase === 'closed').length < panicThreshold * phases.length;
+}
+
+export function phasesOf(backends: readonly Backend[]): readonly Phase[] {
+  return backends.map(({ breaker }) => breaker.phase);
+}
+
+/** The servers that may get a request, beginning at the index `turn`. */
+export function candidatesOf(backends: readonly Backend[], turn: number, options: Options): readonly Backend[] {
+  const inTurn = [...backends.slice(turn), ...backends.slice(0, turn)];
+  return isPanic(phasesOf(backends), options) ? inTurn : inTurn.filter(({ breaker }) => permits(breaker));
+}
+
+export function choose(
+  candidates: readonly Backend[],
+  { policy }: Options,
+  seed: number,
+  request: number,
+): Backend | undefined {
+  const anyOf = (among: readonly Backend[], draw: string) =>
+    among[drawWithin(seed, `choice/${request}/${draw}`, [0, among.length - 1])];
+  switch (policy) {
+    case 'round-robin':
+      return candidates[0];
+    case 'random':
+      return anyOf(candidates, 'first');
+    case 'least-requests':
+      return leastBusy(candidates);
+    case 'two-choices': {
+      const first = anyOf(candidates, 'first');
+      const others = candidates.filter((one) => one !== first);
+      return leastBusy([first, anyOf(others, 'second')].filter((one) => one !== undefined));
+    }
+    // Envoy, LeastRequestLoadBalancer with equal weights: both draws are from all candidates.
+    case 'two-draws':
+      return leastBusy([anyOf(candidates, 'first'), anyOf(candidates, 'second')].filter((one) => one !== undefined));
+    default:
+      return unreachable(policy);
+  }
+}
+
+export function prefersIdle({ policy }: Options): boolean {
+  return policy === 'least-requests' || policy === 'two-choices' || policy === 'two-draws';
+}
+
+/** The first wins a tie. */
+function leastBusy(among: readonly Backend[]): Backend | undefined {
+  return among.toSorted((a, b) => a.unanswered - b.unanswered)[0];
+}

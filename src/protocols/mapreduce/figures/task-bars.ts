@@ -1,0 +1,184 @@
+/** Each execution of a task as a bar in the lane of its worker. */
+import { listOf } from '../../../core/base/words.ts';
+import {
+  eventsOfKind,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type TrueTime,
+  type World,
+} from '../../../core/sim/define.ts';
+import { type PlotMark, type Scene, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import { master } from '../algorithm/master.ts';
+import { type Assignment, isMap, isSame, stepsIn } from '../algorithm/messages.ts';
+import { FILE_SYSTEM, isWorker, MASTER, MISSED_PINGS } from '../algorithm/options.ts';
+import { lackedMaps, worker } from '../algorithm/worker.ts';
+
+/** Only so many executions are drawn. */
+const RECENT = { latest: 40 };
+
+interface Bar extends Assignment {
+  readonly assignedAt: TrueTime;
+  readonly from: TrueTime;
+  /** A reduce first fetches its input. */
+  readonly computesFrom: TrueTime | undefined;
+  readonly to: TrueTime;
+  readonly status: 'running' | 'finished' | 'stopped';
+  readonly isLost: boolean;
+  readonly acceptedAt: TrueTime | undefined;
+}
+
+export function taskBars(world: World, { scenario, trace }: RunSoFar): Scene {
+  const lanes = [MASTER, ...scenario.processes.filter(isWorker)];
+  const bars = barsIn(trace, world.at);
+  const marks = bars.flatMap((bar) => [
+    ...barMarks(bar, lanes.indexOf(bar.worker), world),
+    ...repeatArrow(bar, lanes.indexOf(bar.worker)),
+  ]);
+  return {
+    cards: tiles([...lanes, FILE_SYSTEM], (id) => {
+      const slowdown = stateIn(worker, world, id)?.options.slowdown ?? 1;
+      return slowdown > 1 ? `${slowdown}× slower` : '';
+    }),
+    plots: [
+      {
+        x: timeAxis(bars.length < RECENT.latest ? 0 : (bars[0]?.from ?? 0)),
+        lanes,
+        marks: [...marks, ...missedPings(trace, lanes), ...masterMarks(trace, scenario.flaws)],
+      },
+    ],
+  };
+}
+
+function barsIn(trace: Trace, now: TrueTime): readonly Bar[] {
+  const starts = stepsIn('start', trace, RECENT);
+  const inView = { since: starts[0]?.at ?? 0 };
+  const finishes = stepsIn('finish', trace, inView);
+  const shuffles = stepsIn('shuffle', trace, inView);
+  const resets = stepsIn('reset', trace, inView);
+  const completions = stepsIn('complete', trace, inView);
+  const ends = [...eventsOfKind(trace, 'crash'), ...[...starts, ...finishes].map(({ id }) => id)].sort((a, b) => a - b);
+  return starts.map(({ id, at, process, detail }) => {
+    const end = ends.find((one) => one > id && trace.lane(one) === trace.lane(id));
+    const isFinished = finishes.some((one) => one.id === end);
+    const shuffle = shuffles.find((one) => one.process === process && one.id > id && one.id < (end ?? Infinity));
+    return {
+      ...detail,
+      assignedAt: trace.at(trace.cause(trace.cause(id))),
+      from: at,
+      computesFrom: isMap(detail.task) ? at : shuffle?.at,
+      to: end === undefined ? now : trace.at(end),
+      status: end === undefined ? 'running' : isFinished ? 'finished' : 'stopped',
+      isLost: resets.some((one) => isSame(detail, one.detail)),
+      acceptedAt: isFinished ? completions.find((one) => one.id > id && isSame(detail, one.detail))?.at : undefined,
+    };
+  });
+}
+
+function barMarks(bar: Bar, y: number, world: World): readonly PlotMark[] {
+  const { task, reason, from, computesFrom, to, status, isLost, acceptedAt } = bar;
+  const isAccepted = acceptedAt !== undefined;
+  const marks: PlotMark[] = [];
+  const process = world.processes.find(({ id }) => id === bar.worker);
+  const state = stateIn(worker, world, bar.worker);
+  const lacks = status === 'running' && state ? lackedMaps(state) : [];
+  if (!isMap(task))
+    marks.push({
+      bar: [from, computesFrom ?? to],
+      y,
+      dashed: true,
+      side: lacks.length > 0 ? 'below' : undefined,
+      label: `${task} waits for ${lacks.length === 1 ? `the output of ${lacks[0]}` : 'map output'}`,
+    });
+  if (computesFrom === undefined) return marks;
+  const hasFailed = stateIn(master, world, MASTER)?.workers.some(
+    (one) => one.id === bar.worker && one.status === 'failed',
+  );
+  const isWasted = isLost || (isMap(task) && isAccepted && hasFailed) || status === 'stopped';
+  const isRescue = !isWasted && isAccepted && reason !== 'first';
+  marks.push({
+    bar: [computesFrom, to],
+    y,
+    color: isWasted ? 'fault' : isRescue ? 'green' : isMap(task) ? 'blue' : 'purple',
+    strong: isRescue,
+    label: task,
+    side: 'above',
+  });
+  if (isWasted)
+    marks.push({
+      point: [(computesFrom + to) / 2, y + 0.22],
+      color: 'fault',
+      label:
+        status === 'stopped'
+          ? 'unfinished'
+          : `done, but ${process?.status === 'crashed' ? 'output lost' : isLost ? 'given up' : 'worker silent'}`,
+      side: 'below',
+    });
+  if (isAccepted && reason === 'backup')
+    marks.push({
+      arrow: [
+        [to, y - 0.18],
+        [acceptedAt, 0.05],
+      ],
+      color: 'green',
+      label: 'done',
+      side: 'right',
+    });
+
+  const due = process?.timers.find(({ name }) => name === 'compute')?.dueAt ?? 0;
+  if (status === 'running' && due > to)
+    marks.push({ bar: [to, due], y, dashed: true, color: isMap(task) ? 'blue' : 'purple', label: 'still to do' });
+  return marks;
+}
+
+/** The master's order to run a task once more. */
+function repeatArrow({ task, reason, assignedAt, from }: Bar, y: number): readonly PlotMark[] {
+  const label = reason === 'backup' ? `start a backup of ${task}` : `run ${task} again`;
+  return reason === 'first'
+    ? []
+    : [
+        {
+          arrow: [
+            [assignedAt, 0],
+            [from, y - 0.18],
+          ],
+          color: 'green',
+        },
+        { point: [assignedAt, y - 0.5], color: 'green', label, side: 'left' },
+      ];
+}
+
+/** The pings that led to the latest failure. */
+function missedPings(trace: Trace, lanes: readonly ProcessId[]): readonly PlotMark[] {
+  return stepsIn('fail', trace, { latest: 1 }).flatMap(({ id: failure, detail }): PlotMark[] => {
+    const y = lanes.indexOf(detail.worker);
+    const dots: [TrueTime, number][] = [];
+    for (let id = failure; id >= 0 && dots.length < MISSED_PINGS; id--)
+      if (trace.kind(id) === 'send' && trace.word(id) === 'Ping' && trace.lanes[trace.to(id)] === detail.worker)
+        dots.push([trace.at(id), y]);
+    return [
+      { dots, crosses: true, color: 'fault' },
+      { point: [dots[1]?.[0] ?? 0, y - 0.2], color: 'fault', label: `${MISSED_PINGS} pings missed`, side: 'above' },
+    ];
+  });
+}
+
+function masterMarks(trace: Trace, flaws: readonly string[]): readonly PlotMark[] {
+  const dot = (at: TrueTime, color: string, label: string): PlotMark => ({ dots: [[at, 0]], color, label });
+  const few = { latest: 4 };
+  return [
+    ...stepsIn('fail', trace, few).map(({ at, detail }) =>
+      dot(
+        at,
+        'fault',
+        `marks ${detail.worker} as failed${flaws.includes('keep-lost-maps') && detail.maps.length > 0 ? `, but does not repeat ${listOf(detail.maps)}` : ''}`,
+      ),
+    ),
+    ...stepsIn('complete', trace, RECENT)
+      .filter(({ detail }) => detail.reason === 'backup')
+      .map(({ at }) => dot(at, 'green', 'accepts the backup')),
+    ...stepsIn('ignore', trace, few).map(({ at, detail }) => dot(at, 'neutral', `ignores ${detail.task}`)),
+    ...stepsIn('end', trace, few).map(({ at }) => dot(at, 'green', 'job done')),
+  ];
+}

@@ -1,0 +1,137 @@
+/** Tells what a job took on either clock, and when the time of day is set. */
+
+import { count, inMs, lengthText } from '../../../core/base/words.ts';
+import type {
+  FoundStep,
+  OutcomeTelling,
+  RunSoFar,
+  Scenario,
+  Telling,
+  Trace,
+  TraceEvent,
+  World,
+} from '../../../core/sim/define.ts';
+import { courseOf } from '../../../draw/scene/clocks/course.ts';
+import { heightAt } from '../../../draw/scene/plot/parts.ts';
+import { detailOf, type Measured, stepsIn } from '../algorithm/messages.ts';
+
+/** Smaller differences are not told, and those below `VISIBLE` are details; µs. */
+const SAME = 1000;
+const VISIBLE = 10_000;
+/** The start of a job is looked for within this many times its measured length. */
+const SLOWEST = 100;
+
+export function durationText(micros: number): string {
+  return inMs(micros, 0).replace('-', '−');
+}
+
+export function isMismeasured({ wall, monotonic }: Measured): boolean {
+  return Math.abs(wall - monotonic) >= SAME;
+}
+
+type Job = Pick<FoundStep<Measured>, 'process' | 'at' | 'detail'>;
+
+/** How long a job took in true time, µs. */
+export function trueLength(trace: Trace, { process, at, detail }: Job): number {
+  const course = courseOf(trace, process, at, at - SLOWEST * detail.monotonic);
+  const began = (course.at(-1)?.monotonic ?? 0) - detail.monotonic;
+  return (
+    at -
+    heightAt(
+      course.map((point) => [point.monotonic, point.at]),
+      began,
+    )
+  );
+}
+
+export function hasDrifted(trace: Trace, job: Job): boolean {
+  return Math.abs(trueLength(trace, job) - job.detail.monotonic) >= VISIBLE;
+}
+
+function ofDrift(job: Job, past: Trace): Telling | undefined {
+  if (!hasDrifted(past, job)) return undefined;
+  const real = trueLength(past, job);
+  const fault = `Both measure ${durationText(job.detail.monotonic)}`;
+  return {
+    title: 'Both clocks are wrong',
+    text: `The two clocks of ${job.process} share one quartz, which ran ${real < job.detail.monotonic ? 'fast' : 'slow'}. ${fault} for a job that really took ${durationText(real)}.`,
+    phrases: { fault },
+    weight: 'key',
+  };
+}
+
+export function tell(
+  event: TraceEvent,
+  _world: () => World,
+  { processes, faults }: Scenario,
+  past: Trace,
+): Telling | undefined {
+  const { process = '' } = event;
+  const fault =
+    event.kind === 'clock' && event.reason === 'skew' ? faults[past.subject(past.cause(event.id))] : undefined;
+  if (fault?.kind === 'skew')
+    return {
+      title: 'The clock is set',
+      text: `Somebody sets the time of day of ${process} ${fault.by < 0 ? 'back' : 'forward'} by ${lengthText(Math.abs(fault.by))}. Its monotonic clock runs on.`,
+      phrases: { now: 'sets the time of day' },
+    };
+  const by = detailOf('adjust', event)?.by ?? 0;
+  if (Math.abs(by) >= SAME) {
+    const jump = `jumps ${by < 0 ? 'back' : 'forward'}`;
+    return {
+      title: `The clock ${jump}`,
+      text: `${process} sets its time of day by the reply of ${processes[0]}: it ${jump} by ${inMs(Math.abs(by), 0)}.`,
+      phrases: { now: jump },
+      weight: Math.abs(by) < VISIBLE ? 'detail' : 'turn',
+    };
+  }
+  const job = detailOf('measured', event);
+  if (job === undefined) return undefined;
+  const right = durationText(job.monotonic);
+  if (job.tooLong && !isMismeasured(job))
+    return {
+      title: 'A job times out',
+      text: `Both clocks say that a job of ${process} took ${right}, which is longer than its timeout.`,
+      weight: 'key',
+    };
+  if (!isMismeasured(job))
+    return process === processes[1]
+      ? (faults.some(({ kind }) => kind === 'drift') && ofDrift({ process, at: event.at, detail: job }, past)) || {
+          title: 'Both clocks agree',
+          text: `Both clocks say that a job of ${process} took ${right}.`,
+          phrases: { settled: right },
+        }
+      : undefined;
+  const set = job.wall < job.monotonic ? 'set back' : 'set forward';
+  const wrong = `seems to take ${durationText(job.wall)}`;
+  return {
+    title: job.wall < 0 ? 'A negative duration' : 'A wrong duration',
+    text: `The time of day of ${process} was ${set} during a job, so the job ${wrong}. The monotonic clock never jumps: it measures ${right}.`,
+    phrases: { now: set, fault: wrong, settled: `measures ${right}` },
+    weight: job.wall < 0 ? 'harm' : Math.abs(job.wall - job.monotonic) < VISIBLE ? 'detail' : 'key',
+  };
+}
+
+export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
+  const jobs = stepsIn('measured', trace).map(({ detail }) => detail);
+  const wrong = jobs.filter(isMismeasured);
+  if (jobs.length === 0) return { result: 'open', text: 'No job has finished yet.' };
+  if (wrong.length === 0)
+    return {
+      result: 'fine',
+      title: 'The same durations',
+      text: `Both clocks gave the same duration for every job, to within 1 ms.${scenario.faults.some(({ kind }) => kind === 'drift') ? ' Drift affects both alike.' : ''}`,
+    };
+  const jumps = `The time of day jumped by 1 ms or more during ${count(wrong.length, 'job')}.`;
+  return wrong.some(({ duration, monotonic }) => duration !== monotonic)
+    ? {
+        result: 'harm',
+        title: 'Wrong durations',
+        text: `${jumps} Jobs are timed with that clock, so those durations are wrong.`,
+      }
+    : {
+        result: 'fine',
+        title: 'No harm done',
+        text: `${jumps} That did no harm, because jobs are timed with the monotonic clock.`,
+      };
+}

@@ -1,0 +1,44 @@
+/** The workers are there to time their jobs. They can do that without the time server. */
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import { countMeasure, harmMeasure, runningWork } from '../../common/upkeep.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { measureProcess } from '../algorithm/process.ts';
+import { durationText, isMismeasured } from './tell.ts';
+
+export function work(world: World, { scenario }: EndedRun): readonly Work[] {
+  return [runningWork(world, scenario.processes.slice(1), 'No worker does jobs any more.')];
+}
+
+export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
+  const jobs = stepsIn('measured', trace).map(({ detail }) => detail);
+  const jumped = jobs.filter(isMismeasured);
+  const largest = jumped.reduce((most, { wall, monotonic }) => Math.max(most, Math.abs(wall - monotonic)), 0);
+  return [
+    harmMeasure(
+      'The number of durations that a clock jump makes wrong by 1 ms or more',
+      jumped.filter(({ duration, wall }) => duration === wall).length,
+    ),
+    countMeasure('The number of jobs that time out', jobs.filter(({ tooLong }) => tooLong).length),
+    countMeasure('The total number of finished jobs', jobs.length),
+    countMeasure('The number of clock corrections', trace.steps('adjust').length),
+    { name: 'The largest jump during a job', text: durationText(largest) },
+    countMeasure('The number of jobs with a jump of 1 ms or more', jumped.length),
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
+  const { source, round } = stateIn(measureProcess, world, process) ?? {};
+  const request = eventsOfKind(trace, 'send').findLast((id) => trace.lanes[trace.lane(id)] === process);
+  if (!source || request === undefined || Object(trace.extra(request)).round !== round) return undefined;
+  return { text: `${process} has asked ${source} for the time, and has no reply.`, needs: [source] };
+}

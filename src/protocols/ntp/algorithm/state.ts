@@ -1,0 +1,113 @@
+/** What one process knows: a server its requests, a client the replies and how it corrects its clock. */
+import { Queue } from '../../../core/base/queue.ts';
+import type { ProcessId, ProcessInput, Reaction, WithReading } from '../../../core/sim/define.ts';
+import { cancelTimer, slewClock, startTimer, stepClock } from '../../../core/sim/define.ts';
+import { type Agreement, agreementOf } from './agreement.ts';
+import { type Correction, delayOf, type Exchange, type Of, offsetOf, ROUNDS_A_LIFE, send, step } from './messages.ts';
+import type { NtpOptions } from './options.ts';
+
+const MILLION = 1_000_000;
+
+export interface NtpState extends Pick<NtpInput, 'id' | 'options' | 'flaws'> {
+  readonly servers: readonly ProcessId[];
+  /** As server: requests that wait, with T2. */
+  readonly queue: Queue<{ readonly from: ProcessId; readonly round: number; readonly t2: number }>;
+  /** As client: the round under way, when it asked (T1), and what came back so far. */
+  readonly round: number;
+  readonly t1: number;
+  readonly exchanges: readonly Exchange[];
+  readonly last: Correction | undefined;
+}
+
+export type NtpInput = ProcessInput<NtpOptions>;
+type Next = Reaction<NtpState>;
+
+export function createState({ id, processes, options, flaws, incarnation }: NtpInput): NtpState {
+  return {
+    id,
+    // The first of the processes are servers; at least one is left to be a client.
+    servers: processes.slice(0, Math.min(options.servers, processes.length - 1)),
+    options,
+    flaws,
+    queue: Queue.empty(),
+    round: incarnation * ROUNDS_A_LIFE,
+    t1: 0,
+    exchanges: [],
+    last: undefined,
+  };
+}
+
+export function isServer({ servers, id }: Pick<NtpState, 'servers' | 'id'>): boolean {
+  return servers.includes(id);
+}
+
+/** T2 is taken as the request arrives, before it waits for its turn. */
+export function enqueue(state: NtpState, { from, payload, reading }: Of<'Request'>): Next {
+  return [{ ...state, queue: state.queue.push({ from, round: payload.round, t2: reading.wall }) }, []];
+}
+
+/** T3 is taken as the reply leaves. */
+export function reply(state: NtpState, { reading }: WithReading): Next {
+  const { first } = state.queue;
+  if (first === undefined) return [state, []];
+  const { from, round, t2 } = first;
+  return [{ ...state, queue: state.queue.rest() }, [send(from, 'Reply', { round, t2, t3: reading.wall })]];
+}
+
+/** A new round: every server is asked at once, T1 is the same for all. */
+export function poll(state: NtpState, { reading }: WithReading): Next {
+  const round = state.round + 1;
+  const requests = state.servers.map((server) => send(server, 'Request', { round }));
+  return [{ ...state, round, t1: reading.wall, exchanges: [] }, [step('poll', { round }), ...requests]];
+}
+
+/** Late replies and second copies are not: the round is over, or the server has been heard. */
+export function isAwaited({ round, exchanges, servers }: NtpState, { from, payload }: Of<'Reply'>): boolean {
+  return payload.round === round && servers.includes(from) && exchanges.every(({ server }) => server !== from);
+}
+
+export function isLast(state: NtpState, event: Of<'Reply'>): boolean {
+  return isAwaited(state, event) && state.exchanges.length + 1 === state.servers.length;
+}
+
+export function handleReply(state: NtpState, { from, payload, reading }: Of<'Reply'>): Next {
+  const stamps = { t1: state.t1, t2: payload.t2, t3: payload.t3, t4: reading.wall };
+  // The flaw takes it that requests need no time at all.
+  const offset = state.flaws.includes('trust-one-way') ? stamps.t2 - stamps.t1 : offsetOf(stamps);
+  const exchange: Exchange = { server: from, ...stamps, offset, delay: delayOf(stamps) };
+  return [{ ...state, exchanges: [...state.exchanges, exchange] }, [step('exchange', exchange)]];
+}
+
+/** The round is over: the clock is corrected by what most servers agree on, or by nothing. */
+export function decide(state: NtpState): Next {
+  const { exchanges, servers, flaws } = state;
+  const agreed = flaws.includes('trust-first-server') ? trustFirst(exchanges) : agreementOf(exchanges, servers.length);
+  if (agreed !== undefined) return correct(state, agreed);
+  return [state, [step('undecided', { answered: exchanges.length, of: servers.length })]];
+}
+
+function trustFirst([first]: readonly Exchange[]): Agreement | undefined {
+  if (first === undefined) return undefined;
+  return { by: first.offset, half: Math.ceil(Math.abs(first.delay) / 2), agreeing: [first.server], left: [] };
+}
+
+/** A small error is slewed, a large one stepped (ntpd: from 128 ms): slewing it would take hours at 500 ppm. */
+function correct(state: NtpState, { by, half, agreeing, left }: Agreement): Next {
+  const { mode: preferred, threshold, slewRate } = state.options;
+  const steps = preferred === 'step' || Math.abs(by) >= threshold || state.flaws.includes('step-always');
+  const last: Correction = { by, mode: steps ? 'step' : 'slew', half, agreeing, left };
+  const endSlew = [cancelTimer('slewEnd'), slewClock(0)];
+  const change =
+    by === 0
+      ? endSlew
+      : steps
+        ? [...endSlew, stepClock(by)]
+        : [slewClock(by > 0 ? slewRate : -slewRate), startTimer('slewEnd', slewTime(by, slewRate))];
+  return [{ ...state, last }, [step('adjust', last), ...change]];
+}
+
+/** Local µs in which a clock that gains (or loses) `rate` ppm has gained `by`: its timers run at the changed rate too. */
+export function slewTime(by: number, rate: number): number {
+  const ppm = by > 0 ? rate : -rate;
+  return Math.floor((Math.abs(by) * (MILLION + ppm)) / rate);
+}

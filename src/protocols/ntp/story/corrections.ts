@@ -1,0 +1,81 @@
+/** Holds a client’s corrections against true time, which only the lab knows. */
+
+import { roundedLength } from '../../../core/base/words.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type ProcessId,
+  statesIn,
+  type Trace,
+  type TrueTime,
+  type World,
+} from '../../../core/sim/define.ts';
+import { amount } from '../../../draw/scene/clocks/clock-track.ts';
+import { ntpProcess } from '../algorithm/machine.ts';
+import { type Correction, stepsIn } from '../algorithm/messages.ts';
+import { readExchange } from './exchange-reading.ts';
+
+/** A smaller error is ordinary jitter, µs. */
+export const NOTICEABLE = 10_000;
+
+/** `before` and `after`: by how much the clock is ahead of true time, µs. A slew takes a while to reach `after`. */
+export interface Judged extends Correction {
+  readonly id: EventId;
+  readonly at: TrueTime;
+  readonly process: ProcessId;
+  readonly before: number;
+  readonly after: number;
+}
+
+export function correctionsIn(trace: Trace, filter?: Parameters<typeof stepsIn>[2]): readonly Judged[] {
+  return stepsIn('adjust', trace, filter).map(({ detail, ...step }) => {
+    const before = trace.clock(step.id) - step.at;
+    return { ...detail, ...step, before, after: before + detail.by };
+  });
+}
+
+export function spoils({ before, after }: Judged): boolean {
+  return Math.abs(after) - Math.abs(before) > NOTICEABLE;
+}
+
+export function serversIn(world: World): readonly ProcessId[] {
+  return statesIn(ntpProcess, world)[0]?.servers ?? [];
+}
+
+export function isSlewing({ processes }: World, process: ProcessId): boolean {
+  return processes.some(({ id, timers }) => id === process && timers.some(({ name }) => name === 'slewEnd'));
+}
+
+export function errorText(error: number): string {
+  return error === 0 ? 'right' : `${amount(Math.abs(error))} ${error < 0 ? 'behind' : 'ahead'}`;
+}
+
+/** Names a cause only if it alone explains nearly all of the error that the correction leaves. */
+export function causeOf({ id, process, agreeing: [server], after }: Judged, trace: Trace): string | undefined {
+  const [poll] = stepsIn('poll', trace, { process, events: id, latest: 1 });
+  let request = trace.next('send', poll?.id ?? id, id);
+  while (request < id && trace.lanes[trace.to(request)] !== server) request = trace.next('send', request + 1, id);
+  const [t1, t2, t3, t4] = request < id ? readExchange(trace.prefix(id), request).timestamps : [];
+  if (!t1 || !t2 || !t3 || !t4) return undefined;
+  const explains = (error: number) => Math.abs(after - error) < Math.abs(after) / 5;
+  if (explains(t3.reading - t3.at)) return `The clock of ${server} was ${errorText(t3.reading - t3.at)}.`;
+  const out = t2.at - t1.at;
+  const back = t4.at - t3.at;
+  if (!explains((out - back) / 2)) return undefined;
+  const slow = out > back ? t2 : t4;
+  const lane = trace.lane(slow.event);
+  const times = `${roundedLength(out)} there, ${roundedLength(back)} back`;
+  return eventsOfKind(trace, 'resume').some((one) => trace.lane(one) === lane && trace.at(one) === slow.at)
+    ? `The pause of ${trace.lanes[lane]} made the ${out > back ? 'request' : 'reply'} look slow: ${times}.`
+    : `NTP cannot see that one direction was slower: ${times}.`;
+}
+
+export function whyUndecided(
+  { answered, of }: { readonly answered: number; readonly of: number },
+  [first]: readonly ProcessId[],
+): string {
+  if (answered === 0) return `No reply came from ${of === 1 ? first : 'any server'} in time`;
+  if (of === 1) return 'The timestamps gave a negative delay';
+  if (2 * answered <= of) return `Only ${answered} of ${of} servers replied in time, which is not a majority`;
+  return `${answered} of ${of} servers replied, but no majority agreed`;
+}

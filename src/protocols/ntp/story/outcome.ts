@@ -1,0 +1,75 @@
+/** How far the worst client’s clock is off at the end, and why. */
+
+import { joined, timeText } from '../../../core/base/words.ts';
+import { type OutcomeTelling, type RunSoFar, stateIn, tellObstacles, type World } from '../../../core/sim/define.ts';
+import type { ProcessState } from '../../../core/sim/world.ts';
+import { amount } from '../../../draw/scene/clocks/clock-track.ts';
+import { ntpProcess } from '../algorithm/machine.ts';
+import {
+  causeOf,
+  correctionsIn,
+  errorText,
+  isSlewing,
+  type Judged,
+  NOTICEABLE,
+  serversIn,
+  spoils,
+} from './corrections.ts';
+
+/** The clock of a crashed host runs on, so it counts too. */
+export function worstClient(world: World): (ProcessState & { readonly error: number }) | undefined {
+  return world.processes
+    .slice(serversIn(world).length)
+    .map((one) => ({ ...one, error: one.clock.reading - world.at }))
+    .sort((a, b) => Math.abs(b.error) - Math.abs(a.error))[0];
+}
+
+export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling | undefined {
+  const worst = worstClient(world);
+  if (worst === undefined) return undefined;
+  const { id, error, status } = worst;
+  const safe = `At the end, the clock of ${id} is ${errorText(error)}.`;
+  const title = error === 0 ? 'The clock is right' : `${amount(Math.abs(error))} off`;
+  const told = (result: OutcomeTelling['result'], ...more: (string | undefined)[]) => ({
+    result,
+    title,
+    safe,
+    text: joined([safe, ...more]),
+  });
+  const all = correctionsIn(trace);
+  const last = all.findLast(({ process }) => process === id);
+  const isOff = Math.abs(error) > NOTICEABLE;
+  // If no client runs, the account says so.
+  const othersRun = world.processes.slice(serversIn(world).length).some((one) => one.status === 'up');
+  if (isOff && status !== 'up') return told('harm', othersRun ? tellObstacles(world, undefined, [id]) : '');
+  if (last === undefined) return told(status === 'up' ? 'open' : 'fine', 'It was never corrected.');
+  const bound = `the ±${amount(last.half)} that the network delay leaves uncertain`;
+  const standing = `That is ${Math.abs(error) > last.half ? 'more than' : 'within'} ${bound}.`;
+  const isAsLeft = Math.abs(error - last.after) <= Math.abs(error) / 5;
+  if (isOff && isAsLeft) return told('harm', causeOf(last, trace) ?? standing);
+  const drifted = ((stateIn(ntpProcess, world, id)?.options.tolerance ?? 0) * (world.at - last.at)) / 1_000_000;
+  const isUnexpected = Math.abs(error) > NOTICEABLE + drifted;
+  const faults = scenario.faults.filter((fault) => 'process' in fault && fault.process === id && fault.at < world.at);
+  const drifts = faults.some(
+    (fault) => fault.kind === 'drift' && fault.ppm !== 0 && (fault.until ?? Infinity) >= world.at,
+  );
+  const hasJumped = faults.some(({ kind, at }) => kind === 'skew' && at > last.at);
+  if (isUnexpected && drifts && !hasJumped)
+    return { ...told('harm', 'It drifts, and NTP here corrects only its offset, not its rate.'), isKey: true };
+  const spoiled = all.findLast(spoils);
+  if (spoiled !== undefined) return told('harm', tellSpoiled(spoiled), causeOf(spoiled, trace));
+  if (isUnexpected)
+    return told(
+      'open',
+      isSlewing(world, id) ? 'A correction is still under way.' : `Its last correction was at ${timeText(last.at)}.`,
+    );
+  // Slewing takes time, so only the end shows it.
+  return {
+    ...told('fine', Math.abs(error) > last.half ? '' : standing),
+    isKey: serversIn(world).length === 1 && last.mode === 'slew',
+  };
+}
+
+function tellSpoiled({ at, process, after, mode }: Judged): string {
+  return `At ${timeText(at)}, ${process} ${mode === 'step' ? 'set its clock to' : 'steered its clock toward'} ${errorText(after)}.`;
+}

@@ -1,0 +1,131 @@
+/**
+ * A φ accrual detector: suspicion is a level, not a verdict. How long a silence may be is learnt from the intervals
+ * between heartbeats, for each peer by itself (Hayashibara et al. 2004, §4).
+ */
+import { PersistentVector } from '../../../core/base/persistent-vector.ts';
+import {
+  drawWithin,
+  type Micros,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  startTimer,
+} from '../../../core/sim/define.ts';
+import { type Distribution, distributionOf, firstGuess, phi } from './formula.ts';
+import { type AccrualEvent, type Heartbeat, isNewer, send, step } from './messages.ts';
+import type { AccrualInput } from './options.ts';
+
+interface Peer {
+  readonly suspected: boolean;
+  /** The newest heartbeat; null: none since the start. */
+  readonly newest: Heartbeat | null;
+  /** Monotonic reading at the last arrival; at the start of this process where nothing has come. */
+  readonly lastAt: Micros;
+  /** All that was learnt, oldest first; the last `samples` of it count. */
+  readonly intervals: PersistentVector<Micros>;
+}
+
+export interface Accrual extends Pick<AccrualInput, 'options' | 'flaws'> {
+  readonly peers: Readonly<Record<ProcessId, Peer>>;
+  readonly life: number;
+  readonly sent: number;
+}
+
+type Next = Reaction<Accrual>;
+
+function create({ id, processes, options, flaws, incarnation, reading }: AccrualInput): Accrual {
+  const intervals = PersistentVector.of(firstGuess(options.firstEstimate));
+  const peer: Peer = { suspected: false, newest: null, lastAt: reading.monotonic, intervals };
+  const peers = Object.fromEntries(processes.filter((process) => process !== id).map((process) => [process, peer]));
+  return { peers, options, life: incarnation, sent: 0, flaws };
+}
+
+function start(state: Accrual, { id, seed, options, incarnation }: AccrualInput): Next {
+  // Not all speak at the same moment.
+  const phase = drawWithin(seed, `${id}/phase/${incarnation}`, [0, options.period]);
+  return [state, [startTimer('period', phase), startTimer('check', options.check)]];
+}
+
+function sendHeartbeats(state: Accrual): Next {
+  const sent = state.sent + 1;
+  const sends = Object.keys(state.peers).map((to) => send(to, 'Heartbeat', { life: state.life, number: sent }));
+  return [{ ...state, sent }, [...sends, startTimer('period', state.options.period)]];
+}
+
+/** The interval since the last heartbeat is learnt, and silence counts from here. */
+function handleHeartbeat(state: Accrual, event: Extract<AccrualEvent, { type: 'Heartbeat' }>): Next {
+  const { from, payload, reading } = event;
+  const peer = state.peers[from];
+  if (peer === undefined || !isNewer(payload, peer.newest)) return [state, []];
+  const now = reading.monotonic;
+  // From the start of this process to the first heartbeat is no interval between two of them.
+  const intervals = peer.newest === null ? peer.intervals : peer.intervals.push(now - peer.lastAt);
+  const next = withPeer(state, from, { ...peer, newest: payload, lastAt: now, intervals });
+  return peer.suspected ? updateSuspicion(next, from, now) : [next, []];
+}
+
+/** φ of every peer is computed. */
+function check(state: Accrual, { reading: { monotonic: now } }: Pick<AccrualEvent, 'reading'>): Next {
+  const [next, effects] = Object.keys(state.peers).reduce<Next>(
+    ([before, told], name) => {
+      const [after, more] = updateSuspicion(learnSilence(before, name, now), name, now);
+      return [after, [...told, ...more]];
+    },
+    [state, []],
+  );
+  return [next, [...effects, startTimer('check', state.options.check)]];
+}
+
+/** With its flaw a detector takes silence itself for an interval, and finds it more and more usual. */
+function learnSilence(state: Accrual, name: ProcessId, now: Micros): Accrual {
+  const peer = state.peers[name];
+  if (peer === undefined || !state.flaws.includes('learn-silence')) return state;
+  return withPeer(state, name, { ...peer, intervals: peer.intervals.push(now - peer.lastAt) });
+}
+
+/** Suspected is who has a φ of the threshold or above. */
+function updateSuspicion(state: Accrual, name: ProcessId, now: Micros): Next {
+  const peer = state.peers[name];
+  if (peer === undefined) return [state, []];
+  const { model, threshold } = state.options;
+  const elapsed = now - peer.lastAt;
+  const { mean, deviation } = learntOf(state, name);
+  const level = phi(model, elapsed, { mean, deviation });
+  const told = step('phi', {
+    process: name,
+    elapsed,
+    mean: Math.round(mean),
+    std: Math.round(deviation),
+    phi: Math.round(level * 1000) / 1000,
+  });
+  const suspected = level >= threshold;
+  if (suspected === peer.suspected) return [state, [told]];
+  return [
+    withPeer(state, name, { ...peer, suspected }),
+    [told, step(suspected ? 'suspect' : 'trust', { process: name })],
+  ];
+}
+
+/** How the heartbeats of a peer come, by the intervals that count; an acceptable pause is added to the mean (Akka). */
+export function learntOf({ peers, options, flaws }: Accrual, name: ProcessId): Distribution {
+  const intervals = peers[name]?.intervals ?? PersistentVector.of(firstGuess(options.firstEstimate));
+  const samples = flaws.includes('forget-intervals') ? 1 : options.samples;
+  const last = intervals.slice(Math.max(0, intervals.length - samples));
+  const { mean, deviation } = distributionOf(last, options.minDeviation);
+  return { mean: mean + options.acceptablePause, deviation };
+}
+
+export const detector = reducer<Accrual, AccrualEvent>({
+  id: 'accrual',
+  create,
+  start,
+  on: { period: sendHeartbeats, check, Heartbeat: handleHeartbeat },
+});
+
+export function suspectsOf({ peers }: Accrual): readonly ProcessId[] {
+  return Object.keys(peers).filter((name) => peers[name]?.suspected === true);
+}
+
+function withPeer(state: Accrual, name: ProcessId, peer: Peer): Accrual {
+  return { ...state, peers: { ...state.peers, [name]: peer } };
+}

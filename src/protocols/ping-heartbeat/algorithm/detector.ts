@@ -1,0 +1,142 @@
+/**
+ * A failure detector: silence for one timeout is taken for a crash, and taken back when the silence ends
+ * (Chandra & Toueg 1996, §1 and figure 10). Heartbeats are pushed, pings pull an answer.
+ */
+import type { Effect, Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { cancelTimer, drawWithin, reducer, startTimer } from '../../../core/sim/define.ts';
+import { type DetectorEvent, type Of, send, step } from './messages.ts';
+import type { DetectorInput } from './options.ts';
+
+interface Peer {
+  readonly suspected: boolean;
+  /** Heartbeats or answers that came since this process started. */
+  readonly arrivals: number;
+  /** Rounds of pings that wait for their answer, ascending; at most timeout ÷ period of them. */
+  readonly unanswered: readonly number[];
+}
+
+export interface Detector {
+  readonly peers: Readonly<Record<ProcessId, Peer>>;
+  readonly style: 'heartbeat' | 'ping';
+  /** Local µs. */
+  readonly period: Micros;
+  readonly timeout: Micros;
+  /** How often it had started before. */
+  readonly life: number;
+  /** Rounds of pings or heartbeats sent since the start. */
+  readonly round: number;
+  readonly flaws: readonly string[];
+}
+
+type Next = Reaction<Detector>;
+
+/** Suspicions are memory: after a restart everybody is trusted until silence says otherwise. */
+function create({ id, processes, options, flaws, incarnation }: DetectorInput): Detector {
+  const { style, period, timeout } = options;
+  const names = processes.filter((process) => process !== id);
+  const unknown = { suspected: false, arrivals: 0, unanswered: [] };
+  const peers = Object.fromEntries(names.map((name) => [name, unknown]));
+  return { peers, style, period, timeout, life: incarnation, round: 0, flaws };
+}
+
+function start(state: Detector, { id, seed, incarnation }: DetectorInput): Next {
+  const { peers, style, period, flaws } = state;
+  // Not all speak at the same moment.
+  const phase = drawWithin(seed, `${id}/phase/${incarnation}`, [0, period]);
+  // Where heartbeats are awaited, silence counts from the start on; a ping starts its own timeout.
+  const awaited = style === 'heartbeat' && !flaws.includes('wait-for-first') ? Object.keys(peers) : [];
+  return [state, [startTimer('period', phase), ...awaited.map((name) => startTimeout(state, name))]];
+}
+
+/** The period is over: everybody gets a heartbeat or a ping. */
+function speak(state: Detector): Next {
+  const { style, life, period } = state;
+  const round = state.round + 1;
+  const names = Object.keys(state.peers);
+  const next = startTimer('period', period);
+  if (style === 'heartbeat')
+    return [{ ...state, round }, [...names.map((to) => send(to, 'Heartbeat', { number: round })), next]];
+  const peers = Object.fromEntries(
+    Object.entries(state.peers).map(([name, peer]) => [name, { ...peer, unanswered: [...peer.unanswered, round] }]),
+  );
+  const isAwaited = (name: ProcessId) => !state.flaws.includes('wait-for-first') || hasHeard(state, name);
+  const pings = names.flatMap((to) => [
+    send(to, 'Ping', { life, round }),
+    ...(isAwaited(to) ? [startTimeout(state, to, round)] : []),
+  ]);
+  return [{ ...state, round, peers }, [...pings, next]];
+}
+
+/** The sender was alive when it left, so the timeout begins anew. */
+function handleHeartbeat(state: Detector, { from }: Of<'Heartbeat'>): Next {
+  const keepsDeadline =
+    state.flaws.includes('old-deadline') && hasHeard(state, from) && state.peers[from]?.suspected === false;
+  return handleSignOfLife(state, from, keepsDeadline ? [] : [startTimeout(state, from)]);
+}
+
+/**
+ * The answer to a ping settles that ping and those before it: the peer was alive after them. One to a ping from before a
+ * crash is a sign of life and settles nothing.
+ */
+function handlePong(state: Detector, { from, payload }: Of<'Pong'>): Next {
+  const peer = state.peers[from];
+  if (peer === undefined || state.flaws.includes('old-deadline')) return handleSignOfLife(state, from, []);
+  const upTo = payload.life === state.life ? payload.round : 0;
+  const settled = peer.unanswered.filter((round) => round <= upTo);
+  const unanswered = peer.unanswered.filter((round) => round > upTo);
+  const cancels = settled.map((round) => cancelTimer('timeout', timerKey(from, round)));
+  return handleSignOfLife(withPeer(state, from, { unanswered }), from, cancels);
+}
+
+/** A suspicion was wrong, or is wrong by now, and is withdrawn. */
+function handleSignOfLife(state: Detector, from: ProcessId, effects: readonly Effect[]): Next {
+  const peer = state.peers[from];
+  if (peer === undefined) return [state, []];
+  const suspected = peer.suspected && state.flaws.includes('never-trust-again');
+  const next = withPeer(state, from, { suspected, arrivals: peer.arrivals + 1 });
+  return [next, peer.suspected && !suspected ? [...effects, step('trust', { process: from })] : effects];
+}
+
+/** Silence for a whole timeout. */
+function handleTimeout(state: Detector, { peer: name, round }: Of<'timeout'>): Next {
+  const peer = state.peers[name];
+  if (peer === undefined) return [state, []];
+  const unanswered = peer.unanswered.filter((other) => other !== round);
+  const next = withPeer(state, name, { suspected: true, unanswered });
+  return [next, peer.suspected ? [] : [step('suspect', { process: name })]];
+}
+
+export const detector = reducer<Detector, DetectorEvent>({
+  id: 'detector',
+  create,
+  start,
+  on: {
+    period: speak,
+    timeout: handleTimeout,
+    Heartbeat: handleHeartbeat,
+    Ping: (state, { from, payload }) => [state, [send(from, 'Pong', payload)]],
+    Pong: handlePong,
+  },
+});
+
+export function suspectsOf({ peers }: Detector): readonly ProcessId[] {
+  return Object.keys(peers).filter((name) => peers[name]?.suspected === true);
+}
+
+function hasHeard({ peers }: Detector, name: ProcessId): boolean {
+  return (peers[name]?.arrivals ?? 0) > 0;
+}
+
+function withPeer(state: Detector, name: ProcessId, change: Partial<Peer>): Detector {
+  const peer = state.peers[name];
+  return peer === undefined ? state : { ...state, peers: { ...state.peers, [name]: { ...peer, ...change } } };
+}
+
+/** One timer for the heartbeats of a peer (round 0), one for each ping. */
+function startTimeout({ timeout }: Detector, peer: ProcessId, round = 0): Effect {
+  return startTimer('timeout', timeout, { peer, round }, timerKey(peer, round));
+}
+
+function timerKey(peer: ProcessId, round: number): string {
+  return `${peer}/${round}`;
+}

@@ -1,0 +1,137 @@
+/** One node's signs of life over time, and the timeouts that run out when they stop. */
+import * as common from '#strings/scene.ts';
+import { lengthText, msText } from '../../../core/base/words.ts';
+import { type ProcessId, type RunSoFar, stateIn, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import type { PlotMark } from '../../../core/sim/protocol/scene-plot.ts';
+import { cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
+import { type Journey, journeyMarks, journeysSince } from '../../common/message-marks.ts';
+import { detector } from '../algorithm/detector.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import * as strings from '../strings.ts';
+
+/** The time that is shown before and after the playhead, in timeouts. */
+const SHOWN = { before: 2.1, after: 0.7 };
+const MAX_MESSAGES = 40;
+const LOOKED_AT = 50;
+/** The distance of a timeout from its lane, in lanes. */
+const ASIDE = 0.17;
+
+interface Watch {
+  readonly observer: ProcessId;
+  readonly subject: ProcessId;
+  readonly lanes: readonly ProcessId[];
+}
+
+export function silencePlot(world: World, { scenario: { processes, faults }, trace }: RunSoFar): Scene {
+  const [failing = processes[1] ?? ''] = faults.flatMap((one) => ('process' in one ? [one.process] : []));
+  const lanes = firstInMiddle([failing, ...processes.filter((id) => id !== failing)]);
+  const latest = opinionsIn(trace).at(-1);
+  const subject = latest?.detail.process ?? failing;
+  const neighbors = lanes.filter((_, index) => Math.abs(index - lanes.indexOf(subject)) === 1);
+  const main = latest?.process ?? neighbors[0] ?? '';
+  const { timeout = 1, period = 1 } = statesIn(detector, world)[0] ?? {};
+  const unit = Math.max(timeout, period);
+  const from = Math.max(0, world.at - SHOWN.before * unit);
+  const journeys = journeysSince(trace, from, world.at);
+  const marks = (neighbors.includes(main) ? neighbors : [main]).flatMap((observer) => {
+    const watch = { observer, subject, lanes };
+    return [
+      ...signsOfLife(watch, journeys, trace, observer === main),
+      ...suspicion(watch, from, world, trace, observer === main),
+    ];
+  });
+  const beats = journeys.filter((one) => one.from === subject && trace.word(one.send) === 'Heartbeat');
+  const sent: PlotMark = { dots: beats.map(({ sentAt }) => [sentAt, lanes.indexOf(subject)]), color: 'leading' };
+  const to = from + (SHOWN.before + SHOWN.after) * unit;
+  return {
+    cards: cardsOf(world, () => ({ role: '', tone: 'neutral' })),
+    plots: [{ x: { title: common.time, unit: 'time', from, to }, lanes, marks: [...marks, sent] }],
+  };
+}
+
+function opinionsIn(trace: Trace) {
+  const latest = { latest: LOOKED_AT };
+  return [...stepsIn('suspect', trace, latest), ...stepsIn('trust', trace, latest)].sort((a, b) => a.id - b.id);
+}
+
+/** Of the main observer's messages, the first arrival of each type has a label. */
+function signsOfLife(
+  { observer, subject, lanes }: Watch,
+  all: readonly Journey[],
+  trace: Trace,
+  isMain: boolean,
+): readonly PlotMark[] {
+  const isPing = ({ send }: Journey) => trace.word(send) === 'Ping';
+  const journeys = all
+    .filter((one) =>
+      isPing(one) ? one.from === observer && one.to === subject : one.from === subject && one.to === observer,
+    )
+    .slice(-MAX_MESSAGES);
+  return journeys.flatMap((one) => {
+    const type = trace.word(one.send);
+    const isNamed = one === journeys.find(({ send, fate }) => fate === 'arrived' && trace.word(send) === type);
+    const name = type === 'Heartbeat' ? strings.heartbeat : type.toLowerCase();
+    const label = one.fate === 'under way' ? common.stillUnderWay : isNamed ? name : undefined;
+    const color = isPing(one) ? 'now' : 'leading';
+    return journeyMarks(
+      one,
+      [lanes.indexOf(one.from), lanes.indexOf(one.to)],
+      isMain ? { color, label, side: isPing(one) ? 'left' : 'right' } : {},
+    );
+  });
+}
+
+/** The observer's latest suspicion, and the timeout that led to it. */
+function suspicion(
+  { observer, subject, lanes }: Watch,
+  since: number,
+  world: World,
+  trace: Trace,
+  isMain: boolean,
+): readonly PlotMark[] {
+  const own = opinionsIn(trace).filter(({ process, detail }) => process === observer && detail.process === subject);
+  const step = own.findLast(({ id }) => trace.word(id) === 'suspect');
+  if (step === undefined) return [];
+  const crash = trace
+    .landmarks(step.id)
+    .find((id) => trace.kind(id) === 'crash' && trace.lane(id) === trace.lane(step.id));
+  const trust = own.find(({ id }) => id > step.id);
+  const end = Math.min(trust?.at ?? world.at, crash === undefined ? world.at : trace.at(crash));
+  if (end < since) return [];
+  const y = lanes.indexOf(observer);
+  const color = isMain ? 'fault' : 'neutral';
+  const label = `${strings.suspected} ${subject}`;
+  const suspects: readonly PlotMark[] = [
+    {
+      curve: [
+        [step.at, y],
+        [end, y],
+      ],
+      color,
+    },
+    { dots: [[Math.max(step.at, since), y]], color, label, side: 'right', strong: isMain && !trust },
+    ...(trust
+      ? [{ dots: [[trust.at, y]], color: 'leading', label: `${strings.trusted} ${subject}`, side: 'right' } as const]
+      : []),
+  ];
+  const setBy = trace.cause(trace.cause(step.id));
+  const start = setBy < 0 ? 0 : trace.at(setBy);
+  if (!isMain || start === step.at) return suspects;
+  const { timeout = 0 } = stateIn(detector, world, observer) ?? {};
+  const isBelow = y > lanes.indexOf(subject);
+  const level = y + (isBelow ? ASIDE : -ASIDE);
+  const length = step.at - start === timeout ? strings.timeout(msText(timeout)) : lengthText(step.at - start);
+  return [
+    ...suspects,
+    {
+      arrow: [
+        [start, level],
+        [step.at, level],
+      ],
+      both: true,
+      color,
+      label: length,
+      side: isBelow ? 'below' : 'above',
+    },
+  ];
+}

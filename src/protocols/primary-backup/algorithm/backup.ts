@@ -1,0 +1,39 @@
+/** A backup: it copies the primary's log, and gives up the entries that a new primary lacks. */
+import type { Effect, Reaction } from '../../../core/sim/define.ts';
+import { appended, entriesAfter, epochAt, lastPossibleMatch } from './log.ts';
+import { type Of, send, step } from './messages.ts';
+import { releaseReads } from './reads.ts';
+import type { Server } from './state.ts';
+
+export function copy(state: Server, event: Of<'Append'>): Reaction<Server> {
+  const { log } = state;
+  const { epoch, after, afterEpoch, entries } = event.payload;
+  if (state.divergesAt > 0) return [state, []];
+  // An epoch has one primary, so two logs with the same epoch at an index agree up to it.
+  if (epochAt(log, after) !== afterEpoch) {
+    const length = lastPossibleMatch(log, after, afterEpoch);
+    return [state, [send(event.from, 'Mismatch', { epoch, length, lastEpoch: epochAt(log, length) })]];
+  }
+  // An Append of the same primary may come late, and must not shorten the log.
+  if (state.logEpoch === epoch) return extend(state, event, []);
+  let common = after;
+  while (entries[common - after]?.epoch === epochAt(log, common + 1)) common += 1;
+  if (common === log.length) return extend(state, event, []);
+  const tail = { index: common + 1, writes: log.length - common };
+  if (!state.options.rollback) return [{ ...state, divergesAt: tail.index }, [step('diverge', tail)]];
+  const rolledBack = entriesAfter(log, common);
+  const shortened = { ...state, log: log.take(common), commit: Math.min(state.commit, common), rolledBack };
+  return extend(shortened, event, [step('rollback', tail)]);
+}
+
+/** The entries are on stable storage before the backup confirms them. */
+function extend(state: Server, { from, payload }: Of<'Append'>, before: readonly Effect[]): Reaction<Server> {
+  const { epoch, after, entries } = payload;
+  const fresh = entries.slice(state.log.length - after);
+  const log = fresh.reduce(appended, state.log);
+  return releaseReads({ ...state, log, logEpoch: epoch, commit: Math.max(state.commit, payload.commit) }, [
+    ...before,
+    ...(fresh.length === 0 ? [] : [step('copy', { index: state.log.length + 1, writes: fresh.length })]),
+    send(from, 'Ack', { epoch, length: log.length, received: entries.length }),
+  ]);
+}

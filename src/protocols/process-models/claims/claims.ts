@@ -1,0 +1,44 @@
+/** What was acknowledged is still there when the server comes back. */
+
+import { bilingual } from '#language';
+import { broken, type Claim, type EventId, type Situation, type Step } from '../../../core/sim/define.ts';
+import { stepOf, type steps } from '../algorithm/messages.ts';
+import * as strings from '../strings.ts';
+
+interface Told {
+  /** Number of the last acknowledged addition, and the event that told it. */
+  readonly number: number;
+  readonly event: EventId;
+  /** A lie was told: no count can be relied on from then on. */
+  readonly lied: boolean;
+}
+
+export const nothingLost: Claim<Told> = {
+  id: 'nothing-lost',
+  claim: 'No acknowledged addition is lost in a crash, unless the server lies.',
+  source: 'Cachin, Guerraoui, Rodrigues 2011, §2.2',
+  on: ['acknowledged', 'load', 'send'],
+  start: { number: 0, event: -1, lied: false },
+  observe(memory, world, event) {
+    if (event.kind === 'send')
+      return [world.isCorrupt(String(event.process)) ? { ...memory, lied: true } : memory, undefined];
+    const step = stepOf(event);
+    if (step?.name === 'acknowledged') return [{ ...memory, number: step.detail.number, event: event.id }, undefined];
+    if (step?.name !== 'load' || memory.lied || step.detail.done >= memory.number) return [memory, undefined];
+    const message = bilingual(strings.comesBackWith, step.process, step.detail.done, memory.number);
+    return [memory, broken([memory.event, event.id], message)];
+  },
+  inapplicable: ({ lied }) => (lied ? strings.serverLies : undefined),
+};
+
+/** Memory: what the server has counted. */
+export const toldALie: Situation<number, Step<typeof steps, 'add' | 'load' | 'acknowledged'>> = {
+  id: 'told-a-lie',
+  title: 'The server tells a count that it has never reached',
+  on: ['add', 'load', 'acknowledged'],
+  start: 0,
+  observe(counted, _world, step) {
+    const { count } = step.detail;
+    return step.name === 'acknowledged' ? [counted, count > counted ? [step.id] : undefined] : [count, undefined];
+  },
+};

@@ -1,0 +1,84 @@
+/** Whom each process hears and is heard by, whom it votes dead, and what the votes against it decide. */
+
+import {
+  type EventId,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
+import { hasJustResumed } from '../../common/past-events.ts';
+import { member } from '../algorithm/machine.ts';
+import { payloadAt } from '../algorithm/messages.ts';
+import { supporters } from '../algorithm/state.ts';
+import { type MemberStatus, statusesOf } from '../story/opinions.ts';
+
+/** The cards of a larger group show only their votes. */
+const SMALL_GROUP = 3;
+
+export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
+  const statuses = statusesOf(world);
+  const ids = statuses.map(({ process }) => process);
+  const sides = scenario.faults.find((fault) => fault.kind === 'partition')?.groups;
+  const large = sides?.length === 2 ? { columns: sides.map(firstInMiddle) } : 'ring';
+  return {
+    layout: ids.length > SMALL_GROUP ? large : { columns: [ids.slice(0, 2), ids.slice(2)] },
+    cards: cardsOf(world, (process) => cardOf(process, statuses, trace)),
+  };
+}
+
+/** A heartbeat is a vote for as long as the accused has not begun a new epoch. */
+export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
+  const { votes = [] } = payloadAt('Heartbeat', trace, send) ?? {};
+  if (votes.length === 0) return undefined;
+  const roles = trace.prefix(send).steps('role');
+  const current = votes.filter(({ process, epoch }) => {
+    const role = roles.findLast((id) => trace.lanes[trace.lane(id)] === process);
+    return role === undefined || epoch >= Number(Object(trace.extra(role)).epoch);
+  });
+  if (current.length === 0) return undefined;
+  return `vote: ${current.length === 1 ? current[0]?.process : `${current.length} nodes`} dead`;
+}
+
+function cardOf({ id, snapshot, clock, status }: ProcessState, statuses: readonly MemberStatus[], trace: Trace): Card {
+  const [state, own] = [stateOf(member, snapshot), statuses.find(({ process }) => process === id)];
+  if (state === undefined || own === undefined) return {};
+  const accused = statuses.filter(({ against }) => against.includes(id));
+  const heard = Object.entries(state.heard).filter(([, { at }]) => clock.monotonic - at < state.options.timeout);
+  const others = (ids: readonly ProcessId[]): readonly Cell[] => {
+    if (status === 'crashed') return [];
+    const peers = ids.filter((one) => one !== id);
+    return peers.length === 0 ? [{ text: 'nobody', color: 'fault' }] : peers.map((text) => ({ text }));
+  };
+  return {
+    role: own.belief === 'acts' ? 'works' : own.belief === 'rejoins' ? 'has stopped' : 'waits',
+    tone: own.isDeclaredDead ? 'fault' : own.belief === 'acts' ? 'following' : 'seeking',
+    rows: [
+      { label: 'hears', cells: others(heard.map(([peer]) => peer)) },
+      { label: 'is heard by', cells: others(supporters(state, clock.monotonic)) },
+      { label: 'votes dead', cells: accused.map(({ process }) => ({ text: process, color: 'fault' })) },
+    ].slice(statuses.length > SMALL_GROUP ? -1 : 0),
+    note: noteOf(own, statuses.length, hasJustResumed(trace, id)),
+  };
+}
+
+function noteOf(
+  { belief, against, isDeclaredDead }: MemberStatus,
+  size: number,
+  wasPaused: boolean,
+): string | undefined {
+  const votes = `${against.length} of ${size}`;
+  if (!isDeclaredDead) {
+    if (against.length === 0) return undefined;
+    return against.length * 2 > size ? `${votes} vote it dead` : `${votes} vote it dead: no majority`;
+  }
+  if (belief === 'down' || belief === 'paused') return `declared dead by ${votes}`;
+  if (belief === 'rejoins' && wasPaused) return `declared dead (${votes}) during its pause: stops`;
+  if (belief === 'rejoins') return `alive, but hears that it is declared dead (${votes}): stops`;
+  return belief === 'acts'
+    ? `declared dead by ${votes}, and still works`
+    : `alive, but declared dead by ${votes}: stops`;
+}

@@ -1,0 +1,66 @@
+/** The group should keep working. It is made to go on without a minority. */
+
+import { listOf, timeText } from '../../../core/base/words.ts';
+import {
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  recurringJobs,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import { damageCount } from '../../common/request-words.ts';
+
+import { member } from '../algorithm/machine.ts';
+import { includes, stepsIn } from '../algorithm/messages.ts';
+import { supporters } from '../algorithm/state.ts';
+import { statusesOf } from './opinions.ts';
+import { actsOfTheDead } from './outcome.ts';
+
+export function work(world: World, { scenario, trace }: RunSoFar): readonly Work[] {
+  const times = stepsIn('act', trace).map(({ at }) => at);
+  const last = times.at(-1);
+  const outage = last === undefined ? 'No node does any work.' : `No node works after ${timeText(last)}.`;
+  return [
+    {
+      id: 'work',
+      jobs: recurringJobs(times, withStatus(world, 'up', scenario.processes)[0]),
+      isOngoing: true,
+      tell: ({ waiting }) => (waiting > 0 ? outage : 'The work goes on.'),
+      wait: 'The longest time in which nobody works',
+    },
+  ];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const dead = new Set(stepsIn('declare', trace).map(({ detail }) => detail.dead));
+  return [
+    damageCount('work steps by nodes that are declared dead', actsOfTheDead(trace).length),
+    {
+      name: 'The number of working nodes at the end',
+      text: String(statusesOf(world).filter(({ belief }) => belief === 'acts').length),
+    },
+    { name: 'The number of nodes ever declared dead', text: String(dead.size) },
+    { name: 'The number of work steps', text: String(stepsIn('act', trace).length) },
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World): Wait | undefined {
+  const process = world.processes.find(({ id }) => id === who);
+  const state = stateIn(member, world, who);
+  if (process === undefined || state === undefined || state.trustsItself) return undefined;
+  const heard = supporters(state, process.clock.monotonic);
+  if (heard.length >= state.needed) return undefined;
+  const against = state.peers.filter((id) => hasVotedOut(world, id, who));
+  return {
+    text: `To work, ${who} needs the support of ${state.needed} nodes, and has ${heard.length === 1 ? 'only its own' : `that of ${heard.length}`}.${against.length > 0 ? ` ${listOf(against)} voted it dead.` : ''}`,
+    needs: state.peers.filter((id) => !heard.includes(id)),
+  };
+}
+
+function hasVotedOut(world: World, voter: ProcessId, accused: ProcessId): boolean {
+  return includes(stateIn(member, world, voter)?.votes ?? [], accused, stateIn(member, world, accused)?.epoch ?? 0);
+}

@@ -1,0 +1,115 @@
+/** What a scenario can choose: the sizes of the quorums, the repairs, rules to leave out, and who is a stand-in. */
+import type { OptionsOf, ProcessId, ProcessInput, RuleChanges } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+
+const QUORUM_SIZE = { kind: 'integer', fallback: 2, min: 1, max: 16, dial: { from: 1, to: 5, step: 1 } } as const;
+
+export const options = defineOptions({
+  R: {
+    ...QUORUM_SIZE,
+    title: 'Read quorum R',
+    hint: 'How many of the N replicas must answer a read.',
+    ceiling: {
+      of: (processes) => processes.filter((id) => !isStandIn(id)).length,
+      because: 'a quorum cannot be larger than the number of replicas',
+    },
+  },
+  W: {
+    ...QUORUM_SIZE,
+    title: 'Write quorum W',
+    hint: 'How many of the N replicas must store a write.',
+    ceiling: {
+      of: (processes) => processes.filter((id) => !isStandIn(id)).length,
+      because: 'a quorum cannot be larger than the number of replicas',
+    },
+  },
+  singleWriter: {
+    title: 'Single writer',
+    hint: 'Only one client writes each key, so it counts the versions itself. Otherwise a write first reads the version from R replicas.',
+    fallback: false,
+  },
+  writeBack: {
+    title: 'Write back (ABD)',
+    hint: 'A read returns a value only when W replicas have it. If fewer do, it writes the value back first.',
+    fallback: false,
+  },
+  readRepair: {
+    title: 'Read repair',
+    hint: 'After a read has returned, the client sends its result to each replica that answered with an older value. This is the background kind. Cassandra’s read repair blocks, like the write-back.',
+    fallback: false,
+  },
+  sloppy: {
+    title: 'Sloppy quorum',
+    hint: 'After a timeout, stand-ins count in place of silent replicas. Their names begin with F: "processes=S1,S2,S3,F1,F2".',
+    fallback: false,
+  },
+  handoffEvery: {
+    title: 'Hinted handoff interval',
+    hint: 'How often a stand-in tries to hand a write to the replica that it was meant for.',
+    fallback: 300 * MS,
+    needs: { option: 'sloppy', values: [true] },
+  },
+  antiEntropy: {
+    title: 'Anti-entropy',
+    hint: 'Replicas compare their Merkle trees in the background, and exchange the keys that differ.',
+    fallback: false,
+  },
+  compareEvery: {
+    title: 'Anti-entropy interval',
+    hint: 'How often a replica compares its Merkle tree with that of the next replica in turn.',
+    fallback: 300 * MS,
+    needs: { option: 'antiEntropy', values: [true] },
+  },
+  ...CLIENT_OPTIONS,
+});
+
+const LAST_ARRIVAL = 'tag != myTag';
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-write-back',
+    title: 'No write-back',
+    rule: 'A reader writes a value back to a quorum before it returns it.',
+    source: 'Attiya, Bar-Noy, Dolev 1995',
+    changes: { 'writes-back': 'false' },
+    breaks: ['linearizable'],
+  },
+  {
+    id: 'overwrite-newer',
+    title: 'The last arrival wins',
+    rule: 'A replica replaces its value only by one with a higher version.',
+    source: 'Attiya, Bar-Noy, Dolev 1995',
+    changes: { replaces: LAST_ARRIVAL },
+    breaks: ['sees-last-write', 'linearizable'],
+  },
+  {
+    id: 'forget-values',
+    title: 'Values in memory only',
+    rule: 'A replica writes a value to stable storage before it acknowledges it.',
+    source: 'DeCandia et al. 2007, §4.6',
+    changes: { 'keeps-values': 'false' },
+    breaks: ['sees-last-write', 'linearizable'],
+  },
+]);
+
+/** Whether the higher tag is known to mean the newer write. Changed rules may order writes in another way, and safely. */
+export function ordersByTag(rules: RuleChanges): boolean {
+  const { replaces = LAST_ARRIVAL } = rules;
+  return (
+    replaces === LAST_ARRIVAL && !('next-version' in rules || 'prefers-answer' in rules || 'keeps-versions' in rules)
+  );
+}
+
+export type QuorumInput = ProcessInput<OptionsOf<typeof options>>;
+/** What each process keeps of its input. */
+export type Settings = Pick<QuorumInput, 'options' | 'rules'>;
+
+/** A stand-in (Riak calls it a fallback) is told by its name: `F1`. */
+export function isStandIn(process: ProcessId): boolean {
+  return process.startsWith('F');
+}
+
+/** The N processes that hold every key. */
+export function replicasOf(processes: readonly ProcessId[]): readonly ProcessId[] {
+  return processes.filter((process) => !isStandIn(process));
+}

@@ -1,0 +1,203 @@
+/**
+ * Membership changes (Ongaro's dissertation, chapter 4). New servers first catch up as learners. Then the leader appends
+ * configuration entries, each after the one before it is committed: one a server, or the two of joint consensus.
+ */
+import { chartExtension } from '../../../../core/sim/define/chart.ts';
+import { cancelTimer, startTimer } from '../../../../core/sim/define/effects.ts';
+import type { Effect, ProcessId } from '../../../../core/sim/define.ts';
+import { hearsLeader, stepDown } from '../election.ts';
+import { answered } from '../key-value.ts';
+import { lastIndex, termAt } from '../log.ts';
+import { type Command, type Configuration, type Entry, type Of, type RaftEvent, step } from '../messages.ts';
+import { configurationOf, isConfigurationCommitted, isVoter, mayStand } from '../quorum.ts';
+import { knowsWhatIsCommitted, type Told } from '../reads.ts';
+import { appendOwn, broadcast, isUnderWay } from '../replication.ts';
+import { type Change, FEWEST_VOTERS, longestTimeout, type Next, type RaftContext } from '../state.ts';
+
+/** Learners that are still behind after so many rounds will never catch up (§4.2.1). */
+const MAX_ROUNDS = 10;
+
+/** A retry of a change that is done, or in the log, is left to the rules for any request. */
+function isNewChange(context: RaftContext, { payload }: Of<'Request'>): boolean {
+  const isChange = payload.servers !== undefined && payload.op !== 'transfer';
+  return isChange && answered(context.state, payload) === undefined && !isUnderWay(context, payload);
+}
+
+/** One change at a time: the client of a second one asks again later. */
+function beginChange(context: RaftContext, event: Of<'Request'>): Next {
+  if (context.change !== null) return [context, []];
+  const command = event.payload;
+  const target = targetOf(context, command);
+  if (target.length < FEWEST_VOTERS) return replicate(context, { command }, event);
+  const change: Change = { command, target, goal: 0, round: 0, progress: -1 };
+  const learners = learnersOf(context, change);
+  if (learners.length === 0) return [{ ...context, change }, []];
+  const [begun, timer] = beginRound(context, change);
+  const [next, sent] = broadcast(begun, event);
+  return [next, [step('catch-up', { learners }), ...timer, ...sent]];
+}
+
+function targetOf(context: RaftContext, { op, servers = [] }: Command): readonly ProcessId[] {
+  const { voters } = configurationOf(context);
+  return context.self.processes.filter((process) =>
+    servers.includes(process) ? op !== 'remove' : op !== 'reconfigure' && voters.includes(process),
+  );
+}
+
+function learnersOf(context: RaftContext, { target }: Change): readonly ProcessId[] {
+  return target.filter((process) => !isVoter(configurationOf(context), process));
+}
+
+/** How far each learner is. */
+function matchesOf(context: RaftContext, change: Change): readonly number[] {
+  return learnersOf(context, change).map((one) => context.matchIndex[context.self.processes.indexOf(one)] ?? 0);
+}
+
+function progressOf(context: RaftContext, change: Change): number {
+  return matchesOf(context, change).reduce((sum, match) => sum + match, 0);
+}
+
+/** A learner has caught up once it has all that the leader had less than an election timeout ago (§4.2.1). */
+function beginRound(context: RaftContext, before: Change): Next {
+  // An empty log is about to get a no-op: a learner that never answers must not pass.
+  const goal = Math.max(1, lastIndex(context.log));
+  const change = { ...before, goal, round: before.round + 1, progress: progressOf(context, before) };
+  return [{ ...context, change }, [startTimer('catchUp', longestTimeout(context))]];
+}
+
+function endRound(context: RaftContext, told: Told): Next {
+  const { change } = context;
+  if (change === null || learnersOf(context, change).length === 0) return [context, []];
+  const isStuck = !haveCaughtUp(context, change) && progressOf(context, change) === change.progress;
+  if (!isStuck && change.round < MAX_ROUNDS) return beginRound(context, change);
+  // The refusal goes through the log, so that a late retry cannot start the change again.
+  return replicate({ ...context, change: null }, { command: change.command }, told);
+}
+
+function haveCaughtUp(context: RaftContext, change: Change): boolean {
+  return matchesOf(context, change).every((match) => match >= change.goal);
+}
+
+/** A joint configuration is completed by whoever leads, asked or not. */
+function hasWork(context: RaftContext): boolean {
+  return context.change !== null || context.log.configured?.configuration.old !== undefined;
+}
+
+/** A new leader cannot commit anything, nor learn what is committed, without an entry of its own term. */
+function needsOwnEntry(context: RaftContext): boolean {
+  const { log, term, self } = context;
+  if (context.change === null && log.configured === null) return false;
+  if (termAt(log, lastIndex(log)) === term) return false;
+  if (self.flaws.changeBeforeCommit && isConfigurationCommitted(context) && lastIndex(log) > 0) return false;
+  return hasWork(context) || !isVoter(configurationOf(context), self.id);
+}
+
+/**
+ * An earlier leader may have left a configuration entry that this one has never seen. Committing an entry of this term
+ * makes sure that it is never used (Ongaro's correction of 2015).
+ */
+function mayReconfigure(context: RaftContext): boolean {
+  if (!hasWork(context) || !isConfigurationCommitted(context)) return false;
+  if (!knowsWhatIsCommitted(context) && !context.self.flaws.changeBeforeCommit) return false;
+  const { change } = context;
+  return change === null || configurationOf(context).old !== undefined || haveCaughtUp(context, change);
+}
+
+/** The entry that reaches the target carries the client's command: applying it answers the client. */
+function reconfigure(context: RaftContext, told: Told): Next {
+  const { change } = context;
+  // An earlier leader had appended it already.
+  if (change !== null && answered(context.state, change.command) !== undefined)
+    return [{ ...context, change: null }, []];
+  const current = configurationOf(context);
+  const configuration = nextConfiguration(context, change?.target ?? current.voters);
+  const isLast =
+    configuration.old === undefined && differences(configuration.voters, change?.target ?? []).length === 0;
+  const leaving = context.self.peers.filter((peer) => isVoter(current, peer) && !isVoter(configuration, peer));
+  const command = isLast ? (change?.command ?? null) : null;
+  const next = { ...context, change: isLast ? null : change, leaving };
+  return replicate(next, { command, configuration }, told, isLast ? [cancelTimer('catchUp')] : []);
+}
+
+function nextConfiguration(context: RaftContext, target: readonly ProcessId[]): Configuration {
+  const { processes, options, flaws } = context.self;
+  const { voters, old } = configurationOf(context);
+  if (old !== undefined) return { voters };
+  const changing = differences(voters, target);
+  if (changing.length === 0 || flaws.switchAtOnce) return { voters: target };
+  if (options.membership === 'joint') return { voters: target, old: voters };
+  // Majorities of configurations that differ by one server overlap (§4.1). Additions go first, the leader last.
+  const one = changing.find((process) => process !== context.self.id) ?? context.self.id;
+  return { voters: processes.filter((process) => voters.includes(process) !== (process === one)) };
+}
+
+/** The servers to add, then those to remove. */
+function differences(voters: readonly ProcessId[], target: readonly ProcessId[]): readonly ProcessId[] {
+  return [...target.filter((one) => !voters.includes(one)), ...voters.filter((one) => !target.includes(one))];
+}
+
+function replicate(context: RaftContext, entry: Omit<Entry, 'term'>, told: Told, more: readonly Effect[] = []): Next {
+  const [appended, effects] = appendOwn(context, { term: context.term, ...entry });
+  const [next, sent] = broadcast(appended, told);
+  return [next, [...more, ...effects, ...sent]];
+}
+
+/** One last heartbeat tells removed servers that their removal is committed. It may be lost. */
+function dismiss(context: RaftContext, told: Told): Next {
+  const [next, sent] = broadcast(context, told);
+  return [{ ...next, leaving: [] }, sent];
+}
+
+function retire(context: RaftContext, told: Told): Next {
+  const [informed, sent] = broadcast(context, told);
+  const [next, effects] = stepDown(informed, 'removed');
+  return [next, [...effects, ...sent]];
+}
+
+/**
+ * A removed server that does not know it keeps standing for election (§4.2.3). A candidate with an entry of a later
+ * term is heard all the same: it may have been added without this server's knowledge.
+ */
+function isFromOutsider(context: RaftContext, event: Of<'RequestVote'>): boolean {
+  const { from, payload } = event;
+  return !isVoter(configurationOf(context), from) && payload.lastTerm <= context.term && hearsLeader(context, event);
+}
+
+export const membership = chartExtension<RaftContext, RaftEvent>('membership')({
+  guards: {
+    isNewChange,
+    needsOwnEntry,
+    mayReconfigure,
+    isFromOutsider,
+    isRemovalCommitted: (state) => state.leaving.length > 0 && isConfigurationCommitted(state),
+    isNoVoter: (state) => !mayStand(state),
+  },
+  actions: {
+    beginChange,
+    endRound,
+    reconfigure,
+    dismiss,
+    retire,
+    appendNoop: (state, told: Told) => replicate(state, { command: null }, told),
+    forgetLeader: (state) => [{ ...state, leader: null }, []],
+  },
+  states: {
+    follower: {
+      after: { electionTimeout: { guard: 'isNoVoter', actions: 'forgetLeader' } },
+      on: { RequestVote: { guard: 'isFromOutsider' } },
+    },
+    leader: {
+      always: [
+        { guard: 'isRemovalCommitted', actions: 'dismiss' },
+        { guard: 'needsOwnEntry', actions: 'appendNoop' },
+        { guard: 'mayReconfigure', actions: 'reconfigure' },
+      ],
+      after: { heartbeat: { guard: 'isNoVoter', target: 'follower', actions: 'retire' } },
+      on: {
+        Request: { guard: 'isNewChange', actions: 'beginChange' },
+        catchUp: { actions: 'endRound' },
+        RequestVote: { guard: 'isFromOutsider' },
+      },
+    },
+  },
+});

@@ -1,0 +1,103 @@
+/**
+ * PreVote (Ongaro's dissertation, §9.6): before it raises its term, a server asks whether it would be elected. So a
+ * server that was cut off does not depose the leader when it comes back.
+ */
+import { chartExtension } from '../../../../core/sim/define/chart.ts';
+import {
+  grantsVote,
+  handleRequestVote,
+  hasLaterTerm,
+  hearsLeader,
+  isFromLeader,
+  isUpToDate,
+  startElection,
+  takeTerm,
+  voteRequest,
+  wouldElect,
+} from '../election.ts';
+import { type Of, type RaftEvent, send } from '../messages.ts';
+import { otherVoters } from '../quorum.ts';
+import { isPromised, type Told } from '../reads.ts';
+import { appendEntries, redirect, refuseEntries } from '../replication.ts';
+import type { Next, RaftContext } from '../state.ts';
+
+/** It asks about the next term, and stays in its own. */
+function askForPreVotes(context: RaftContext): Next {
+  const request = voteRequest(context, context.term + 1);
+  return [
+    { ...context, votes: [context.self.id], leader: null },
+    otherVoters(context).map((peer) => send(peer, 'PreVote', request)),
+  ];
+}
+
+/** The answer binds nobody and changes nothing. As in etcd, a yes names the term that was asked about. */
+function answerPreVote(context: RaftContext, event: Of<'PreVote'>): Next {
+  const { from, payload } = event;
+  const granted = payload.term > context.term && isUpToDate(context, payload) && !hearsLeader(context, event);
+  return [context, [send(from, 'PreVoteReply', { term: granted ? payload.term : context.term, granted })]];
+}
+
+function isNewPreVote({ term, votes }: RaftContext, { from, payload }: Of<'PreVoteReply'>): boolean {
+  return payload.granted && payload.term === term + 1 && !votes.includes(from);
+}
+
+const answer = { actions: 'answerPreVote' } as const;
+const follow = { guard: 'laterTerm', target: 'follower', actions: 'enterTerm' } as const;
+
+export const preVote = chartExtension<RaftContext, RaftEvent>('preVote')({
+  guards: {
+    preVote: (state, told: Told) => state.self.options.preVote && !isPromised(state, told),
+    wouldWin: (state, event: Of<'PreVoteReply'>) =>
+      isNewPreVote(state, event) && wouldElect(state, [...state.votes, event.from]),
+    isNewPreVote,
+    refusedInLaterTerm: (state, { payload }: Of<'PreVoteReply'>) => !payload.granted && payload.term > state.term,
+    laterTerm: hasLaterTerm,
+    currentOrLaterTerm: isFromLeader,
+    grantsVote,
+  },
+  actions: {
+    askForPreVotes,
+    answerPreVote,
+    countPreVote: (state, { from }: Of<'PreVoteReply'>) => [{ ...state, votes: [...state.votes, from].sort() }, []],
+    startElection,
+    enterTerm: takeTerm,
+    handleRequestVote,
+    appendEntries,
+    refuseEntries,
+    redirect,
+  },
+  states: {
+    follower: {
+      after: { electionTimeout: { guard: 'preVote', target: 'pre-candidate', actions: 'askForPreVotes' } },
+      on: { PreVote: answer },
+    },
+    'pre-candidate': {
+      after: { electionTimeout: { target: 'pre-candidate', reenter: true, actions: 'askForPreVotes' } },
+      on: {
+        PreVoteReply: [
+          { guard: 'refusedInLaterTerm', target: 'follower', actions: 'enterTerm' },
+          { guard: 'wouldWin', target: 'candidate', actions: 'startElection' },
+          { guard: 'isNewPreVote', actions: 'countPreVote' },
+        ],
+        PreVote: answer,
+        AppendEntries: [
+          { guard: 'currentOrLaterTerm', target: 'follower', actions: 'appendEntries' },
+          { actions: 'refuseEntries' },
+        ],
+        RequestVote: [
+          { guard: 'laterTerm', target: 'follower', actions: 'handleRequestVote' },
+          { guard: 'grantsVote', target: 'follower', actions: 'handleRequestVote' },
+          { actions: 'handleRequestVote' },
+        ],
+        RequestVoteReply: follow,
+        AppendEntriesReply: follow,
+        Request: { actions: 'redirect' },
+      },
+    },
+    candidate: {
+      after: { electionTimeout: { guard: 'preVote', target: 'pre-candidate', actions: 'askForPreVotes' } },
+      on: { PreVote: answer },
+    },
+    leader: { on: { PreVote: answer } },
+  },
+});

@@ -1,0 +1,241 @@
+/** What one Raft process knows (Raft, figure 2), and how it says so to the world. */
+
+import type { Writable } from '../../../core/base/writable.ts';
+import type { RuleChanges } from '../../../core/rules/rule.ts';
+import type { Micros, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
+import { rule } from './facts.ts';
+import type { KeyValue } from './key-value.ts';
+import { compactedIndex, EMPTY_LOG, type Log } from './log.ts';
+import type { Command, Configuration } from './messages.ts';
+import type { serverOptions } from './options.ts';
+import { stateFrom } from './snapshot.ts';
+
+/** A cluster of one would decide without a message: there would be nothing to see. */
+export const FEWEST_VOTERS = 2;
+
+/** Survives a crash: what must be on stable storage before a process answers (figure 2). */
+export interface Persistent {
+  readonly term: number;
+  readonly votedFor: ProcessId | null;
+  readonly log: Log;
+}
+
+export type RaftOptions = OptionsOf<typeof serverOptions>;
+/** Where a Raft is part of another protocol, that one gives the options; all of its reads go through the log. */
+export type RaftInput = ProcessInput<RaftOptions, Persistent>;
+
+/** The flaws of reads and membership, which are beyond figure 2 and its rules. */
+export interface RaftFlaws {
+  readonly leaderReadsLocally: boolean;
+  readonly changeBeforeCommit: boolean;
+  readonly switchAtOnce: boolean;
+}
+
+/** What does not change while the process lives. */
+export interface Constitution {
+  readonly id: ProcessId;
+  readonly processes: readonly ProcessId[];
+  readonly peers: readonly ProcessId[];
+  readonly clients: readonly ProcessId[];
+  /** In force while the log has no configuration entry. */
+  readonly firstConfiguration: Configuration;
+  readonly seed: number;
+  readonly options: RaftOptions;
+  readonly flaws: RaftFlaws;
+  readonly rules: RuleChanges;
+}
+
+/** A read that cannot be answered yet. */
+export interface PendingRead {
+  readonly command: Command;
+  readonly from: string;
+  /** As leader: a majority must have answered this round of heartbeats or a later one; null: any server may answer. */
+  readonly round: number | null;
+  /** The state must be at least as far as this. */
+  readonly after: number;
+}
+
+/** A membership change that a leader works on. */
+export interface Change {
+  readonly command: Command;
+  /** The voters at the end. Those that do not vote yet are the learners. */
+  readonly target: readonly ProcessId[];
+  /** This round of catching up: its number, the index to reach, and the sum of the learners' indices at its start. */
+  readonly round: number;
+  readonly goal: number;
+  readonly progress: number;
+}
+
+export interface Transfer {
+  readonly to: ProcessId;
+  /** Whether TimeoutNow is sent. */
+  readonly isSent: boolean;
+  readonly held: readonly Command[];
+}
+
+/** What the extensions keep for one term as leader. */
+interface ExtensionState {
+  /** The round of heartbeats at which CheckQuorum last looked. */
+  readonly checkedRound: number | null;
+  readonly change: Change | null;
+  /** Removed servers that have not been told that their removal is committed. */
+  readonly leaving: readonly ProcessId[];
+  readonly transfer: Transfer | null;
+  readonly gaveUpLease: boolean;
+}
+
+export const NEW_LEADERSHIP: ExtensionState = {
+  checkedRound: null,
+  change: null,
+  leaving: [],
+  transfer: null,
+  gaveUpLease: false,
+};
+
+export interface RaftContext extends Persistent, ExtensionState {
+  readonly self: Constitution;
+  readonly commitIndex: number;
+  readonly lastApplied: number;
+  readonly state: KeyValue;
+  /** Whom this process believes to lead its term. */
+  readonly leader: ProcessId | null;
+  /** As candidate or pre-candidate: who has granted a vote, this process included. */
+  readonly votes: readonly ProcessId[];
+  /** As leader, by position in `processes`: next index to send, and highest index known to be replicated. */
+  readonly nextIndex: readonly number[];
+  readonly matchIndex: readonly number[];
+  /** As leader, by position: last index that was sent and has not been answered for; saves sending it again at once. */
+  readonly sentIndex: readonly number[];
+  /** As leader: rounds of heartbeats so far, when each began, and the last that each process has answered. */
+  readonly round: number;
+  readonly rounds: readonly { readonly round: number; readonly at: number }[];
+  readonly acked: readonly number[];
+  readonly reads: readonly PendingRead[];
+  /** When a leader was heard last, by the own clock; kept only where a rule reads it. */
+  readonly heardAt: number;
+}
+
+/** State in, state and consequences out. */
+export type Next = Reaction<RaftContext>;
+
+/** What the extensions take for "an election timeout". */
+export function longestTimeout({ self }: RaftContext): Micros {
+  return self.options.electionTimeout[1];
+}
+
+export function createContext(input: RaftInput): RaftContext {
+  const log = input.stable?.log ?? EMPTY_LOG;
+  return {
+    self: constitution(input),
+    term: 0,
+    votedFor: null,
+    log,
+    commitIndex: compactedIndex(log),
+    lastApplied: compactedIndex(log),
+    state: stateFrom(log.snapshot),
+    leader: null,
+    votes: [],
+    nextIndex: [],
+    matchIndex: [],
+    sentIndex: [],
+    round: 0,
+    rounds: [],
+    acked: [],
+    reads: [],
+    // After a crash it may have promised something that it has forgotten.
+    heardAt: input.incarnation > 0 ? input.reading.monotonic : Number.NEGATIVE_INFINITY,
+    ...NEW_LEADERSHIP,
+  };
+}
+
+function constitution({ id, processes, clients, seed, options, flaws, rules }: RaftInput): Constitution {
+  return {
+    id,
+    processes,
+    peers: processes.filter((other) => other !== id),
+    clients,
+    firstConfiguration: firstConfiguration(processes, options.spares),
+    seed,
+    options,
+    rules,
+    flaws: {
+      leaderReadsLocally: flaws.includes('leader-reads-locally'),
+      changeBeforeCommit: flaws.includes('change-before-commit'),
+      switchAtOnce: flaws.includes('switch-at-once'),
+    },
+  };
+}
+
+/**
+ * A copy to change. It is written out: for a copy by `...` of what is one itself Node takes twenty times as long, and
+ * this state changes at most events (docs/adr/statecharts.md).
+ */
+export function copyOf(context: RaftContext): Writable<RaftContext> {
+  return {
+    self: context.self,
+    term: context.term,
+    votedFor: context.votedFor,
+    log: context.log,
+    commitIndex: context.commitIndex,
+    lastApplied: context.lastApplied,
+    state: context.state,
+    leader: context.leader,
+    votes: context.votes,
+    nextIndex: context.nextIndex,
+    matchIndex: context.matchIndex,
+    sentIndex: context.sentIndex,
+    round: context.round,
+    rounds: context.rounds,
+    acked: context.acked,
+    reads: context.reads,
+    heardAt: context.heardAt,
+    checkedRound: context.checkedRound,
+    change: context.change,
+    leaving: context.leaving,
+    transfer: context.transfer,
+    gaveUpLease: context.gaveUpLease,
+  };
+}
+
+export const keepsTerm = rule('keeps-term', {
+  says: 'Its term stays on disk.',
+  source: 'Raft, figure 2',
+  is: 'true',
+});
+
+export const keepsVote = rule('keeps-vote', {
+  says: 'Its vote stays on disk.',
+  source: 'Raft, figure 2',
+  is: 'true',
+});
+
+export const keepsLog = rule('keeps-log', {
+  says: 'Its log stays on disk.',
+  source: 'Raft, figure 2',
+  is: 'true',
+});
+
+/** What a crash leaves. */
+export function persistent(context: RaftContext): Persistent {
+  return {
+    term: keepsTerm(context) ? context.term : 0,
+    votedFor: keepsVote(context) ? context.votedFor : null,
+    log: keepsLog(context) ? context.log : EMPTY_LOG,
+  };
+}
+
+export const isLaterTerm = rule('later-term', {
+  says: 'The message has a later term.',
+  source: 'Raft §5.1',
+  facts: ['term', 'currentTerm'],
+  is: 'term > currentTerm',
+});
+
+/** A term later than one's own: it is taken over, and with it no vote given and no leader known (§5.1). */
+export function enterTerm(context: RaftContext, term: number): RaftContext {
+  return isLaterTerm(context, { term }) ? { ...context, term, votedFor: null, leader: null, votes: [] } : context;
+}
+
+export function firstConfiguration(processes: readonly ProcessId[], spares: number): Configuration {
+  return { voters: processes.slice(0, Math.max(FEWEST_VOTERS, processes.length - spares)) };
+}

@@ -1,0 +1,114 @@
+/** What is promised of reads: it depends on how they are served. */
+
+import { bilingual } from '#language';
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
+import { lagsTooFar, rateOf, whileClocksAgree } from '../../../core/check/clock-premise.ts';
+import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
+import { whileTimely } from '../../../core/check/timely.ts';
+import { broken, undecided, upheld } from '../../../core/sim/define/finding.ts';
+import { rangeOf } from '../../../core/sim/define/options.ts';
+import { allConnected } from '../../../core/sim/define/reach.ts';
+import type { Claim, EventId, Finding, LiveWorld, Monitor, Step } from '../../../core/sim/define.ts';
+import { earlierWrites } from '../algorithm/initial.ts';
+import { lastIndex, termAt } from '../algorithm/log.ts';
+import type { steps } from '../algorithm/messages.ts';
+import { configurationAt, isVoter } from '../algorithm/quorum.ts';
+import * as strings from '../strings.ts';
+import { contextOf, leads } from './finding.ts';
+import { shortestTimeout } from './liveness.ts';
+
+const checker = linearizabilityMonitor('Raft §8; Ongaro’s dissertation §6.4', {
+  claim:
+    'With reads by log, read index or leader lease clients see one up-to-date copy (by lease: while clocks keep within the assumed drift).',
+  earlier: earlierWrites,
+});
+
+const resting = whileClocksAgree(
+  checker,
+  (world) => world.option('reads') === 'lease' && tooFarApart(world),
+  'Clocks run further apart than the lease of the leader allows for: from here on nothing is promised.',
+);
+
+/** The other policies are choices, not faults: there it promises nothing, and says so. */
+export const linearizable: Monitor<typeof resting.start> = {
+  ...resting,
+  observe: (memory, world, event) => (isPromised(world) ? resting.observe(memory, world, event) : [memory, undefined]),
+  conclude: (memory, world) => (isPromised(world) ? resting.conclude?.(memory, world) : notPromised(world)),
+};
+
+function isPromised(world: LiveWorld): boolean {
+  return ['log', 'read-index', 'lease'].includes(String(world.option('reads')));
+}
+
+function notPromised(world: LiveWorld): Finding {
+  return undecided(bilingual(strings.notPromised, String(world.option('reads'))));
+}
+
+function tooFarApart(world: LiveWorld): boolean {
+  const rates = world.processes.map((process) => rateOf(world, process));
+  return lagsTooFar(rates, rates, Number(world.option('assumedDrift')));
+}
+
+/** Memory: by client, how far it has seen, and the event that showed it. */
+type Seen = PersistentMap<{ readonly index: number; readonly event: EventId }>;
+
+/**
+ * Reads that show longer and longer prefixes of one log, each client's own writes among them, are in the log's order:
+ * that is what sequential consistency needs.
+ */
+export const readsInOrder: Monitor<Seen, Step<typeof steps, 'seen'>> = {
+  id: 'reads-in-order',
+  claim:
+    'With reads by log, read index or a pinned follower no client sees less than it has seen before: sequential consistency.',
+  type: 'safety',
+  source: 'Lamport 1979; Terry et al. 1994: session guarantees',
+  on: ['seen'],
+  start: PersistentMap.empty(),
+  observe(seen, world, step) {
+    if (!['read-index', 'pinned-follower'].includes(String(world.option('reads')))) return [seen, undefined];
+    const client = step.process;
+    const { index } = step.detail;
+    const before = seen.get(client);
+    if (before === undefined || index >= before.index) return [seen.set(client, { index, event: step.id }), undefined];
+    const message = bilingual(strings.readGoesBack, client, index, before.index);
+    return [seen, broken([before.event, step.id], message)];
+  },
+  conclude: (_, world) =>
+    ['lease', 'leader-local', 'any-follower'].includes(String(world.option('reads'))) ? notPromised(world) : undefined,
+};
+
+/** How long it must have been quiet before all are expected to agree, in longest election timeouts. */
+const QUIET = 5;
+
+interface Quiet {
+  /** When something last changed, or a fault began or ended. */
+  readonly since: number;
+}
+
+const convergesInTime: Claim<Quiet> = {
+  id: 'converges',
+  claim: 'When writes stop and faults are over, all replicas come to the same state.',
+  source: 'Vogels 2009: eventual consistency',
+  on: ['append', 'role', 'fault', 'crash', 'restart', 'pause', 'resume'],
+  start: { since: 0 },
+  observe: (_, world) => [{ since: world.now }, undefined],
+  conclude({ since }, world) {
+    const { processes } = world;
+    const [, longest] = rangeOf(world.option('electionTimeout'));
+    if (!allConnected(world) || world.now - since < QUIET * longest) return undefined;
+    // Without an entry of its own term a leader cannot commit what older terms have left (§8).
+    const stuck = processes.some((process) => {
+      const { log, term } = contextOf(world, process);
+      return leads(world, process) && termAt(log, lastIndex(log)) !== term && lastIndex(log) > 0;
+    });
+    if (stuck) return undefined;
+    const applied = processes.map((process) => contextOf(world, process).lastApplied);
+    const most = Math.max(...applied);
+    const members = configurationAt(contextOf(world, processes[applied.indexOf(most)] ?? ''), most);
+    const behind = processes.find((process, place) => applied[place] !== most && isVoter(members, process));
+    if (behind === undefined) return upheld(bilingual(strings.allApplied, most));
+    return broken([], bilingual(strings.staysBehind, behind));
+  },
+};
+
+export const converges: Monitor = whileTimely(convergesInTime, shortestTimeout);

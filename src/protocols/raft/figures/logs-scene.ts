@@ -1,0 +1,177 @@
+/** The ends of Raft's logs under one ruler, with what the leader believes about each follower. */
+
+import * as strings from '#strings/raft-logs.ts';
+import {
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Group, type Scene } from '../../../draw/scene/parts.ts';
+import { compactedIndex, entryAt, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
+import { raftProcess } from '../algorithm/machine.ts';
+import { type Configuration, describeCommand, type Entry } from '../algorithm/messages.ts';
+import { configurationAt, configurationOf, followersOf, reachedByQuorum } from '../algorithm/quorum.ts';
+import { keepsLog, keepsTerm, type RaftContext } from '../algorithm/state.ts';
+import { votesOf } from './describe.ts';
+import { withPlainResult } from './scene.ts';
+
+/** The most entries that a row is given. */
+const SHOWN = 20;
+/** Logs that begin with this many entries fit only as terms, as in figure 7. */
+const LONG = 8;
+/** Bounds the search for a lost entry in a long run. */
+const MAX_APPLIED = 100;
+
+export function logsScene(world: World, { scenario, trace }: RunSoFar): Scene {
+  const servers = statesIn(raftProcess, world);
+  const leaders = newestLeaders(world.processes);
+  // With two leaders in one term, neither log is the standard.
+  const leader = leaders.length === 1 ? leaders[0] : undefined;
+  const lost = leader && lostEntry(leader, servers, trace);
+  const first = Math.max(0, ...servers.map(({ log }) => lastIndex(log) - SHOWN)) + 1;
+  const committed = committedIndex(trace);
+  const hasOnlyTerms = servers.some(({ log }) => compactedIndex(log) === 0 && isInitial(entryAt(log, LONG)));
+  const showsVoters = servers.some(({ log, self }) => log.configured !== null || self.options.spares > 0);
+  return {
+    groups: leader ? oldEntryHolders(leader, committed) : leaders.map(electorsOf),
+    logs: {
+      of: scenario.processes,
+      ruler: strings.index,
+      first,
+      subscript: hasOnlyTerms ? undefined : strings.term,
+      line: committed > 0 ? { label: strings.committedUpTo, before: committed + 1 } : undefined,
+      after: { AppendEntries: 'prevIndex' },
+      key: [
+        {
+          text: hasOnlyTerms ? `${strings.termOnly}; ${strings.notKnownCommitted}` : strings.notKnownCommitted,
+          style: 'dashed',
+        },
+        { text: strings.differsFromLeader, color: 'fault' },
+      ],
+    },
+    cards: cardsOf(world, (process): Card => {
+      const state = stateOf(raftProcess, process.snapshot);
+      if (state === undefined)
+        return {
+          ...withPlainResult(clientCard(process, trace)),
+          idle: scenario.workload.every(({ client }) => client !== process.id) || undefined,
+        };
+      const length = Math.max(0, lastIndex(state.log) - first + 1);
+      const cells = Array.from({ length }, (_, place) =>
+        cellOf(state, first + place, lost ? undefined : leader, hasOnlyTerms),
+      );
+      const span =
+        lost && committed >= first && process.id === leader?.self.id
+          ? {
+              from: Math.max(0, lost.index - first),
+              to: Math.max(committed, lost.index) - first + 1,
+              label: strings.lacksCommitted,
+            }
+          : undefined;
+      if (span) cells[Math.min(span.from, length)] = { ...cells[span.from], color: 'fault' };
+      const log = {
+        cells,
+        span,
+        marks: leader && marksOf(leader, process.id, first),
+        stable: keepsLog(state),
+      };
+      return {
+        rows: [
+          log,
+          { label: strings.term, value: state.term, stable: keepsTerm(state) },
+          ...(showsVoters ? [{ value: votersText(state) }] : []),
+        ],
+      };
+    }),
+  };
+}
+
+/** By the latest commits in the trace, because a new leader may not know yet what is committed. */
+export function committedIndex(trace: Trace): number {
+  return Math.max(
+    0,
+    ...trace
+      .steps('commit')
+      .slice(-SHOWN)
+      .map((id) => Object(trace.extra(id)).index),
+  );
+}
+
+/** A committed entry that the leader lacks. A leader whose votes come late may lack what a newer term has committed. */
+export function lostEntry(
+  leader: RaftContext,
+  servers: readonly RaftContext[],
+  trace: Trace,
+): { readonly index: number; readonly term: number } | undefined {
+  if (servers.some(({ term }) => term > leader.term)) return undefined;
+  return trace
+    .steps('apply')
+    .slice(-MAX_APPLIED)
+    .map((id) => Object(trace.extra(id)))
+    .find(({ index, term }) => !hasEntry(leader.log, index, term));
+}
+
+/** The majority that has an entry of an older term, which does not commit it (§5.4.2). */
+function oldEntryHolders(leader: RaftContext, committed: number): readonly Group[] {
+  const { matchIndex, log, term, self } = leader;
+  const index = reachedByQuorum(leader, matchIndex, committed);
+  if (index <= committed || termAt(log, index) === term || isInitial(entryAt(log, index))) return [];
+  const of = self.processes.filter((_, place) => (matchIndex[place] ?? 0) >= index);
+  return [{ of, label: strings.majorityHas(index), tone: 'now' }];
+}
+
+function electorsOf(leader: RaftContext): Group {
+  return { of: votesOf(leader).granted, label: strings.majorityFor(leader.self.id), tone: 'now' };
+}
+
+function cellOf(state: RaftContext, index: number, leader: RaftContext | undefined, hasOnlyTerms: boolean): Cell {
+  const entry = index > compactedIndex(state.log) ? entryAt(state.log, index) : undefined;
+  if (entry === undefined) return { text: strings.firstIsCompacted, style: 'solid' };
+  // The entries that a scenario begins with have only their terms, as in the paper.
+  const words =
+    hasOnlyTerms || isInitial(entry)
+      ? { text: hasOnlyTerms ? entry.term : `${strings.term} ${entry.term}`, color: entry.term }
+      : { text: labelOf(entry, configurationAt(state, index - 1)), subscript: entry.term, color: entry.term };
+  if (leader !== undefined && leader.term >= entry.term && !hasEntry(leader.log, index, entry.term))
+    return { ...words, color: 'fault' };
+  return { ...words, style: index <= state.commitIndex ? 'solid' : 'dashed' };
+}
+
+function isInitial(entry: Entry | undefined): boolean {
+  return entry?.command?.client === 'initial';
+}
+
+function marksOf(leader: RaftContext, follower: string, first: number): Record<string, number> {
+  const match = leader.matchIndex[leader.self.processes.indexOf(follower)] ?? 0;
+  return followersOf(leader).includes(follower) && match >= first ? { [strings.confirmedUpTo]: match - first + 1 } : {};
+}
+
+/** By number, because whole names would take the room of the logs. */
+function votersText(state: RaftContext): string {
+  const { old, voters } = configurationOf(state);
+  const groups = old === undefined ? [voters] : [old, voters];
+  return strings.voters(groups.map((ids) => ids.map((id) => id.replace(/^S(?=\d+$)/, '')).join(',')).join(' + '));
+}
+
+/** Two can lead at once in different terms: the older one can commit nothing any more. */
+function newestLeaders(servers: readonly ProcessState[]): readonly RaftContext[] {
+  return servers
+    .filter(({ status, snapshot }) => status !== 'crashed' && snapshot.value === 'leader')
+    .flatMap(({ snapshot }) => stateOf(raftProcess, snapshot) ?? [])
+    .filter((one, _, all) => all.every(({ term }) => term <= one.term));
+}
+
+/** A configuration entry is labelled with what it changes. */
+function labelOf(entry: Entry, before: Configuration): string {
+  const { command, configuration } = entry;
+  if (configuration === undefined && command?.servers === undefined) return describeCommand(command) ?? strings.noOp;
+  if (configuration === undefined) return strings.refused;
+  if (configuration.old !== undefined) return strings.jointConfiguration;
+  if (before.old !== undefined) return strings.newConfiguration;
+  const added = configuration.voters.filter((one) => !before.voters.includes(one)).map((one) => `+${one}`);
+  const removed = before.voters.filter((one) => !configuration.voters.includes(one)).map((one) => `−${one}`);
+  return [...added, ...removed].join('') || strings.sameConfiguration;
+}

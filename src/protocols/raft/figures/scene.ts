@@ -1,0 +1,103 @@
+/** Each server's term, vote and latest entries. */
+
+import * as words from '#strings/scene.ts';
+import { type RunSoFar, type Scenario, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
+import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
+import { compactedIndex, entriesBetween, lastIndex, termAt } from '../algorithm/log.ts';
+import { raftProcess } from '../algorithm/machine.ts';
+import { configurationOf } from '../algorithm/quorum.ts';
+import { keepsLog, keepsTerm, keepsVote, type RaftContext } from '../algorithm/state.ts';
+import * as strings from '../strings.ts';
+import { votesOf } from './describe.ts';
+
+/** All cards show the same latest indices. */
+const SHOWN = 4;
+
+export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
+  const hasTerms = world.isHeld || scenario.rules !== undefined;
+  const showsValues = isAboutReads(scenario) && !hasTerms;
+  const firstSide = scenario.faults.find((one) => one.kind === 'partition')?.groups.find((ids) => ids.includes('S1'));
+  const first = Math.max(1, ...statesIn(raftProcess, world).map(({ log }) => lastIndex(log) - SHOWN + 1));
+  return {
+    crowd: {
+      badge: true,
+      timers: showsValues ? [] : ['electionTimeout'],
+      // The last clients sit beside S1, so one wall can separate the sides.
+      order: scenario.clients.filter((id) => !firstSide?.includes(id)),
+      legend: [
+        { mark: 'timer', tone: 'following', label: strings.legendTimer },
+        { mark: 'solid', tone: hasTerms ? 'neutral' : 'leading', label: strings.legendCommitted },
+        { mark: 'dashed', label: strings.legendTentative },
+        { mark: 'under way', label: words.stillUnderWay },
+      ],
+    },
+    cards: cardsOf(world, (process) => {
+      const state = stateOf(raftProcess, process.snapshot);
+      if (state === undefined) return asClient(clientCard(process, trace));
+      if (showsValues) return valuesCard(state);
+      return serverCard(state, first, process.status === 'crashed' ? undefined : process.snapshot.value, hasTerms);
+    }),
+  };
+}
+
+/** Where reads skip the log, the scene shows the values that each server would answer, and not its log. */
+export function isAboutReads({ options, workload }: Scenario): boolean {
+  return (options.reads ?? 'log') !== 'log' && workload.some(({ op }) => op === 'read');
+}
+
+function asClient(card: Card): Card {
+  return { ...withPlainResult(card), role: card.tone === 'fault' ? card.role : strings.client };
+}
+
+/** A membership change or a transfer answers `true`. An abridged list of servers is left out. */
+export function withPlainResult(card: Card): Card {
+  const rows = (card.rows ?? []).map((row) =>
+    'value' in row && typeof row.value === 'string'
+      ? { ...row, value: row.value.replace(/ \S*…\S*/, '').replace(/ = true$/, `: ${words.done}`) }
+      : row,
+  );
+  return { ...card, rows };
+}
+
+function valuesCard(context: RaftContext): Card {
+  const { term, state } = context;
+  const cells = state.values
+    .entries()
+    .slice(0, SHOWN)
+    .map(([key, value]) => ({ text: `${key}=${value}`, color: value }));
+  return {
+    rows: [
+      { label: strings.term, value: term, stable: keepsTerm(context) },
+      { label: strings.stores, cells },
+    ],
+  };
+}
+
+/** `hasTerms`: entries show their terms, which explain a move by hand or what a changed rule has done. */
+function serverCard(state: RaftContext, first: number, role: unknown, hasTerms: boolean): Card {
+  const { term, votedFor, log, commitIndex } = state;
+  const from = Math.max(first, compactedIndex(log) + 1);
+  const cells = entriesBetween(log, from, lastIndex(log)).map(
+    (entry, offset): Cell => ({
+      text: from + offset,
+      subscript: hasTerms ? `t${entry.term}` : undefined,
+      color: hasTerms ? entry.term : from + offset <= commitIndex ? 'leading' : 'neutral',
+      style: from + offset <= commitIndex ? 'solid' : 'dashed',
+    }),
+  );
+  const { voters, old = [] } = configurationOf(state);
+  const votes = words.countOf(votesOf(state).granted.length, new Set([...voters, ...old]).size);
+  // Once a term has entries, its election plays no part any more.
+  const isSettled = !hasTerms && termAt(log, lastIndex(log)) === term && role !== 'pre-candidate';
+  return {
+    rows: [
+      { label: strings.term, value: term, stable: keepsTerm(state) },
+      role === 'candidate' || role === 'pre-candidate' || (role === 'leader' && log.configured === null)
+        ? { label: words.votes, value: isSettled ? null : votes }
+        : { label: strings.votedFor, value: isSettled ? null : votedFor, stable: keepsVote(state) },
+      cells.length === 0 && lastIndex(log) > 0
+        ? { label: strings.log, value: `1–${lastIndex(log)}`, stable: keepsLog(state) }
+        : { label: strings.log, cells, stable: keepsLog(state) },
+    ],
+  };
+}

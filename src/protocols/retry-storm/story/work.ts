@@ -1,0 +1,61 @@
+/** What the server is for: each sender keeps getting replies in time. */
+
+import { count } from '../../../core/base/words.ts';
+import {
+  type EndedRun,
+  type Measure,
+  type ProcessId,
+  stateIn,
+  type Tally,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import { servedJobs } from '../../common/served-jobs.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { isPort } from '../algorithm/options.ts';
+import { sender } from '../algorithm/sender.ts';
+
+/** Any fault shifts later requests, which changes the totals by about this share. */
+const CHANCE = 0.1;
+
+export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
+  const senders = scenario.processes.filter((id) => !isPort(id));
+  const live = senders.length - withStatus(world, 'crashed', senders).length;
+  const tell = ({ waiting }: Tally) => {
+    if (waiting === 0) return 'Each running sender gets replies in time.';
+    if (waiting >= live) return 'None of the senders is being served in time.';
+    return `${count(waiting, 'sender')} ${waiting === 1 ? 'is' : 'are'} not being served in time.`;
+  };
+  const jobs = servedJobs(world, senders, stepsIn('done', trace));
+  return [{ id: 'replies', isOngoing: true, jobs, tell, wait: 'The longest gap between a sender’s replies in time' }];
+}
+
+export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
+  const done = stepsIn('done', trace).length;
+  const givenUp = stepsIn('give-up', trace).length;
+  const isDown = withStatus(world, 'crashed', ['port']).length > 0;
+  return [
+    {
+      name: 'The number of replies in time',
+      text: String(done),
+      cost: { value: -done, tolerance: CHANCE * done, kind: isDown ? 'harm' : 'slower' },
+    },
+    {
+      name: 'The number of requests given up',
+      text: String(givenUp),
+      cost: { value: givenUp, tolerance: CHANCE * givenUp, kind: 'harm' },
+    },
+    { name: 'The number of retries', text: String(stepsIn('retry', trace).length) },
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const { open = [], held = 0 } = stateIn(sender, world, process) ?? {};
+  if (open.length === 0) return undefined;
+  const resting = open.filter((one) => one.resting).length;
+  const backOff = resting > 0 ? ` (${resting} in back-off)` : '';
+  const rest = held > 0 ? ` and holds ${held} more back` : '';
+  return { text: `${process} has ${count(open.length, 'open request')}${backOff}${rest}.`, needs: ['port'] };
+}

@@ -1,0 +1,133 @@
+/** Every payment should be answered, and be in the ledger exactly once. */
+
+import {
+  type EndedRun,
+  type Job,
+  type Measure,
+  type OutcomeTelling,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type TrueTime,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
+
+import { broker, heldBy } from '../algorithm/broker.ts';
+import { brokerOf, serverOf } from '../algorithm/cast.ts';
+import { client, keyOf, openPayments } from '../algorithm/client.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { server } from '../algorithm/server.ts';
+import * as strings from '../strings.ts';
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const confirmed = bookingJobs(run);
+  const isLost = isLostIn(world);
+  const areAllLost = confirmed.every((job) => job.status === 'done' || isLost(job));
+  const bookings = areAllLost ? confirmed.map((job) => ({ ...job, reason: strings.nobodyHolds })) : confirmed;
+  return [
+    {
+      id: 'replies',
+      jobs: operationJobs(run),
+      tell: ({ planned, done }) =>
+        done === planned ? strings.allAnswered() : strings.withoutReply(planned - done, planned),
+      wait: strings.waitForReply,
+    },
+    {
+      id: 'bookings',
+      jobs: bookings,
+      tell: ({ planned, done }) =>
+        done === planned ? strings.allBooked : strings.confirmedNotBooked(planned - done, planned),
+      wait: strings.waitForBooking,
+    },
+  ];
+}
+
+/** Whether a confirmed payment is neither booked, nor queued at the broker, nor under way at the server. */
+function isLostIn(world: World): (job: Job) => boolean {
+  const held = world.processes.flatMap(({ id, status }) => {
+    const keeper = stateIn(broker, world, id);
+    if (status === 'crashed' && (keeper === undefined || keeper.inMemory)) return [];
+    return (
+      keeper?.messages.slice(keeper.taken) ??
+      [...(stateIn(server, world, id)?.jobs.entries() ?? [])].map(([, job]) => job)
+    );
+  });
+  const keys = new Set(held.map((one) => keyOf(one.client, one.payment.request)));
+  return ({ id = '', status }) => status !== 'done' && !keys.has(id);
+}
+
+/** The entries that are still in the ledger. */
+function ledgerOf(run: RunSoFar) {
+  const wipe = wipedAt(run, serverOf(run.scenario.processes));
+  return stepsIn('book', run.trace)
+    .filter(({ at }) => at >= wipe)
+    .map(({ at, detail }) => ({ at, key: keyOf(detail.client, detail.request) }));
+}
+
+/** One for each confirmed payment. A client that has lost its disk uses a number again, so an entry counts only once. */
+function bookingJobs(run: RunSoFar): readonly Job[] {
+  const { processes } = run.scenario;
+  const entries = new Map<string, TrueTime[]>();
+  for (const { key, at } of ledgerOf(run)) entries.set(key, [...(entries.get(key) ?? []), at]);
+  return stepsIn('answered', run.trace).map(({ process, at: from, detail }): Job => {
+    const job = { id: keyOf(process, detail.request), process: brokerOf(processes) ?? serverOf(processes), from };
+    const booked = entries.get(job.id)?.shift();
+    return booked === undefined
+      ? { ...job, status: 'waiting' }
+      : { ...job, status: 'done', until: Math.max(from, booked) };
+  });
+}
+
+function extraEntries(run: RunSoFar): number {
+  const keys = ledgerOf(run).map(({ key }) => key);
+  const confirmed = bookingJobs(run)
+    .filter(({ status }) => status === 'done')
+    .map(({ id }) => id);
+  const reused = confirmed.length - new Set(confirmed).size;
+  return keys.length - new Set(keys).size - reused;
+}
+
+export function outcome(_: World, run: EndedRun): OutcomeTelling | undefined {
+  const { trace, verdicts } = run;
+  const extra = extraEntries(run);
+  if (extra > 0) return { result: 'harm', text: strings.paidTwice(extra) };
+  const sent = trace.operations.length;
+  if (sent === 0) return undefined;
+  if (verdicts.some(({ holds }) => holds === false)) {
+    const confirmed = bookingJobs(run);
+    const unbooked = confirmed.filter(({ status }) => status !== 'done').length;
+    if (unbooked > 0) return { result: 'harm', text: strings.confirmedNotBooked(unbooked, confirmed.length) };
+    if (confirmed.length < sent) return { result: 'harm', text: strings.unanswered(sent - confirmed.length, sent) };
+  }
+  const hasRepeats = stepsIn('repeat', trace, { latest: 1 }).length > 0;
+  return {
+    result: 'fine',
+    text: hasRepeats ? strings.onceDespiteRetry : strings.eachOnce,
+    safe: strings.noneTwice(ledgerOf(run).length),
+  };
+}
+
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const lost = bookingJobs(run).filter(isLostIn(world)).length;
+  const extra = extraEntries(run);
+  return [
+    { name: strings.extraEntries, text: String(extra), cost: { value: extra, kind: 'harm' } },
+    { name: strings.lostPayments, text: String(lost), cost: { value: lost, kind: 'harm' } },
+    { name: strings.ledgerEntries, text: String(ledgerOf(run).length) },
+    { name: strings.clientRetries, text: String(stepsIn('retry', run.trace).length) },
+    { name: strings.knownCopies, text: String(stepsIn('repeat', run.trace).length) },
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World): Wait | undefined {
+  const keeper = stateIn(broker, world, who);
+  if (keeper && heldBy(keeper) > 0)
+    return { text: strings.waitsForAck(who, keeper.consumer, keeper.taken + 1), needs: [keeper.consumer] };
+  const payer = stateIn(client, world, who);
+  const payment = payer && openPayments(payer.open)[0];
+  return payment && { text: strings.waitsForReply(who, payment.request), needs: [payer.to] };
+}

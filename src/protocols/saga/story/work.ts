@@ -1,0 +1,85 @@
+/** Every order should end, and every request get an answer. A cancelled order is a saga doing its job. */
+
+import {
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import { damageCount, diskMeasure, shareOf, tellAnswers, waitingClient } from '../../common/request-words.ts';
+
+import { type OrderStatus, stepsIn } from '../algorithm/messages.ts';
+import { ORDERS, PAYMENTS } from '../algorithm/options.ts';
+import { service } from '../algorithm/service.ts';
+import { historiesOf, lostStep, owed } from './tell.ts';
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const commits = stepsIn('decide', run.trace, { process: ORDERS });
+  const ends = new Map(
+    commits.filter(({ detail }) => detail.outcome !== 'created').map(({ detail, at }) => [detail.order, at]),
+  );
+  const senders = new Map(
+    statesIn(service, world).flatMap(({ id, outbox }) => [...outbox].map(({ order }) => [order, id])),
+  );
+  const orders = commits
+    .filter(({ detail }) => detail.outcome === 'created')
+    .map(({ detail: { order }, at: from }): Job => {
+      const job = { id: String(order), process: senders.get(order), from };
+      const until = ends.get(order) ?? -1;
+      if (until >= from) return { ...job, status: 'done', until };
+      return {
+        ...job,
+        status: 'waiting',
+        reason: job.process ? undefined : `No service has a message to send about order ${order}.`,
+      };
+    });
+  const requests = operationJobs(run).map((job): Job => (job.status === 'refused' ? { ...job, status: 'done' } : job));
+  return [
+    {
+      id: 'orders',
+      jobs: orders,
+      tell: ({ planned, waiting }) =>
+        `${shareOf(waiting || planned, planned, 'order')} ${waiting > 0 ? 'did not end' : 'ended'}.`,
+      wait: 'The time that one order takes',
+    },
+    { id: 'requests', jobs: requests, tell: (tally) => tellAnswers(tally, 'request'), wait: 'The wait for one answer' },
+  ];
+}
+
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const { trace } = run;
+  const histories = [...historiesOf(trace).values()];
+  const having = (outcome: OrderStatus) => histories.filter((one) => one.includes(outcome));
+  const reads = trace.operations.filter(({ args, status }) => args?.item === undefined && status === 'ok');
+  return [
+    diskMeasure(lostStep(run) !== undefined),
+    damageCount(
+      'extra refunds',
+      histories.reduce((sum, one) => sum + Math.max(0, -owed(one)), 0),
+    ),
+    damageCount('cancelled orders without a refund', having('cancelled').filter((one) => owed(one) > 0).length),
+    { name: 'The number of confirmed orders', text: String(having('confirmed').length) },
+    { name: 'The balance at the end', text: String(stateIn(service, world, PAYMENTS)?.balance) },
+    ...reads.slice(0, 1).map(({ result }) => ({ name: 'The first balance that a client reads', text: String(result) })),
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World): Wait | undefined {
+  const next = stateIn(service, world, who)?.outbox.first;
+  if (next)
+    return {
+      text: `${who} keeps a message about order ${next.order} until ${next.to} acknowledges it.`,
+      needs: [next.to],
+    };
+  const request = waitingClient(world, who)?.current;
+  if (!request) return undefined;
+  return request.args?.item === undefined
+    ? { text: `${who} waits for the balance.`, needs: [PAYMENTS] }
+    : { text: `${who} waits to hear how its order ended.`, needs: [ORDERS] };
+}

@@ -1,0 +1,54 @@
+/** What the system is for. The lab computes the outcome’s colour and each fault’s effect from it. */
+
+import { count, timeText } from '../../../core/base/words.ts';
+import {
+  type EndedRun,
+  type EventId,
+  eventsOfKind,
+  type Measure,
+  type ProcessId,
+  recurringJobs,
+  stateIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import { pinger } from '../algorithm/machine.ts';
+
+export function pongsIn(trace: Trace): readonly EventId[] {
+  return eventsOfKind(trace, 'receive').filter((id) => trace.word(id) === 'Pong');
+}
+
+/** Each node should get pongs again and again. Delete this if clients' operations are all the work. */
+export function work(_: World, { scenario, trace }: EndedRun): readonly Work[] {
+  return scenario.processes.map((id, lane) => {
+    const times = pongsIn(trace)
+      .filter((pong) => trace.lane(pong) === lane)
+      .map((pong) => trace.at(pong));
+    return {
+      id,
+      isOngoing: true,
+      jobs: recurringJobs(times, id),
+      wait: `The longest time without a pong at ${id}`,
+      tell: ({ waiting, done }) =>
+        waiting > 0
+          ? `${id} has had no pong since ${timeText(times.at(-1) ?? 0)}.`
+          : `${id} got ${count(done, 'pong')}.`,
+    };
+  });
+}
+
+/** Told as "The number of pongs is 20 instead of 36." */
+export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
+  return [{ name: 'The number of pongs', text: String(pongsIn(trace).length) }];
+}
+
+/** The lab adds which of `needs` are down or out of reach. */
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const state = stateIn(pinger, world, process);
+  const waits = world.processes.some(({ id, snapshot }) => id === process && snapshot.value === 'waiting');
+  return state && waits
+    ? { text: `${process} waits for pong ${state.round} from ${state.next}.`, needs: [state.next] }
+    : undefined;
+}

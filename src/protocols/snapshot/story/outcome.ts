@@ -1,0 +1,56 @@
+/** Whether the snapshots of a run add up. */
+
+import { joined } from '../../../core/base/words.ts';
+import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
+import { account, partOf } from '../algorithm/account.ts';
+import { dollars, stepsIn } from '../algorithm/messages.ts';
+import { damageIn } from './damage.ts';
+import { crossing } from './tell.ts';
+import { allTotals, sumText } from './totals.ts';
+
+export function outcome(world: World, { scenario, trace }: EndedRun): OutcomeTelling {
+  const all = allTotals(world);
+  const latest = all.at(-1);
+  const { lost, doubled, isReordered } = damageIn(trace);
+  const forgetful = stepsIn('record', trace).find(({ process, detail }) => {
+    const state = stateIn(account, world, process);
+    return state && partOf(state, detail.snapshot) === undefined;
+  });
+  const damage = joined([
+    lost > 0 && `${dollars(lost)} was paid and lost on the way.`,
+    doubled > 0 && `${dollars(doubled)} was credited twice.`,
+    forgetful && `The disk of ${forgetful.process} is lost, and with it a part of the snapshot.`,
+  ]);
+  const wrong = all.find((one) => one.isFinished && one.inAccounts + one.inChannels !== one.money);
+  if (wrong !== undefined) {
+    const text = joined([
+      `The snapshot has ${sumText(wrong)}.`,
+      isReordered && 'A payment and a marker changed places, and the algorithm needs FIFO channels.',
+      scenario.flaws.length > 0 && 'This run leaves out a rule of the algorithm.',
+      damage,
+    ]);
+    return { result: 'harm', text, focus: crossing(trace, wrong) };
+  }
+  const isFinished = latest !== undefined && all.every((one) => one.isFinished);
+  if (damage !== '')
+    return {
+      result: 'harm',
+      text: joined([isFinished && `The snapshot adds up to ${dollars(latest.money)}.`, damage]),
+    };
+  if (latest === undefined) return { result: 'open', text: 'Nobody has started a snapshot.' };
+  if (isFinished)
+    return {
+      result: 'fine',
+      text: `The snapshot has all ${dollars(latest.money)} of the bank, and no payment had to wait for it.`,
+      focus: crossing(trace, latest),
+    };
+  const waiting = statesIn(account, world).find(({ recording }) => recording.length > 0);
+  return {
+    result: 'open',
+    isKey: true,
+    text: 'The snapshot is not finished.',
+    focus: waiting && {
+      missing: { type: 'Marker', from: waiting.recording[0]?.awaited, to: waiting.setup.id, words: 'no marker' },
+    },
+  };
+}

@@ -1,0 +1,38 @@
+/** The latest snapshot as an observer adds it up. The accounts themselves never collect their parts. */
+import { statesIn, type World } from '../../../core/sim/define.ts';
+import { account, inTransit, openingTotal, partOf } from '../algorithm/account.ts';
+import { dollars } from '../algorithm/messages.ts';
+
+export interface Totals {
+  /** 0 before the first. */
+  readonly snapshot: number;
+  readonly inAccounts: number;
+  readonly inChannels: number;
+  /** What all accounts began with. */
+  readonly money: number;
+  readonly isFinished: boolean;
+}
+
+export function totalsIn(world: World, number?: number): Totals {
+  const accounts = statesIn(account, world);
+  const snapshot = number ?? Math.max(...accounts.map(({ latest }) => latest));
+  const parts = accounts.flatMap((state) => partOf(state, snapshot) ?? []);
+  return {
+    snapshot,
+    inAccounts: parts.reduce((sum, part) => sum + part.balance, 0),
+    inChannels: parts.reduce((sum, part) => sum + inTransit(part), 0),
+    money: openingTotal(accounts),
+    isFinished: parts.length === accounts.length && parts.every(({ awaited }) => awaited.length === 0),
+  };
+}
+
+/** `$280 + $20 in transit = $300`, and what it should be if that differs. */
+export function sumText({ inAccounts, inChannels, money }: Totals): string {
+  const total = inAccounts + inChannels;
+  const sum = `${dollars(inAccounts)} + ${dollars(inChannels)} in transit = ${dollars(total)}`;
+  return total === money ? sum : `${sum}, not ${dollars(money)}`;
+}
+
+export function allTotals(world: World): readonly Totals[] {
+  return Array.from({ length: totalsIn(world).snapshot }, (_, index) => totalsIn(world, index + 1));
+}

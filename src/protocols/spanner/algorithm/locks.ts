@@ -1,0 +1,52 @@
+/** The account's lock, with wound-wait against deadlocks (Spanner §4.2.1). */
+import { present } from '../../../core/base/assert.ts';
+import { newestIn, outcomeOf } from './ledger.ts';
+import { type Of, send, step, type Transfer } from './messages.ts';
+import type { Lock, Next, Server } from './replica.ts';
+
+export function lockOf({ lock }: Server): Lock {
+  return present(lock ?? undefined, 'lock');
+}
+
+function byAge(a: Transfer, b: Transfer): number {
+  return a.began - b.began || (a.client < b.client ? -1 : 1);
+}
+
+export function enqueue(state: Server, { payload: { transfer } }: Of<'Lock'>): Next {
+  const { client, attempt } = transfer;
+  const holder = state.lock?.transfer;
+  const isKnown = [holder, ...state.waiting].some((one) => one?.client === client && one.attempt >= attempt);
+  if (isKnown || outcomeOf(state.ledger, transfer) !== undefined) return [state, []];
+  const waiting = [...state.waiting.filter((one) => one.client !== client), transfer].sort(byAge);
+  const waits = holder && (state.lock?.balance !== undefined || !displaces(transfer, holder));
+  return [{ ...state, waiting }, waits ? [step('lock-wait', { transfer, holder: holder.client })] : []];
+}
+
+export function grant(state: Server): Next {
+  const transfer = present(state.waiting[0], 'waiting transfer');
+  return [{ ...state, lock: { transfer }, waiting: state.waiting.slice(1) }, [step('lock', { transfer })]];
+}
+
+export function sendBalance(state: Server): Next {
+  const { transfer } = lockOf(state);
+  return [state, [send(transfer.client, 'Locked', { transfer, ...newestIn(state.ledger) })]];
+}
+
+/** An older transfer takes the lock from a younger one, and a client's new attempt from its abandoned one. */
+function displaces(transfer: Transfer, holder: Transfer): boolean {
+  return transfer.client === holder.client || byAge(transfer, holder) < 0;
+}
+
+export function rivalOf({ lock, waiting }: Server): Transfer | undefined {
+  return waiting.find((one) => lock !== null && displaces(one, lock.transfer));
+}
+
+export function wound(state: Server): Next {
+  const { transfer } = lockOf(state);
+  const by = present(rivalOf(state), 'rival').client;
+  return [{ ...state, lock: null }, [step('wound', { transfer, by }), send(transfer.client, 'Wounded', { transfer })]];
+}
+
+export function expire(state: Server): Next {
+  return [{ ...state, lock: null }, [step('expire', { transfer: lockOf(state).transfer })]];
+}

@@ -1,0 +1,99 @@
+/** What a scenario can choose: options, operations, and rules to leave out. */
+import {
+  defineFlaws,
+  defineOptions,
+  type Micros,
+  MS,
+  type OptionsOf,
+  type ProcessInput,
+  type Scenario,
+} from '../../../core/sim/define.ts';
+import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
+import { options as trueTime } from '../../truetime/shared.ts';
+import { type Account, accountNamed } from './accounts.ts';
+
+export const PAPER = 'Corbett et al. 2012';
+
+/** Keeps balances short enough for the figures. */
+const MAX_DOLLARS = 100_000;
+const BALANCE = { kind: 'integer', unit: '$', fallback: 100, min: 0, max: MAX_DOLLARS } as const;
+
+export const options = defineOptions({
+  epsilon: trueTime.epsilon,
+  alice: { title: 'Alice’s balance', hint: 'The dollars in Alice’s account at the start.', ...BALANCE },
+  bob: { title: 'Bob’s balance', hint: 'The dollars in Bob’s account at the start.', ...BALANCE },
+  lockTimeout: {
+    title: 'Lock timeout',
+    hint: 'How long a leader holds a lock for a silent client, and how long a coordinator waits for the other group.',
+    fallback: 700 * MS,
+    min: 10 * MS,
+  },
+  requestTimeout: {
+    title: 'Request timeout',
+    hint: 'How long a client or a prepared leader waits for an answer before it asks all servers of a group.',
+    fallback: 300 * MS,
+    min: 10 * MS,
+  },
+  electionTimeout: {
+    title: 'Election timeout',
+    hint: 'How long a server waits for a leader, or for votes, before it starts an election. It must exceed a round trip.',
+    fallback: [150 * MS, 300 * MS],
+    min: 150 * MS,
+  },
+});
+
+export type SpannerInput<Stable = unknown> = ProcessInput<OptionsOf<typeof options>, Stable>;
+export type Settings = Pick<SpannerInput, 'id' | 'options' | 'flaws'>;
+
+export const ownOperations: readonly OwnOperation[] = [
+  {
+    op: 'transfer',
+    takes: { from: 'text', amount: 'integer' },
+    unit: '$',
+    check({ from, amount }) {
+      if (accountNamed(from) === undefined) return `there is no account "${from}": write from=Alice or from=Bob`;
+      return Number(amount) < 1 || Number(amount) > MAX_DOLLARS
+        ? `the amount must be from 1 to ${MAX_DOLLARS}`
+        : undefined;
+    },
+    example: 'transfer from=Alice amount=30',
+    hint: 'Moves dollars from Alice or Bob to the other, in a read-write transaction. A balance may become negative.',
+  },
+  { op: 'audit', takes: {}, example: 'audit', hint: 'Adds up both balances, in a read-only transaction.' },
+];
+
+export const flaws = defineFlaws([
+  {
+    id: 'read-newest',
+    title: 'Read the newest version',
+    rule: 'A server answers with the balance at the audit’s timestamp.',
+    source: `${PAPER}, §4.1.3`,
+    breaks: ['snapshot-complete', 'external-consistency'],
+  },
+  {
+    id: 'no-commit-wait',
+    title: 'No commit wait',
+    rule: 'The coordinator reports a commit only after its timestamp is surely in the past.',
+    source: `${PAPER}, §4.1.2`,
+    breaks: ['external-consistency'],
+  },
+  {
+    id: 'unreplicated-decision',
+    title: 'Decision on one server only',
+    rule: 'The coordinator reports a commit only after a majority of its group has stored it.',
+    source: `${PAPER}, §4.2.1`,
+    breaks: ['atomicity', 'snapshot-complete', 'external-consistency'],
+  },
+]);
+
+export function openingBalance(scenario: Scenario, account: Account): number {
+  return Number(scenario.options[account.toLowerCase()] ?? BALANCE.fallback);
+}
+
+export function epsilonOf(scenario: Scenario): Micros {
+  return Number(scenario.options.epsilon ?? options.epsilon.fallback);
+}
+
+export function openingTotal(scenario: Scenario): number {
+  return openingBalance(scenario, 'Alice') + openingBalance(scenario, 'Bob');
+}

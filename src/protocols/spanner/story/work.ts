@@ -1,0 +1,194 @@
+/** What the bank is for, how a run ended, and what each process waits for. */
+
+import { joined } from '../../../core/base/words.ts';
+import {
+  inReach,
+  type Job,
+  type Measure,
+  type OutcomeTelling,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import { hasWipe } from '../../common/has-wipe.ts';
+import { tellAnswers } from '../../common/request-words.ts';
+import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
+import { isInCharge } from '../../raft/algorithm/embedded.ts';
+import { ACCOUNTS, type Account, accountOf, dollars, GROUPS, otherThan } from '../algorithm/accounts.ts';
+import { awaitedBy, client } from '../algorithm/client.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { openingBalance, openingTotal } from '../algorithm/options.ts';
+import { blockerOf } from '../algorithm/reads.ts';
+import { phaseIn, server } from '../algorithm/server.ts';
+import { isAbout, lastTakeOver, leaderOf, missedBy, RECENT, stepsOfGroup } from './history.ts';
+
+export function work(_: World, run: RunSoFar): readonly Work[] {
+  const jobs = operationJobs(run);
+  const operations = ['transfer', 'audit'].map(
+    (id): Work => ({
+      id,
+      jobs: jobs.filter(({ input }) => input.op === id),
+      tell: (tally) => tellAnswers(tally, id),
+      wait: `The wait for ${id === 'audit' ? 'an' : 'a'} ${id}`,
+    }),
+  );
+  const unlocking: Work = {
+    id: 'unlock',
+    jobs: ACCOUNTS.flatMap((account) => preparedJobs(run.trace, account)),
+    isOngoing: true,
+    tell: ({ done, planned }) =>
+      done === planned ? 'No prepared transfer is left.' : 'A prepared transfer still locks an account.',
+    wait: 'The longest lock of a prepared transfer',
+  };
+  return [...operations, unlocking];
+}
+
+/** A job lasts from a group's vote until a leader finishes the transfer, or finds it finished. */
+function preparedJobs(trace: Trace, account: Account): readonly Job[] {
+  const ends = [...stepsIn('finish', trace), ...stepsIn('take-over', trace).filter(({ detail }) => !detail.resumes)];
+  const events = [
+    ...stepsIn('prepared', trace).map((one) => ({ ...one, isEnd: false })),
+    ...ends.map((one) => ({ ...one, isEnd: true })),
+  ];
+  const process = leaderOf(trace, account);
+  const jobs: Job[] = [];
+  let from: number | undefined;
+  for (const { at, isEnd } of events.filter((one) => accountOf(one.process) === account).sort((a, b) => a.id - b.id)) {
+    if (isEnd && from !== undefined) jobs.push({ process, from, until: at, status: 'done' });
+    from = isEnd ? undefined : (from ?? at);
+  }
+  return from === undefined ? jobs : [...jobs, { process, from, status: 'waiting' }];
+}
+
+function balanceOf({ trace, scenario }: RunSoFar, account: Account): number {
+  const finished = stepsOfGroup('finish', trace, account).findLast(({ detail }) => detail.version);
+  const change = lastTakeOver(trace, account);
+  const last = (finished?.id ?? -1) > (change?.id ?? -1) ? finished : change;
+  return last?.detail.version?.balance ?? openingBalance(scenario, account);
+}
+
+function staleAudits(trace: Trace): number {
+  if (stepsIn('transferred', trace, { latest: 1 }).length === 0) return 0;
+  return stepsIn('audit', trace).filter(({ id, detail }) => missedBy(detail, trace.prefix(id + 1))).length;
+}
+
+function hasRetried(trace: Trace): boolean {
+  const done = stepsIn('transferred', trace, RECENT);
+  return stepsIn('begin-transfer', trace, RECENT).some(
+    ({ detail }) => detail.isRetry && done.some(isAbout(detail.transfer)),
+  );
+}
+
+function whyNoneIsMissed(trace: Trace): string | false {
+  const [audit] = stepsIn('begin-audit', trace, { latest: 1 });
+  const [done] = stepsIn('transferred', trace, { events: audit?.id ?? 0, latest: 1 });
+  if (!audit || !done) return 'No audit began after a transfer was done, so skipping commit wait did no harm.';
+  return (
+    audit.detail.timestamp >= done.detail.timestamp &&
+    `Even without commit wait, the last audit’s timestamp, ${audit.detail.timestamp}, is not below the transfer’s, ${done.detail.timestamp}.`
+  );
+}
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const { trace, scenario } = run;
+  const audits = stepsIn('audit', trace);
+  const stale = staleAudits(trace);
+  if (stale > 0)
+    return {
+      result: 'harm',
+      title: 'Old balances',
+      text: `${stale === 1 ? 'An audit' : `${stale} audits`} returned outdated balances.${scenario.flaws.length === 0 && !hasWipe(scenario.faults) ? ' Spanner prevents this only while no clock is wrong by more than ε.' : ''}`,
+    };
+  if (trace.operations.length === 0) return { result: 'open', text: 'No client has begun a transfer or an audit.' };
+  const isRight = audits.length > 0 && audits.every(({ detail }) => detail.total === openingTotal(scenario));
+  const balances = `Alice has ${dollars(balanceOf(run, 'Alice'))}, and Bob has ${dollars(balanceOf(run, 'Bob'))}.`;
+  const isFree = ACCOUNTS.every((account) => phaseIn(world, leaderOf(trace, account)) === 'free');
+  const text = joined([
+    hasRetried(trace) && 'An aborted transfer was tried again, and committed.',
+    balances,
+    isRight &&
+      `${audits.length === 1 ? 'The' : 'Every'} audit counted the right total, ${dollars(openingTotal(scenario))}.`,
+    isRight && scenario.flaws.includes('no-commit-wait') && whyNoneIsMissed(trace),
+  ]);
+  return {
+    result: 'fine',
+    title: 'Final balances',
+    text,
+    ...(isFree && { safe: `No account is locked. ${balances}` }),
+  };
+}
+
+export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
+  return [
+    harmMeasure('The number of audits that miss a finished transfer', staleAudits(trace)),
+    countMeasure(
+      'The number of restarted transfers',
+      stepsIn('begin-transfer', trace).filter(({ detail }) => detail.isRetry).length,
+    ),
+    ...ACCOUNTS.map((account) => ({ name: `The last leader of ${account}’s group`, text: leaderOf(trace, account) })),
+    ...stepsIn('transferred', trace, { latest: 1 }).map(({ detail }) =>
+      countMeasure('The last transfer’s timestamp', detail.timestamp),
+    ),
+    ...stepsIn('audit', trace, { latest: 1 }).map(({ detail }) =>
+      countMeasure('The last audit’s timestamp', detail.timestamp),
+    ),
+  ];
+}
+
+export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
+  const state = stateIn(client, world, who);
+  if (state === undefined) return waitOfGroup(accountOf(who), world, trace) ?? waitOfLeader(who, world, trace);
+  const [account] = awaitedBy(state);
+  if (account === undefined || world.processes.find(({ id }) => id === who)?.snapshot.value === 'idle')
+    return undefined;
+  const via = leaderOf(trace, account);
+  const leader = stateIn(server, world, via);
+  const read = leader?.reads.find((audit) => audit.client === who);
+  const outage = waitOfGroup(account, world, trace);
+  if (outage) return outage;
+  if (leader && read && blockerOf(leader, read) === null)
+    return { text: `The audit’s timestamp, ${read.timestamp}, is beyond the lease of ${via}.` };
+  const isKnown = [read, leader?.lock?.transfer, ...(leader?.waiting ?? [])].some((one) => one?.client === who);
+  const cause = isKnown && inReach(world, who, [via]).length > 0 ? waitOfLeader(via, world, trace) : undefined;
+  return cause ? { via, ...cause } : { text: `${who} waits for an answer from ${via}.`, needs: [via] };
+}
+
+function waitOfGroup(account: Account, world: World, trace: Trace): Wait | undefined {
+  const needs = GROUPS[account];
+  const via = leaderOf(trace, account);
+  const leader = stateIn(server, world, via);
+  const reached = inReach(world, via, needs);
+  if (!leader || !isInCharge(leader.member) || !reached.includes(via) || reached.length < 2)
+    return { text: `${account}’s group needs a leader with a majority, 2 of its 3 servers.`, needs, via };
+  return undefined;
+}
+
+function waitOfLeader(who: ProcessId, world: World, trace: Trace): Wait | undefined {
+  const lock = stateIn(server, world, who)?.lock;
+  if (!lock || phaseIn(world, who) === undefined) return undefined;
+  const other = otherThan(accountOf(who));
+  const needs = waitOfGroup(other, world, trace)?.needs ?? [leaderOf(trace, other)];
+  switch (phaseIn(world, who)) {
+    case 'locked':
+      return {
+        text: `${who} holds its lock for ${lock.transfer.client}, and waits for the new balance.`,
+        needs: [lock.transfer.client],
+      };
+    case 'prepared':
+      return { text: `${who} is prepared, and waits for the decision of ${other}’s group.`, needs };
+    case 'collecting':
+      return { text: `${who} waits for the vote of ${other}’s group.`, needs };
+    case 'commit wait':
+      return { text: `${who} waits until its clock says that timestamp ${lock.timestamp} is surely past.` };
+    default:
+      return {
+        text: `${who} waits until a majority of its group has stored its record.`,
+        needs: GROUPS[accountOf(who)],
+      };
+  }
+}

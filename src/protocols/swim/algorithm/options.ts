@@ -1,0 +1,66 @@
+/** What a scenario can choose: the timing of a probe, its helpers, how long a suspicion lasts, and rules to leave out. */
+import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+
+export const options = defineOptions({
+  period: {
+    title: 'Protocol period',
+    hint: 'Each node probes one other node in each period. Without an ack by the end of the period, it suspects that node.',
+    fallback: 400 * MS,
+  },
+  pingTimeout: {
+    title: 'Ping timeout',
+    hint: 'How long a node waits for the direct ack before it asks helpers. It should leave two round trips of the period.',
+    fallback: 100 * MS,
+  },
+  helpers: {
+    kind: 'integer',
+    title: 'Helpers k',
+    hint: 'How many other nodes are asked to ping a silent node.',
+    fallback: 1,
+    min: 1,
+    max: 14,
+    ceiling: { of: (processes) => processes.length - 2, because: 'neither the prober nor its target can help' },
+  },
+  suspicionPeriods: {
+    kind: 'integer',
+    title: 'Suspicion timeout',
+    hint: 'After how many periods a node removes a node that it suspects. The period in which it begins to suspect counts as one.',
+    fallback: 5,
+    min: 1,
+    max: 100,
+    dial: { from: 1, to: 10, step: 1 },
+  },
+  retransmits: {
+    kind: 'integer',
+    title: 'Retransmits',
+    hint: 'On how many of its messages a node piggybacks each update.',
+    fallback: 6,
+    min: 1,
+    max: 100,
+  },
+  targets: {
+    title: 'Choice of targets',
+    hint: 'Round-robin: all other nodes in a random order, then in a new one. Random: a new draw in each period.',
+    fallback: 'round-robin',
+    choices: ['round-robin', 'random'],
+  },
+});
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-indirect-ping',
+    title: 'No indirect ping',
+    rule: 'Before it suspects a silent node, a node asks helpers to ping it.',
+    source: 'Das, Gupta, Motivala 2002, §3.1',
+    breaks: ['second-path'],
+  },
+  {
+    id: 'ignore-incarnations',
+    title: 'Ignore incarnation numbers',
+    rule: 'News with a lower incarnation number is old, and is ignored.',
+    source: 'Das, Gupta, Motivala 2002, §4.2',
+    breaks: ['refutation-stands'],
+  },
+]);
+
+export type SwimInput = ProcessInput<OptionsOf<typeof options>>;

@@ -1,0 +1,155 @@
+/** What SWIM promises. Its accuracy is only probable, so no claim says that a running node is never removed. */
+import { present } from '../../../core/base/assert.ts';
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
+import type { Claim, EventId, LiveWorld, ProcessId } from '../../../core/sim/define.ts';
+import { broken, connectedBothWays, situationAt, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import { entryOf, hasLeft, type Member, othersWith } from '../algorithm/list.ts';
+import { member } from '../algorithm/member.ts';
+import { type Change, stepOf, steps } from '../algorithm/messages.ts';
+
+const SOURCE = 'Das, Gupta, Motivala 2002';
+
+/** Memory: by node, the ping timeout of its current probe, if it asked no helper then. */
+export const secondPath: Claim<PersistentMap<EventId | null>> = {
+  id: 'second-path',
+  claim:
+    'After a ping timeout, a node tries a second path through a helper, if there is one, before it suspects a running node.',
+  source: `${SOURCE}, §3.1`,
+  on: ['probe', 'no-ack', 'suspect'],
+  start: PersistentMap.empty(),
+  observe(unaided, world, event) {
+    const step = stepOf(event);
+    if (step === undefined) return [unaided, undefined];
+    const { process: prober } = step;
+    const timeout = unaided.get(prober) ?? null;
+    if (step.name === 'probe') return [timeout === null ? unaided : unaided.set(prober, null), undefined];
+    if (step.name === 'no-ack')
+      return [step.detail.helpers.length > 0 ? unaided : unaided.set(prober, step.id), undefined];
+    if (step.name !== 'suspect' || step.detail.from !== null || timeout === null) return [unaided, undefined];
+    const target = step.detail.member;
+    const helper = possibleHelper(world, prober, target);
+    if (helper === undefined) return [unaided, undefined];
+    const message = `${prober} suspects ${target} without asking a helper. ${target} is running, and ${helper} is connected to both.`;
+    return [unaided, broken([timeout, step.id], message)];
+  },
+  inapplicable(_, { scenario, option }) {
+    if (scenario.processes.length < 3) return 'two nodes have no helper.';
+    return Number(option('pingTimeout')) > Number(option('period'))
+      ? 'the period ends before the ping times out.'
+      : undefined;
+  },
+};
+
+function possibleHelper(world: LiveWorld, prober: ProcessId, target: ProcessId): ProcessId | undefined {
+  const state = running(world, prober);
+  if (state === undefined || running(world, target) === undefined) return undefined;
+  return othersWith(state, 'alive', 'suspect').find(
+    (id) =>
+      id !== target &&
+      running(world, id) !== undefined &&
+      connectedBothWays(world, prober, id) &&
+      connectedBothWays(world, id, target),
+  );
+}
+
+type Refutation = { readonly incarnation: number; readonly event: EventId };
+
+/** Memory: by node, the newest refutation that it has learned of each other node since it started. */
+export const refutationStands: Claim<PersistentMap<Readonly<Record<ProcessId, Refutation>>>> = {
+  id: 'refutation-stands',
+  claim: 'A node that has learned of a refutation does not go back to the suspicion that it refuted.',
+  source: `${SOURCE}, §4.2`,
+  on: ['alive', 'suspect', 'crash'],
+  start: PersistentMap.empty(),
+  observe(learned, _, event) {
+    if (event.kind === 'crash') return [learned.set(present(event.process, 'process of the event'), {}), undefined];
+    const step = stepOf(event);
+    if (step?.name !== 'alive' && step?.name !== 'suspect') return [learned, undefined];
+    const { member: about, incarnation } = step.detail;
+    const known = learned.get(step.process) ?? {};
+    const newest = Object.hasOwn(known, about) ? known[about] : undefined;
+    const isOld = newest !== undefined && incarnation < newest.incarnation;
+    if (step.name === 'alive' && !isOld)
+      return [learned.set(step.process, { ...known, [about]: { incarnation, event: step.id } }), undefined];
+    if (step.name === 'alive' || !isOld) return [learned, undefined];
+    const message = `${step.process} suspects ${about} in incarnation ${incarnation}, after it has learned that ${about} is alive in incarnation ${newest.incarnation}.`;
+    return [learned, broken([newest.event, step.id], message)];
+  },
+};
+
+/** A late message from the crashed node can always delay its removal, so a run can confirm this but not refute it. */
+export const crashedRemoved: Claim<null> = {
+  id: 'crashed-removed',
+  claim: 'A node that stays crashed is eventually removed by every running node.',
+  source: `${SOURCE}, §4.3 (strong completeness)`,
+  on: [],
+  start: null,
+  observe: () => [null, undefined],
+  conclude(_, world) {
+    const crashed = world.processes.filter((id) => world.statusOf(id) === 'crashed');
+    if (crashed.length === 0) return upheld('No node is down at the end.');
+    const awaited = findPair(world, (state) => crashed.find((id) => entryOf(state, id).status !== 'dead'));
+    return awaited === undefined
+      ? upheld('Every running node has removed every crashed node.')
+      : undecided(`${awaited[0]} has not removed ${awaited[1]} yet.`);
+  },
+};
+
+/** Memory: whether a node was removed by mistake. */
+export const livingRefute: Claim<boolean> = {
+  id: 'living-refute',
+  claim:
+    'A node that has not crashed refutes each suspicion and stays in the group, provided that there is time for it.',
+  source: `${SOURCE}, §4.2`,
+  on: ['remove'],
+  start: false,
+  observe(isVoid, world, event) {
+    const step = stepOf(event);
+    if (isVoid || step?.name !== 'remove' || !isMistake(step.detail, world)) return [isVoid, undefined];
+    const reason = `${step.process} has removed ${step.detail.member}, which was not down. SWIM only makes that unlikely`;
+    return [true, undecided(`Nothing is promised: ${reason}.`)];
+  },
+  conclude(isVoid, world) {
+    if (isVoid) return undefined;
+    const open = findPair(world, (state) => othersWith(state, 'suspect').find((id) => isInGroup(world, id)));
+    return open === undefined ? upheld() : undecided(`${open[0]} still suspects ${open[1]}.`);
+  },
+};
+
+export const situations = [
+  situationAt(steps, 'indirect-ack', { id: 'saved-by-helper', title: 'An ack arrives through a helper' }),
+  situationAt(steps, 'refute', { id: 'refuted', title: 'A node hears that it is suspected, and refutes it' }),
+  situationAt(steps, 'remove', {
+    id: 'false-removal',
+    title: 'A node that has not crashed is removed',
+    when: (change, _, world) => isMistake(change, world),
+  }),
+];
+
+function isMistake({ member: id, from }: Change, world: LiveWorld): boolean {
+  return from === null && isInGroup(world, id);
+}
+
+/** It has neither crashed nor left. It may be paused. */
+function isInGroup(world: LiveWorld, id: ProcessId): boolean {
+  const state = stateOf(member, world.snapshotOf(id));
+  return world.statusOf(id) !== 'crashed' && state !== undefined && !hasLeft(state);
+}
+
+/** The state of a node that is up and has not left. */
+function running(world: LiveWorld, id: ProcessId): Member | undefined {
+  return world.statusOf(id) === 'up' && isInGroup(world, id) ? stateOf(member, world.snapshotOf(id)) : undefined;
+}
+
+/** The first running node for which `find` gives another node, with that node. */
+function findPair(
+  world: LiveWorld,
+  find: (state: Member) => ProcessId | undefined,
+): readonly [ProcessId, ProcessId] | undefined {
+  for (const id of world.processes) {
+    const state = running(world, id);
+    const other = state && find(state);
+    if (other !== undefined) return [id, other];
+  }
+  return undefined;
+}

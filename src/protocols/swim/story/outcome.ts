@@ -1,0 +1,79 @@
+/** Whether the lists are right at the end of a run. */
+
+import { joined, listOf } from '../../../core/base/words.ts';
+import {
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  tellObstacles,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import { entryOf, othersWith } from '../algorithm/list.ts';
+import { presentMembers } from '../figures/scene.ts';
+
+/** The nodes that have not crashed, but have left or are removed from a list. */
+export function wrongedIn(world: World): readonly ProcessId[] {
+  const present = presentMembers(world);
+  return world.processes
+    .filter(({ status }) => status !== 'crashed')
+    .map(({ id }) => id)
+    .filter((id) => !present.some((one) => one.id === id) || present.some((one) => entryOf(one, id).status === 'dead'));
+}
+
+export function outcome(world: World, { scenario: { processes }, trace }: RunSoFar): OutcomeTelling {
+  const wronged = wrongedIn(world);
+  if (wronged.length > 0) return ofWronged(wronged, world);
+  const safe = 'When the run ends, no living node is removed.';
+  const down = withStatus(world, 'crashed', processes);
+  const doubted = processes.filter(
+    (id) => !down.includes(id) && presentMembers(world).some((one) => entryOf(one, id).status === 'suspect'),
+  );
+  if (doubted.length > 0)
+    return {
+      result: 'open',
+      safe,
+      text: `The run ends while ${listOf(doubted)} ${doubted.length === 1 ? 'is' : 'are'} suspected, but not down.`,
+    };
+  const early = down.filter((id) => {
+    const crash = eventsOfKind(trace, 'crash').find((one) => trace.lanes[trace.lane(one)] === id) ?? 0;
+    return trace.steps('remove', 0, crash).some((one) => Object(trace.extra(one)).member === id);
+  });
+  if (early.length > 0)
+    return {
+      result: 'harm',
+      text: `${listOf(early)} ${early.length === 1 ? 'was' : 'were'} removed while still alive, and crashed only later.`,
+    };
+  if (down.length > 0)
+    return {
+      result: 'fine',
+      safe,
+      text: `Every living node has removed the crashed ${listOf(down)}, and nobody else.`,
+    };
+  const story = trace.steps('suspect').length === 0 ? 'Nobody was suspected' : 'No suspicion is left';
+  const paused = tellObstacles(world, undefined, processes);
+  return {
+    result: paused ? 'open' : 'fine',
+    safe,
+    text: joined([`${story}: every node lists all others as alive.`, paused]),
+  };
+}
+
+/** Lists can differ, as on the two sides of a partition. Nodes that have removed the same others share a sentence. */
+function ofWronged(wronged: readonly ProcessId[], world: World): OutcomeTelling {
+  const present = presentMembers(world);
+  const removers = new Map<string, readonly ProcessId[]>();
+  for (const state of present) {
+    const removed = listOf(othersWith(state, 'dead').filter((id) => wronged.includes(id)));
+    if (removed !== '') removers.set(removed, [...(removers.get(removed) ?? []), state.id]);
+  }
+  const sides = [...removers].slice(0, 2).map(([removed, by]) => `${listOf(by)} removed ${removed}.`);
+  const isAgreed = present.every((one) => wronged.every((id) => id === one.id || entryOf(one, id).status === 'dead'));
+  const isPlain = sides.length === 0 || (sides.length === 1 && isAgreed);
+  const fault = isPlain
+    ? `${listOf(wronged)} ${wronged.length === 1 ? 'is' : 'are'} alive, but removed`
+    : 'None of them is down';
+  const text = joined([...(isPlain ? [] : sides), `${fault}. SWIM allows that when no refutation arrives in time.`]);
+  return { result: 'harm', text, phrases: { fault } };
+}

@@ -1,0 +1,74 @@
+/** SWIM is there to take each crashed node off every list, and no other node. */
+
+import { joined, listOf } from '../../../core/base/words.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Job,
+  type Measure,
+  type ProcessId,
+  stateIn,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import { countMeasure, harmMeasure, runningWork } from '../../common/upkeep.ts';
+import { entryOf, hasLeft, othersWith } from '../algorithm/list.ts';
+import { member } from '../algorithm/member.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { presentMembers } from '../figures/scene.ts';
+import { wrongedIn } from './outcome.ts';
+
+export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
+  const present = presentMembers(world);
+  const removals = stepsIn('remove', trace);
+  const down = present.length === 0 ? [] : withStatus(world, 'crashed', scenario.processes);
+  const jobs = down.map((id): Job & { readonly id: ProcessId } => {
+    const from = trace.at(eventsOfKind(trace, 'crash').findLast((one) => trace.lanes[trace.lane(one)] === id) ?? 0);
+    const late = present.filter((one) => entryOf(one, id).status !== 'dead').map((one) => one.id);
+    const reason = joined([
+      `${id} is still on the list${late.length === 1 ? '' : 's'} of ${listOf(late)}.`,
+      tellObstacles(world, undefined, late),
+    ]);
+    if (late.length > 0) return { id, process: late[0], from, status: 'waiting', reason };
+    const until = Math.max(from, removals.findLast(({ detail }) => detail.member === id)?.at ?? 0);
+    return { id, process: undefined, from, until, status: 'done' };
+  });
+  const listed = jobs.filter(({ status }) => status === 'waiting').map(({ id }) => id);
+  const crashes: Work = {
+    id: 'crashes',
+    jobs,
+    wait: 'The time from a crash to the last removal',
+    tell: () =>
+      listed.length === 0
+        ? `Every member has removed the crashed ${listOf(down)}.`
+        : `Not every member has removed the crashed ${listOf(listed)}.`,
+  };
+  return [crashes, runningWork(world, scenario.processes, 'No node is running.')];
+}
+
+export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
+  return [
+    harmMeasure('The number of nodes that end up alive but removed', wrongedIn(world).length),
+    countMeasure('The number of pings that time out', trace.steps('no-ack').length),
+    countMeasure('The number of refutations', trace.steps('refute').length),
+    countMeasure('The number of probes', trace.steps('probe').length),
+  ];
+}
+
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
+  const state = stateIn(member, world, process);
+  if (state === undefined || hasLeft(state)) return undefined;
+  const { probe } = state;
+  const suspects = othersWith(state, 'suspect');
+  const helpers = probe?.helpers?.length ? `, directly or through ${listOf(probe.helpers)}` : '';
+  const text = joined([
+    probe !== null && `${process} waits for an ack from ${probe.target}${helpers}.`,
+    suspects.length > 0 && `${process} suspects ${listOf(suspects)}, and waits for a refutation.`,
+  ]);
+  return text === ''
+    ? undefined
+    : { text, needs: [...suspects, ...(probe ? [probe.target, ...(probe.helpers ?? [])] : [])] };
+}

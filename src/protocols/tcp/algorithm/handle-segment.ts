@@ -1,0 +1,148 @@
+/** A segment arrives: the rules of RFC 9293 §3.10.7, in its order. Where it leads is the chart's. */
+import type { Effect } from '../../../core/sim/define.ts';
+import { acknowledgeData } from './acknowledging.ts';
+import { passBottleneck } from './bottleneck.ts';
+import { announceConnection, askToClose } from './lifecycle.ts';
+import { type SegmentEvent, step } from './messages.ts';
+import { finIsDue, isAcceptable, offsetOf, serveReader, takeData } from './receiving.ts';
+import { has, isIntact, lengthOf, type Segment } from './segment.ts';
+import { acknowledge, refuse, transmit } from './sending.ts';
+import { toOffset } from './sequence.ts';
+import {
+  begin,
+  inTurn,
+  isFinAcknowledged,
+  isFinReceived,
+  isSynAcknowledged,
+  type Next,
+  type TcpContext,
+} from './state.ts';
+
+/** A full queue on the way or a wrong checksum: no state ever sees it. */
+export function isDropped(context: TcpContext, { payload, reading }: SegmentEvent): boolean {
+  return (
+    passBottleneck(context, payload, reading.monotonic) === undefined ||
+    (!isIntact(payload) && !context.flaws.includes('no-checksum'))
+  );
+}
+
+export function drop(context: TcpContext, { payload, reading }: SegmentEvent): Next {
+  const passed = passBottleneck(context, payload, reading.monotonic);
+  return discard(passed ?? context, payload, passed === undefined ? 'queue full' : 'checksum');
+}
+
+function discard(context: TcpContext, { seq, data }: Segment, reason: string): Next {
+  return [context, [step('discard', { reason, seq, length: data.length })]];
+}
+
+/** It belongs to no connection of this end. */
+export function reject(context: TcpContext, { payload: segment }: SegmentEvent): Next {
+  if (context.quiet) return discard(context, segment, 'quiet');
+  return has(segment, 'RST') ? [context, []] : refuse(context, segment, lengthOf(segment));
+}
+
+/** Listening, it gets SYN. */
+export function acceptSyn(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
+  return inTurn(begin(context), announceConnection, meet(segment), (now) => transmit(now, reading));
+}
+
+/** The initial number of the other end is known now. */
+function meet({ seq }: Segment): (context: TcpContext) => Next {
+  return (context) => [
+    { ...context, receive: { ...context.receive, irs: seq, next: 1 } },
+    [step('meet', { irs: seq })],
+  ];
+}
+
+/** Whether it acknowledges our SYN and nothing else. */
+export function answersSyn({ send, space }: TcpContext, { payload: segment }: SegmentEvent): boolean {
+  return has(segment, 'ACK') && toOffset(segment.ack, send.iss, send.una, space) === 1;
+}
+
+/** SYN-ACK: the first data acknowledge the other SYN as well. */
+export function completeHandshake(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
+  const [open, effects] = inTurn(
+    context,
+    meet(segment),
+    (now) => acknowledgeData(now, segment, reading),
+    (now) => transmit(now, reading, true),
+  );
+  const [last, more] = inTurn(open, sends(effects) ? nothing : acknowledge, askToClose);
+  return [last, [...effects, ...more]];
+}
+
+/** Both opened at once: SYN again, this time with an acknowledgement. */
+export function crossSyn(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
+  const again = { ...context, send: { ...context.send, next: 0 } };
+  return inTurn(again, meet(segment), (now) => transmit(now, reading));
+}
+
+function sends(effects: readonly Effect[]): boolean {
+  return effects.some(({ type }) => type === 'send');
+}
+
+function nothing(context: TcpContext): Next {
+  return [context, []];
+}
+
+/** RST counts where it names exactly what is expected (RFC 5961). */
+export function resets(context: TcpContext, { payload: segment }: SegmentEvent): boolean {
+  return isAcceptable(context, segment) && offsetOf(context, segment) === context.receive.next;
+}
+
+/** A connection exists on both ends, or is about to. */
+export function handleSegment(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
+  if (!isAcceptable(context, segment)) return handleUnacceptable(context, segment, reading);
+  // Whoever sends a second SYN knows nothing of this connection, and our answer tells it so (RFC 5961).
+  if (has(segment, 'RST') || has(segment, 'SYN')) return acknowledge(context);
+  if (!has(segment, 'ACK')) return [context, []];
+  const ack = ackOffset(context, segment);
+  if (!isSynAcknowledged(context) && (ack < 1 || ack > context.send.max))
+    return refuse(context, segment, lengthOf(segment));
+  return ack > context.send.max ? acknowledge(context) : handleData(context, segment, reading);
+}
+
+function ackOffset({ send, space }: TcpContext, { ack }: Segment): number {
+  return toOffset(ack, send.iss, send.una, space);
+}
+
+/** Old, or beyond the window: the answer says what is expected. Its acknowledgement may still be news. */
+function handleUnacceptable(context: TcpContext, segment: Segment, reading: SegmentEvent['reading']): Next {
+  if (has(segment, 'RST')) return [context, []];
+  const offset = offsetOf(context, segment);
+  const { next } = context.receive;
+  const discarded = (now: TcpContext): Next =>
+    segment.data === '' ? [now, []] : discard(now, segment, offset < next ? 'duplicate' : 'outside the window');
+  const waits = !isSynAcknowledged(context) || (isFinReceived(context) && isFinAcknowledged(context));
+  const isNews = has(segment, 'ACK') && !has(segment, 'SYN') && !waits && offset >= next;
+  if (!isNews || ackOffset(context, segment) > context.send.max) return inTurn(context, discarded, acknowledge);
+  const [known, effects] = inTurn(context, discarded, (now) => acknowledgeData(now, segment, reading));
+  if (isOver(known)) return [known, effects];
+  const [last, more] = inTurn(known, (now) => transmit(now, reading, now.send.una > context.send.una), acknowledge);
+  return [last, [...effects, ...more]];
+}
+
+/** Both have closed, the other end first, and our FIN is acknowledged: nothing more is to be said. */
+function isOver(context: TcpContext): boolean {
+  return context.send.closedLast && isFinAcknowledged(context);
+}
+
+function handleData(context: TcpContext, segment: Segment, reading: SegmentEvent['reading']): Next {
+  const [known, effects] = acknowledgeData(context, segment, reading);
+  if (isOver(known)) return [known, effects];
+  const length = lengthOf(segment);
+  const take = (now: TcpContext): Next =>
+    length > 0 && !isFinReceived(now) ? inTurn(now, (one) => takeData(one, segment), takeFin, serveReader) : [now, []];
+  const [sent, more] = inTurn(known, take, (now) => transmit(now, reading, now.send.una > context.send.una));
+  // What is sent anyway acknowledges what came in order; a hole is told by an acknowledgement of its own.
+  const isTold = length === 0 || (sends(more) && offsetOf(context, segment) === context.receive.next);
+  const [last, rest] = inTurn(sent, isTold ? nothing : acknowledge, askToClose);
+  return [last, [...effects, ...more, ...rest]];
+}
+
+function takeFin(context: TcpContext): Next {
+  if (!finIsDue(context)) return [context, []];
+  const { receive } = context;
+  const next = receive.next + 1;
+  return [{ ...context, receive: { ...receive, next, edge: Math.max(receive.edge, next) } }, []];
+}

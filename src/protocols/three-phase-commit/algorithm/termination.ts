@@ -1,0 +1,94 @@
+/**
+ * The termination protocol (Bernstein, Hadzilacos, Goodman 1987, §7.5). All processes stand in one line, the coordinator
+ * first. When a coordinator is silent, the next in line collects the states of those behind it and finishes for them.
+ */
+import type { ProcessId, Reaction } from '../../../core/sim/define.ts';
+import type { Resolution } from '../../two-phase-commit/shared.ts';
+import { type Database, end } from '../../two-phase-commit/shared.ts';
+import { type Of, type Progress, send, step } from './messages.ts';
+
+export interface Termination extends Database {
+  readonly id: ProcessId;
+  readonly line: readonly ProcessId[];
+  /** The transaction of its latest yes. The fields below are about it. */
+  readonly txn: number;
+  /** Its coordinator. It ignores those earlier in line, whose last messages may still arrive. */
+  readonly leader: ProcessId;
+  readonly progress: Progress;
+  /** As the new coordinator: whose answer is missing, and the states that it was told. */
+  readonly awaited: readonly ProcessId[];
+  readonly reports: Readonly<Record<ProcessId, Progress>>;
+}
+
+function behind({ line }: Termination, process: ProcessId): readonly ProcessId[] {
+  return line.slice(line.indexOf(process) + 1);
+}
+
+export function isFromLeader(state: Termination, { from, payload }: Of<'PreCommit' | 'StateRequest'>): boolean {
+  return payload.txn === state.txn && (from === state.leader || behind(state, state.leader).includes(from));
+}
+
+export function isNextInLine(state: Termination): boolean {
+  return behind(state, state.leader)[0] === state.id;
+}
+
+export function suspectLeader<State extends Termination>(state: State): Reaction<State> {
+  return [state, [step('suspect', { txn: state.txn, process: state.leader })]];
+}
+
+export function electNext<State extends Termination>(state: State): Reaction<State> {
+  const [leader = state.id] = behind(state, state.leader);
+  return [{ ...state, leader }, [send(leader, 'Elect', { txn: state.txn })]];
+}
+
+export function report<State extends Termination>(state: State, { from }: Of<'StateRequest'>): Reaction<State> {
+  return [{ ...state, leader: from }, [send(from, 'State', { txn: state.txn, state: state.progress })]];
+}
+
+export function takeOver<State extends Termination>(state: State): Reaction<State> {
+  const { id, txn } = state;
+  const awaited = behind(state, id);
+  return [
+    { ...state, leader: id, awaited },
+    [step('take-over', { txn }), ...awaited.map((to) => send(to, 'StateRequest', { txn }))],
+  ];
+}
+
+export function countAnswer<State extends Termination>(state: State, { from }: Of<'State' | 'Ack'>): Reaction<State> {
+  return [{ ...state, awaited: state.awaited.filter((id) => id !== from) }, []];
+}
+
+export function noteState<State extends Termination>(state: State, { from, payload }: Of<'State'>): Reaction<State> {
+  return [{ ...state, reports: { ...state.reports, [from]: payload.state } }, []];
+}
+
+/** It goes on without those that are silent. */
+export function suspectAwaited<State extends Termination>(state: State): Reaction<State> {
+  return [{ ...state, awaited: [] }, state.awaited.map((process) => step('suspect', { txn: state.txn, process }))];
+}
+
+export function allAnswered({ awaited }: Termination): boolean {
+  return awaited.length === 0;
+}
+
+/** Then nobody can have committed: a commit waits until all that are up have precommitted. */
+export function allInDoubt(state: Termination): boolean {
+  return allAnswered(state) && ![state.progress, ...Object.values(state.reports)].includes('precommitted');
+}
+
+export function precommit<State extends Termination>(state: State): Reaction<State> {
+  if (state.progress === 'precommitted') return [state, []];
+  return [{ ...state, progress: 'precommitted' }, [step('precommit', { txn: state.txn })]];
+}
+
+/** It repeats phase 2, so that its own successor cannot find everybody in doubt after it has committed. */
+export function precommitOthers<State extends Termination>(state: State): Reaction<State> {
+  const awaited = state.line.filter((id) => Object.hasOwn(state.reports, id));
+  return [{ ...state, awaited }, awaited.map((to) => send(to, 'PreCommit', { txn: state.txn }))];
+}
+
+export function announce<State extends Termination>(state: State, outcome: Resolution): Reaction<State> {
+  const { id, txn } = state;
+  const [next, effects] = end(state, txn, outcome);
+  return [next, [...effects, ...behind(state, id).map((to) => send(to, 'Decision', { txn, outcome }))]];
+}

@@ -1,0 +1,100 @@
+/** What a client with a timeout may claim, and what it must notice. */
+import { bilingual } from '#language';
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
+import { inMs } from '../../../core/base/words.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, TrueTime } from '../../../core/sim/define.ts';
+import { broken, situationAt, stateOf, upheld } from '../../../core/sim/define.ts';
+import { client as machine } from '../algorithm/client.ts';
+import { steps } from '../algorithm/messages.ts';
+import * as strings from '../strings.ts';
+
+/** By `client request`: the event that did it, or that said that it failed. */
+interface Outcomes {
+  readonly applied: PersistentMap<EventId>;
+  readonly failed: PersistentMap<EventId>;
+}
+
+export const failedMeansNotDone: Monitor<Outcomes> = {
+  id: 'failed-means-not-done',
+  claim: 'An operation that is reported as failed was not executed, and never will be.',
+  type: 'safety',
+  source: 'Kleppmann 2017, ch. 8, “Unreliable Networks”',
+  on: ['apply', 'report'],
+  start: { applied: PersistentMap.empty(), failed: PersistentMap.empty() },
+  observe(memory, _world, event) {
+    if (event.kind !== 'step') return [memory, undefined];
+    const { request, client, outcome } = event.detail;
+    const key = `${event.name === 'apply' ? client : event.process} ${request}`;
+    if (event.name === 'report' && outcome !== 'failed') return [memory, undefined];
+    const now: Outcomes =
+      event.name === 'apply'
+        ? { ...memory, applied: memory.applied.set(key, event.id) }
+        : { ...memory, failed: memory.failed.set(key, event.id) };
+    const [applied, failed] = [now.applied.get(key), now.failed.get(key)];
+    if (applied === undefined || failed === undefined) return [now, undefined];
+    const [who = '', number = ''] = key.split(' ');
+    const message = bilingual(strings.failedButExecuted, who, number);
+    return [
+      now,
+      broken(
+        [applied, failed].sort((a, b) => a - b),
+        message,
+      ),
+    ];
+  },
+};
+
+interface Awaited {
+  /** By client: its request without an answer, and since when. */
+  readonly open: Readonly<Record<ProcessId, { readonly at: TrueTime; readonly event: EventId }>>;
+  readonly progress: 'none' | 'settled' | 'overdue';
+}
+
+/** In timeouts of the client: clocks may run slowly. */
+const SPARE = 2;
+
+export const silenceNoticed: Monitor<Awaited> = {
+  id: 'silence-noticed',
+  claim: 'A client that gets no reply eventually suspects its server.',
+  type: 'liveness',
+  source: 'Chandra & Toueg 1996, §2.2 (completeness)',
+  on: ['send', 'respond', 'report', 'crash', 'pause', 'resume'],
+  start: { open: {}, progress: 'none' },
+  observe(memory, world, event) {
+    const { process } = event;
+    if (process === undefined || !world.clients.includes(process)) return [memory, undefined];
+    const { [process]: before, ...others } = memory.open;
+    if (event.kind === 'pause') return [memory, undefined];
+    const open =
+      event.kind === 'send' || (event.kind === 'resume' && before !== undefined)
+        ? { ...others, [process]: { at: event.at, event: event.id } }
+        : others;
+    const noticed = event.kind === 'step' && memory.progress === 'none';
+    const now: Awaited = { open, progress: noticed ? 'settled' : memory.progress };
+    return [now, noticed ? upheld(bilingual(strings.silenceNoticed)) : undefined];
+  },
+  conclude(memory, world) {
+    const late = world.clients.find((client) => isOverdue(memory, world, client));
+    if (late !== undefined) return overdue(late, memory, world);
+    return memory.progress === 'none' ? upheld(bilingual(strings.allInTime)) : undefined;
+  },
+};
+
+function isOverdue({ open }: Awaited, world: LiveWorld, client: ProcessId): boolean {
+  const since = open[client]?.at;
+  if (since === undefined || world.statusOf(client) !== 'up') return false;
+  const timeout = stateOf(machine, world.snapshotOf(client))?.timeout ?? 0;
+  return world.now - since > SPARE * timeout;
+}
+
+function overdue(client: ProcessId, { open }: Awaited, world: LiveWorld): Finding {
+  const since = open[client];
+  const time = inMs(world.now - (since?.at ?? 0), 0);
+  return broken(since === undefined ? [] : [since.event], bilingual(strings.stillWaits, client, time));
+}
+
+/** The answer comes when nobody waits for it any more. */
+export const lateAnswer = situationAt(steps, 'trust', {
+  id: 'late-answer',
+  title: 'A reply after the timeout: the server was wrongly suspected',
+});

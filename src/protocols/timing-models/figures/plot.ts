@@ -1,0 +1,76 @@
+/** Each request as a stem that grows until its reply comes, against the timeout 2d + r. */
+import { inMs, lengthText } from '../../../core/base/words.ts';
+import { type RunSoFar, type Scenario, stateIn, type World } from '../../../core/sim/define.ts';
+import {
+  type Pair,
+  type PlotMark,
+  pageAt,
+  type Scene,
+  scanSince,
+  tiles,
+  timeAxis,
+} from '../../../draw/scene/plot/parts.ts';
+import { timingProcess } from '../algorithm/process.ts';
+import { type RoundTrip, scanRoundTrips } from './round-trips.ts';
+
+/** So much of a longer run is in view, µs: stems keep apart. */
+export const SPAN = 6_000_000;
+/** The height of the plot in units of 2d + r. Longer round trips end in an arrowhead. */
+const HIGHEST = { synchronous: 1.45, other: 2.4 };
+
+export function roundTripsPlot(world: World, { scenario, trace }: RunSoFar): Scene {
+  const [client = '', server = ''] = scenario.processes;
+  const { timeout = 1, bound = 1, suspects = false } = stateIn(timingProcess, world, client) ?? {};
+  const { from, to } = pageAt(world.at, scenario.duration, SPAN);
+  const trips = scanSince(scanRoundTrips(), trace, from).filter(
+    (trip) => world.at < scenario.duration || fateOf(trip) !== 'waiting',
+  );
+  const stemsOf = (fate: ReturnType<typeof fateOf>) =>
+    trips
+      .filter((trip) => fateOf(trip) === fate)
+      .map(({ at, took }): Pair => [at, took ?? Math.min(fate === 'late' ? Infinity : timeout, world.at - at)]);
+  const { timing, gst } = scenario.model;
+  const late = stemsOf('late');
+  const isShort = timeout < bound;
+  const marks: PlotMark[] = [
+    { rule: 'y', at: timeout, label: `timeout: ${inMs(timeout, 0)}`, side: 'right' },
+    { dots: stemsOf('waiting'), stems: true, dashed: true, label: 'waiting' },
+    { dots: stemsOf('in time'), stems: true, color: 'green', label: 'replies in time' },
+    { dots: stemsOf('crashed'), stems: true, crosses: true, color: 'now', strong: true, label: 'no reply' },
+    { dots: late, stems: true, color: 'fault', strong: true },
+    // The label goes to the first, so that it stays before GST.
+    { dots: late.slice(0, 1), color: 'fault', strong: true, label: 'suspected wrongly' },
+    { dots: late.filter(([, took]) => took < 0.9 * timeout), color: 'fault', label: 'timer fired early' },
+  ];
+  if (gst !== undefined) marks.push({ rule: 'x', at: gst, color: 'now', label: 'GST: delays are bounded from here' });
+  if (isShort) marks.push({ rule: 'y', at: bound, label: `2d + r = ${inMs(bound, 0)}` });
+  return {
+    cards: tiles([client, server], (id) =>
+      id === server ? 'replies' : suspects ? 'reports a crash' : 'times each request',
+    ),
+    plots: [
+      {
+        x: timeAxis(from, to),
+        y: {
+          title: `How long ${client} waits for each reply of ${server}`,
+          unit: 'duration',
+          from: 0,
+          to: bound * (timing === 'synchronous' ? HIGHEST.synchronous : HIGHEST.other),
+        },
+        marks,
+        note: `Timeout = ${isShort ? 'd' : '2d'} + r. ${boundsNote(scenario, bound)}`,
+      },
+    ],
+  };
+}
+
+export function boundsNote({ model, processes }: Scenario, bound: number): string {
+  // The bound is 2d + r, and r equals d.
+  const d = lengthText(bound / 3);
+  return `${model.timing === 'synchronous' ? 'Guaranteed' : 'Assumed'}: a message takes at most d = ${d} each way, and ${processes[1]} pauses for at most r = ${d}.`;
+}
+
+function fateOf({ took, suspicion }: RoundTrip) {
+  if (suspicion !== undefined) return suspicion.isFalse ? 'late' : 'crashed';
+  return took === undefined ? 'waiting' : 'in time';
+}

@@ -1,0 +1,61 @@
+/** What clients and servers say to each other, and the interval that a clock of TrueTime gives. */
+
+import { present } from '../../../core/base/assert.ts';
+import { inMs } from '../../../core/base/words.ts';
+import type { EventsOf, OperationKind, ProcessId, WithReading } from '../../../core/sim/define.ts';
+import { message, operationText, vocabularyOf } from '../../../core/sim/define.ts';
+
+export type Request = {
+  readonly request: number;
+  readonly op: OperationKind;
+  readonly key: string;
+  readonly value: string | null;
+};
+
+export const messages = {
+  Request: message<Request>({
+    tone: 'seeking',
+    caption: ({ op, key, value }) => operationText({ op, key, value: value ?? '' }),
+  }),
+  Reply: message<{ readonly request: number; readonly result: string | null }>({
+    reply: true,
+    tone: 'leading',
+    caption: ({ result }) => (result === null ? 'done' : `is ${result}`),
+  }),
+  /** Nothing with a timestamp up to this will come from the sender any more (t_safe, §4.1.3). */
+  Safe: message<{ readonly until: number }>({ title: 'Safe time', caption: ({ until }) => `safe to ${inMs(until)}` }),
+};
+
+/** TT.now() (Corbett et al. 2012, §3): true time is between the two, µs. */
+export type Interval = { readonly earliest: number; readonly latest: number };
+
+export function intervalAt(wall: number, epsilon: number): Interval {
+  return { earliest: wall - epsilon, latest: wall + epsilon };
+}
+
+/** A write with its timestamp, and what the clock of its server said when this was recorded. */
+export type Stamped = Interval & {
+  readonly client: ProcessId;
+  readonly request: number;
+  readonly key: string;
+  readonly value: string | null;
+  readonly timestamp: number;
+};
+
+export const steps = {
+  prepare: (who: ProcessId, { key, value, timestamp, earliest, latest }: Stamped) =>
+    `${who}, between ${inMs(earliest)} and ${inMs(latest)}, gives ${key}=${value} the timestamp ${inMs(timestamp)}`,
+  commit: (who: ProcessId, { key, value, timestamp, earliest, latest }: Stamped) =>
+    `${who}, between ${inMs(earliest)} and ${inMs(latest)}, commits ${key}=${value} with timestamp ${inMs(timestamp)}`,
+};
+
+export type ServerEvent = EventsOf<Omit<typeof messages, 'Reply'>> & WithReading;
+export type Of<Type extends ServerEvent['type']> = Extract<ServerEvent, { type: Type }>;
+export const { send, step, detailOf, messageAt, payloadAt, stepAt, stepsIn } = vocabularyOf(messages, steps);
+
+/** Which server keeps a key: known to everybody, so that no two servers ever write the same one. */
+export function ownerOf(key: string, servers: readonly ProcessId[]): ProcessId {
+  let sum = 0;
+  for (let index = 0; index < key.length; index += 1) sum += key.charCodeAt(index);
+  return present(servers[sum % servers.length], 'server');
+}

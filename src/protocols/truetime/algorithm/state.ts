@@ -1,0 +1,132 @@
+/** One server: it gives each write a timestamp, and tells nobody of it before that time has surely passed. */
+
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
+import type { ProcessId, ProcessInput, Reaction, WithReading } from '../../../core/sim/define.ts';
+import { startTimer } from '../../../core/sim/define.ts';
+import { NO_REQUESTS, type RequestQueue, withoutFirstRequest, withRequest } from '../../common/request-queue.ts';
+import { intervalAt, type Of, type Request, type Stamped, send, step } from './messages.ts';
+import type { TruetimeOptions } from './options.ts';
+
+const MILLION = 1_000_000;
+
+/** On disk before anything is answered. */
+interface Stable {
+  readonly store: PersistentMap<{ readonly value: string; readonly timestamp: number }>;
+  /** The highest timestamp given so far, kept or not. */
+  readonly highest: number;
+  readonly answered: PersistentMap<{ readonly request: number; readonly result: string | null }>;
+}
+
+type ClientRequest = Request & { readonly client: ProcessId };
+
+export interface ServerState extends Stable, RequestQueue<ClientRequest> {
+  readonly peers: readonly ProcessId[];
+  readonly options: TruetimeOptions;
+  /** By peer: up to where nothing will come from it any more. */
+  readonly safe: Readonly<Record<ProcessId, number>>;
+  /** A write that has its timestamp and waits for it to pass. */
+  readonly pending: (ClientRequest & { readonly timestamp: number }) | null;
+  /** Local µs that the wait still takes by the clock. */
+  readonly wait: number;
+  readonly neverWaits: boolean;
+}
+
+export type ServerInput = ProcessInput<TruetimeOptions>;
+type Next = Reaction<ServerState>;
+
+export function createState({ id, processes, options, flaws }: ServerInput): ServerState {
+  return {
+    peers: processes.filter((other) => other !== id),
+    options,
+    safe: {},
+    store: PersistentMap.empty(),
+    highest: 0,
+    answered: PersistentMap.empty(),
+    ...NO_REQUESTS,
+    pending: null,
+    wait: 0,
+    neverWaits: flaws.includes('no-commit-wait'),
+  };
+}
+
+/** What is promised is kept: later writes get timestamps above it. A snapshot up to the least promise is complete. */
+export function sendSafeTime(state: ServerState, { reading }: WithReading): Next {
+  const { pending, highest, peers, options } = state;
+  const { earliest } = intervalAt(reading.wall, options.epsilon);
+  const until = pending === null ? Math.max(highest, earliest) : pending.timestamp - 1;
+  return [
+    { ...state, highest: Math.max(highest, until) },
+    [...peers.map((peer) => send(peer, 'Safe', { until })), startTimer('safeInterval', options.safeInterval)],
+  ];
+}
+
+export function handleSafeTime(state: ServerState, { from, payload }: Of<'Safe'>): Next {
+  const until = Math.max(payload.until, state.safe[from] ?? 0);
+  return [{ ...state, safe: { ...state.safe, [from]: until } }, []];
+}
+
+/** Requests are served one after the other; copies of what is under way are ignored. */
+export function enqueue(state: ServerState, { from, payload }: Of<'Request'>): Next {
+  const before = state.answered.get(from);
+  if (before !== undefined && payload.request <= before.request)
+    return [state, before.request === payload.request ? [send(from, 'Reply', before)] : []];
+  return [withRequest(state, { ...payload, client: from }, state.pending), []];
+}
+
+/** Whatever needs no waiting is served at once: reads, up to the first write. */
+export function serve(state: ServerState, event: WithReading): Next {
+  const next = state.queue.first;
+  if (next === undefined || state.pending !== null) return [state, []];
+  if (next.op === 'write') return prepare(withoutFirstRequest(state), next, event);
+  const [answered, effects] = answer(withoutFirstRequest(state), next, state.store.get(next.key)?.value ?? null);
+  const [rest, more] = serve(answered, event);
+  return [rest, [...effects, ...more]];
+}
+
+/** The timestamp is no less than the latest that it can be now (§4.1.2, start), and above all that were given before. */
+function prepare(state: ServerState, request: ClientRequest, { reading }: WithReading): Next {
+  const interval = intervalAt(reading.wall, state.options.epsilon);
+  const timestamp = Math.max(interval.latest, state.highest + 1);
+  const pending = { ...request, timestamp };
+  const wait = state.neverWaits ? 0 : waitFor(timestamp, interval.earliest);
+  return [{ ...state, highest: timestamp, pending, wait }, [step('prepare', { ...stampOf(pending), ...interval })]];
+}
+
+function stampOf({ client, request, key, value, timestamp }: NonNullable<ServerState['pending']>) {
+  return { client, request, key, value, timestamp } satisfies Omit<Stamped, 'earliest' | 'latest'>;
+}
+
+/** Until even the earliest that it can be is past the timestamp. */
+function waitFor(timestamp: number, earliest: number): number {
+  return Math.max(0, timestamp - earliest + 1);
+}
+
+/** §4.1.2, commit wait: TT.after(timestamp). A clock that was set back meanwhile makes it wait again. */
+export function hasPassed({ pending, options, neverWaits }: ServerState, { reading }: WithReading): boolean {
+  return neverWaits || pending === null || intervalAt(reading.wall, options.epsilon).earliest > pending.timestamp;
+}
+
+export function waitAgain(state: ServerState, { reading }: WithReading): Next {
+  const { pending, options } = state;
+  if (pending === null) return [state, []];
+  // A clock that was set back by hours is looked at again before that.
+  const wait = Math.min(waitFor(pending.timestamp, intervalAt(reading.wall, options.epsilon).earliest), MILLION);
+  return [{ ...state, wait }, []];
+}
+
+/** Only now may anybody know: the write is kept, answered, and the next one begins. */
+export function commit(state: ServerState, event: WithReading): Next {
+  const { pending, options } = state;
+  if (pending === null) return [state, []];
+  const { key, value, timestamp } = pending;
+  const store = state.store.set(key, { value: value ?? '', timestamp });
+  const committed = step('commit', { ...stampOf(pending), ...intervalAt(event.reading.wall, options.epsilon) });
+  const [answered, replies] = answer({ ...state, store, pending: null }, pending, null);
+  const [next, effects] = serve(answered, event);
+  return [next, [committed, ...replies, ...effects]];
+}
+
+function answer(state: ServerState, { client, request }: ClientRequest, result: string | null): Next {
+  const reply = { request, result };
+  return [{ ...state, answered: state.answered.set(client, reply) }, [send(client, 'Reply', reply)]];
+}

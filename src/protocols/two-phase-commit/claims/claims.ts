@@ -1,0 +1,104 @@
+/** What atomic commitment promises (Bernstein, Hadzilacos, Goodman 1987, §7.3: AC1 to AC5), and moments worth a name. */
+
+import { PersistentMap } from '../../../core/base/persistent-map.ts';
+import type { Claim, EventId, Finding, Situation, Step } from '../../../core/sim/define.ts';
+import { allConnected, broken, stateOf, upheld } from '../../../core/sim/define.ts';
+import { EARLIER_WRITE, earlyCommitAtStart, progressAtStart, splitAtStart } from '../algorithm/initial.ts';
+import type { Resolution, steps } from '../algorithm/messages.ts';
+import { isCoordinator } from '../algorithm/options.ts';
+import { participant } from '../algorithm/participant.ts';
+
+const SOURCE = 'Bernstein, Hadzilacos, Goodman 1987, §7.3';
+
+/** `event` is absent for a decision of the initial state. */
+type Decision = { readonly process: string; readonly outcome: Resolution; readonly event?: EventId };
+
+function brokenAtStart(why: string | undefined): Finding | undefined {
+  return why === undefined ? undefined : broken([], `In the initial state, ${why}.`);
+}
+
+/** Memory: by transaction, its first decision. */
+export const atomicity: Claim<PersistentMap<Decision>, Step<typeof steps, 'decide'>> = {
+  id: 'atomicity',
+  claim: 'All who decide on a transaction decide the same.',
+  source: `${SOURCE}, AC1`,
+  on: ['decide'],
+  start: PersistentMap.empty(),
+  judgeInitial(world) {
+    const { process, outcome } = progressAtStart(world).find((one) => one.outcome) ?? {};
+    const first =
+      process && outcome ? atomicity.start.set(String(EARLIER_WRITE.txn), { process, outcome }) : atomicity.start;
+    return [first, brokenAtStart(splitAtStart(world))];
+  },
+  observe(first, _, { id, process, detail: { txn, outcome } }) {
+    const before = first.get(String(txn));
+    if (before === undefined) return [first.set(String(txn), { process, outcome, event: id }), undefined];
+    if (before.outcome === outcome) return [first, undefined];
+    const message = `Transaction ${txn}: ${before.process} decides ${before.outcome}, ${process} decides ${outcome}.`;
+    return [first, broken([before.event ?? [], id].flat(), message)];
+  },
+};
+
+/** Memory: by transaction, the event of a vote against it; by transaction and voter, that of a yes. */
+export const commitNeedsAll: Claim<PersistentMap<EventId>, Step<typeof steps, 'vote' | 'decide'>> = {
+  id: 'commit-needs-all',
+  claim: 'A transaction is committed only where every participant has voted yes.',
+  source: `${SOURCE}, AC3`,
+  on: ['vote', 'decide'],
+  start: PersistentMap.empty(),
+  judgeInitial: (world) => [commitNeedsAll.start, brokenAtStart(earlyCommitAtStart(world))],
+  observe(votes, world, { id, process, name, detail }) {
+    const { processes, rules } = world;
+    const txn = String(detail.txn);
+    // Only a changed rule commits without an answer from everybody.
+    const voters = Object.keys(rules).length === 0 ? [] : processes.filter((one) => !isCoordinator(one));
+    if (name === 'vote' && !detail.yes) return [votes.set(txn, id), undefined];
+    if (name === 'vote') return [voters.length === 0 ? votes : votes.set(`${txn} ${process}`, id), undefined];
+    if (detail.outcome === 'abort') return [votes, undefined];
+    const commits = `${process} commits transaction ${txn}`;
+    const no = votes.get(txn);
+    if (no !== undefined) return [votes, broken([no, id], `${commits} although one voted no.`)];
+    const earlier = detail.txn === EARLIER_WRITE.txn ? progressAtStart(world).filter(({ yes }) => yes) : [];
+    const silent = voters.find(
+      (one) => votes.get(`${txn} ${one}`) === undefined && !earlier.some((yes) => yes.process === one),
+    );
+    return [votes, silent ? broken([id], `${commits} although ${silent} has not voted yes.`) : undefined];
+  },
+};
+
+/** How much calm a run needs at its end before "still in doubt" is an answer, µs. */
+const CALM = 1_000_000;
+
+/** Memory: when the last fault began or ended, or the last vote was cast. The premise: all are up, connected, and had time to ask. */
+export const nobodyLeftInDoubt: Claim<number> = {
+  id: 'nobody-left-in-doubt',
+  claim: 'When all failures are repaired, every participant learns how its transaction ended.',
+  source: `${SOURCE}, AC5`,
+  on: ['fault', 'lost', 'vote'],
+  start: 0,
+  observe: (_, world) => [world.now, undefined],
+  conclude(disturbed, world) {
+    if (world.duration - disturbed < CALM || !allConnected(world)) return undefined;
+    const late = world.processes.find((process) => {
+      const state = stateOf(participant, world.snapshotOf(process));
+      return state !== undefined && state.prepared !== null && world.duration - disturbed > 8 * state.options.inquiry;
+    });
+    return late === undefined ? upheld() : broken([], `${late} is still in doubt at the end of the run.`);
+  },
+};
+
+/** Participants in doubt while the coordinator is down: nobody can decide. */
+export const blocked: Situation<boolean> = {
+  id: 'blocked',
+  title: 'Blocked: every participant is in doubt and the coordinator is down',
+  on: ['crash', 'vote'],
+  start: false,
+  observe(seen, world, event) {
+    const isBlocked = (process: string) =>
+      isCoordinator(process)
+        ? world.statusOf(process) === 'crashed'
+        : stateOf(participant, world.snapshotOf(process))?.prepared != null;
+    const now = world.processes.every(isBlocked);
+    return [now, now && !seen ? [event.id] : undefined];
+  },
+};

@@ -1,0 +1,59 @@
+/** What the trace shows of one transaction. Three-phase commit shares it. */
+
+import type { EventId, FoundStep, ProcessId, RunSoFar, Scenario, Trace, TrueTime } from '../../../core/sim/define.ts';
+import { receivedSince } from '../../common/past-events.ts';
+import { EARLIER_WRITE, progressAtStart } from '../algorithm/initial.ts';
+
+import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { isCoordinator } from '../algorithm/options.ts';
+
+/** A transaction's start is looked for among so many. */
+const RECENT = 32;
+
+export function databasesOf({ processes }: Scenario): readonly ProcessId[] {
+  return processes.filter((id) => !isCoordinator(id));
+}
+
+function startOf(txn: number, trace: Trace): TrueTime {
+  return stepsIn('begin', trace, { latest: RECENT }).findLast(({ detail }) => detail.txn === txn)?.at ?? 0;
+}
+
+/** The votes and decisions of the run, after those of the initial state, which count as each process's first event. */
+export function votesAndDecisions(
+  { scenario, trace }: RunSoFar,
+  among: { readonly since?: TrueTime; readonly latest?: number } = {},
+) {
+  const { txn } = EARLIER_WRITE;
+  const earlier = progressAtStart(scenario).map((one) => ({ ...one, id: firstEventOf(one.process, trace), at: 0 }));
+  const votes = earlier.flatMap(({ yes, ...step }) =>
+    yes === undefined || isCoordinator(step.process) ? [] : { ...step, detail: { txn, yes } },
+  );
+  const decisions = earlier.flatMap(({ outcome, ...step }) => (outcome ? { ...step, detail: { txn, outcome } } : []));
+  return {
+    votes: [...votes, ...stepsIn('vote', trace, among)],
+    decisions: [...decisions, ...stepsIn('decide', trace, among)],
+  };
+}
+
+function firstEventOf(process: ProcessId, trace: Trace): EventId {
+  for (let id = 0; id < trace.length && trace.at(id) === 0; id += 1)
+    if (trace.lanes[trace.lane(id)] === process) return id;
+  return 0;
+}
+
+export function stepsOf(txn: number, run: RunSoFar) {
+  const since = startOf(txn, run.trace);
+  const isOwn = ({ at, detail }: FoundStep<{ readonly txn: number }>) => at >= since && detail.txn === txn;
+  const { votes, decisions } = votesAndDecisions(run, { since });
+  return { votes: votes.filter(isOwn), decisions: decisions.filter(isOwn) };
+}
+
+/** The databases whose vote has not reached the coordinator. */
+export function missingVotes(coordinator: ProcessId, txn: number, { scenario, trace }: RunSoFar): readonly ProcessId[] {
+  // A commit of the initial state had all its votes.
+  if (txn === EARLIER_WRITE.txn && progressAtStart(scenario).some(({ outcome }) => outcome === 'commit')) return [];
+  const votes = receivedSince(trace, coordinator, 'Vote', startOf(txn, trace)).filter(
+    ({ id }) => payloadAt('Vote', trace, id)?.txn === txn,
+  );
+  return databasesOf(scenario).filter((id) => !votes.some(({ from }) => from === id));
+}

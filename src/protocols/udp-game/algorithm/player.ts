@@ -1,0 +1,69 @@
+/** A player: it shows the newest snapshot it has, and tells the server where to go. A snapshot that comes late is of no use. */
+import { present } from '../../../core/base/assert.ts';
+import { own } from '../../../core/base/own.ts';
+import { draw, type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { type GameEvent, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
+import type { GameInput } from './options.ts';
+import { LENGTH } from './server.ts';
+
+/** This near to an end of the line a player turns round; elsewhere it does so once in so many inputs. */
+const EDGE = 20;
+const TURNS = 1 / 12;
+
+export interface Player extends Pick<GameInput, 'id' | 'seed' | 'incarnation' | 'options' | 'flaws'> {
+  readonly server: ProcessId;
+  /** Inputs sent; survives a crash, since the server keeps the newest. */
+  readonly inputs: number;
+  readonly heading: number;
+  /** Number of the snapshot on the screen; 0: none yet. */
+  readonly shown: number;
+  readonly places: Snapshot['places'];
+  readonly arrived: number;
+  readonly late: number;
+}
+
+export const player = reducer<Player, GameEvent>({
+  id: 'player',
+  create: ({ id, processes, seed, options, flaws, incarnation }: GameInput) => ({
+    id,
+    server: present(
+      processes.find((process) => !isPlayer(process)),
+      'server',
+    ),
+    seed,
+    options,
+    incarnation,
+    inputs: 0,
+    heading: draw(seed, `${id}/heading/${incarnation}`) < 0.5 ? -1 : 1,
+    shown: 0,
+    places: {},
+    arrived: 0,
+    late: 0,
+    flaws,
+  }),
+  start: (state) => [state, [startTimer('inputs', state.options.inputs)]],
+  on: { inputs: steer, Snapshot: show },
+});
+
+function steer(state: Player): Reaction<Player> {
+  const { id, seed, incarnation, server, options } = state;
+  const number = state.inputs + 1;
+  const place = own(state.places, id) ?? LENGTH / 2;
+  const turns = draw(seed, `${id}/turn/${incarnation}/${number}`) < TURNS;
+  const heading = place < EDGE ? 1 : place > LENGTH - EDGE ? -1 : turns ? -state.heading : state.heading;
+  return [
+    { ...state, inputs: number, heading },
+    [send(server, 'Input', { number, heading }), startTimer('inputs', options.inputs)],
+  ];
+}
+
+/** Only what is newer than the picture on the screen may replace it. */
+function show(before: Player, { payload: { number, places } }: Of<'Snapshot'>): Reaction<Player> {
+  const { shown, flaws } = before;
+  const state = { ...before, arrived: before.arrived + 1 };
+  const isNews = flaws.includes('wait-for-each') && shown > 0 ? number === shown + 1 : number > shown;
+  if (!isNews && !flaws.includes('show-what-arrives'))
+    return [{ ...state, late: state.late + 1 }, [step('late', { number, shown })]];
+  const missed = shown === 0 ? 0 : Math.max(0, number - shown - 1);
+  return [{ ...state, shown: number, places }, [step('show', { number, missed })]];
+}

@@ -1,0 +1,52 @@
+/** The server: it alone moves the game, tick by tick, and sends every player the whole of it each time. */
+import { own } from '../../../core/base/own.ts';
+import { type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { type GameEvent, type Input, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
+import type { GameInput } from './options.ts';
+
+/** How far a player gets in 50 ms, and where the line ends. */
+const STRIDE = 4;
+const STRIDE_TIME = 50_000;
+export const LENGTH = 100;
+
+/** `number` and `places` are on disk, so that no number is used twice and the game goes on. */
+export interface Server extends Snapshot {
+  readonly tick: number;
+  /** By player: its newest input. */
+  readonly inputs: Readonly<Record<ProcessId, Input>>;
+}
+
+export const server = reducer<Server, GameEvent>({
+  id: 'server',
+  create: ({ processes, options }: GameInput) => {
+    const places = Object.fromEntries(processes.filter(isPlayer).map((player) => [player, LENGTH / 2]));
+    return { tick: options.tick, inputs: {}, number: 0, places };
+  },
+  start: (state) => [state, [startTimer('tick', state.tick)]],
+  on: { tick: move, Input: steer },
+});
+
+/** An input that is older than the newest one says nothing any more. */
+function steer(state: Server, { from, payload }: Of<'Input'>): Reaction<Server> {
+  const isNews = payload.number > (own(state.inputs, from)?.number ?? 0);
+  return [isNews ? { ...state, inputs: { ...state.inputs, [from]: payload } } : state, []];
+}
+
+function move(state: Server): Reaction<Server> {
+  const stride = Math.max(1, Math.round((STRIDE * state.tick) / STRIDE_TIME));
+  const places = Object.fromEntries(
+    Object.entries(state.places).map(([player, place]) => {
+      const heading = own(state.inputs, player)?.heading ?? 0;
+      return [player, Math.min(LENGTH, Math.max(0, place + stride * heading))];
+    }),
+  );
+  const snapshot = { number: state.number + 1, places };
+  return [
+    { ...state, ...snapshot },
+    [
+      step('tick', snapshot),
+      ...Object.keys(places).map((to) => send(to, 'Snapshot', snapshot)),
+      startTimer('tick', state.tick),
+    ],
+  ];
+}

@@ -1,0 +1,84 @@
+/** What a screen may not do: go back. And what it should not do for ever: stand still. */
+import { present } from '../../../core/base/assert.ts';
+import { own } from '../../../core/base/own.ts';
+import { inMs } from '../../../core/base/words.ts';
+import { whileTimely } from '../../../core/check/timely.ts';
+import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../../core/sim/define.ts';
+import { broken, connectedBothWays, situationAt, upheld } from '../../../core/sim/define.ts';
+import { SOURCE } from '../algorithm/flaws.ts';
+import { detailOf, isPlayer, steps } from '../algorithm/messages.ts';
+
+/** Memory: by player, the snapshot that it was shown last. */
+export const neverBack: Claim<Readonly<Record<ProcessId, { readonly number: number; readonly event: EventId }>>> = {
+  id: 'never-back',
+  claim: 'A player never sees an older snapshot after a newer one.',
+  source: SOURCE,
+  on: ['show', 'crash'],
+  start: {},
+  observe(shown, _world, event) {
+    const { process = '' } = event;
+    const number = detailOf('show', event)?.number;
+    const { [process]: _, ...others } = shown;
+    if (number === undefined) return [others, undefined];
+    const before = own(shown, process);
+    if (before === undefined || number >= before.number)
+      return [{ ...others, [process]: { number, event: event.id } }, undefined];
+    const message = `${process} sees snapshot ${number} after snapshot ${before.number}.`;
+    return [shown, broken([before.event, event.id], message)];
+  },
+};
+
+interface Screens {
+  /** By player: when it was shown something new. */
+  readonly last: Readonly<Record<ProcessId, { readonly at: TrueTime; readonly event: EventId }>>;
+  readonly disturbed: TrueTime;
+}
+
+/** In ticks: so long may a screen stand still. A stream that has lost much waits longer and longer between its tries. */
+const TICKS = 40;
+
+const goesOnInTime: Claim<Screens> = {
+  id: 'goes-on',
+  claim: 'While server and player are up and connected, the player eventually sees something newer.',
+  source: SOURCE,
+  on: ['show', 'crash', 'restart', 'pause', 'resume', 'fault'],
+  start: { last: {}, disturbed: 0 },
+  observe(memory, _world, event) {
+    if (event.kind !== 'step') return [{ ...memory, disturbed: event.at }, undefined];
+    const last = {
+      ...memory.last,
+      [present(event.process, 'process of the event')]: { at: event.at, event: event.id },
+    };
+    return [{ ...memory, last }, undefined];
+  },
+  conclude: judge,
+};
+
+function judge({ last, disturbed }: Screens, world: LiveWorld): Finding | undefined {
+  const longest = TICKS * Number(world.option('tick'));
+  const still = world.processes
+    .filter((process) => isPlayer(process) && canSee(world, process))
+    .find((process) => world.now - Math.max(own(last, process)?.at ?? 0, disturbed) > longest);
+  if (still !== undefined) {
+    const { at, event } = own(last, still) ?? { at: 0, event: undefined };
+    const message = `${still} has seen nothing new for ${inMs(world.now - at, 0)}.`;
+    return broken(event === undefined ? [] : [event], message);
+  }
+  return world.now - disturbed > longest ? upheld('Every player has seen something new lately.') : undefined;
+}
+
+export const goesOn = whileTimely(goesOnInTime, (world) => (TICKS * Number(world.option('tick'))) / 4);
+
+function canSee(world: LiveWorld, player: ProcessId): boolean {
+  const server = present(
+    world.processes.find((process) => !isPlayer(process)),
+    'server',
+  );
+  const areUp = [server, player].every((process) => world.statusOf(process) === 'up');
+  return areUp && connectedBothWays(world, server, player);
+}
+
+export const tooLate = situationAt(steps, 'late', {
+  id: 'too-late',
+  title: 'A snapshot arrives after a newer one and is dropped',
+});

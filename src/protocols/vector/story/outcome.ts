@@ -1,0 +1,97 @@
+/** What the vectors at the end of a run say about their events. */
+import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
+import { clockText } from '../../../core/sim/trace/logical-clock.ts';
+import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt } from '../../common/recent-stamps.ts';
+import { clockIn, wrongOrder } from '../../common/stamped-faults.ts';
+import { areConcurrent, type Stamp } from './tell.ts';
+
+/** With vectors of more characters, a sentence has room for only one comparison. */
+const LONGEST_VECTOR = 10;
+
+/** A broken claim overrules this. */
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  return wrongOrder(run) ?? ofMissedNews(world, run.trace) ?? ofComparison(run);
+}
+
+/** The last message that is lost or waits at a paused process, if its news has not come by another path. */
+function ofMissedNews(world: World, trace: Trace): OutcomeTelling | undefined {
+  const unread = world.processes.flatMap(({ inbox }) => inbox.map(({ send }) => send));
+  const lost = trace.streams ? [] : eventsOfKind(trace, 'lost').map((id) => trace.cause(id));
+  const lasts = trace.lanes.map((_, lane) => lastStampOf<readonly number[]>(trace, lane));
+  const send = [...lost, ...unread].findLast((id) => {
+    const last = lasts[trace.to(id)];
+    return last === undefined || !leadsTo(trace, id, last.event);
+  });
+  if (send === undefined) return undefined;
+  const sent: Stamp = stampAt(trace, send - 1);
+  const last = lasts[trace.to(send)];
+  const fault = clockText(sent.value);
+  const now = clockText(clockIn(world, trace.to(send)));
+  const fate = unread.includes(send) ? `is unread: ${sent.to} is paused` : `to ${sent.to} was lost`;
+  const isApart = last !== undefined && clockText(last.value) === now && areConcurrent(trace, last, sent);
+  const isAlone =
+    isApart &&
+    trace
+      .steps('stamp')
+      .every((id) => trace.lane(id) === trace.to(send) || areConcurrent(trace, last, stampAt(trace, id)));
+  const relation = isApart
+    ? `, concurrent with ${isAlone ? 'every event of another process' : 'that send'}`
+    : ' and has not heard of that send';
+  return {
+    result: 'fine',
+    title: 'The news did not arrive',
+    text: `The message ${fault} ${fate}. ${sent.to} ends at ${now}${relation}.`,
+    phrases: { now, fault },
+    focus: {
+      sends: [send],
+      notes: isApart ? [{ event: last.event, words: `concurrent with ${fault}`, tone: 'now' }] : [],
+    },
+  };
+}
+
+/** One counter in which each of two concurrent vectors is ahead. */
+function differences({ value: a }: Stamp, { value: b }: Stamp): string {
+  const ahead = a.findIndex((count, index) => count > (b[index] ?? 0));
+  const behind = a.findIndex((count, index) => count < (b[index] ?? 0));
+  return `${a[ahead]} > ${b[ahead]} in one counter, ${a[behind]} < ${b[behind]} in another`;
+}
+
+/** Compares the last receive event with one of its causes, and with a concurrent event. */
+function ofComparison({ trace, scenario }: EndedRun): OutcomeTelling | undefined {
+  const stamps = recentStamps<readonly number[]>(trace);
+  const last = stamps.find(({ of }) => of === 'receive') ?? stamps[0];
+  if (last === undefined) return undefined;
+  const other = stamps.find((one) => areConcurrent(trace, one, last));
+  const relayed = stamps.find(
+    ({ of, process, event }) => of === 'receive' && process === last.from && leadsTo(trace, event, last.event),
+  );
+  const path = [relayed ?? [], last.of === 'receive' ? last : []].flat();
+  const cause =
+    other && clockText(last.value).length > LONGEST_VECTOR
+      ? undefined
+      : stamps.find(({ process, value }) => process === path[0]?.from && String(value) === String(path[0].received));
+  const compared = clockText(last.value);
+  const settled = cause && `${clockText(cause.value)} happened before`;
+  const fault = other && `${clockText(other.value)} is concurrent`;
+  const sentences = [
+    settled && `${settled} ${compared}: no counter is larger.`,
+    other && `${fault} with ${compared}: ${differences(other, last)}.`,
+  ];
+  if (!cause && !other) return undefined;
+  return {
+    result: 'fine',
+    text: sentences.filter(Boolean).join(' '),
+    title: 'Before or concurrent',
+    // With faults, the point of a run is what they do.
+    isKey: scenario.faults.every(({ kind }) => kind === 'trigger'),
+    phrases: { now: compared, settled: settled ?? '', fault: fault ?? '' },
+    focus: {
+      also: cause && path.map(messageTo),
+      notes: [
+        { event: last.event, words: '', tone: 'now' },
+        ...(cause ? [{ event: cause.event, words: `before ${compared}`, tone: 'settled' as const }] : []),
+        ...(other ? [{ event: other.event, words: `concurrent with ${compared}`, tone: 'fault' as const }] : []),
+      ],
+    },
+  };
+}

@@ -1,0 +1,114 @@
+/** The moments of vector clocks: how each vector comes about. */
+
+import type { Scenario, Telling, Trace, TraceEvent } from '../../../core/sim/define.ts';
+import { clockText } from '../../../core/sim/trace/logical-clock.ts';
+import { partitionedLinks } from '../../../draw/scene/partitions.ts';
+import { leadsTo, recentStamps, type Stamped } from '../../common/recent-stamps.ts';
+import { onLocal, onReceive, onSend } from '../algorithm/clock.ts';
+
+export type Stamp = Stamped<readonly number[]>;
+
+export function tell(stamp: Stamp, past: Trace): Telling {
+  const { process, event, value, of, before, received = [] } = stamp;
+  const had = clockText(before);
+  const now = clockText(value);
+  const phrases = { now };
+  if (of === 'local')
+    return (
+      ofTwoSteps(stamp, past) ?? {
+        text: `${process} had ${had}. A local step adds 1 to its own counter: ${now}.`,
+        title: `${process} counts`,
+        rule: onLocal,
+        phrases,
+      }
+    );
+  if (of === 'send')
+    return {
+      text: `${process} had ${had}. A send adds 1 to its own counter. The message carries ${now}.`,
+      title: `${process} sends`,
+      rule: onSend,
+      phrases,
+    };
+  const isCopy = past.copy(past.cause(event)) > 1;
+  const isCounted = value.some((count, at) => count > Math.max(before[at] ?? 0, received[at] ?? 0));
+  if (isCounted && received.every((count, at) => count <= (before[at] ?? 0)))
+    return {
+      text: `${process} had ${had}. The ${isCopy ? 'duplicate' : 'message'} says ${clockText(received)}: nothing new. Only its own counter grows: ${now}.`,
+      title: 'Old news',
+      weight: isCopy ? 'key' : 'turn',
+      phrases,
+    };
+  const larger = `${process} had ${had}. The message says ${clockText(received)}. ${process} takes the larger of each`;
+  const title = `${process} receives`;
+  return isCounted
+    ? { text: `${larger} and adds 1 to its own: ${now}.`, title, weight: 'key', phrases }
+    : {
+        text:
+          now === clockText(received)
+            ? `${process} receives ${now}, but does not count this event. Send and receive have the same vector, so their order is lost.`
+            : `${larger}, but does not count this event: ${now}.`,
+        title,
+        rule: onReceive,
+        weight: 'harm',
+        phrases: { now: clockText(received), fault: 'does not count this event' },
+        focus: {
+          notes: [
+            { event: past.cause(past.cause(event)) - 1, words: 'send', tone: 'now' },
+            { event, words: 'not counted', tone: 'fault' },
+          ],
+        },
+      };
+}
+
+/** Local steps of two processes at one instant. */
+function ofTwoSteps(stamp: Stamp, past: Trace): Telling | undefined {
+  const [, other] = recentStamps<readonly number[]>(past);
+  if (other?.of !== 'local' || other.process === stamp.process || past.at(other.event) < past.at(stamp.event))
+    return undefined;
+  return {
+    text: `${other.process} and ${stamp.process} take a local step. Each adds 1 to its own counter: ${clockText(other.value)} and ${clockText(stamp.value)}.`,
+    title: 'Two local steps',
+    covers: (fault) => fault.kind === 'trigger' && fault.process === other.process && fault.timer === 'local',
+  };
+}
+
+/** Both by their vectors and in truth: a forgotten vector makes the two differ. */
+export function areConcurrent(trace: Trace, a: Stamp, b: Stamp): boolean {
+  const isAhead = (one: Stamp, other: Stamp) => one.value.some((count, at) => count > (other.value[at] ?? 0));
+  return isAhead(a, b) && isAhead(b, a) && !leadsTo(trace, a.event, b.event) && !leadsTo(trace, b.event, a.event);
+}
+
+/** The counter in which a vector is furthest ahead of a concurrent one. */
+function leadText({ value }: Stamp, other: Stamp): string {
+  const leads = value.map((count, at) => count - (other.value[at] ?? 0));
+  const index = leads.indexOf(Math.max(...leads));
+  return `ahead in counter ${index + 1}: ${value[index]} > ${other.value[index]}`;
+}
+
+/** When a partition ends, compares the latest events of two sides. */
+export function tellFault(event: TraceEvent, scenario: Scenario, past: Trace): Telling | undefined {
+  if (event.kind !== 'fault' || event.phase !== 'end' || scenario.faults[event.fault]?.kind !== 'partition')
+    return undefined;
+  if (scenario.flaws.length > 0 || partitionedLinks(scenario, event.at).size > 0) return undefined;
+  const parted = partitionedLinks(scenario, event.at - 1);
+  const [last, ...earlier] = recentStamps<readonly number[]>(past);
+  if (last === undefined) return undefined;
+  const isAcross = ({ process }: Stamp) =>
+    parted.has(`${process}-${last.process}`) || parted.has(`${last.process}-${process}`);
+  const other = earlier.find((one) => isAcross(one) && areConcurrent(past, one, last));
+  if (other === undefined) return undefined;
+  const now = clockText(last.value);
+  const fault = clockText(other.value);
+  return {
+    text: `The partition ends. It hid each side’s events from the other. So ${fault} and ${now} are concurrent: each is ahead in some counter.`,
+    title: 'The partition ends',
+    weight: 'key',
+    phrases: { now, fault },
+    focus: {
+      notes: [
+        { event: last.event, words: leadText(last, other), tone: 'now' },
+        { event: other.event, words: leadText(other, last), tone: 'fault' },
+      ],
+    },
+  };
+}
