@@ -19,12 +19,13 @@ for (const file of readdirSync(folder, { recursive: true }).filter((one) => /\.(
   rewrite(join(folder, file), (text) =>
     text
       .replace(/^skeleton\b/gm, name)
-      .replaceAll("'skeleton'", `'${name}'`)
+      .replaceAll("'skeleton", `'${name}`)
       .replaceAll("'Skeleton'", `'${title}'`)
       .replace('export const skeleton', `export const ${camel}`),
   );
 }
 renameSync(join(folder, 'skeleton.topic'), join(folder, `${name}.topic`));
+renameSync(join(folder, 'skeleton-practice.ts'), join(folder, `${name}-practice.ts`));
 writeFileSync(join(folder, 'synonyms.txt'), `${name}: ${title}\n`);
 rewrite(join(root, 'src/protocols/registry.ts'), (text) => text.replace("['skeleton'", `['skeleton', '${name}'`));
 const golden = join(root, 'tests/runs', `${name}-first.scenario`);

@@ -1,7 +1,6 @@
 /** The comparison that decided a moment, as a label at its process. Scenes and the timeline share it. */
 import { type Box, boxAt, centreOf, clamp, distance, type Point, padded, type Size } from '../core/base/geometry.ts';
 import { reasonOf } from '../core/rules/print-rule.ts';
-import { originalResult } from '../core/sim/engine/decisions.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../core/sim/scenario.ts';
 import { keyDecision } from '../story/moments/decision-telling.ts';
@@ -49,7 +48,7 @@ function findReason(run: Simulation, moment: Moment): Reason | undefined {
   const decision = keyDecision(run, moment);
   const words = decision && reasonOf(decision);
   if (!words || words.length > LONGEST) return undefined;
-  const isFault = decision.result === false || originalResult(decision) !== undefined;
+  const isFault = decision.result === false || decision.departs;
   return { process: decision.process, words, tone: isFault ? 'fault' : 'calm' };
 }
 

@@ -1,12 +1,11 @@
 /** Finds messages in a trace. A message is identified by its send event. */
 import { present } from '../core/base/assert.ts';
+import { MAX_LOOK_BACK } from '../core/sim/define/reader.ts';
 import type { MessageQuery } from '../core/sim/protocol/telling.ts';
 import type { ProcessId } from '../core/sim/scenario.ts';
 import type { Trace } from '../core/sim/trace/trace.ts';
 import type { EventId, EventKind } from '../core/sim/trace/trace-event.ts';
 
-/** A search reads at most so many events, so that its cost does not grow with the run. */
-const MAX_READ = 4_000;
 /** The events that a handler produces. */
 const EFFECTS: readonly EventKind[] = ['send', 'step', 'respond'];
 
@@ -21,7 +20,7 @@ export function endsOf(trace: Trace, send: EventId): { readonly from: ProcessId;
 export function findMessages(trace: Trace, query: MessageQuery, kind: 'send' | 'receive' = 'send'): readonly EventId[] {
   const { since = 0, until = Infinity } = query;
   const byLink = new Map<string, EventId>();
-  for (let id = trace.length - 1; id >= Math.max(0, trace.length - MAX_READ) && trace.at(id) >= since; id -= 1) {
+  for (let id = trace.length - 1; id >= Math.max(0, trace.length - MAX_LOOK_BACK) && trace.at(id) >= since; id -= 1) {
     if (trace.kind(id) !== kind || !isAmong(trace.word(id), query.type)) continue;
     const send = kind === 'send' ? id : triggerOf(trace, id);
     if (send === undefined || trace.at(send) < since || trace.at(send) > until) continue;
@@ -46,7 +45,7 @@ export function triggerOf(trace: Trace, event: EventId): EventId | undefined {
 export function sendsOf(trace: Trace, event: EventId): readonly EventId[] {
   const handler = handlerOf(trace, event);
   const first = Math.max(handler + 1, trace.countAt(trace.at(event) - 1));
-  const end = Math.min(trace.countAt(trace.at(event)), first + MAX_READ);
+  const end = Math.min(trace.countAt(trace.at(event)), first + MAX_LOOK_BACK);
   const sends: EventId[] = [];
   for (let id = trace.next('send', first, end); id < end; id = trace.next('send', id + 1, end)) {
     const isOwn = trace.lane(id) === trace.lane(event) && handlerOf(trace, id) === handler;

@@ -3,6 +3,7 @@ import { atOnce } from '../../src/core/base/at-once.ts';
 import { runToEnd, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../src/core/sim/network/transport/steps.ts';
 import { figureDrawer } from '../../src/media/illustrator.ts';
+import { occasionAt } from '../../src/story/moments/decision-telling.ts';
 import { broken, runModule } from '../sandbox/run-code.ts';
 import { printed } from '../support/svg.ts';
 import { protocols } from '../support/tested-protocols.ts';
@@ -20,7 +21,15 @@ it.each(protocols)('$id takes no step of the transport for its own', async (prot
   expect(below).not.toEqual([]);
   expect(below.flatMap((id) => protocol.sentence(trace.event(id)) ?? [])).toEqual([]);
   const told = below.flatMap(
-    (id) => protocol.tell?.(trace.event(id), () => worldAt(run, trace.at(id)), scenario, trace.prefix(id + 1)) ?? [],
+    (id) =>
+      protocol.tell?.(
+        trace.event(id),
+        () => worldAt(run, trace.at(id)),
+        scenario,
+        trace.prefix(id + 1),
+        undefined,
+        occasionAt(run, id),
+      ) ?? [],
   );
   expect(told).toEqual([]);
   for (const figure of protocol.figures ?? []) {

@@ -6,7 +6,7 @@ import { toJson } from '../../src/core/scenario/to-json.ts';
 import { runToEnd, type Simulation, worldAt } from '../../src/core/sim/engine/simulation.ts';
 import { printTrace } from '../../src/core/sim/trace/trace-json.ts';
 import { load } from '../../src/protocols/loading.ts';
-import { decidedAt } from '../../src/story/moments/decision-telling.ts';
+import { occasionAt } from '../../src/story/moments/decision-telling.ts';
 import { moments } from '../../src/story/moments/moments.ts';
 
 export { isEnglishOnly } from '../../src/strings/language.ts';
@@ -64,7 +64,8 @@ function wordsOf(simulation: Simulation): readonly string[] {
           () => worldAt(simulation, event.at),
           scenario,
           trace.prefix(id + 1),
-          decidedAt(simulation, id),
+          occasionAt(simulation, id).decided,
+          occasionAt(simulation, id),
         );
     words.push(...(typeof told === 'object' ? [told.text, told.title] : [told]));
     seen.add(sort);

@@ -12,10 +12,11 @@ export { defineFlaw, defineFlaws } from './define/flaws.ts';
 export { readFields, readTexts, wholeNumber } from './define/initial.ts';
 export { type Cast, kind, stateIn, stateOf, statesIn } from './define/kind.ts';
 export { type EventsOf, message } from './define/messages.ts';
+export { type AtArrival, type AtEvent, type AtStep, narration } from './define/narration.ts';
 export { inReach, isCut, tellObstacles, withStatus } from './define/obstacles.ts';
 export { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, rangeOf } from './define/options.ts';
 export { allConnected, connectedBothWays } from './define/reach.ts';
-export type { FoundStep, Step, StepsOf } from './define/reader.ts';
+export type { FoundMessage, FoundStep, Step, StepsOf } from './define/reader.ts';
 export { reducer } from './define/reducer.ts';
 export { type ClientState, nextServer, retryingClient } from './define/retrying-client.ts';
 export { readRuns } from './define/runs.ts';
@@ -27,7 +28,15 @@ export { HELD } from './protocol/claims.ts';
 export type { EndedRun, Fact, LanePeriod, Role, RunSoFar, Tone } from './protocol/presentation.ts';
 export type { HonestMessage, Prompt } from './protocol/runtime.ts';
 export type { Flaw } from './protocol/syntax.ts';
-export type { Decided, FocusSpec, MessageQuery, OutcomeTelling, Telling } from './protocol/telling.ts';
+export type {
+  Decided,
+  Decision,
+  FocusSpec,
+  MessageQuery,
+  Occasion,
+  OutcomeTelling,
+  Telling,
+} from './protocol/telling.ts';
 export type { Job, Measure, Tally, Wait, Work } from './protocol/work.ts';
 export type { ProtocolDefinition } from './protocol.ts';
 export { draw, drawWithin, hash } from './randomness.ts';

@@ -1,4 +1,4 @@
-/** What a process has to decide by: a card for the message that arrives, an arrow, and a card for its own state. */
+/** What a process has to decide by: a card for the message that arrives, an arrow, and a card for its own state; or one card. */
 import { type Box, centreOf, type Point } from '../../core/base/geometry.ts';
 import type { Cells } from '../../core/sim/protocol/practice.ts';
 import { type Hue, hueNamedIn, hueOf, soft } from '../colors.ts';
@@ -36,8 +36,9 @@ const INDEX_FONT = { ...FONTS.subscript, size: 11 };
 const EMPTY = '–';
 
 export function drawGivenCards(cards: readonly GivenCard[], isSideBySide: boolean): Drawing {
-  const parts = cards.map((card, place) => drawCard(card, place === 0 ? 'accent' : 'epoch-0'));
+  const parts = cards.map((card, place) => drawCard(card, place === cards.length - 1 ? 'epoch-0' : 'accent'));
   const [first = 0, second = 0] = parts.map(({ height }) => height);
+  if (parts.length === 1) return { width: WIDTH, height: first, layers: parts.map(({ shapes }) => layer(shapes)) };
   const height = isSideBySide ? Math.max(first, second) : first + ARROW.between + second;
   const width = isSideBySide ? 2 * WIDTH + ARROW.beside : WIDTH;
   const places: readonly Point[] = isSideBySide

@@ -6,9 +6,10 @@ import { printValue, reasonOf } from '../../core/rules/print-rule.ts';
 import { versionOf } from '../../core/rules/rule.ts';
 import { isUnchanged } from '../../core/sim/changes/rule-changes.ts';
 import { type Decision, decisionsAt, originalResult } from '../../core/sim/engine/decisions.ts';
-import type { Simulation } from '../../core/sim/engine/simulation.ts';
+import { lastDeparture } from '../../core/sim/engine/departures.ts';
+import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
-import type { Decided, Telling } from '../../core/sim/protocol/telling.ts';
+import type { Occasion, Telling } from '../../core/sim/protocol/telling.ts';
 import { compare } from '../../core/sim/trace/causality.ts';
 import type { EventId, TraceEvent } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
@@ -16,9 +17,19 @@ import { takesLead } from './default-telling.ts';
 import { tellHandler } from './handler-telling.ts';
 import type { Moment } from './moment-type.ts';
 
-export function decidedAt(run: Simulation, event: EventId): Decided {
-  // A rule is recorded with the facts that it was called with.
-  return ({ definition }) => decisionsAt(run, event).findLast(({ rule }) => rule.id === definition.id) as never;
+export function occasionAt(run: Simulation, id: EventId): Occasion {
+  const event = run.trace.seen(id);
+  // The casts are safe, because a rule is recorded with the facts that it was called with.
+  return {
+    event,
+    who: event.process ?? '',
+    scenario: run.scenario,
+    past: run.trace.prefix(id + 1),
+    world: () => passingWorld(run, event.at),
+    decided: ({ definition }, at = id) =>
+      decisionsAt(run, at).findLast(({ rule }) => rule.id === definition.id) as never,
+    departed: ({ definition }, process) => lastDeparture(run, definition.id, id, process) as never,
+  };
 }
 
 /** The decision that a moment is about: the one that its sentence names, or one that the original rule makes otherwise. */
@@ -27,7 +38,8 @@ export function keyDecision(run: Simulation, { event, rule }: Pick<Moment, 'even
   const decisions = decisionsAt(run, event);
   return (
     decisions.findLast((one) => one.rule.id === rule?.definition.id) ??
-    decisions.find((one) => originalResult(one) !== undefined)
+    decisions.find(({ departs }) => departs) ??
+    (rule && lastDeparture(run, rule.definition.id, event))
   );
 }
 
@@ -95,7 +107,5 @@ function differenceText(decision: Decision): string {
 
 function differencesAt(run: Simulation, event: EventId): readonly Decision[] {
   const { rules } = run.scenario;
-  return rules
-    ? decisionsAt(run, event).filter((one) => one.rule.id in rules && originalResult(one) !== undefined)
-    : [];
+  return rules ? decisionsAt(run, event).filter((one) => one.rule.id in rules && one.departs) : [];
 }

@@ -3,7 +3,7 @@ import * as strings from '#strings/moments.ts';
 import { atOnce } from '../../core/base/at-once.ts';
 import type { Pieces } from '../../core/base/pieces.ts';
 import { abridged, asSentence, joined } from '../../core/base/words.ts';
-import { passingWorld, type Simulation } from '../../core/sim/engine/simulation.ts';
+import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Match } from '../../core/sim/protocol/claims.ts';
@@ -13,7 +13,7 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
 import { stagesOf, statedMatches, tellMatch, tellStage } from '../goal.ts';
 import { findingOf } from '../standing.ts';
-import { decidedAt, tellChangedHandler, tellDifference } from './decision-telling.ts';
+import { occasionAt, tellChangedHandler, tellDifference } from './decision-telling.ts';
 import { defaultTelling, defaultTitle } from './default-telling.ts';
 import { isSpareCopy, marksAt } from './fault-marks.ts';
 import { faultMoment } from './fault-moment.ts';
@@ -160,12 +160,12 @@ export function momentOfEvent(simulation: Simulation, event: EventId): Moment | 
 }
 
 function tell(simulation: Simulation, id: EventId): Moment | undefined {
-  const { trace, scenario, protocol } = simulation;
+  const { trace, protocol } = simulation;
   if (isTransportStep(trace, id)) return undefined;
-  const event = trace.seen(id);
-  const world = () => passingWorld(simulation, event.at);
+  const at = occasionAt(simulation, id);
+  const { event } = at;
   const told =
-    protocol.tell?.(event, world, scenario, trace.prefix(id + 1), decidedAt(simulation, id)) ??
+    protocol.tell?.(event, at.world, at.scenario, at.past, at.decided, at) ??
     tellChangedHandler(simulation, event) ??
     defaultTelling(simulation, event);
   if (told === undefined) return undefined;

@@ -17,11 +17,5 @@ export const noneSuspected = 'No suspicion from before a restart remains.';
 export const timeSuspected = 'The longest suspicion after a restart';
 export const mistakeCount = 'The number of false suspicions';
 export const mistakeTime = 'The total length of false suspicions';
-export const noticedBy = (names: readonly string[], time: string) =>
-  `The crash is noticed by ${list(names)} within ${time}.`;
-export const backUnnoticed = (subject: string) => `${subject} is back before its crash is noticed.`;
-export const noLongSilence = 'It causes no silence that leads to a false suspicion.';
 export const awaitsSignOfLife = (observer: string, names: readonly string[]) =>
   `${observer} suspects ${list(names)} and waits for a sign of life.`;
-export const detectorIsDown = (process: string) => `${process} is the detector: while it is down, it suspects nobody.`;
-export const noDiskNeeded = 'Suspicions are not kept on disk.';

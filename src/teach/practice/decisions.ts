@@ -15,7 +15,7 @@ import { withNames } from '../../story/names.ts';
 import type { Case, Source } from './case.ts';
 import { isReadable, letteredEvents, pastOf } from './lettered-events.ts';
 import type { Card, Form, Mistake, Picture, Posed } from './question.ts';
-import { decidesOtherwise, reasonsFrom, type UsualMistake, usualMistakes, wordsOf } from './usual-mistakes.ts';
+import { decidesOtherwise, listed, reasonsFrom, type UsualMistake, usualMistakes, wordsOf } from './usual-mistakes.ts';
 import { type Step, watch } from './watch.ts';
 
 /** A step with only the uses of the question's rules. */
@@ -74,6 +74,8 @@ function withOwnUses(found: Found): Found {
 function isAskable(found: Found): boolean {
   const { trace, first, end, uses, kind, protocol } = found;
   if (uses.length === 0 || !['receive', 'timer'].includes(trace.kind(first))) return false;
+  // The facts of two uses do not fit on one card.
+  if (kind.knows === undefined && uses.length > 1) return false;
   if (trace.at(first - 1) === trace.at(first) || kind.where?.(outcomeOf(found)) === false) return false;
   return protocol.logicalClock === undefined || isReadable(trace, pastOf(trace, end - 1));
 }
@@ -157,9 +159,17 @@ function cardsOf(found: Found): readonly Card[] {
       value: value instanceof Object && 'cells' in value ? value : withNames(found, wordsOf(value)),
     })),
   });
+  if (kind.knows === undefined) return [card(process, factsByMeaning(found))];
   const own = card(process, kind.knows(outcome));
   if (event.kind === 'receive') return [card(strings.from(event.type, event.from), kind.carries?.(outcome)), own];
   return found.protocol.logicalClock ? [own] : [card(strings.timeout), own];
+}
+
+function factsByMeaning({ protocol, uses }: Found): Given {
+  const { rule, facts } = present(uses[0], 'use of a rule');
+  return Object.fromEntries(
+    listed(protocol, rule).facts.map(({ name, type, meaning }) => [meaning, wordsOf(facts[name], type)]),
+  );
 }
 
 function formOf({ kind, protocol, scenario }: Found): Form {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { atOnce } from '../../../src/core/base/at-once.ts';
+import { versionOf } from '../../../src/core/rules/rule.ts';
 import { printText } from '../../../src/core/scenario/print.ts';
 import { parseText } from '../../../src/core/scenario/text.ts';
 import { decisionsAt } from '../../../src/core/sim/engine/decisions.ts';
@@ -9,6 +10,7 @@ import { loaded } from '../../../src/protocols/loading.ts';
 import { partsOf, readAnswer } from '../../../src/teach/practice/answers.ts';
 import { drawQuestion } from '../../../src/teach/practice/draw.ts';
 import { loadPractice, practiceTopics } from '../../../src/teach/practice/topics.ts';
+import { wordsOf } from '../../../src/teach/practice/usual-mistakes.ts';
 import { protocols } from '../../support/tested-protocols.ts';
 import { textbookAnswer } from './textbook.ts';
 
@@ -24,7 +26,7 @@ it('every protocol with rules has practice', () => {
   expect(practiceTopics).toEqual(
     expect.arrayContaining(protocols.filter(({ listing }) => listing).map(({ id }) => id)),
   );
-  expect(kinds.length).toBeGreaterThan(10);
+  expect(kinds.length).toBeGreaterThanOrEqual(topics.length);
 });
 
 /** The events that a path along the drawn lanes and arrows leads from, with the event itself. */
@@ -67,8 +69,25 @@ function judge(operations) {
   return orders.some((order) => keeps(order, (a, b) => a.client === b.client)) ? 'sequential' : 'neither';
 }
 
+const READERS = {
+  condition: (words) => words === 'yes',
+  number: Number,
+  time: (words) => Math.round(Number.parseFloat(words) * 1000),
+  list: JSON.parse,
+  ballot: (words) => ({ round: Number.parseInt(words, 10), process: words.replace(/^\d+\./, '') }),
+};
+
+/** A student who has learnt the rule, and reads its facts off the card. */
+function byTheRule(rule, { cards: [{ rows }] }): string {
+  const read = ({ type }, words) => (words === 'none' ? null : (READERS[type] ?? String)(words));
+  expect(new Set(rows.map(({ label }) => label)).size).toBe(rule.facts.length);
+  const facts = Object.fromEntries(rule.facts.map((fact, place) => [fact.name, read(fact, rows[place].value)]));
+  return wordsOf(versionOf(rule).evaluate(facts), rule.gives);
+}
+
 /** From what is drawn alone. */
-function solve(question): string {
+function solve(question, { rules: [rule] = [], knows }): string {
+  if (rule && knows === undefined) return byTheRule(rule.definition, question);
   const { picture, kind, protocol } = question;
   if (kind === 'history') return judge(picture.operations);
   const { events } = picture;
@@ -102,7 +121,7 @@ describe.each(kinds)('$name', ({ protocol, kind }) => {
 
   it('can be answered from its picture, and the key is that answer', () => {
     for (const question of questions()) {
-      expect(solve(question), question.id).toBe(question.answer);
+      expect(solve(question, kind), question.id).toBe(question.answer);
       expect(readAnswer(question.form, partsOf(question.form, question.answer))).toEqual({
         ok: true,
         value: question.answer,

@@ -35,6 +35,19 @@ export interface FoundStep<Detail> {
   readonly detail: Detail;
 }
 
+export interface FoundMessage<Payload> {
+  /** The event that sent it. */
+  readonly send: EventId;
+  /** When it was sent, or for a search of arrivals when it arrived. */
+  readonly at: TrueTime;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly payload: Payload;
+}
+
+/** A search for something recent reads at most so many events, so that its cost does not grow with the run. */
+export const MAX_LOOK_BACK = 4_000;
+
 /** Restricts a search of the trace. The default is the whole trace. */
 interface StepFilter {
   readonly events?: number;
@@ -52,15 +65,33 @@ function idsIn(
   name: string,
   trace: Trace,
   { events = trace.length, process, since = 0, latest = Infinity }: StepFilter,
+  fits?: (id: EventId) => boolean,
 ): EventId[] {
   const found: EventId[] = [];
   for (let end = Math.min(events, trace.length); end > 0; end -= BLOCK) {
     for (const id of trace.steps(name, Math.max(0, end - BLOCK), end).reverse()) {
       if (isTransportStep(trace, id) || (process !== undefined && trace.lanes[trace.lane(id)] !== process)) continue;
+      if (fits?.(id) === false) continue;
       if (found.push(id) === latest || trace.at(id) < since) return found.reverse();
     }
   }
   return found.reverse();
+}
+
+function lastMessage<Payload>(
+  kind: 'send' | 'receive',
+  type: string,
+  trace: Trace,
+  where: (message: FoundMessage<Payload>) => boolean = () => true,
+): FoundMessage<Payload> | undefined {
+  for (let id = trace.length - 1; id >= Math.max(0, trace.length - MAX_LOOK_BACK); id -= 1) {
+    if (trace.kind(id) !== kind || trace.word(id) !== type) continue;
+    const send = kind === 'send' ? id : trace.cause(id);
+    const ends = { from: trace.lanes[trace.from(id)] ?? '', to: trace.lanes[trace.to(id)] ?? '' };
+    const found = { send, at: trace.at(id), ...ends, payload: trace.extra(id) as Payload };
+    if (where(found)) return found;
+  }
+  return undefined;
 }
 
 /** Excludes transport steps, which may have the same names. */
@@ -73,7 +104,33 @@ export function isProtocolStep(event: TraceEvent): event is TraceEvent & { reado
  * wrote the trace from the same tables.
  */
 export function readerOf<Messages extends MessageSpecs, Steps extends StepSpecs>(messages: Messages, steps: Steps) {
+  const foundStep = <Name extends keyof Steps>(trace: Trace, id: EventId): FoundStep<DetailOf<Steps[Name]>> => ({
+    id,
+    at: trace.at(id),
+    process: trace.lanes[trace.lane(id)] ?? '',
+    detail: trace.extra(id) as DetailOf<Steps[Name]>,
+  });
+  const latest =
+    (kind: 'send' | 'receive') =>
+    <Type extends keyof Messages & string>(
+      type: Type,
+      trace: Trace,
+      where?: (message: FoundMessage<PayloadOf<Messages[Type]>>) => boolean,
+    ) =>
+      lastMessage(kind, type, trace, where);
   return {
+    /** The latest recent message of this type that fits. Finding none does not prove that there was none. */
+    lastSent: latest('send'),
+    lastReceived: latest('receive'),
+    /** The latest step with this name that fits, of any age. */
+    lastStep: <Name extends keyof Steps & string>(
+      name: Name,
+      trace: Trace,
+      where: (step: FoundStep<DetailOf<Steps[Name]>>) => boolean = () => true,
+    ): FoundStep<DetailOf<Steps[Name]>> | undefined => {
+      const [id] = idsIn(name, trace, { latest: 1 }, (one) => where(foundStep<Name>(trace, one)));
+      return id === undefined ? undefined : foundStep<Name>(trace, id);
+    },
     /** Takes a message in flight, or a `send` or `receive` event. */
     messageOf: (carrier: { readonly type: string; readonly payload: Json }): MessagesOf<Messages> | undefined =>
       Object.hasOwn(messages, carrier.type) ? (carrier as MessagesOf<Messages>) : undefined,
@@ -98,13 +155,7 @@ export function readerOf<Messages extends MessageSpecs, Steps extends StepSpecs>
       name: Name,
       trace: Trace,
       filter: StepFilter = {},
-    ): FoundStep<DetailOf<Steps[Name]>>[] =>
-      idsIn(name, trace, filter).map((id) => ({
-        id,
-        at: trace.at(id),
-        process: trace.lanes[trace.lane(id)] ?? '',
-        detail: trace.extra(id) as DetailOf<Steps[Name]>,
-      })),
+    ): FoundStep<DetailOf<Steps[Name]>>[] => idsIn(name, trace, filter).map((id) => foundStep<Name>(trace, id)),
     /** The payload, if the event sends or receives a message of this type. */
     payloadAt: <Type extends keyof Messages & string>(
       type: Type,

@@ -3,18 +3,15 @@
 import type { Value } from '../../language/expression.ts';
 import { rulesOf } from '../../rules/listing.ts';
 import { type RuleUse, usesIn, versionOf } from '../../rules/rule.ts';
-import type { ProcessId, Scenario } from '../scenario.ts';
+import type { Decision } from '../protocol/telling.ts';
+import type { Scenario } from '../scenario.ts';
 import type { EventId } from '../trace/trace-event.ts';
 import { isSame } from './difference.ts';
 import { replayBefore, type Simulation } from './simulation.ts';
 import type { SimulationState } from './simulation-state.ts';
 import { step } from './step.ts';
 
-export interface Decision extends RuleUse {
-  readonly process: ProcessId;
-  /** The first event of its step at that process, such as the arrival of a message. */
-  readonly event: EventId;
-}
+export type { Decision };
 
 /** The step that was replayed last. Its events are those from `first` to the end of `state`. */
 interface Replay {
@@ -59,7 +56,9 @@ function decisionsOf(
     const rule = listed.find(({ id, source }) => id === use.rule.id && source === use.rule.source);
     // A guard and its action may ask the same question.
     const isRepeated = uses.slice(0, place).some((one) => one.rule === use.rule && isSame(one.facts, use.facts));
-    return rule === undefined || isRepeated ? [] : [{ ...use, rule, process, event }];
+    return rule === undefined || isRepeated
+      ? []
+      : [{ ...use, rule, process, event, departs: originalResult(use) !== undefined }];
   });
 }
 

@@ -44,8 +44,8 @@ export interface DecisionKind<State = unknown, Event = unknown> extends Kind {
   readonly takes?: Readonly<Record<string, string>> | 'number' | 'time' | 'list';
   /** Whether the question fits this step. */
   where?(step: Situation<State, Event>): boolean;
-  /** The process's state, as far as the answer depends on it. */
-  knows(step: Situation<State, Event>): Given;
+  /** The process's state, as far as the answer depends on it. Defaults to the facts of the one rule, by their meanings. */
+  knows?(step: Situation<State, Event>): Given;
   /** The same of the message. */
   carries?(step: Situation<State, Event>): Given;
   /** Where a process counts messages: the senders so far. A second message from one of them is a trap. */

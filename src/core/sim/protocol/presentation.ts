@@ -10,7 +10,7 @@ import type { EarlierWrite, EventId, Operation, TraceEvent } from '../trace/trac
 import type { World } from '../world.ts';
 import type { Match, Verdict } from './claims.ts';
 import type { Scene } from './scene.ts';
-import type { Decided, OutcomeTelling, Telling } from './telling.ts';
+import type { Decided, Occasion, OutcomeTelling, Telling } from './telling.ts';
 import type { Measure, Wait, Work } from './work.ts';
 
 /** Names, drawings and sentences. None of these affects the trace. */
@@ -88,6 +88,7 @@ export interface ProtocolPresentation {
     scenario: Scenario,
     past: Trace,
     decided: Decided,
+    at: Occasion,
   ): Telling | string | undefined;
   /** For a recording: the times of its moments, ascending. However long it is, it then has one chapter. */
   momentTimes?(): readonly TrueTime[];

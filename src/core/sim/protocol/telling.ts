@@ -1,8 +1,11 @@
 /** How a protocol tells its runs: a sentence for an event, the messages behind it, and the outcome (docs/moments.md). */
 
-import type { Rule, RuleUse } from '../../rules/rule.ts';
-import type { Fault, ProcessId, TrueTime } from '../scenario.ts';
-import type { EventId } from '../trace/trace-event.ts';
+import type { Value } from '../../language/expression.ts';
+import type { Facts, Rule, RuleUse } from '../../rules/rule.ts';
+import type { Fault, ProcessId, Scenario, TrueTime } from '../scenario.ts';
+import type { Trace } from '../trace/trace.ts';
+import type { EventId, TraceEvent } from '../trace/trace-event.ts';
+import type { World } from '../world.ts';
 
 /**
  * - `detail`: shown when the playhead stands there, but Next does not stop for it.
@@ -24,7 +27,7 @@ export interface Sentence {
 }
 
 export interface Telling extends Sentence {
-  /** The rule that the sentence rests on. The picture shows its deciding comparison. */
+  /** The rule that the sentence rests on. The picture shows its deciding comparison in this step, or else its last departure. */
   readonly rule?: Rule | undefined;
   /** Defaults to `turn`. */
   readonly weight?: Weight | undefined;
@@ -34,8 +37,32 @@ export interface Telling extends Sentence {
   readonly covers?: ((fault: Fault) => boolean) | undefined;
 }
 
-/** How a rule last decided in the step of the event that is told; undefined if it was not asked. It replays the step. */
-export type Decided = <Given, Result>(rule: Rule<Given, Result>) => RuleUse<Given, Result> | undefined;
+/** A rule with its facts and its result, at an event. */
+export interface Decision<Given = Facts, Result = Value> extends RuleUse<Given, Result> {
+  readonly process: ProcessId;
+  /** The first event of its step at that process, such as the arrival of a message. */
+  readonly event: EventId;
+  /** The original rule would give another result. */
+  readonly departs: boolean;
+}
+
+export type Decided = Occasion['decided'];
+
+/** An event to tell, with the evidence that a sentence may rest on. The functions replay, so call them late. */
+export interface Occasion {
+  readonly event: TraceEvent;
+  /** The event's process; empty for an event without one, such as a fault. */
+  readonly who: ProcessId;
+  readonly scenario: Scenario;
+  /** It ends with the event. */
+  readonly past: Trace;
+  /** Just after the event's instant. */
+  world(): World;
+  /** How the rule last decided in this step, or in that of an earlier event; undefined if it was not asked there. */
+  decided<Given, Result>(rule: Rule<Given, Result>, event?: EventId): Decision<Given, Result> | undefined;
+  /** The latest recent decision, at any process or at this one, that a flaw has turned. This step's count too. */
+  departed<Given, Result>(rule: Rule<Given, Result>, process?: ProcessId): Decision<Given, Result> | undefined;
+}
 
 /** The end of a run in the user's terms. It must be true of every run, so compute it from the state. */
 export interface OutcomeTelling extends Sentence {

@@ -4,7 +4,7 @@
  */
 import { type EventsOf, message, vocabularyOf } from '../../../core/sim/define.ts';
 
-type Ping = { readonly round: number };
+export type Ping = { readonly round: number };
 
 export const messages = {
   Ping: message<Ping>({ tone: 'seeking', caption: ({ round }) => `ping ${round}` }),
@@ -19,4 +19,4 @@ export type PingEvent = EventsOf<typeof messages>;
 export const steps = {};
 
 /** Here are also `step`, to record one, and `stepOf` and `stepsIn`, to read the trace. */
-export const { send, messageOf } = vocabularyOf(messages, steps);
+export const { send } = vocabularyOf(messages, steps);

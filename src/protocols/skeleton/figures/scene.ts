@@ -2,7 +2,7 @@
 
 import { stateOf, type World } from '../../../core/sim/define.ts';
 import { cardsOf, type Scene } from '../../../draw/scene/parts.ts';
-import { pinger } from '../algorithm/machine.ts';
+import { keepsCount, pinger } from '../algorithm/pinger.ts';
 
 export function scene(world: World): Scene {
   return {
@@ -13,7 +13,7 @@ export function scene(world: World): Scene {
       const waits = status === 'up' && snapshot.value === 'waiting';
       return {
         rows: [
-          { label: 'pings sent', value: state.round, stable: !state.forgetsCount },
+          { label: 'pings sent', value: state.round, stable: keepsCount(state) },
           { label: 'answered', value: state.answered },
         ],
         // What follows from the state. Ids are shown as names.

@@ -14,7 +14,7 @@ import {
   type Work,
   type World,
 } from '../../../core/sim/define.ts';
-import { pinger } from '../algorithm/machine.ts';
+import { pinger } from '../algorithm/pinger.ts';
 
 export function pongsIn(trace: Trace): readonly EventId[] {
   return eventsOfKind(trace, 'receive').filter((id) => trace.word(id) === 'Pong');

@@ -1,0 +1,14 @@
+/** Practice questions. A setting is a short scenario in which each answer is frequent. */
+import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { pongCounts } from './algorithm/pinger.ts';
+
+export const kinds: readonly QuestionKind[] = [
+  decision({
+    id: 'pong',
+    title: 'Counting a pong',
+    settings: [{ text: 'skeleton duration=1s\nnetwork delay=10..90ms' }],
+    rules: [pongCounts],
+    asks: (node) => `Does this pong end the round of ${node}?`,
+    why: 'A pong of an earlier round does not show that the last ping has arrived.',
+  }),
+];
