@@ -152,7 +152,8 @@ describe('the layers', () => {
     const trespassing = imports.filter(({ path, of }) => {
       const target = targetOf(path, of);
       if (target === undefined || !target.startsWith('protocols/')) return false;
-      const [, folder, file] = target.split('/');
+      const [, folder, ...inside] = target.split('/');
+      const file = inside.at(-1);
       // Lessons and failures are collected from the folders of all protocols.
       if (file === undefined || folder === '*' || path.startsWith(`protocols/${folder}/`)) return false;
       const own = /^protocols\/([^/]+)\//.exec(path)?.[1];

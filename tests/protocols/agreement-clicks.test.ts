@@ -42,7 +42,7 @@ it.each([
     'a failover without clients',
     'raft seed=42 duration=2s\n@1s crash S4',
     'fine',
-    /S4 is down and does not send “heartbeat”.*enough to elect a leader.*instead of S4/,
+    /S4 is down and does not send “heartbeat”.*S3 timed out.*instead of S4/,
     null,
   ],
   [
@@ -231,7 +231,7 @@ model timing=synchronous process=arbitrary
     'a message that a learner misses',
     clicked('consensus/invent-value', '@161.182ms drop A1-L1.1'),
     'broken',
-    /learner has no vote/,
+    /“accepted Proposer 1’s guess[^”]*” from Acceptor 1 to Learner/,
     /ballot needs/,
   ],
   [

@@ -18,7 +18,8 @@ ntp/four-timestamps | @2.13s pause S1 | allowed | No reply came from Host 1 in t
 ntp/four-timestamps | @1.064s..2.459s pause S1 | allowed | The pause of Host 1 made the request look slow | sets it to 184
 ntp/four-timestamps | @2s skew S1 by=1s | allowed | The clock of Host 1 was 1.00 s ahead
 ntp/false-server | @0.5s crash S1 | fine | 2 of 3 servers replied, and they agree
-drift-skew/quartz | @1s isolate S1 | fine | No server sets its clock by a message
+drift-skew/quartz | @1s crash S3 | fine | The timers of Server 1 now take 99.7 % of their set time
+drift-skew/quartz | @1s isolate S1 | fine | The number of messages received is 21 instead of 58
 monotonic/both-drift | @0.3s..0.9s pause S2 | fine | took 700 ms, which is longer than its timeout
 truetime/commit-wait | @520ms crash S1 | allowed | forgets x=1
 truetime/commit-wait | @520ms..800ms pause S1 | fine | y=1 was stamped after x=1 and has the higher

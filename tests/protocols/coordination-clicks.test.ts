@@ -75,7 +75,7 @@ it.each([
   ['lease/holder-dies', '', 'slower', /does not send “renew lease”.*ends its lease.*Client 2 writes with token 2/],
   ['mutex/second-token', '@0s duplicate S3-S1.1', 'absorbed', /goes wrong without it too.*not judged broken/],
   ['fencing/never-expires', '@2.067s cut K1->S2', 'absorbed', /goes wrong without it too.*not judged broken/],
-  ['lease/store-leader-dies', '', 'absorbed', /2 of the store’s 3 members/],
+  ['lease/store-leader-dies', '', 'absorbed', /Lease store 3 is elected leader of the store/],
   ['isolation/side-by-side', '@288ms wipe S1', 'harm', /disk is lost/],
   ['saga/no-compensation', '@900ms wipe S1', 'harm', /disk is lost/],
   ['dns/change-seen-late', '@1.5s wipe auth', 'harm', /does not exist.*disk is lost instead of kept\.$/],

@@ -12,7 +12,7 @@ function storyOf(path: string, lines: string) {
 it.each([
   ['links/reliable', '@1s cut S1-S2', 'allowed', 'has received no item since'],
   ['links/reliable', '@500ms..700ms crash S1', 'allowed', 'loses what its sender forgets'],
-  ['links/forger-refused', '@600ms crash S3', 'fine', 'hits only Outsider'],
+  ['links/forger-refused', '@600ms crash S3', 'fine', 'Outsider is down and does not send “stray item”'],
   ['process-models/crash-recovery', '@2.359s..2.568s crash S1', 'fine', 'its disk still says 37'],
   ['process-models/crash-recovery', '@2s wipe S2', 'allowed', 'used old request numbers again'],
   ['timing-models/synchronous', '@1s crash S1', 'allowed', 'No failure detector is running'],
@@ -24,7 +24,7 @@ it.each([
   ['tcp-reliability/clean', '@40ms crash S1', 'allowed', 'Receiver waits for byte'],
   ['tcp-connection/handshake', '@170ms isolate S2', 'allowed', 'not closed at Client and Server'],
   ['tcp-congestion/saw-tooth', '@131ms wipe S2', 'allowed', 'has aborted its connection'],
-  ['udp-game/udp', '@1s crash P2', 'fine', 'does not wait for any player'],
+  ['udp-game/udp', '@1s crash P2', 'fine', 'Each running player gets new pictures'],
   ['udp-game/udp', '@1s wipe S1', 'allowed', 'counts from 1 again'],
   ['head-of-line-blocking/no-loss', '@400ms..450ms crash S1', 'allowed', 'forgotten the connection'],
   ['head-of-line-blocking/no-loss', '@30ms C1 read page', 'fine', 'resources are complete'],

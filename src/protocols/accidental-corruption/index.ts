@@ -1,8 +1,9 @@
 /** Accidental corruption: a checksum, a range check and a majority of time servers, against accidents and not against malice. */
 
 import { timeText } from '../../core/base/words.ts';
-import { defineFlaws, defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { behaviours, lie } from './algorithm/lies.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { timeProcess } from './algorithm/process.ts';
@@ -54,14 +55,7 @@ export const accidentalCorruption = defineProtocol({
   lie,
   always: [validTime],
   sometimes: [rejected, outvoted],
-  flaws: defineFlaws([
-    {
-      id: 'trust-the-first-server',
-      title: 'Trust the first server',
-      rule: 'A time is accepted only when a majority of the servers agrees on it.',
-      source: 'Marzullo 1984',
-      breaks: ['valid-time'],
-    },
-  ]),
+  listing,
+  flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -25,7 +25,7 @@ export function outageJobs(
     ...steps.flatMap((name) => trace.steps(name)),
   ].sort((a, b) => a - b);
   const stopped = new Set<ProcessId | undefined>();
-  const details = new Map<string, unknown>();
+  const details = new Map<string, Readonly<Record<string, Json>>>();
   const cuts: number[] = [];
   const isOpen = (from: ProcessId, to: ProcessId) => !cuts[lanes.indexOf(from) * lanes.length + lanes.indexOf(to)];
   const jobs: Job[] = [];
@@ -45,7 +45,7 @@ export function outageJobs(
     const serves = isServing({
       running,
       reach: (from) => running.filter((to) => to === from || (isOpen(from, to) && isOpen(to, from))),
-      latest: (who, step) => Object(details.get(who + step)),
+      latest: (who, step) => details.get(who + step) ?? {},
     });
     if (serves && open) jobs.push({ ...open, status: 'done', until: at });
     open = serves ? undefined : (open ?? { process, id: String(at), from: at, status: 'waiting' });

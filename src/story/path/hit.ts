@@ -57,7 +57,7 @@ export function hitOf(search: Search): Hit | undefined {
       return ofStop(search, fault.process);
     case 'drift':
       return {
-        text: strings.timersTake(fault.process, String(Math.round(100 / (1 + fault.ppm / 1_000_000)))),
+        text: strings.timersTake(fault.process, timerPercent(fault.ppm)),
         events: [],
         isOnWay: true,
       };
@@ -276,4 +276,10 @@ function firstAlike(run: Simulation, events: readonly EventId[], event: EventId 
   const sendOf = (id: EventId) => (trace.kind(id) === 'send' ? id : trace.cause(id));
   if (event === undefined || !isRoutine(run, sendOf(event))) return event;
   return events.find((id) => shapeOf(trace, sendOf(id)) === shapeOf(trace, sendOf(event)));
+}
+
+/** With as many decimals as it takes to differ from 100. */
+function timerPercent(ppm: number): string {
+  const percent = 100 / (1 + ppm / 1_000_000);
+  return percent.toFixed([0, 1, 2, 3, 4].find((decimals) => Number(percent.toFixed(decimals)) !== 100) ?? 0);
 }

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { agree } from '../../../src/protocols/accidental-corruption/algorithm/agree.ts';
+import { isMajority } from '../../../src/protocols/accidental-corruption/algorithm/process.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims, steps } from '../../support/run-queries.ts';
 
@@ -46,7 +47,8 @@ it('agreement needs more than half of those asked', () => {
     { server: 'B', low: 4, high: 12 },
   ];
   const far = { server: 'C', low: 50, high: 60 };
-  expect(agree([...near, far], 3)).toEqual({ offset: 7, bound: 10, agreeing: ['A', 'B'] });
-  expect(agree([...near, far], 4)).toBeUndefined();
-  expect(agree([], 3)).toBeUndefined();
+  expect(agree([...near, far])).toEqual({ offset: 7, bound: 10, agreeing: ['A', 'B'] });
+  const isEnough = (asked) => isMajority({ offers: [...near, far], servers: Array(asked), rules: {} }, { agreeing: 2 });
+  expect([isEnough(3), isEnough(4)]).toEqual([true, false]);
+  expect(agree([])).toBeUndefined();
 });

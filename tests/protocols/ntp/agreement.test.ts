@@ -1,13 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { agreementOf, intervalOf } from '../../../src/protocols/ntp/algorithm/agreement.ts';
+import { intervalOf } from '../../../src/protocols/ntp/algorithm/agreement.ts';
 import type { Exchange } from '../../../src/protocols/ntp/algorithm/messages.ts';
-import { slewTime } from '../../../src/protocols/ntp/algorithm/state.ts';
+import { agreementIn, slewTime } from '../../../src/protocols/ntp/algorithm/state.ts';
 
 const exchange = (server: string, offset: number, delay: number): Exchange => ({
   ...{ server, offset, delay },
   ...{ t1: 0, t2: 0, t3: 0, t4: 0 },
 });
+
+const agreementOf = (exchanges, asked) => agreementIn({ exchanges, servers: Array(asked), rules: {} });
 
 describe('agreement', () => {
   it("is Marzullo's: 8–12, 11–13 and 14–15 agree on 11–12, two of three", () => {

@@ -1,4 +1,4 @@
-/** What most servers agree on: the stretch of time that more than half of the answers allow (Marzullo 1984). */
+/** What most servers agree on: the stretch of time that most answers allow (Marzullo 1984). */
 import { type Interval, mostShared } from '../../common/marzullo.ts';
 
 /** What one answer allows: how far the server's time of day is ahead of the asker's monotonic clock, µs. */
@@ -11,9 +11,9 @@ export interface Agreement {
   readonly agreeing: readonly string[];
 }
 
-/** undefined: no point lies in the answers of more than half of `asked` servers. */
-export function agree(offers: readonly Offer[], asked: number): Agreement | undefined {
-  const shared = mostShared(offers, asked);
+/** The largest group of answers that agree; undefined if there is no answer. */
+export function agree(offers: readonly Offer[]): Agreement | undefined {
+  const shared = mostShared(offers);
   if (shared === undefined) return undefined;
   const bound = Math.max(...shared.sharing.map(({ low, high }) => high - low));
   return { offset: shared.middle, bound, agreeing: shared.sharing.map(({ server }) => server) };

@@ -6,6 +6,9 @@ import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
 /** The server's time of day, µs. */
 export type Time = { readonly round: number; readonly time: number; readonly checksum: string };
 export type Reason = 'checksum' | 'range';
+export type Rejected = { readonly server: ProcessId; readonly reason: Reason; readonly time: number };
+/** `bound`: how far from true time it can be, µs. */
+export type Accepted = { readonly time: number; readonly bound: number; readonly servers: readonly ProcessId[] };
 
 export const messages = {
   TimeRequest: message<{ readonly round: number }>({ tone: 'seeking', caption: () => 'time?' }),
@@ -13,20 +16,14 @@ export const messages = {
 };
 
 export const steps = {
-  reject: (
-    who: ProcessId,
-    { server, reason }: { readonly server: ProcessId; readonly reason: Reason; readonly time: number },
-  ) =>
+  reject: (who: ProcessId, { server, reason }: Rejected) =>
     `${who} rejects the answer of ${server}: ${reason === 'checksum' ? 'its checksum is wrong' : 'its time is out of range'}`,
   outvote: (who: ProcessId, { server }: { readonly server: ProcessId }) =>
     `${who} ignores ${server}: the majority says otherwise`,
   undecided: (who: ProcessId, { answers }: { readonly answers: number }) =>
     `${who} has ${answers} valid answers, but no majority agrees`,
-  /** `bound`: how far from true time it can be, µs. */
-  accept: (
-    who: ProcessId,
-    { time, servers }: { readonly time: number; readonly bound: number; readonly servers: readonly ProcessId[] },
-  ) => `${who} accepts ${timeText(time)}, as ${listOf(servers)} say`,
+  accept: (who: ProcessId, { time, servers }: Accepted) =>
+    `${who} accepts ${timeText(time)}, as ${listOf(servers)} say`,
 };
 
 export type TimeEvent = (EventsOf<typeof messages> | { readonly type: 'interval' | 'timeout' }) & WithReading;

@@ -1,5 +1,5 @@
 /** The first process asks all others for the time and believes what survives three tests: checksum, range, majority. */
-import { type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { agree, type Offer } from './agree.ts';
 import { checksumOf, type Of, type Reason, send, step, type TimeEvent } from './messages.ts';
 import type { TimeInput } from './options.ts';
@@ -7,11 +7,9 @@ import type { TimeInput } from './options.ts';
 /** Rounds between two restarts at most. */
 const ROUNDS = 1_000_000;
 
-export interface TimeState {
+export interface TimeState extends Pick<TimeInput, 'options' | 'rules'> {
   /** Whom it asks; nobody: it is a server itself. */
   readonly servers: readonly ProcessId[];
-  readonly options: TimeInput['options'];
-  readonly trustsFirst: boolean;
   readonly round: number;
   readonly isCollecting: boolean;
   /** Monotonic reading at the beginning of the round. */
@@ -25,12 +23,12 @@ type Next = Reaction<TimeState>;
 
 export const timeProcess = reducer<TimeState, TimeEvent>({
   id: 'accidental-corruption',
-  create: ({ id, processes, options, flaws, incarnation }: TimeInput) => {
+  create: ({ id, processes, options, rules, incarnation }: TimeInput) => {
     const [asker, ...servers] = processes;
     return {
       servers: id === asker ? servers : [],
       options,
-      trustsFirst: flaws.includes('trust-the-first-server'),
+      rules,
       round: incarnation * ROUNDS,
       isCollecting: false,
       askedAt: 0,
@@ -43,6 +41,17 @@ export const timeProcess = reducer<TimeState, TimeEvent>({
     id === asker ? [startTimer('interval', state.options.interval)] : [],
   ],
   on: { interval: askAll, timeout: decide, TimeRequest: tellTime, Time: check },
+});
+
+const rule = rulesOver(({ rules }: TimeState) => rules, {
+  checksum: ['text', 'the checksum in the answer'],
+  computed: ['text', 'the checksum that the client computes from the answer'],
+  time: ['time', 'the time in the answer'],
+  clock: ['time', 'the client’s own clock'],
+  plausible: ['time', 'the plausible range', ({ options }) => options.plausible],
+  agreeing: ['number', 'the servers in the largest group that agrees'],
+  answers: ['number', 'the valid answers', ({ offers }) => offers.length],
+  servers: ['number', 'the servers that were asked', ({ servers }) => servers.length],
 });
 
 function askAll(state: TimeState, { reading }: TimeEvent): Next {
@@ -59,28 +68,56 @@ function tellTime(state: TimeState, { from, payload: { round }, reading }: Of<'T
   return [state, [send(from, 'Time', { round, time, checksum: checksumOf(round, time) })]];
 }
 
-/** The first two tests: is it what was sent, and can it be a time at all? */
+export const isIntact = rule('intact', {
+  says: 'The checksum matches.',
+  source: 'Kleppmann, chapter 8',
+  facts: ['checksum', 'computed'],
+  is: 'checksum = computed',
+});
+
+export const isPlausible = rule('plausible', {
+  says: 'The time is near its own.',
+  source: 'Kleppmann, chapter 8',
+  facts: ['time', 'clock', 'plausible'],
+  is: 'abs(time - clock) <= plausible',
+});
+
 function check(state: TimeState, { from, payload, reading }: Of<'Time'>): Next {
   const { round, time, checksum } = payload;
   const isLate = !state.isCollecting || round !== state.round;
   if (isLate || state.offers.some(({ server }) => server === from)) return [state, []];
   const reject = (reason: Reason): Next => [state, [step('reject', { server: from, reason, time })]];
-  if (checksum !== checksumOf(round, time)) return reject('checksum');
-  if (Math.abs(time - reading.wall) > state.options.plausible) return reject('range');
+  if (!isIntact(state, { checksum, computed: checksumOf(round, time) })) return reject('checksum');
+  if (!isPlausible(state, { time, clock: reading.wall })) return reject('range');
   // The server read its clock at some moment since the request was sent.
   const offer = { server: from, low: time - reading.monotonic, high: time - state.askedAt };
   return [{ ...state, offers: [...state.offers, offer] }, []];
 }
 
-/** The third test: a majority of the servers that were asked. */
+export const comparesAnswers = rule('compares-answers', {
+  says: 'It compares all valid answers. Otherwise it takes the first.',
+  source: 'Marzullo 1984',
+  is: 'true',
+});
+
+export const isMajority = rule('majority', {
+  says: 'More than half of the servers agree.',
+  source: 'Marzullo 1984',
+  facts: ['agreeing', 'answers', 'servers'],
+  is: 'agreeing > servers / 2',
+});
+
 function decide(before: TimeState, { reading }: TimeEvent): Next {
-  const { offers, servers, trustsFirst, options } = before;
+  const { offers, options } = before;
   const state = { ...before, isCollecting: false };
   const rest = startTimer('interval', options.interval);
-  const agreed = trustsFirst ? agree(offers.slice(0, 1), 1) : agree(offers, servers.length);
-  if (agreed === undefined) return [state, [step('undecided', { answers: offers.length }), rest]];
+  const compares = comparesAnswers(state);
+  const compared = compares ? offers : offers.slice(0, 1);
+  const agreed = agree(compared);
+  const isEnough = !compares || isMajority(state, { agreeing: agreed?.agreeing.length ?? 0 });
+  if (agreed === undefined || !isEnough) return [state, [step('undecided', { answers: offers.length }), rest]];
   const { agreeing, bound, offset } = agreed;
-  const outvoted = trustsFirst ? [] : offers.filter(({ server }) => !agreeing.includes(server));
+  const outvoted = compared.filter(({ server }) => !agreeing.includes(server));
   const time = offset + reading.monotonic;
   return [
     { ...state, accepted: time },

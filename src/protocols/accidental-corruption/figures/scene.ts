@@ -3,7 +3,7 @@ import { roundedLength, timeText } from '../../../core/base/words.ts';
 import type { EventId, ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, type Group, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { checksumOf, payloadAt, type Time, toldText } from '../algorithm/messages.ts';
-import { type Answer, lastRound, type Round } from '../story/readings.ts';
+import { type Answer, lastRound, type Round, serversWith } from '../story/readings.ts';
 
 /** The bits of a time that are shown, worth 4 s down to 66 ms. */
 const BITS = [22, 21, 20, 19, 18, 17, 16];
@@ -20,20 +20,29 @@ const NOTES: Partial<Record<Answer['verdict'], string>> = {
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const [asker = '', ...servers] = scenario.processes;
   const round = lastRound(trace);
-  const flipping = scenario.faults.flatMap((fault) =>
-    fault.kind === 'corrupt' && fault.behaviour === 'flip-bit' ? [fault.process] : [],
-  );
-  const watched = servers.find((id) => flipping.includes(id));
-  // A checksum needs no other server.
+  const serverWith = (behaviour: string) =>
+    servers.find((id) =>
+      scenario.faults.some((one) => one.kind === 'corrupt' && one.behaviour === behaviour && one.process === id),
+    );
+  const flipping = serverWith('flip-bit');
+  const watched = flipping ?? serverWith('nonsense');
+  // The checksum and the range need no other server.
   const idle =
-    round.accepted === undefined && [...round.answers.values()].some(({ verdict }) => verdict === 'checksum');
+    round.accepted === undefined &&
+    [...round.answers.values()].some(({ verdict }) => verdict === 'checksum' || verdict === 'range');
   const isSkewed = (id: ProcessId) => Number(scenario.faults.some((one) => one.kind === 'skew' && one.process === id));
   // Wrong clocks come first, so that one frame holds the servers that agree.
   const others = servers.filter((id) => id !== watched).sort((a, b) => isSkewed(b) - isSkewed(a));
   return {
     layout: { rows: [watched === undefined ? [asker] : [watched, asker], others] },
-    cards: cardsOf(world, ({ id }) =>
-      id === asker ? askerCard(round, watched) : { ...serverCard(round.answers.get(id), id === watched), idle },
+    cards: cardsOf(world, ({ id, clock }) =>
+      id === asker
+        ? askerCard(
+            round,
+            watched,
+            flipping === undefined ? { label: 'own clock', value: timeText(clock.reading) } : undefined,
+          )
+        : { ...serverCard(round.answers.get(id), id === flipping), idle: idle && id !== watched },
     ),
     groups: majority(round, servers.length),
   };
@@ -56,19 +65,16 @@ function serverCard(answer: Answer | undefined, showsBits: boolean): Card {
   return { role: '', tone: note === undefined || answer?.verdict === 'unused' ? 'neutral' : 'fault', rows, note };
 }
 
-/** `watched`: the server whose bits are flipped. */
-function askerCard({ answers, accepted }: Round, watched: ProcessId | undefined): Card {
+/** `watched`: the server whose answers are damaged or nonsense. `ownClock` takes the place of the bits. */
+function askerCard({ answers, accepted }: Round, watched: ProcessId | undefined, ownClock: Row | undefined): Card {
   const sent = answers.get(watched ?? '');
   const answer = sent?.verdict === 'under way' ? undefined : sent;
   const note = noteOf(answers, accepted);
   const accepts: Row = { label: 'accepts', value: accepted && timeText(accepted.time) };
   const received: readonly Row[] = [
     { label: 'reads', value: answer && toldText(answer.message.time) },
-    { label: 'in binary (part)', cells: bitCells(answer, 'received') },
-    {
-      label: 'checksum',
-      value: answer && checksumsOf(answer.message),
-    },
+    ownClock ?? { label: 'in binary (part)', cells: bitCells(answer, 'received') },
+    { label: 'checksum', value: answer && checksumsOf(answer.message) },
   ];
   return {
     role: '',
@@ -112,9 +118,9 @@ function bitCells(answer: Answer | undefined, side: 'sent' | 'received'): readon
 }
 
 /** Shown only where it outvotes somebody. */
-function majority({ answers }: Round, servers: number): readonly Group[] {
-  const those = (wanted: Answer['verdict']) =>
-    [...answers].flatMap(([id, { verdict }]) => (verdict === wanted ? [id] : []));
-  const of = those('agrees');
-  return those('outvoted').length === 0 ? [] : [{ of, label: `${of.length} of ${servers} agree`, tone: 'leading' }];
+function majority(round: Round, servers: number): readonly Group[] {
+  const of = serversWith('agrees', round);
+  return serversWith('outvoted', round).length === 0
+    ? []
+    : [{ of, label: `${of.length} of ${servers} agree`, tone: 'leading' }];
 }

@@ -52,3 +52,7 @@ export function lastRound(trace: Trace): Round {
   }
   return { answers, accepted };
 }
+
+export function serversWith(wanted: Answer['verdict'], { answers }: Round): readonly ProcessId[] {
+  return [...answers].flatMap(([id, { verdict }]) => (verdict === wanted ? [id] : []));
+}

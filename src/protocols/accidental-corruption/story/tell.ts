@@ -1,80 +1,75 @@
 /** The sentence of the moment: what a server said, and which check it passed or failed. */
 
 import { count, inMs, listOf, roundedLength, timeText } from '../../../core/base/words.ts';
-import type { Scenario, StepsOf, Telling, Trace, TraceEvent } from '../../../core/sim/define.ts';
-import { stepOf, type steps, toldText } from '../algorithm/messages.ts';
+import { type AtEvent, type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
+import { type Accepted, type messages, type Rejected, type steps, toldText } from '../algorithm/messages.ts';
+import { comparesAnswers, isMajority } from '../algorithm/process.ts';
 import { isOutOfBound } from '../claims/claims.ts';
-import { lastRound } from './readings.ts';
+import { lastRound, serversWith } from './readings.ts';
 import { whyUndecided } from './work.ts';
 
-export function tell(event: TraceEvent, _world: unknown, scenario: Scenario, past: Trace): Telling | undefined {
-  const { process = '' } = event;
-  if (event.kind === 'timer' && event.timer === 'interval') {
-    const now = `asks ${count(scenario.processes.length - 1, 'server')} for the time`;
-    return { text: `${process} ${now}.`, title: `${process} asks`, phrases: { now } };
-  }
-  const begun = event.kind === 'fault' && event.phase === 'begin' ? scenario.faults[event.fault] : undefined;
-  if (begun?.kind === 'corrupt' && begun.behaviour === 'flip-bit')
-    return { text: `From now on, the answers of ${begun.process} are damaged on the way.`, title: 'Damage begins' };
-  const step = stepOf(event);
-  switch (step?.name) {
-    case 'reject': {
-      const { server, reason, time } = step.detail;
-      const isDamaged = reason === 'checksum';
-      const { at, clock = at } = event;
-      if (!isDamaged && Math.abs(clock - at) > Math.abs(time - at))
-        return {
-          text: `${process} rejects the answer of ${server} as implausible. But its own clock is ${inMs(Math.abs(clock - at), 0)} wrong.`,
-          title: 'Judged by a wrong clock',
-          weight: 'key',
-        };
-      const fault = isDamaged ? 'A bit flips' : `says that its clock reads ${toldText(time)}`;
-      const now = `${process} rejects the answer`;
-      return {
-        text: isDamaged
-          ? `${fault} on the way from ${server} and changes the time. The checksum no longer matches, so ${now}.`
-          : `${server} ${fault}. The checksum matches, but that time is not plausible, so ${now}.`,
-        title: isDamaged ? 'The checksum fails' : 'Out of range',
-        weight: 'key',
-        phrases: { fault, now },
-        focus: { chain: 1, fault: { type: 'Time', from: server } },
-      };
-    }
-    case 'undecided':
-      return {
-        text: `${whyUndecided(step.detail.answers, scenario)} ${process} accepts no time.`,
-        title: 'No majority',
-        weight: 'key',
-        phrases: { fault: 'accepts no time' },
-        focus: {
-          counted: {
-            type: 'Time',
-            from: [...lastRound(past).answers].flatMap(([id, { verdict }]) => (verdict === 'waits' ? [id] : [])),
-          },
-        },
-      };
-    case 'accept':
-      return ofAccepted(step, scenario, past);
-    default:
-      return undefined;
-  }
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    reject: ofRejected,
+    undecided: ({ who, detail, scenario, past }) => ({
+      text: `${whyUndecided(detail.answers, scenario)} ${who} accepts no time.`,
+      title: 'No majority',
+      weight: 'key',
+      phrases: { fault: 'accepts no time' },
+      rule: isMajority,
+      focus: { counted: { type: 'Time', from: serversWith('waits', lastRound(past)) } },
+    }),
+    accept: ofAccepted,
+  },
+  events: {
+    timer: ({ event, who, scenario }) => {
+      const now = `asks ${count(scenario.processes.length - 1, 'server')} for the time`;
+      return event.timer === 'interval'
+        ? { text: `${who} ${now}.`, title: `${who} asks`, phrases: { now } }
+        : undefined;
+    },
+    fault: ofFault,
+  },
+});
+
+function ofFault({ event, scenario }: AtEvent<'fault'>): Telling | undefined {
+  const fault = scenario.faults[event.fault];
+  if (event.phase !== 'begin' || fault?.kind !== 'corrupt' || fault.behaviour !== 'flip-bit') return undefined;
+  return { text: `From now on, the answers of ${fault.process} are damaged on the way.`, title: 'Damage begins' };
 }
 
-function ofAccepted(
-  step: Extract<StepsOf<typeof steps>, { name: 'accept' }>,
-  scenario: Scenario,
-  past: Trace,
-): Telling {
-  const { process, at } = step;
-  const { servers, time } = step.detail;
-  const trustsFirst = scenario.flaws.includes('trust-the-first-server');
+function ofRejected({ who, event, detail: { server, reason, time } }: AtStep<Rejected>): Telling {
+  const isDamaged = reason === 'checksum';
+  const { at, clock = at } = event;
+  if (!isDamaged && Math.abs(clock - at) > Math.abs(time - at))
+    return {
+      text: `${who} rejects the answer of ${server} as implausible. But its own clock is ${inMs(Math.abs(clock - at), 0)} wrong.`,
+      title: 'Judged by a wrong clock',
+      weight: 'key',
+    };
+  const fault = isDamaged ? 'A bit flips' : `says that its clock reads ${toldText(time)}`;
+  const now = `${who} rejects the answer`;
+  return {
+    text: isDamaged
+      ? `${fault} on the way from ${server} and changes the time. The checksum no longer matches, so ${now}.`
+      : `${server} ${fault}. The checksum matches, but that time is not plausible, so ${now}.`,
+    title: isDamaged ? 'The checksum fails' : 'Out of range',
+    weight: 'key',
+    phrases: { fault, now },
+    focus: { chain: 1, fault: { type: 'Time', from: server } },
+  };
+}
+
+function ofAccepted({ who: process, event: { at }, detail, scenario, past, decided }: AtStep<Accepted>): Telling {
+  const { servers, time } = detail;
+  const trustsFirst = decided(comparesAnswers)?.result === false;
   const settled = trustsFirst
     ? `${listOf(servers)} gave the first valid answer`
     : scenario.processes.length === 2
       ? 'The only server answers'
       : `${servers.length} of ${scenario.processes.length - 1} servers agree`;
   const used = { type: 'Time', from: servers };
-  if (isOutOfBound(step)) {
+  if (isOutOfBound({ at, detail })) {
     const fault = `a time that is ${roundedLength(Math.abs(time - at))} wrong`;
     const focus = { counted: used, fault: used };
     return {
@@ -85,7 +80,7 @@ function ofAccepted(
       focus,
     };
   }
-  const outvoted = [...lastRound(past).answers].filter(([, { verdict }]) => verdict === 'outvoted').map(([id]) => id);
+  const outvoted = serversWith('outvoted', lastRound(past));
   if (outvoted.length === 0)
     return {
       text: `${settled}. ${process} adds the time that has passed since, and accepts ${timeText(time)}.`,

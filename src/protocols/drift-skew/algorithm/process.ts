@@ -1,27 +1,32 @@
 /** A process that reads its clock again and again, says between which two times it must be, and tells a neighbour. */
-import { type ProcessId, type ProcessInput, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import {
+  type ProcessId,
+  type ProcessInput,
+  type Reaction,
+  reducer,
+  rulesOver,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { type DriftEvent, type Reading, send, step } from './messages.ts';
 import type { DriftOptions } from './options.ts';
 
 const MILLION = 1_000_000;
 
-export interface DriftState {
+export interface DriftState extends Pick<ProcessInput<DriftOptions>, 'options' | 'rules'> {
   /** Whom it tells: the next one in the ring. */
   readonly next: ProcessId;
-  readonly options: DriftOptions;
   /** What the monotonic clock read when the time of day was last known to be right. Survives a crash: the clock runs on. */
   readonly setAt: number;
   readonly readings: number;
   readonly last: Reading | undefined;
   /** How long the last message from its neighbour took, by their two clocks, µs. */
   readonly took: number | undefined;
-  readonly ignoresDrift: boolean;
 }
 
 export const driftProcess = reducer<DriftState, DriftEvent>({
   id: 'drift-skew',
   create: (input: ProcessInput<DriftOptions>) => {
-    const { id, processes, options, flaws, reading } = input;
+    const { id, processes, options, rules, reading } = input;
     return {
       next: processes[(processes.indexOf(id) + 1) % processes.length] ?? id,
       options,
@@ -29,7 +34,7 @@ export const driftProcess = reducer<DriftState, DriftEvent>({
       readings: 0,
       last: undefined,
       took: undefined,
-      ignoresDrift: flaws.includes('ignore-drift'),
+      rules,
     };
   },
   start: (state) => [state, [startTimer('interval', state.options.interval)]],
@@ -53,15 +58,28 @@ function compare(state: DriftState, event: Extract<DriftEvent, { type: 'Time' }>
   return [{ ...state, took }, [step('heard', { from, sent: payload.wall, took })]];
 }
 
+const rule = rulesOver(({ rules }: DriftState) => rules, {
+  accuracy: ['time', 'the largest error of the clock when it was set', ({ options }) => options.accuracy],
+  drift: ['time', 'the most that it can have drifted since then'],
+});
+
+export const errorOf = rule('error', {
+  says: 'The error that it allows for grows with the time since the clock was set.',
+  source: 'Kleppmann, chapter 8, Clock readings have a confidence interval',
+  facts: ['accuracy', 'drift'],
+  gives: 'time',
+  is: 'accuracy + drift',
+});
+
 /**
  * Half the width of the interval, rounded up. A clock that runs at rate 1 + d shows M while M / (1 + d) passes, so that
  * its error is d / (1 + d) of what it shows: at most bound / (1 − bound), for a slow one.
  */
-export function uncertainty({ options, setAt, ignoresDrift }: DriftState, monotonic: number): number {
-  const { accuracy, bound } = options;
-  const drifted = ignoresDrift ? 0 : Math.ceil(((monotonic - setAt) * bound) / (MILLION - bound));
+export function uncertainty(state: DriftState, monotonic: number): number {
+  const { bound } = state.options;
+  const drift = Math.ceil(((monotonic - state.setAt) * bound) / (MILLION - bound));
   // One more: a reading is cut off to whole µs.
-  return accuracy + drifted + 1;
+  return Math.max(0, errorOf(state, { drift })) + 1;
 }
 
 /** How early or late the interval may run out on a clock that keeps its promise, µs. */

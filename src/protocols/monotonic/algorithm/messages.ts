@@ -31,4 +31,4 @@ export const steps = {
 
 export type MeasureEvent = (EventsOf<typeof messages> | { readonly type: 'job' | 'poll' }) & WithReading;
 export type Of<Type extends MeasureEvent['type']> = Extract<MeasureEvent, { type: Type }>;
-export const { send, step, detailOf, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, detailOf, lastSent, stepsIn } = vocabularyOf(messages, steps);

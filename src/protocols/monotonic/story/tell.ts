@@ -1,19 +1,17 @@
 /** Tells what a job took on either clock, and when the time of day is set. */
 
-import { count, inMs, lengthText } from '../../../core/base/words.ts';
-import type {
-  FoundStep,
-  OutcomeTelling,
-  RunSoFar,
-  Scenario,
-  Telling,
-  Trace,
-  TraceEvent,
-  World,
+import { inMs, lengthText } from '../../../core/base/words.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type FoundStep,
+  narration,
+  type Telling,
+  type Trace,
 } from '../../../core/sim/define.ts';
 import { courseOf } from '../../../draw/scene/clocks/course.ts';
 import { heightAt } from '../../../draw/scene/plot/parts.ts';
-import { detailOf, type Measured, stepsIn } from '../algorithm/messages.ts';
+import type { Measured, messages, steps } from '../algorithm/messages.ts';
 
 /** Smaller differences are not told, and those below `VISIBLE` are details; µs. */
 const SAME = 1000;
@@ -60,33 +58,34 @@ function ofDrift(job: Job, past: Trace): Telling | undefined {
   };
 }
 
-export function tell(
-  event: TraceEvent,
-  _world: () => World,
-  { processes, faults }: Scenario,
-  past: Trace,
-): Telling | undefined {
-  const { process = '' } = event;
-  const fault =
-    event.kind === 'clock' && event.reason === 'skew' ? faults[past.subject(past.cause(event.id))] : undefined;
-  if (fault?.kind === 'skew')
-    return {
-      title: 'The clock is set',
-      text: `Somebody sets the time of day of ${process} ${fault.by < 0 ? 'back' : 'forward'} by ${lengthText(Math.abs(fault.by))}. Its monotonic clock runs on.`,
-      phrases: { now: 'sets the time of day' },
-    };
-  const by = detailOf('adjust', event)?.by ?? 0;
-  if (Math.abs(by) >= SAME) {
-    const jump = `jumps ${by < 0 ? 'back' : 'forward'}`;
-    return {
-      title: `The clock ${jump}`,
-      text: `${process} sets its time of day by the reply of ${processes[0]}: it ${jump} by ${inMs(Math.abs(by), 0)}.`,
-      phrases: { now: jump },
-      weight: Math.abs(by) < VISIBLE ? 'detail' : 'turn',
-    };
-  }
-  const job = detailOf('measured', event);
-  if (job === undefined) return undefined;
+export const tell = narration<typeof messages, typeof steps>({
+  steps: { adjust: ofAdjustment, measured: ofJob },
+  events: { clock: ofSkew },
+});
+
+function ofSkew({ who, event, scenario, past }: AtEvent<'clock'>): Telling | undefined {
+  const fault = event.reason === 'skew' ? scenario.faults[past.subject(past.cause(event.id))] : undefined;
+  if (fault?.kind !== 'skew') return undefined;
+  return {
+    title: 'The clock is set',
+    text: `Somebody sets the time of day of ${who} ${fault.by < 0 ? 'back' : 'forward'} by ${lengthText(Math.abs(fault.by))}. Its monotonic clock runs on.`,
+    phrases: { now: 'sets the time of day' },
+  };
+}
+
+function ofAdjustment({ who, scenario, detail: { by } }: AtStep<{ readonly by: number }>): Telling | undefined {
+  if (Math.abs(by) < SAME) return undefined;
+  const jump = `jumps ${by < 0 ? 'back' : 'forward'}`;
+  return {
+    title: `The clock ${jump}`,
+    text: `${who} sets its time of day by the reply of ${scenario.processes[0]}: it ${jump} by ${inMs(Math.abs(by), 0)}.`,
+    phrases: { now: jump },
+    weight: Math.abs(by) < VISIBLE ? 'detail' : 'turn',
+  };
+}
+
+function ofJob({ who: process, event, detail: job, scenario, past }: AtStep<Measured>): Telling | undefined {
+  const { processes, faults } = scenario;
   const right = durationText(job.monotonic);
   if (job.tooLong && !isMismeasured(job))
     return {
@@ -110,28 +109,4 @@ export function tell(
     phrases: { now: set, fault: wrong, settled: `measures ${right}` },
     weight: job.wall < 0 ? 'harm' : Math.abs(job.wall - job.monotonic) < VISIBLE ? 'detail' : 'key',
   };
-}
-
-export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
-  const jobs = stepsIn('measured', trace).map(({ detail }) => detail);
-  const wrong = jobs.filter(isMismeasured);
-  if (jobs.length === 0) return { result: 'open', text: 'No job has finished yet.' };
-  if (wrong.length === 0)
-    return {
-      result: 'fine',
-      title: 'The same durations',
-      text: `Both clocks gave the same duration for every job, to within 1 ms.${scenario.faults.some(({ kind }) => kind === 'drift') ? ' Drift affects both alike.' : ''}`,
-    };
-  const jumps = `The time of day jumped by 1 ms or more during ${count(wrong.length, 'job')}.`;
-  return wrong.some(({ duration, monotonic }) => duration !== monotonic)
-    ? {
-        result: 'harm',
-        title: 'Wrong durations',
-        text: `${jumps} Jobs are timed with that clock, so those durations are wrong.`,
-      }
-    : {
-        result: 'fine',
-        title: 'No harm done',
-        text: `${jumps} That did no harm, because jobs are timed with the monotonic clock.`,
-      };
 }

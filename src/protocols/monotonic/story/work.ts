@@ -1,7 +1,6 @@
 /** The workers are there to time their jobs. They can do that without the time server. */
 import {
   type EndedRun,
-  eventsOfKind,
   type Measure,
   type ProcessId,
   type RunSoFar,
@@ -11,7 +10,7 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { countMeasure, harmMeasure, runningWork } from '../../common/upkeep.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { lastSent, stepsIn } from '../algorithm/messages.ts';
 import { measureProcess } from '../algorithm/process.ts';
 import { durationText, isMismeasured } from './tell.ts';
 
@@ -38,7 +37,7 @@ export function measures(_: World, { trace }: EndedRun): readonly Measure[] {
 
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
   const { source, round } = stateIn(measureProcess, world, process) ?? {};
-  const request = eventsOfKind(trace, 'send').findLast((id) => trace.lanes[trace.lane(id)] === process);
-  if (!source || request === undefined || Object(trace.extra(request)).round !== round) return undefined;
+  const request = lastSent('Request', trace, ({ from }) => from === process);
+  if (!source || request?.payload.round !== round) return undefined;
   return { text: `${process} has asked ${source} for the time, and has no reply.`, needs: [source] };
 }

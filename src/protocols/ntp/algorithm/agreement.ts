@@ -13,12 +13,12 @@ export interface Agreement {
   readonly left: readonly ProcessId[];
 }
 
-/** undefined: no interval is shared by more than half of the `asked` servers. */
-export function agreementOf(exchanges: readonly Exchange[], asked: number): Agreement | undefined {
+/** The largest group of servers that agree; undefined if no reply is usable. */
+export function agreementOf(exchanges: readonly Exchange[]): Agreement | undefined {
   // A server whose clock was moved between T2 and T3 can make the delay negative: that says nothing.
   const sources = exchanges.filter(({ delay }) => delay >= 0).map(intervalOf);
   const lowestFirst = sources.toSorted((a, b) => a.low - b.low);
-  const shared = mostShared(lowestFirst, asked);
+  const shared = mostShared(lowestFirst);
   if (shared === undefined) return undefined;
   const agreeing = sources.filter((one) => shared.sharing.includes(one)).map(({ server }) => server);
   const left = exchanges.map(({ server }) => server).filter((server) => !agreeing.includes(server));

@@ -1,4 +1,4 @@
-/** What a client of NTP and its servers say to each other, and how four timestamps become an offset and a delay. */
+/** What a client of NTP and its servers say to each other. */
 import { inMs } from '../../../core/base/words.ts';
 import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
 
@@ -55,13 +55,4 @@ function aheadOrBehind(offset: number): string {
 
 export type NtpEvent = EventsOf<typeof messages> & WithReading;
 export type Of<Type extends NtpEvent['type']> = Extract<NtpEvent, { type: Type }>;
-export const { send, step, detailOf, payloadAt, stepAt, stepsIn } = vocabularyOf(messages, steps);
-
-/** RFC 5905 §8: right where both ways take equally long. Half a µs is rounded down. */
-export function offsetOf({ t1, t2, t3, t4 }: Timestamps): number {
-  return Math.floor((t2 - t1 + (t3 - t4)) / 2);
-}
-
-export function delayOf({ t1, t2, t3, t4 }: Timestamps): number {
-  return t4 - t1 - (t3 - t2);
-}
+export const { send, step, detailOf, payloadAt, lastSent, stepAt, stepsIn } = vocabularyOf(messages, steps);

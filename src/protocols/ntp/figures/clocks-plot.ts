@@ -60,6 +60,5 @@ function captionOf(corrections: readonly Judged[], world: World, { scenario }: R
       : '';
   if (mode === 'slew')
     return `${was} NTP slews it: the clock runs a little ${by < 0 ? 'slower' : 'faster'} for a while, so that it need not jump.${rest}`;
-  const how = scenario.flaws.includes('step-always') ? 'steps it, instead of changing its speed (slewing)' : 'steps it';
-  return `${was} NTP ${how}: it jumps ${by < 0 ? `back by ${amount(-by)}, and shows the same times twice` : `forward by ${amount(by)}`}.`;
+  return `${was} NTP steps it, instead of slewing it: it jumps ${by < 0 ? `back by ${amount(-by)}, and shows the same times twice` : `forward by ${amount(by)}`}.`;
 }

@@ -1,6 +1,6 @@
 /** A client's latest round. With one server: two messages and four timestamps. With several: where their answers agree. */
 
-import { inMs } from '../../../core/base/words.ts';
+import { abridged, inMs } from '../../../core/base/words.ts';
 import {
   type EventId,
   type ProcessId,
@@ -12,12 +12,12 @@ import {
 import { amount, signed } from '../../../draw/scene/clocks/clock-track.ts';
 import { courseOf, pointAt } from '../../../draw/scene/clocks/course.ts';
 import { messageMarks, type Plot, type PlotMark, type Scene, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
-import { agreementOf, intervalOf } from '../algorithm/agreement.ts';
+import { intervalOf } from '../algorithm/agreement.ts';
 import { ntpProcess } from '../algorithm/machine.ts';
-import { offsetOf, stepsIn } from '../algorithm/messages.ts';
-import type { NtpState } from '../algorithm/state.ts';
+import { lastSent, stepsIn } from '../algorithm/messages.ts';
+import { agreementIn, comparesReplies, type NtpState, offsetOf } from '../algorithm/state.ts';
 import { NOTICEABLE } from '../story/corrections.ts';
-import { latestClient, latestRequest, readExchange } from '../story/exchange-reading.ts';
+import { latestClient, readExchange } from '../story/exchange-reading.ts';
 
 interface Round {
   readonly world: World;
@@ -34,7 +34,8 @@ export function exchangePlot(world: World, { scenario, trace }: RunSoFar): Scene
   const client = latestClient(trace, events) ?? processes.at(-1) ?? '';
   const state = stateIn(ntpProcess, world, client);
   if (state === undefined) return { plots: [] };
-  const round = { world, trace, client, state, request: latestRequest(trace, events, client) };
+  const request = lastSent('Request', trace.prefix(events), ({ from }) => from === client)?.send;
+  const round = { world, trace, client, state, request };
   return {
     cards: tiles(processes, (id) => (state.servers.includes(id) ? 'time server' : 'client')),
     plots: [state.servers.length > 1 ? answers(round) : timestamps(round, 2 * network.delay[1])],
@@ -69,22 +70,19 @@ function timestamps({ world, trace, client, state, request }: Round, usual: numb
       ? messageMarks(trace, t3.event, world.at, [0, 1], { color: 'now', label: `reply${back}`, side: 'right' })
       : []),
   ];
-  const isOneWay = state.flaws.includes('trust-one-way');
-  let note = isOneWay
-    ? `${client} assumes that the request takes no time.`
-    : 'T2 − T1 is offset + delay, and T3 − T4 is offset − delay. Equal delays cancel out.';
+  const changed = state.rules.offset?.replace(/\bt(?=\d)/g, 'T').replaceAll('-', '−');
+  let note = 'T2 − T1 is offset + delay, and T3 − T4 is offset − delay.';
+  if (changed === undefined) note += ' Equal delays cancel out.';
   if (t1 && !t4 && stepsIn('undecided', trace, { process: client, latest: 1 })[0]?.at === world.at) {
     marks.push({ dots: [[world.at, 1]], color: 'fault', strong: true, label: 'no reply in time' });
     note = 'Without all four timestamps, there is no offset.';
   }
   if (t1 && t2 && t3 && t4) {
-    const offset = isOneWay
-      ? t2.reading - t1.reading
-      : offsetOf({ t1: t1.reading, t2: t2.reading, t3: t3.reading, t4: t4.reading });
+    const offset = offsetOf(state, { t1: t1.reading, t2: t2.reading, t3: t3.reading, t4: t4.reading });
     // At T4, before the correction that may follow at once.
     const truth = pointAt(courseOf(trace, server, t4.at, t4.at), t4.at).error - (t4.reading - t4.at);
     const isWrong = Math.abs(offset - truth) > NOTICEABLE;
-    const formula = isOneWay ? 'T2 − T1' : '((T2 − T1) + (T3 − T4)) / 2';
+    const formula = abridged(changed ?? '((T2 − T1) + (T3 − T4)) / 2', 40);
     marks.push({
       point: [(t1.at + t4.at) / 2, 1.3],
       color: isWrong ? 'fault' : 'green',
@@ -103,14 +101,14 @@ function timestamps({ world, trace, client, state, request }: Round, usual: numb
   };
 }
 
-function answers({ world, trace, client, state: { servers, exchanges, flaws, last }, request }: Round): Plot {
+function answers({ world, trace, client, state, request }: Round): Plot {
+  const { servers, exchanges } = state;
   const truth = request === undefined ? 0 : trace.at(request) - trace.clock(request);
   const isAsking = world.processes.find(({ id }) => id === client)?.snapshot.value === 'waiting';
-  const settled = flaws.includes('trust-first-server') ? last : agreementOf(exchanges, servers.length);
-  const agreement = isAsking ? undefined : settled;
+  const agreement = isAsking ? undefined : agreementIn(state);
   const ends = [0, truth, ...exchanges.map(intervalOf).flatMap(({ low, high }) => [low, high])];
   const margin = Math.max(1000, (Math.max(...ends) - Math.min(...ends)) / 4);
-  const isHasty = flaws.includes('trust-first-server');
+  const isHasty = !comparesReplies(state);
   const verdictOf = (server: ProcessId) => {
     if (agreement === undefined) return { color: 'now', word: 'says' };
     const isUsed = agreement.agreeing.includes(server);

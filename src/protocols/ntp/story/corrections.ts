@@ -12,7 +12,7 @@ import {
 } from '../../../core/sim/define.ts';
 import { amount } from '../../../draw/scene/clocks/clock-track.ts';
 import { ntpProcess } from '../algorithm/machine.ts';
-import { type Correction, stepsIn } from '../algorithm/messages.ts';
+import { type Correction, lastSent, stepsIn } from '../algorithm/messages.ts';
 import { readExchange } from './exchange-reading.ts';
 
 /** A smaller error is ordinary jitter, µs. */
@@ -52,10 +52,9 @@ export function errorText(error: number): string {
 
 /** Names a cause only if it alone explains nearly all of the error that the correction leaves. */
 export function causeOf({ id, process, agreeing: [server], after }: Judged, trace: Trace): string | undefined {
-  const [poll] = stepsIn('poll', trace, { process, events: id, latest: 1 });
-  let request = trace.next('send', poll?.id ?? id, id);
-  while (request < id && trace.lanes[trace.to(request)] !== server) request = trace.next('send', request + 1, id);
-  const [t1, t2, t3, t4] = request < id ? readExchange(trace.prefix(id), request).timestamps : [];
+  const before = trace.prefix(id);
+  const request = lastSent('Request', before, ({ from, to }) => from === process && to === server);
+  const [t1, t2, t3, t4] = request ? readExchange(before, request.send).timestamps : [];
   if (!t1 || !t2 || !t3 || !t4) return undefined;
   const explains = (error: number) => Math.abs(after - error) < Math.abs(after) / 5;
   if (explains(t3.reading - t3.at)) return `The clock of ${server} was ${errorText(t3.reading - t3.at)}.`;

@@ -26,14 +26,6 @@ export function latestClient(trace: Trace, events: number): ProcessId | undefine
   return undefined;
 }
 
-/** The latest request of `client` among the first `events`. */
-export function latestRequest(trace: Trace, events: number, client: ProcessId): EventId | undefined {
-  for (let id = events - 1; id >= 0; id -= 1) {
-    if (trace.kind(id) === 'send' && trace.word(id) === 'Request' && trace.lanes[trace.lane(id)] === client) return id;
-  }
-  return undefined;
-}
-
 export function readExchange(trace: Trace, request: EventId): ExchangeReading {
   const [client, server] = [trace.from(request), trace.to(request)];
   const round = payloadAt('Request', trace, request)?.round;

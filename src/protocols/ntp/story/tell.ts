@@ -1,7 +1,8 @@
 /** Tells what a client computes from its timestamps, and what it does to its clock. */
 import { inMs, joined, listOf } from '../../../core/base/words.ts';
-import type { Scenario, Telling, Trace, TraceEvent, World } from '../../../core/sim/define.ts';
-import { detailOf, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { type AtArrival, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
+import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
+import { comparesReplies, isMajority, offsetOf } from '../algorithm/state.ts';
 import {
   causeOf,
   correctionsIn,
@@ -14,69 +15,85 @@ import {
   whyUndecided,
 } from './corrections.ts';
 
-export function tell(event: TraceEvent, world: () => World, { flaws }: Scenario, past: Trace): Telling | undefined {
-  const { process = '', clock = 0 } = event;
-  if (event.kind === 'receive' && event.type === 'Reply') return ofUnwanted(event, past);
-  // With several servers it is their agreement that matters.
-  if ((event.kind === 'receive' || event.kind === 'send') && serversIn(world()).length > 1) return undefined;
-  if (event.kind === 'receive' && event.type === 'Request')
-    return {
-      title: 'T2: request arrives',
-      text: `The request of ${event.from} arrives at ${process}. T2 = ${inMs(clock)} by the clock of ${process}.`,
-    };
-  if (event.kind === 'send' && event.type === 'Reply')
-    return {
-      title: 'T3: reply leaves',
-      text: `${process} replies with T2 and T3 = ${inMs(clock)}. Nobody can measure how long the reply takes.`,
-    };
-  if (event.kind !== 'step') return undefined;
-  if (event.name === 'poll')
-    return { title: 'T1: request leaves', text: `${process} asks for the time. T1 = ${inMs(clock)} by its own clock.` };
-  const undecided = detailOf('undecided', event);
-  if (undecided !== undefined)
-    return {
-      title: undecided.answered === 0 ? 'No reply' : undecided.of === 1 ? 'A useless reply' : 'No majority',
-      text: `${whyUndecided(undecided, serversIn(world()))}, so ${process} ${isSlewing(world(), process) ? 'makes no new correction' : 'leaves its clock alone'}.`,
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    poll: (at) => ({
+      title: 'T1: request leaves',
+      text: `${at.who} asks for the time. T1 = ${clockText(at)} by its own clock.`,
+    }),
+    undecided: ({ who, detail, world }) => ({
+      title: detail.answered === 0 ? 'No reply' : detail.of === 1 ? 'A useless reply' : 'No majority',
+      text: `${whyUndecided(detail, serversIn(world()))}, so ${who} ${isSlewing(world(), who) ? 'makes no new correction' : 'leaves its clock alone'}.`,
       weight: 'key',
-    };
-  if (event.name !== 'adjust') return undefined;
-  const [correction, earlier] = correctionsIn(past, { process, latest: 2 }).toReversed();
-  if (correction === undefined) return undefined;
-  if (spoils(correction)) return ofSpoiling(correction, past, flaws);
-  const isRepair = Math.abs(correction.before) - Math.abs(correction.after) > NOTICEABLE;
-  return {
-    ...ofCorrection(correction, serversIn(world()).length, flaws.includes('trust-first-server')),
-    title: earlier ? (isRepair ? 'A large correction' : 'Another round') : `${process} has its offset`,
-    weight: earlier ? 'turn' : 'key',
-  };
+      rule: detail.of > 1 ? isMajority : undefined,
+    }),
+    adjust: ofAdjustment,
+  },
+  arrivals: {
+    Request: (at) =>
+      withOneServer(
+        at,
+        'T2: request arrives',
+        `The request of ${at.from} arrives at ${at.who}. T2 = ${clockText(at)} by the clock of ${at.who}.`,
+      ),
+    Reply: ofUnwanted,
+  },
+  events: {
+    send: (at) =>
+      at.event.type === 'Reply'
+        ? withOneServer(
+            at,
+            'T3: reply leaves',
+            `${at.who} replies with T2 and T3 = ${clockText(at)}. Nobody can measure how long the reply takes.`,
+          )
+        : undefined,
+  },
+});
+
+function clockText({ event }: Occasion): string {
+  return inMs(event.clock ?? 0);
 }
 
-function ofUnwanted(
-  { id, process = '', from }: TraceEvent & { readonly from: string },
-  past: Trace,
-): Telling | undefined {
-  const [poll] = stepsIn('poll', past, { process, latest: 1 });
+/** With several servers it is their agreement that matters. */
+function withOneServer({ world }: Occasion, title: string, text: string): Telling | undefined {
+  return serversIn(world()).length > 1 ? undefined : { title, text };
+}
+
+function ofUnwanted({ who, from, payload, past }: AtArrival<{ readonly round: number }>): Telling | undefined {
+  const last = <Name extends keyof typeof steps>(name: Name) => stepsIn(name, past, { process: who, latest: 1 })[0];
+  const poll = last('poll');
   const isOver =
-    poll?.detail.round !== payloadAt('Reply', past, id)?.round ||
-    ['adjust', 'undecided'].some((name) => past.steps(name, poll?.id).some((one) => past.lane(one) === past.lane(id)));
-  const text = `${process} ignores a reply from ${from}, because its round is over.`;
+    poll?.detail.round !== payload.round || [last('adjust'), last('undecided')].some((end) => end && end.id > poll.id);
+  const text = `${who} ignores a reply from ${from}, because its round is over.`;
   return isOver ? { text, title: 'A reply is ignored' } : undefined;
 }
 
-function ofSpoiling(correction: Judged, past: Trace, flaws: readonly string[]): Telling {
-  const { process, before, after, mode, agreeing } = correction;
+function ofAdjustment(at: Occasion): Telling | undefined {
+  const { who, past, world, decided } = at;
+  const [correction, earlier] = correctionsIn(past, { process: who, latest: 2 }).toReversed();
+  if (correction === undefined) return undefined;
+  if (spoils(correction)) return ofSpoiling(correction, at);
+  const isRepair = Math.abs(correction.before) - Math.abs(correction.after) > NOTICEABLE;
+  return {
+    ...ofCorrection(correction, serversIn(world()).length, decided(comparesReplies)?.result === false),
+    title: earlier ? (isRepair ? 'A large correction' : 'Another round') : `${who} has its offset`,
+    weight: earlier ? 'turn' : 'key',
+    rule: correction.left.length > 0 ? isMajority : undefined,
+  };
+}
+
+function ofSpoiling(correction: Judged, { who, past, decided, departed }: Occasion): Telling {
+  const { before, after, mode, agreeing } = correction;
   const fault = errorText(after);
   const oneWay =
-    flaws.includes('trust-one-way') &&
-    `${process} takes T2 − T1 as its offset, but that includes the delay of the request.`;
+    departed(offsetOf, who) && `${who} takes T2 − T1 as its offset, but that includes the delay of the request.`;
   const first =
-    flaws.includes('trust-first-server') &&
-    `${process} trusts the first reply, from ${agreeing[0]}, and ignores any others.`;
-  const change = `${process} ${mode === 'step' ? 'sets it to' : 'steers it toward'} ${fault}`;
+    decided(comparesReplies)?.departs && `${who} trusts the first reply, from ${agreeing[0]}, and ignores any others.`;
+  const change = `${who} ${mode === 'step' ? 'sets it to' : 'steers it toward'} ${fault}`;
   return {
     text: joined([
       first || causeOf(correction, past) || oneWay,
-      `The clock of ${process} was ${errorText(before)}, and ${change}.`,
+      `The clock of ${who} was ${errorText(before)}, and ${change}.`,
     ]),
     title: 'A wrong correction',
     weight: 'harm',

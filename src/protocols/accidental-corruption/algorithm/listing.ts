@@ -1,0 +1,30 @@
+/** The algorithm as the page lists it, its usual mistakes, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { comparesAnswers, isIntact, isMajority, isPlausible } from './process.ts';
+
+export const listing = [
+  section('When the client’s interval ends', 'It asks all servers. Each answers with its time and a checksum.'),
+  section(
+    'When an answer arrives',
+    offer(isIntact, { leftOut: 'true' }),
+    offer(isPlausible, { leftOut: 'true', mistakes: { 'Check only one side': 'clock - time <= plausible' } }),
+    'If both hold, the answer is valid. Otherwise the client rejects it.',
+  ),
+  section(
+    'When the round times out',
+    offer(comparesAnswers, { leftOut: 'false' }),
+    offer(isMajority, { leftOut: 'true', mistakes: { 'Count only valid answers': 'agreeing > answers / 2' } }),
+    'If so, it accepts their time.',
+  ),
+];
+
+export const flaws = defineFlaws([
+  {
+    id: 'trust-the-first-server',
+    title: 'Trust the first server',
+    rule: 'A time is accepted only when a majority of the servers agrees on it.',
+    source: 'Marzullo 1984',
+    changes: { 'compares-answers': 'false' },
+    breaks: ['valid-time'],
+  },
+]);

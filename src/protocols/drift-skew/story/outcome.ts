@@ -1,0 +1,73 @@
+/** How far the clocks are apart at the end, and whether a reading was further off than allowed for. */
+import { joined, lengthText } from '../../../core/base/words.ts';
+import {
+  type OutcomeTelling,
+  type RunSoFar,
+  type Scenario,
+  stateIn,
+  type Telling,
+  type World,
+} from '../../../core/sim/define.ts';
+import { amount } from '../../../draw/scene/clocks/clock-track.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { driftProcess, uncertainty } from '../algorithm/process.ts';
+import { misses } from '../claims/claims.ts';
+import { offText, RIGHT } from './tell.ts';
+
+export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling | undefined {
+  const { processes, at } = world;
+  const miss = stepsIn('read', trace).findLast((step) => misses(step.detail, step.at));
+  if (miss !== undefined) {
+    const { wall, earliest } = miss.detail;
+    return {
+      result: 'harm',
+      title: 'A wrong reading',
+      text: `${miss.process} read a clock that was ${offText(wall - miss.at)}, but allowed for only ±${amount(wall - earliest)}. A process cannot see its own clock’s error.`,
+      ...tellLastingMiss(miss.process, world, scenario),
+      isKey: true,
+    };
+  }
+  const sorted = processes.toSorted((a, b) => a.clock.reading - b.clock.reading);
+  const [slow] = sorted;
+  const fast = sorted.at(-1);
+  if (slow === undefined || fast === undefined) return undefined;
+  const gap = fast.clock.reading - slow.clock.reading;
+  const end = { result: 'fine', isKey: true, safe: 'No reading was further off than its server allowed for.' } as const;
+  const down = processes.find(({ status }) => status === 'crashed')?.id;
+  if (gap < RIGHT)
+    return {
+      ...end,
+      title: 'The clocks agree',
+      text: joined([
+        down && `${down} is down, but its clock runs on.`,
+        'The clocks agree, and every reading was within the error that its server allowed for.',
+      ]),
+    };
+  const cause =
+    fast.clock.drift > 0 && slow.clock.drift < 0
+      ? `The clock of ${fast.id} runs fast, and that of ${slow.id} runs slow: that is drift.`
+      : `The clock of ${fast.id} is ahead of that of ${slow.id}.`;
+  return {
+    ...end,
+    title: `${amount(gap)} apart`,
+    text: `${cause} After ${lengthText(at)} they are ${amount(gap)} apart: that is skew.`,
+  };
+}
+
+/** If the clock is still too far off, the picture has its present error, so the sentence takes that. */
+function tellLastingMiss(process: string, world: World, { faults }: Scenario): Telling | undefined {
+  const { clock, status } = world.processes.find(({ id }) => id === process) ?? {};
+  const state = stateIn(driftProcess, world, process);
+  if (clock === undefined || state === undefined || status !== 'up') return undefined;
+  const error = clock.reading - world.at;
+  const half = uncertainty(state, clock.monotonic);
+  if (Math.abs(error) <= half) return undefined;
+  const wasSet = faults.some((one) => one.kind === 'skew' && one.process === process && one.at <= world.at);
+  const cause = wasSet ? `Somebody has set the clock of ${process}, and it is` : `The clock of ${process} has drifted`;
+  const isFixed = state.options.bound > 0 && half === uncertainty(state, state.setAt);
+  const fault = `at most ±${amount(half)}`;
+  return {
+    text: `${cause} ${offText(error)}. ${process} ${isFixed ? 'ignores drift' : 'cannot see that'}, and still assumes an error of ${fault}.`,
+    phrases: { fault },
+  };
+}

@@ -1,0 +1,29 @@
+/** Whether a jump of the time of day has spoiled a duration. */
+import { count } from '../../../core/base/words.ts';
+import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { isMismeasured } from './tell.ts';
+
+export function outcome(_world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
+  const jobs = stepsIn('measured', trace).map(({ detail }) => detail);
+  const wrong = jobs.filter(isMismeasured);
+  if (jobs.length === 0) return { result: 'open', text: 'No job has finished yet.' };
+  if (wrong.length === 0)
+    return {
+      result: 'fine',
+      title: 'The same durations',
+      text: `Both clocks gave the same duration for every job, to within 1 ms.${scenario.faults.some(({ kind }) => kind === 'drift') ? ' Drift affects both alike.' : ''}`,
+    };
+  const jumps = `The time of day jumped by 1 ms or more during ${count(wrong.length, 'job')}.`;
+  return wrong.some(({ duration, monotonic }) => duration !== monotonic)
+    ? {
+        result: 'harm',
+        title: 'Wrong durations',
+        text: `${jumps} Jobs are timed with that clock, so those durations are wrong.`,
+      }
+    : {
+        result: 'fine',
+        title: 'No harm done',
+        text: `${jumps} That did no harm, because jobs are timed with the monotonic clock.`,
+      };
+}
