@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { atOnce } from '../../src/core/base/at-once.ts';
+import { printText } from '../../src/core/scenario/print.ts';
 import { passingWorld } from '../../src/core/sim/engine/simulation.ts';
 import { drawReason, reasonAt } from '../../src/draw/reason.ts';
 import { initialOccupied } from '../../src/draw/scene/marks/labels.ts';
@@ -57,6 +58,17 @@ it('is calm for a yes, and rust for a no or where the original rule differs', ()
   expect(toneOf(galleryRun('raft/start-up'), 'votes 3 >')).toBe('calm');
   expect(toneOf(galleryRun('raft/remove-leader'), 'votes 2 <')).toBe('fault');
   expect(toneOf(runText('raft duration=1s\nrule enough-votes "votes > 1"'), 'votes 2 > 1')).toBe('fault');
+});
+
+it('names facts in words, and shows the comparison that a left-out rule would have made', () => {
+  const run = galleryRun('consensus/no-back-off');
+  const changed = runText(`${printText(run.scenario, run.protocol)}\nrule may-accept "true"`);
+  expect(reasonsIn(changed).map(({ words }) => words)).toContainEqual(
+    expect.stringMatching(/^not checked: ballot \S+ < promised \S+$/),
+  );
+  const words = reasonsIn(galleryRun('raft/figure-8')).map((one) => one.words);
+  expect(words.join()).toMatch(/ term \d/);
+  expect(words.join()).not.toMatch(/[a-z][A-Z]/);
 });
 
 it('fades once its sentence is outdated', () => {

@@ -28,7 +28,7 @@ const FILES = import.meta.glob(
   [
     '../../../docs/*.md',
     '../../../docs/protocols/*.md',
-    '!**/{adding-a-failure,adding-a-protocol,adding-an-idea,architecture,benchmarks,drawing-a-protocol,moments,rules,translating}.md',
+    '!**/{adding-a-failure,adding-a-protocol,adding-an-idea,architecture,benchmarks,drawing-a-protocol,moments,rules,runs-and-topics,translating}.md',
   ],
   { query: '?raw', import: 'default', eager: true },
 );

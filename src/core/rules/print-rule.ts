@@ -37,8 +37,15 @@ export function printRule(expression: RuleExpression, facts?: Facts): string {
 }
 
 /** Why a rule gave its result, as a true statement: `lastTerm 1 < myLastTerm 2`. Empty if no fact had a part in it. */
-export function reasonOf({ expression, facts }: Pick<RuleUse, 'expression' | 'facts'>): string {
-  return [...new Set(decidingParts(expression, facts).map((part) => statementOf(part, facts)))].join(', ');
+export function reasonOf(use: Pick<RuleUse, 'expression' | 'facts'>, nameOf = (fact: string) => fact): string {
+  const facts = Object.fromEntries(Object.entries(use.facts).map(([name, value]) => [nameOf(name), value]));
+  const parts = decidingParts(renamed(use.expression, nameOf), facts);
+  return [...new Set(parts.map((part) => statementOf(part, facts)))].join(', ');
+}
+
+function renamed(part: RuleExpression, nameOf: (fact: string) => string): RuleExpression {
+  if (part.kind === 'term') return { ...part, term: nameOf(part.term) };
+  return part.kind === 'constant' ? part : { ...part, parts: part.parts.map((one) => renamed(one, nameOf)) };
 }
 
 export function printValue(value: Value | undefined, type?: Type): string {

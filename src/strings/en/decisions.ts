@@ -13,3 +13,4 @@ export const saysYes = (reason: string) => `The changed rule says yes, but the o
 export const saysNo = (reason: string) => `The changed rule says no, but the original says yes: ${reason}.`;
 export const gives = (rule: string, now: string, original: string) =>
   `The changed rule ${rule} gives ${now}, but the original gives ${original}.`;
+export const notChecked = (comparison: string) => `not checked: ${comparison}`;

@@ -47,7 +47,7 @@ export function reasonsFrom(run: Pick<Question, 'scenario' | 'protocol'>, uses: 
     const { says, facts } = listed(run.protocol, rule);
     const own = uses.filter((use) => use.rule === rule);
     const { result } = present(own[0], 'use of a rule');
-    const working = own.map(reasonOf).join('; ');
+    const working = own.map((use) => reasonOf(use)).join('; ');
     const words: readonly string[] = working.match(/\w+/g) ?? [];
     return {
       says,
