@@ -3,8 +3,8 @@
 import { useEffect, useState } from 'react';
 import * as strings from '#strings/practice-page.ts';
 import { aboutHomework, homeworkAndWorksheets, introduction, mastered, practice } from '#strings/to-practice.ts';
-import { currentId } from '../../protocols/registry.ts';
-import { contents } from '../../teach/contents.ts';
+import { currentId, rest, type Section, sections } from '../../protocols/registry.ts';
+import { contents, type ProtocolContents } from '../../teach/contents.ts';
 import { type PracticePlace, practiceAddress, readPlace } from '../../teach/practice/addresses.ts';
 import { loadPractice, type PracticeTopic, withKinds } from '../../teach/practice/topics.ts';
 import { NotFetched } from '../../views/ui/lazy.tsx';
@@ -67,10 +67,15 @@ function Topics({ isForTeachers }: { readonly isForTeachers: boolean }) {
   return (
     <PageFrame title={heading}>
       <h1>{heading}</h1>
-      <Cards title={isForTeachers ? aboutHomework : introduction}>
-        {contents.protocols
-          .filter((one) => one.practice.length > 0)
-          .map(({ id, title, practice: kinds }) => (
+      <p className={styles.introduction}>
+        {isForTeachers ? aboutHomework : introduction}{' '}
+        <a href={practiceAddress(isForTeachers ? 'marks' : 'teach')}>
+          {isForTeachers ? strings.collectAnswers : strings.forTeachers}
+        </a>
+      </p>
+      {[...sections, rest].map((section) => (
+        <Cards key={section.title} title={section.title}>
+          {topicsIn(section).map(({ id, title, practice: kinds }) => (
             <Card
               key={id}
               of={`protocol:${id}`}
@@ -80,13 +85,16 @@ function Topics({ isForTeachers }: { readonly isForTeachers: boolean }) {
               isTranslated
             />
           ))}
-      </Cards>
-      <p className={`${styles.page} ${styles.below}`}>
-        <a href={practiceAddress(isForTeachers ? 'marks' : 'teach')}>
-          {isForTeachers ? strings.collectAnswers : strings.forTeachers}
-        </a>
-      </p>
+        </Cards>
+      ))}
     </PageFrame>
+  );
+}
+
+/** A member such as `raft/Elections` is a part of a topic, and has no practice of its own. */
+function topicsIn({ members }: Section): readonly ProtocolContents[] {
+  return members.flatMap((member) =>
+    contents.protocols.filter(({ id, practice }) => id === member && practice.length > 0),
   );
 }
 
