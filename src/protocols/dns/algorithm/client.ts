@@ -1,16 +1,18 @@
 /** A client: it reads names through its resolver, and changes them at the authority. */
 import { present } from '../../../core/base/assert.ts';
-import { type ProcessId, retryingClient } from '../../../core/sim/define.ts';
+import { type ProcessId, type RuleChanges, retryingClient } from '../../../core/sim/define.ts';
 import { AUTHORITY, isResolver } from './cast.ts';
 import { type messages, send } from './messages.ts';
+import { repeatsQuery } from './resolver.ts';
 
-export const client = retryingClient<{ readonly resolver: ProcessId }, typeof messages>({
-  memory({ id, processes, clients }) {
+export const client = retryingClient<{ readonly resolver: ProcessId; readonly rules: RuleChanges }, typeof messages>({
+  memory({ id, processes, clients, rules }) {
     const resolvers = processes.filter(isResolver);
-    return { resolver: present(resolvers[clients.indexOf(id) % resolvers.length], 'resolver') };
+    return { resolver: present(resolvers[clients.indexOf(id) % resolvers.length], 'resolver'), rules };
   },
-  ask({ request, tries, flaws, memory: { resolver } }, { op, key: name, value = '' }) {
-    if (tries > 1 && flaws.includes('ask-once')) return [];
+  ask({ request, tries, memory }, { op, key: name, value = '' }) {
+    if (tries > 1 && !repeatsQuery(memory)) return [];
+    const { resolver } = memory;
     return [
       op === 'read' ? send(resolver, 'Lookup', { request, name }) : send(AUTHORITY, 'Update', { request, name, value }),
     ];

@@ -55,4 +55,4 @@ function isValue(value: string | null): string {
 /** Resolvers count times to live on their own clocks. */
 export type DnsEvent = EventsOf<typeof messages> & { readonly reading: ClockReading };
 export type Of<Type extends DnsEvent['type']> = Extract<DnsEvent, { type: Type }>;
-export const { send, step, messageOf, payloadAt, stepOf, stepAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, payloadAt, stepOf, stepAt, stepsIn, lastStep } = vocabularyOf(messages, steps);

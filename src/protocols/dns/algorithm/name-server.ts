@@ -1,7 +1,7 @@
 /** A name server: the root and `com` refer to who knows more; the authority answers, and is where records change. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import type { Result } from '../../../core/base/result.ts';
-import { type Json, kind, type Reaction, readTexts, reducer } from '../../../core/sim/define.ts';
+import { type Json, kind, type Reaction, readTexts, reducer, stateIn, type World } from '../../../core/sim/define.ts';
 import { AUTHORITY, ROOT, TOP_LEVEL } from './cast.ts';
 import { type Of, send, step } from './messages.ts';
 import type { DnsInput } from './options.ts';
@@ -53,6 +53,11 @@ export const nameServer = reducer<NameServer, Of<'Query' | 'Update'>>({
   create: ({ id, options }: DnsInput) => ({ ...EMPTY, id, options }),
   on: { Query: reply, Update: update },
 });
+
+/** What the authority says now; null: there is no such name. */
+export function recordOf(world: World, name: string): string | null {
+  return stateIn(nameServer, world, AUTHORITY)?.records.get(name)?.value ?? null;
+}
 
 /** What a zone holds at time 0. */
 export function readZone(values: Readonly<Record<string, Json>>): Result<ZoneFile, string> {

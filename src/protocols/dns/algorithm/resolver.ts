@@ -5,14 +5,10 @@
 import { own } from '../../../core/base/own.ts';
 import { ok } from '../../../core/base/result.ts';
 import { cancelTimer, kind, type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
-import type { Cache } from './cache.ts';
-import { cachedAnswer, EMPTY_CACHE, isKeptForEver, nearestServer, withAnswer, withReferral } from './cache.ts';
+import { type Cache, cachedAnswer, EMPTY_CACHE, nearestServer, rule, withAnswer, withReferral } from './cache.ts';
 import { type Answer, type Of, send, step } from './messages.ts';
 import { readZone } from './name-server.ts';
 import type { DnsInput } from './options.ts';
-
-/** Queries to one name server before the lookup counts as failed. */
-const TRIES = 3;
 
 interface Search {
   readonly server: ProcessId;
@@ -22,7 +18,7 @@ interface Search {
   readonly waiting: readonly { readonly client: ProcessId; readonly request: number }[];
 }
 
-interface Resolver extends Pick<DnsInput, 'options' | 'flaws'> {
+interface Resolver extends Pick<DnsInput, 'options' | 'rules'> {
   readonly cache: Cache;
   /** Lookups under way, by name: however many ask, there is one search. */
   readonly searches: Readonly<Record<string, Search>>;
@@ -35,23 +31,26 @@ type Next = Reaction<Resolver>;
 /** Queries of one life at most. */
 const A_LIFE = 1_000_000;
 
-function create({ options, flaws, incarnation }: DnsInput): Resolver {
-  return { cache: EMPTY_CACHE, searches: {}, queries: incarnation * A_LIFE, options, flaws };
+function create({ options, rules, incarnation }: DnsInput): Resolver {
+  return { cache: EMPTY_CACHE, searches: {}, queries: incarnation * A_LIFE, options, rules };
 }
 
 function handleLookup(state: Resolver, { from, payload, reading }: Of<'Lookup'>): Next {
   const { name, request } = payload;
-  const known = cachedAnswer(state.cache, name, reading.monotonic);
-  if (known !== undefined) {
-    const ttl = Number.isFinite(known.until) ? known.until - reading.monotonic : 0;
-    return [state, answer({ client: from, request }, { ...known, name, ttl }, true)];
-  }
-  const search = own(state.searches, name);
+  const known = cachedAnswer(state, name, reading.monotonic);
   const asker = { client: from, request };
-  if (search === undefined) return query(state, name, nearestServer(state.cache, reading.monotonic), 1, [asker]);
+  if (known !== undefined) return [state, answer(asker, known, true)];
+  const search = own(state.searches, name);
+  if (search === undefined) return query(state, name, nearestServer(state, reading.monotonic), 1, [asker]);
   const isRepeated = search.waiting.some(({ client, request }) => client === from && request === asker.request);
   return [isRepeated ? state : withSearch(state, name, { ...search, waiting: [...search.waiting, asker] }), []];
 }
+
+export const repeatsQuery = rule('repeats-query', {
+  says: 'Resolvers and clients do not wait for ever: they time out, and may ask again.',
+  source: 'RFC 1035 §7.2',
+  is: 'true',
+});
 
 function query(state: Resolver, name: string, server: ProcessId, tries: number, waiting: Search['waiting']): Next {
   const id = state.queries + 1;
@@ -59,16 +58,23 @@ function query(state: Resolver, name: string, server: ProcessId, tries: number, 
     withSearch({ ...state, queries: id }, name, { server, id, tries, waiting }),
     [
       send(server, 'Query', { id, name }),
-      ...(state.flaws.includes('ask-once') ? [] : [startTimer('retry', state.options.timeout, { name }, name)]),
+      ...(repeatsQuery(state) ? [startTimer('retry', state.options.timeout, { name }, name)] : []),
     ],
   ];
 }
 
+export const replyCounts = rule('reply-counts', {
+  says: 'The reply answers the last query for this name.',
+  source: 'RFC 1035 §4.1.1',
+  facts: ['id', 'awaited'],
+  is: 'id = awaited',
+});
+
 /** One step down: the server of the next zone is asked, and cached. */
 function handleReferral(state: Resolver, { payload, reading }: Of<'Referral'>): Next {
   const search = own(state.searches, payload.name);
-  if (search === undefined || search.id !== payload.id) return [state, []];
-  const cache = withReferral(state.cache, payload, reading.monotonic + payload.ttl);
+  if (search === undefined || !replyCounts(state, { id: payload.id, awaited: search.id })) return [state, []];
+  const cache = withReferral(state, payload, reading.monotonic);
   return query({ ...state, cache }, payload.name, payload.server, 1, search.waiting);
 }
 
@@ -76,8 +82,8 @@ function handleReferral(state: Resolver, { payload, reading }: Of<'Referral'>): 
 function handleAnswer(state: Resolver, { payload, reading }: Of<'Answer'>): Next {
   const { name, value, version, ttl } = payload;
   const search = own(state.searches, name);
-  if (search === undefined || search.id !== payload.id) return [state, []];
-  const cache = withAnswer(state.cache, payload, expiry(state, payload, reading.monotonic));
+  if (search === undefined || !replyCounts(state, { id: payload.id, awaited: search.id })) return [state, []];
+  const cache = withAnswer(state, payload, reading.monotonic);
   return [
     withoutSearch({ ...state, cache }, name),
     [
@@ -88,15 +94,18 @@ function handleAnswer(state: Resolver, { payload, reading }: Of<'Answer'>): Next
   ];
 }
 
-function expiry({ flaws }: Resolver, { value, ttl }: Answer, now: number): number {
-  return isKeptForEver(value, flaws) ? Number.POSITIVE_INFINITY : now + ttl;
-}
+export const triesAgain = rule('tries-again', {
+  says: 'It has asked this name server fewer than 3 times.',
+  source: 'RFC 1035 §7.2; the limit is Lightcone’s',
+  facts: ['tries'],
+  is: 'tries < 3',
+});
 
 function retry(state: Resolver, { name }: { readonly name: string }): Next {
   const search = own(state.searches, name);
   if (search === undefined) return [state, []];
   const { server, tries, waiting } = search;
-  if (tries < TRIES) return query(state, name, server, tries + 1, waiting);
+  if (triesAgain(state, { tries })) return query(state, name, server, tries + 1, waiting);
   const failed = { name, value: null, status: 'failed', ttl: 0 } as const;
   return [
     withoutSearch(state, name),

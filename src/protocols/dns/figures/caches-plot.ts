@@ -7,7 +7,7 @@ import { AUTHORITY } from '../algorithm/cast.ts';
 import { type Edition, type Holding, outdatedAt, scanCaches } from './cache-history.ts';
 
 /** Names drawn at most: the first. */
-const MOST = 6;
+const MAX_NAMES = 6;
 /** Shorter bars than this share of the axis run together. */
 const APART = 1 / 250;
 
@@ -15,7 +15,7 @@ export function cachesPlot({ at: now }: World, { scenario, trace }: RunSoFar): S
   const page = pageAt(now, scenario.duration);
   const { editions, holdings, given } = scanSince(scanCaches(scenario), trace, 0);
   const resolvers = [...new Set(holdings.map(({ resolver }) => resolver))].sort();
-  const names = [...new Set(holdings.map(({ name }) => name))].slice(0, MOST);
+  const names = [...new Set(holdings.map(({ name }) => name))].slice(0, MAX_NAMES);
   const lanes = names.flatMap((name) => [AUTHORITY, ...resolvers].map((process) => ({ process, name })));
   const marks = lanes.flatMap(({ process, name }, y): readonly PlotMark[] => {
     if (process === AUTHORITY)

@@ -1,20 +1,14 @@
 /** Clients, their resolver with its cache, and the name servers from the root down to the authority. */
 
 import { type ProcessState, type RunSoFar, stateIn, stateOf, type World } from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type ClientOperation,
-  cardsOf,
-  clientCard,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
-import { EMPTY_CACHE } from '../algorithm/cache.ts';
+import type { Card, ClientOperation, Row, Scene } from '../../../draw/scene/parts.ts';
+import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
+import { cachedAnswer } from '../algorithm/cache.ts';
 import { AUTHORITY, isResolver, ROOT, TOP_LEVEL } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { nameServer } from '../algorithm/name-server.ts';
+import { nameServer, recordOf } from '../algorithm/name-server.ts';
 import { resolver } from '../algorithm/resolver.ts';
-import { hasLostCache, recordOf } from '../story/tell.ts';
+import { hasLostCache } from '../story/tell.ts';
 
 export function scene(world: World, run: RunSoFar): Scene {
   const { processes, clients, workload } = run.scenario;
@@ -70,35 +64,22 @@ function dnsClientCard(client: ProcessState, world: World, { trace }: RunSoFar):
 
 /** Shows the answer that it stored last. */
 function resolverCard({ id, snapshot, status, clock }: ProcessState, world: World, { trace }: RunSoFar): Card {
-  const { cache = EMPTY_CACHE, searches = {} } = (status === 'crashed' ? undefined : stateOf(resolver, snapshot)) ?? {};
+  const state = status === 'crashed' ? undefined : stateOf(resolver, snapshot);
   const [stored] = stepsIn('store', trace, { process: id, latest: 1 });
   const { name = '', ttl = 0 } = stored?.detail ?? {};
-  const entry = cache.answers.get(name);
-  const [search] = Object.values(searches);
+  const entry = state?.cache.answers.get(name);
+  const [search] = Object.values(state?.searches ?? {});
   const card: Card = { role: 'cache', tone: 'following', note: search && `waits for ${search.server}` };
-  if (entry === undefined || stored === undefined)
-    return {
-      ...card,
-      rows: [
-        { label: 'address', value: null },
-        { label: 'TTL', value: null },
-      ],
-    };
-  const left = entry.until - clock.monotonic;
-  if (left <= 0) {
-    const cells = [{ text: entry.value ?? 'no such name', style: 'struck' as const }];
-    return {
-      ...card,
-      rows: [
-        { label: name, cells },
-        { label: 'TTL', value: 'expired' },
-      ],
-    };
+  if (!state || !entry || !stored) return { ...card, rows: [{ label: 'cached', value: null }] };
+  const usable = cachedAnswer(state, name, clock.monotonic);
+  if (usable === undefined) {
+    const struck: Row = { label: name, cells: [{ text: entry.value ?? 'no such name', style: 'struck' }] };
+    return { ...card, rows: [struck, { label: 'TTL', value: 'expired' }] };
   }
   const rows = [
     addressRow(name, entry.value, world),
-    Number.isFinite(left)
-      ? { label: `TTL ${tenths(left)}`, level: left, of: ttl }
+    entry.expires
+      ? { label: `TTL ${tenths(usable.ttl)}`, level: usable.ttl, of: ttl }
       : { label: 'expires', value: 'never' },
   ];
   const age = world.at - stored.at;

@@ -1,14 +1,13 @@
 /** How a run ended for the clients that looked names up. */
 
 import { count } from '../../../core/base/words.ts';
-import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
+import type { EndedRun, OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
-
 import { AUTHORITY } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 
-export function outcome(_: World, run: RunSoFar): OutcomeTelling {
-  const { trace, scenario } = run;
+export function outcome(_: World, run: EndedRun): OutcomeTelling {
+  const { trace, verdicts } = run;
   const lookups = trace.operations.filter(({ op }) => op === 'read');
   const answers = stepsIn('answer', trace);
   if (hasLostZone(run))
@@ -17,8 +16,8 @@ export function outcome(_: World, run: RunSoFar): OutcomeTelling {
   if (old.length > 0) {
     const fault = `${old.length} of ${count(answers.length, 'answer')} ${old.length === 1 ? 'was' : 'were'} out of date`;
     const why =
-      scenario.flaws.length === 0 && old.some(({ detail }) => detail.cached)
-        ? ' A cache keeps an answer until its own clock says that the time to live is over.'
+      verdicts.every(({ holds }) => holds !== false) && old.some(({ detail }) => detail.cached)
+        ? ' A cache may keep an answer until its own clock says that the time to live is over.'
         : '';
     return { result: 'harm', text: `${fault}.${why}`, phrases: { fault } };
   }

@@ -1,22 +1,10 @@
 /** Lookups and changes should be answered. "No such name" is an answer. */
 
 import { timeText } from '../../../core/base/words.ts';
-import {
-  inReach,
-  type Job,
-  type Measure,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
+import { inReach, operationJobs, stateIn } from '../../../core/sim/define.ts';
 import { isDownAtEnd, receivedSince } from '../../common/past-events.ts';
 import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
-
 import { AUTHORITY } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { resolver } from '../algorithm/resolver.ts';
@@ -49,15 +37,7 @@ function whyFailed({ process = '', until = 0 }: Job, trace: Trace): string | und
 }
 
 export function measures(_: World, run: RunSoFar): readonly Measure[] {
-  const { trace } = run;
-  return [
-    diskMeasure(hasLostZone(run)),
-    damageCount('outdated answers', oldAnswers(run).length),
-    {
-      name: 'The number of answers from a cache',
-      text: String(stepsIn('answer', trace).filter(({ detail }) => detail.cached).length),
-    },
-  ];
+  return [diskMeasure(hasLostZone(run)), damageCount('outdated answers', oldAnswers(run).length)];
 }
 
 export function waitsFor(who: ProcessId, world: World): Wait | undefined {
@@ -71,13 +51,9 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
 }
 
 function waitOfResolver(who: ProcessId, world: World, wanted?: string): Wait | undefined {
-  const state = stateIn(resolver, world, who);
-  const [name, search] =
-    Object.entries(state?.searches ?? {}).find(([one]) => wanted === undefined || one === wanted) ?? [];
+  const { searches = {} } = stateIn(resolver, world, who) ?? {};
+  const [name, search] = Object.entries(searches).find(([one]) => wanted === undefined || one === wanted) ?? [];
   return (
-    search && {
-      text: `${who} has asked ${search.server} about ${name}, and has no answer${state?.flaws.includes('ask-once') ? '. It asks only once' : ''}.`,
-      needs: [search.server],
-    }
+    search && { text: `${who} has asked ${search.server} about ${name}, and has no answer.`, needs: [search.server] }
   );
 }
