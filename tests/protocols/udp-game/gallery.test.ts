@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
-import { scanned } from '../../../src/core/sim/trace/scan.ts';
-import { ageLine, type Screen, scanScreens } from '../../../src/protocols/udp-game/figures/freshness.ts';
+import { stepsIn } from '../../../src/protocols/udp-game/algorithm/messages.ts';
+import { ageLine, picturesOf } from '../../../src/protocols/udp-game/story/pictures.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 
@@ -12,14 +12,14 @@ const { run, edited } = galleryOf('udp-game');
 const MS = 1000;
 
 function screenOf({ trace }: Simulation, player = 'P1') {
-  const screen = scanned(scanScreens(), trace).find((one) => one.player === player);
-  if (screen === undefined) throw new Error(`${player} has seen nothing`);
-  return screen;
+  const shown = picturesOf(trace, player);
+  if (shown.length === 0) throw new Error(`${player} has seen nothing`);
+  return { shown, late: stepsIn('late', trace, { process: player }).length };
 }
 
 /** Mean and greatest age from the first picture to the end, µs. */
-function ages(screen: Screen, until: number): { readonly mean: number; readonly most: number } {
-  const line = ageLine(screen, until);
+function ages(screen: ReturnType<typeof screenOf>, until: number): { readonly mean: number; readonly most: number } {
+  const line = ageLine(screen.shown, until);
   const areas = line.map(([at, age], index) => {
     const [before, earlier] = line[index - 1] ?? [at, age];
     return ((at - before) * (age + earlier)) / 2;
@@ -105,15 +105,11 @@ describe('rules left out', () => {
 
 describe('the age of a picture', () => {
   it('grows with time and falls with each snapshot', () => {
-    const screen = {
-      player: 'P1',
-      late: 0,
-      shown: [
-        { at: 100 * MS, number: 1, taken: 80 * MS },
-        { at: 160 * MS, number: 2, taken: 130 * MS },
-      ],
-    };
-    expect(ageLine(screen, 200 * MS)).toEqual([
+    const pictures = [
+      { id: 1, at: 100 * MS, number: 1, taken: 80 * MS },
+      { id: 2, at: 160 * MS, number: 2, taken: 130 * MS },
+    ];
+    expect(ageLine(pictures, 200 * MS)).toEqual([
       [100 * MS, 20 * MS],
       [160 * MS, 80 * MS],
       [160 * MS, 30 * MS],

@@ -23,7 +23,7 @@ export const steps = {
 type Timer<Type extends string> = { readonly type: Type };
 export type GameEvent = EventsOf<typeof messages> | Timer<'tick'> | Timer<'inputs'>;
 export type Of<Type extends GameEvent['type']> = Extract<GameEvent, { readonly type: Type }>;
-export const { send, step, detailOf, messageAt, stepAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, detailOf, messageAt, payloadAt, stepsIn } = vocabularyOf(messages, steps);
 
 export function isPlayer(process: ProcessId): boolean {
   return process.startsWith('P');

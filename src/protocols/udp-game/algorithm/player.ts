@@ -1,16 +1,16 @@
 /** A player: it shows the newest snapshot it has, and tells the server where to go. A snapshot that comes late is of no use. */
 import { present } from '../../../core/base/assert.ts';
 import { own } from '../../../core/base/own.ts';
-import { draw, type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { draw, type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { type GameEvent, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
-import { LENGTH } from './server.ts';
+import { LENGTH, SOURCE } from './server.ts';
 
 /** This near to an end of the line a player turns round; elsewhere it does so once in so many inputs. */
 const EDGE = 20;
 const TURNS = 1 / 12;
 
-export interface Player extends Pick<GameInput, 'id' | 'seed' | 'incarnation' | 'options' | 'flaws'> {
+export interface Player extends Pick<GameInput, 'id' | 'seed' | 'incarnation' | 'options' | 'rules'> {
   readonly server: ProcessId;
   /** Inputs sent; survives a crash, since the server keeps the newest. */
   readonly inputs: number;
@@ -24,7 +24,7 @@ export interface Player extends Pick<GameInput, 'id' | 'seed' | 'incarnation' | 
 
 export const player = reducer<Player, GameEvent>({
   id: 'player',
-  create: ({ id, processes, seed, options, flaws, incarnation }: GameInput) => ({
+  create: ({ id, processes, seed, options, rules, incarnation }: GameInput) => ({
     id,
     server: present(
       processes.find((process) => !isPlayer(process)),
@@ -39,7 +39,7 @@ export const player = reducer<Player, GameEvent>({
     places: {},
     arrived: 0,
     late: 0,
-    flaws,
+    rules,
   }),
   start: (state) => [state, [startTimer('inputs', state.options.inputs)]],
   on: { inputs: steer, Snapshot: show },
@@ -57,12 +57,24 @@ function steer(state: Player): Reaction<Player> {
   ];
 }
 
-/** Only what is newer than the picture on the screen may replace it. */
+const rule = rulesOver(({ rules }: Player) => rules, {
+  snapshot: ['number', 'the number of the arriving snapshot'],
+  shown: ['number', 'the number of the snapshot on the screen', ({ shown }) => shown],
+});
+
+export const isNewer = rule('is-newer', {
+  says: 'The snapshot is newer than the one on the screen.',
+  source: SOURCE,
+  facts: ['snapshot', 'shown'],
+  is: 'snapshot > shown',
+});
+
+export const dropsOthers = rule('drops-others', { says: 'It drops any other snapshot.', source: SOURCE, is: 'true' });
+
 function show(before: Player, { payload: { number, places } }: Of<'Snapshot'>): Reaction<Player> {
-  const { shown, flaws } = before;
+  const { shown } = before;
   const state = { ...before, arrived: before.arrived + 1 };
-  const isNews = flaws.includes('wait-for-each') && shown > 0 ? number === shown + 1 : number > shown;
-  if (!isNews && !flaws.includes('show-what-arrives'))
+  if (!isNewer(state, { snapshot: number }) && dropsOthers(state))
     return [{ ...state, late: state.late + 1 }, [step('late', { number, shown })]];
   const missed = shown === 0 ? 0 : Math.max(0, number - shown - 1);
   return [{ ...state, shown: number, places }, [step('show', { number, missed })]];

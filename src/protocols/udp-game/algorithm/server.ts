@@ -1,8 +1,10 @@
 /** The server: it alone moves the game, tick by tick, and sends every player the whole of it each time. */
 import { own } from '../../../core/base/own.ts';
-import { type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { type GameEvent, type Input, isPlayer, type Of, type Snapshot, send, step } from './messages.ts';
 import type { GameInput } from './options.ts';
+
+export const SOURCE = 'Vitillo 2022, §2.5 (custom protocols)';
 
 /** How far a player gets in 50 ms, and where the line ends. */
 const STRIDE = 4;
@@ -10,7 +12,7 @@ const STRIDE_TIME = 50_000;
 export const LENGTH = 100;
 
 /** `number` and `places` are on disk, so that no number is used twice and the game goes on. */
-export interface Server extends Snapshot {
+export interface Server extends Snapshot, Pick<GameInput, 'rules'> {
   readonly tick: number;
   /** By player: its newest input. */
   readonly inputs: Readonly<Record<ProcessId, Input>>;
@@ -18,17 +20,34 @@ export interface Server extends Snapshot {
 
 export const server = reducer<Server, GameEvent>({
   id: 'server',
-  create: ({ processes, options }: GameInput) => {
+  create: ({ processes, options, rules }: GameInput) => {
     const places = Object.fromEntries(processes.filter(isPlayer).map((player) => [player, LENGTH / 2]));
-    return { tick: options.tick, inputs: {}, number: 0, places };
+    return { tick: options.tick, rules, inputs: {}, number: 0, places };
   },
   start: (state) => [state, [startTimer('tick', state.tick)]],
   on: { tick: move, Input: steer },
 });
 
-/** An input that is older than the newest one says nothing any more. */
+const rule = rulesOver(({ rules }: Server) => rules, {
+  input: ['number', 'the number of the arriving input'],
+  newest: ['number', 'the number of the player’s input in use'],
+});
+
+export const keepsNumber = rule('keeps-number', {
+  says: 'The number of the last snapshot stays on disk.',
+  source: 'Lightcone',
+  is: 'true',
+});
+
+export const inputCounts = rule('input-counts', {
+  says: 'The input is newer than the one in use.',
+  source: 'Lightcone',
+  facts: ['input', 'newest'],
+  is: 'input > newest',
+});
+
 function steer(state: Server, { from, payload }: Of<'Input'>): Reaction<Server> {
-  const isNews = payload.number > (own(state.inputs, from)?.number ?? 0);
+  const isNews = inputCounts(state, { input: payload.number, newest: own(state.inputs, from)?.number ?? 0 });
   return [isNews ? { ...state, inputs: { ...state.inputs, [from]: payload } } : state, []];
 }
 

@@ -5,8 +5,8 @@ import { inMs } from '../../../core/base/words.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../../core/sim/define.ts';
 import { broken, connectedBothWays, situationAt, upheld } from '../../../core/sim/define.ts';
-import { SOURCE } from '../algorithm/flaws.ts';
 import { detailOf, isPlayer, steps } from '../algorithm/messages.ts';
+import { SOURCE } from '../algorithm/server.ts';
 
 /** Memory: by player, the snapshot that it was shown last. */
 export const neverBack: Claim<Readonly<Record<ProcessId, { readonly number: number; readonly event: EventId }>>> = {

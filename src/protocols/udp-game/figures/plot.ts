@@ -2,40 +2,22 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { inMs } from '../../../core/base/words.ts';
-import {
-  type ProcessId,
-  type RunSoFar,
-  statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import {
-  messageMarks,
-  type Pair,
-  type Plot,
-  type PlotMark,
-  type Scene,
-  scanSince,
-  tiles,
-  timeAxis,
-} from '../../../draw/scene/plot/parts.ts';
+import type { ProcessId, RunSoFar, Trace, TrueTime, World } from '../../../core/sim/define.ts';
+import { statesIn, withStatus } from '../../../core/sim/define.ts';
+import type { Pair, Plot, PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
+import { messageMarks, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
 import { isPlayer, messageAt, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
-import { OLD, stallTime } from '../story/work.ts';
-import { ageLine, type Screen, scanScreens } from './freshness.ts';
+import { ageLine, followed, OLD, type Picture, picturesOf, stallTime } from '../story/pictures.ts';
 
 /** In ticks: the time in view, the part of it that is to come, and how far back a frozen picture is looked for. */
 const TICKS = { shown: 8, ahead: 1, read: 600 };
 /** Where arrows end, just above the bars of the screen. */
 const SCREEN = 0.88;
 
-/** The player that the plot and the sentences follow: the first that a fault names, else the first. */
-export function followed({ processes, faults }: RunSoFar['scenario']): ProcessId {
-  const players = processes.filter(isPlayer);
-  const named = JSON.stringify(faults).split(/\W/);
-  return players.find((id) => named.includes(id)) ?? present(players[0], 'player');
+interface Screen {
+  readonly player: ProcessId;
+  readonly shown: readonly Picture[];
 }
 
 export function snapshotsPlot(world: World, { scenario, trace }: RunSoFar): Scene {
@@ -45,7 +27,9 @@ export function snapshotsPlot(world: World, { scenario, trace }: RunSoFar): Scen
     'server',
   );
   const tick = statesIn(server, world)[0]?.tick ?? 1;
-  const screens = scanSince(scanScreens(), trace, world.at - TICKS.read * tick);
+  const screens = processes
+    .filter(isPlayer)
+    .map((player) => ({ player, shown: picturesOf(trace, player, world.at - TICKS.read * tick) }));
   const jumpedBack = screens.find(({ shown }) => (shown.at(-1)?.number ?? 0) < (shown.at(-2)?.number ?? 0));
   const player = jumpedBack?.player ?? followed(scenario);
   const shown = screens.find((screen) => screen.player === player)?.shown ?? [];
@@ -57,12 +41,7 @@ export function snapshotsPlot(world: World, { scenario, trace }: RunSoFar): Scen
     to - 6 * TICKS.shown * tick,
     Math.min(to - TICKS.shown * tick, (before?.taken ?? to) - 2 * tick),
   );
-  const inView = shown.slice(
-    Math.max(
-      0,
-      shown.findLastIndex(({ at }) => at <= from),
-    ),
-  );
+  const inView = shown.filter((_, index) => (shown[index + 1]?.at ?? Infinity) > from);
 
   const highlight = highlightOf(trace, player, shown);
   const marks: PlotMark[] = [
@@ -81,7 +60,7 @@ export function snapshotsPlot(world: World, { scenario, trace }: RunSoFar): Scen
         marks,
         note: frozenNote(screens, player, world),
       },
-      { ...agePlot(ageLine({ shown: inView }, world.at), [from, to], tick), of: [host, player] },
+      { ...agePlot(ageLine(inView, world.at), [from, to], tick), of: [host, player] },
     ],
   };
 }
@@ -115,7 +94,7 @@ function frozenNote(screens: readonly Screen[], drawn: ProcessId, world: World):
 }
 
 /** The latest is drawn a little beyond the playhead, so that its number can be read. */
-function screenBars(shown: Screen['shown'], now: TrueTime, tick: number, span: number): readonly PlotMark[] {
+function screenBars(shown: readonly Picture[], now: TrueTime, tick: number, span: number): readonly PlotMark[] {
   return shown.map(({ at, number }, index) => {
     const next = shown[index + 1];
     const end = next?.at ?? Math.max(now, at + 0.8 * tick);
@@ -146,7 +125,7 @@ function troubleMark({ at, trouble, backlog }: Highlight, from: TrueTime): PlotM
 }
 
 /** The snapshot that the player has handled last, or that newer ones waited for. */
-function highlightOf(trace: Trace, player: ProcessId, shown: Screen['shown']): Highlight {
+function highlightOf(trace: Trace, player: ProcessId, shown: readonly Picture[]): Highlight {
   const { at = 0, taken = 0, number } = shown.at(-1) ?? {};
   const [dropped] = stepsIn('late', trace, { process: player, latest: 1 });
   if (dropped && dropped.at > at)

@@ -4,7 +4,7 @@ import { count, listOf } from '../../../core/base/words.ts';
 import { type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
 import { type Delivery, deliveries } from '../../common/deliveries.ts';
-import { isPlayer } from '../algorithm/messages.ts';
+import { isPlayer, stepsIn } from '../algorithm/messages.ts';
 import { type Player, player } from '../algorithm/player.ts';
 import { type Server, server } from '../algorithm/server.ts';
 
@@ -18,7 +18,8 @@ export function scene(world: World, { scenario: { processes }, trace }: RunSoFar
     cards: cardsOf(world, ({ id, snapshot, status }) => {
       const state = stateOf(player, snapshot);
       if (state === undefined) return serverCard(game);
-      const card = playerCard(state, deliveries(trace, state.server, id, SHOWN));
+      const dropped = stepsIn('late', trace, { process: id, latest: SHOWN }).map(({ detail }) => detail.number);
+      const card = playerCard(state, deliveries(trace, state.server, id, SHOWN), dropped);
       return status === 'up' && state.shown > 0 ? card : { ...card, note: undefined };
     }),
   };
@@ -30,7 +31,7 @@ function serverCard({ number = 0, places = {} }: Partial<Server> = {}): Card {
   return { role: '', tone: 'neutral', rows: [{ label: 'sent', cells: sent }, ...placeRows.slice(0, 2)] };
 }
 
-function playerCard(state: Player, snapshots: readonly Delivery[]): Card {
+function playerCard(state: Player, snapshots: readonly Delivery[], dropped: readonly number[]): Card {
   const { id, shown, places } = state;
   const newer = snapshots.filter(({ number }) => number > shown);
   const isBehind = newer.some(({ fate }) => fate !== 'under way');
@@ -41,7 +42,7 @@ function playerCard(state: Player, snapshots: readonly Delivery[]): Card {
       { label: 'received', cells: snapshots.map((one) => cellOf(one, shown)) },
       { label: 'position on its screen', value: own(places, id) },
     ],
-    note: noteOf(state, snapshots),
+    note: noteOf(state, snapshots, dropped),
   };
 }
 
@@ -53,16 +54,18 @@ function cellOf({ number, fate }: Delivery, shown: number): Cell {
   return { text: number, color: fate === 'held' ? 'yellow' : fate === 'late' ? 'orange' : 'green' };
 }
 
-function noteOf({ shown, flaws }: Player, snapshots: readonly Delivery[]): string | undefined {
+function noteOf({ shown }: Player, snapshots: readonly Delivery[], dropped: readonly number[]): string | undefined {
   const newer = snapshots.filter(({ number }) => number > shown);
   const hasNewer = (...fates: readonly Delivery['fate'][]) => newer.some(({ fate }) => fates.includes(fate));
   if (hasNewer('held', 'missing')) return `frozen: all later ones wait for ${shown + 1}`;
   if (hasNewer('delivered', 'late', 'doubled'))
-    return flaws.includes('wait-for-each') ? `frozen: waits for ${shown + 1} for ever` : 'has jumped back in time';
+    return newer.some(({ number }) => dropped.includes(number))
+      ? `frozen at ${shown}: drops newer ones`
+      : 'has jumped back in time';
   if (hasNewer('lost')) return 'frozen until a newer one arrives';
-  const numbers = (fate: Delivery['fate']) =>
-    snapshots.filter((one) => one.fate === fate && one.number < shown).map(({ number }) => String(number));
-  const [late, lost] = [numbers('late'), numbers('lost')];
-  if (late.length > 0 && !flaws.includes('show-what-arrives')) return `dropped ${listOf(late)}: too late`;
+  const older = snapshots.filter(({ number }) => number < shown);
+  const late = older.filter(({ fate, number }) => fate === 'late' && dropped.includes(number));
+  if (late.length > 0) return `dropped ${listOf(late.map(({ number }) => String(number)))}: too late`;
+  const lost = older.filter(({ fate }) => fate === 'lost');
   return lost.length > 0 ? `skips ${count(lost.length, 'lost snapshot')}: ${shown} is newer` : undefined;
 }

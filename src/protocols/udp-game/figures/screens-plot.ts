@@ -1,29 +1,19 @@
 /** Where each screen shows the players and where they really are, and below it how old each picture was. */
 import { inMs } from '../../../core/base/words.ts';
 import { type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
-import {
-  type PlotMark,
-  pageAt,
-  type Scene,
-  scanSince,
-  seriesColor,
-  tiles,
-  timeAxis,
-} from '../../../draw/scene/plot/parts.ts';
+import { type PlotMark, pageAt, type Scene, seriesColor, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
 import { player } from '../algorithm/player.ts';
 import { LENGTH, server } from '../algorithm/server.ts';
-import { ageLine, scanScreens } from './freshness.ts';
+import { ageLine, picturesOf } from '../story/pictures.ts';
 
-/** The time in view, and how long before it a frozen picture is looked for; µs. */
+/** The time in view, µs. */
 const SPAN = 6_000_000;
-const LOOK_BACK = 30_000_000;
 const MAX_PLAYERS = 4;
 
 export function screensPlot(world: World, { scenario, trace }: RunSoFar): Scene {
   const { from, to } = pageAt(world.at, scenario.duration, SPAN);
   const players = statesIn(player, world).slice(0, MAX_PLAYERS);
   const truth = statesIn(server, world)[0]?.places ?? {};
-  const screens = scanSince(scanScreens(), trace, from - LOOK_BACK);
   const positions = players.flatMap(({ id, places }, lane): PlotMark[] => {
     const color = seriesColor(lane);
     const real = truth[id] ?? 0;
@@ -40,7 +30,7 @@ export function screensPlot(world: World, { scenario, trace }: RunSoFar): Scene 
     ];
   });
   const ages = players.map(({ id }, index): PlotMark => {
-    const curve = ageLine(screens.find((screen) => screen.player === id) ?? { shown: [] }, world.at);
+    const curve = ageLine(picturesOf(trace, id, from), world.at);
     return { curve, color: seriesColor(index), label: `${id}: ${inMs(curve.at(-1)?.[1] ?? 0, 0)}`, side: 'right' };
   });
   return {

@@ -1,0 +1,34 @@
+/** Whether the game went on, or stalled for a player. */
+import { count, inMs, joined } from '../../../core/base/words.ts';
+import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { oldestPictures, stallTime } from './pictures.ts';
+
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  if (run.verdicts.some(({ holds, type }) => holds === false && type === 'safety')) return undefined;
+  const [worst] = oldestPictures(world, run).toSorted((a, b) => b.age - a.age);
+  if (!worst?.age) return { result: 'open', text: 'No player has seen a snapshot yet.' };
+  const age = inMs(worst.age, 0);
+  if (worst.age > stallTime(world))
+    return {
+      result: 'harm',
+      title: 'The game stalled',
+      text: `The game stalled for ${worst.id}: its picture was up to ${age} old.`,
+    };
+  const isInOrder =
+    !run.trace.streams && run.scenario.faults.length === 0 && stepsIn('late', run.trace, { latest: 1 }).length === 0;
+  const fresh = `With ${count(lossesIn(run.trace), 'snapshot')} lost on the way, no picture was ever more than ${age} old.`;
+  return {
+    result: 'fine',
+    title: 'The game went on',
+    text: joined([fresh, isInOrder && 'No snapshot overtook another.']),
+  };
+}
+
+/** The snapshots of which a transmission was lost on the way. */
+function lossesIn(trace: Trace): number {
+  const sends = eventsOfKind(trace, 'lost')
+    .filter((id) => trace.word(id) !== 'crashed')
+    .map((id) => trace.cause(id));
+  return new Set(sends.filter((send) => trace.word(send) === 'Snapshot')).size;
+}
