@@ -2,14 +2,16 @@
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { browser } from './algorithm/browser.ts';
-import { flaws } from './algorithm/flaws.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
+import { heldIn } from './algorithm/receive-buffer.ts';
 import { server } from './algorithm/server.ts';
 import { blocked, inOrder, pageLoads, whole } from './claims/claims.ts';
 import { waterfallPlot } from './figures/plot.ts';
 import { scene } from './figures/scene.ts';
-import { outcome, tell } from './story/tell.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const headOfLineBlocking = defineProtocol({
@@ -45,7 +47,7 @@ export const headOfLineBlocking = defineProtocol({
           { name: 'pages', value: String(load), stable: true },
           { name: 'complete', value: `${complete.length} of ${resources + 1}` },
           { name: 'not yet asked for', value: waiting.join(' ') || '–' },
-          { name: 'packets held back', value: String(heldIn(buffers)) },
+          { name: 'packets held back', value: String(Object.values(buffers).flatMap(heldIn).length) },
         ],
       }),
     }),
@@ -64,10 +66,7 @@ export const headOfLineBlocking = defineProtocol({
   always: [inOrder, whole],
   atEnd: [pageLoads],
   sometimes: [blocked],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });
-
-function heldIn(buffers: Readonly<Record<number, { readonly held: object }>>): number {
-  return Object.values(buffers).reduce((sum, { held }) => sum + Object.keys(held).length, 0);
-}

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
-import { blockedFor, type Row, scanWaterfall } from '../../../src/protocols/head-of-line-blocking/story/waterfall.ts';
+import { type Row, scanWaterfall } from '../../../src/protocols/head-of-line-blocking/story/waterfall.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 
@@ -31,6 +31,19 @@ const queued = (simulation: Simulation) =>
     .map(({ resource }) => resource);
 const isLoaded = (simulation: Simulation) => pageOf(simulation).until !== null;
 const seen = ({ matches }: Simulation) => matches.map(({ situation }) => situation);
+
+/** How long packets of a resource waited for one of another resource, µs, each moment counted once. */
+function blockedFor({ resource, packets }: Row, now: number): number {
+  let end = 0;
+  let sum = 0;
+  for (const { at, used, waitsFor } of packets) {
+    if (waitsFor === null || waitsFor === resource) continue;
+    const to = used ?? now;
+    sum += Math.max(0, to - Math.max(at, end));
+    end = Math.max(end, to);
+  }
+  return sum;
+}
 
 describe('one lost packet', () => {
   it('blocks one resource of HTTP/1.1 and HTTP/3, and all of HTTP/2', () => {

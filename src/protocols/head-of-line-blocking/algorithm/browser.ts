@@ -8,18 +8,17 @@ import type { Effect, OperationInput, ProcessId, Reaction } from '../../../core/
 import { cancelTimer, chart, invoke, respond, startTimer } from '../../../core/sim/define.ts';
 import { type Data, type Get, type HttpEvent, type Of, send, step, type Version } from './messages.ts';
 import type { HttpInput } from './options.ts';
-import { EMPTY_BUFFER, type ReceiveBuffer, type Rules, receive } from './receive-buffer.ts';
+import { EMPTY_BUFFER, type ReceiveBuffer, receive } from './receive-buffer.ts';
 
 /** In timeouts: after so long without any packet the browser gives up the page. */
 export const PAGE_TIMEOUT = 8;
 
-export interface Browser {
+export interface Browser extends Pick<HttpInput, 'rules'> {
   readonly server: ProcessId;
   readonly version: Version;
   readonly connections: number;
   readonly resources: number;
   readonly timeout: number;
-  readonly rules: Rules;
   /** Pages asked for while another one loads. */
   readonly queue: Queue<OperationInput>;
   /** Survives a crash: packets of an earlier page are not taken for this one's. */
@@ -41,14 +40,14 @@ type RequestTimeout = { readonly type: 'requestTimeout'; readonly get: Get };
 
 const NEW_PAGE = { incarnation: null, waiting: [0], busy: {}, buffers: {}, pieces: {}, complete: [] };
 
-function create({ id, processes, clients, options, flaws }: HttpInput): Browser {
+function create({ id, processes, clients, options, rules }: HttpInput): Browser {
   return {
     server: present(processes[clients.indexOf(id) % processes.length], 'server'),
     version: options.version,
     connections: options.connections,
     resources: options.resources,
     timeout: options.timeout,
-    rules: { anyOrder: flaws.includes('deliver-out-of-order'), keepsDuplicates: flaws.includes('no-de-duplication') },
+    rules,
     queue: Queue.empty(),
     load: 0,
     ...NEW_PAGE,

@@ -4,6 +4,8 @@ import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../c
 
 export type Version = 'http1' | 'http2' | 'http3';
 
+export const VERSIONS: Readonly<Record<Version, string>> = { http1: 'HTTP/1.1', http2: 'HTTP/2', http3: 'HTTP/3' };
+
 /** `load` counts the pages that one browser has begun to load, from 1. */
 type Page = { readonly load: number };
 /** `incarnation`: how often the server had started before. Its connections do not outlive a crash. */
@@ -73,4 +75,4 @@ function rangeOf(resources: readonly number[]): string {
 
 export type HttpEvent = EventsOf<typeof messages>;
 export type Of<Type extends HttpEvent['type']> = Extract<HttpEvent, { type: Type }>;
-export const { send, step, detailOf, messageOf, messageAt, stepOf, stepAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, messageOf, messageAt, stepOf, stepAt, stepsIn } = vocabularyOf(messages, steps);

@@ -1,14 +1,9 @@
-/**
- * The server cuts resources into packets and sends them in turn, one each `pace`. A packet is considered lost when three
- * that were sent after it on the same connection are acknowledged (RFC 5681 §3.2, RFC 9002 §6.1.1), or after a timeout.
- */
+/** The server cuts resources into packets, sends them in turn, one each `pace`, and sends lost ones again. */
 import { own } from '../../../core/base/own.ts';
-import { cancelTimer, chart, type ProcessId, type Reaction, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, chart, type ProcessId, type Reaction, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { type Data, type HttpEvent, type Of, send, step } from './messages.ts';
 import type { HttpInput } from './options.ts';
 
-/** Later packets acknowledged before one that is missing counts as lost. */
-const REORDERING = 3;
 /** Transmissions of one packet before the browser counts as gone. */
 const MAX_TRIES = 10;
 
@@ -30,7 +25,7 @@ interface Packet {
   readonly lost: boolean;
 }
 
-export interface Server extends Pick<HttpInput, 'incarnation' | 'options' | 'flaws'> {
+export interface Server extends Pick<HttpInput, 'incarnation' | 'options' | 'rules'> {
   /** In turn: the first sends next and goes to the end. */
   readonly responses: readonly Response[];
   /** By browser: the page that it loads now, and which of its resources it has asked for. */
@@ -45,9 +40,24 @@ export interface Server extends Pick<HttpInput, 'incarnation' | 'options' | 'fla
 type Retransmit = { readonly type: 'retransmit'; readonly packet: string };
 
 /** A server remembers no connection over a crash: browsers notice the silence and load the page again. */
-function create({ options, flaws, incarnation }: HttpInput): Server {
-  return { incarnation, options, flaws, responses: [], pages: {}, nextSeq: {}, inFlight: [], transmissions: 0 };
+function create({ options, rules, incarnation }: HttpInput): Server {
+  return { incarnation, options, rules, responses: [], pages: {}, nextSeq: {}, inFlight: [], transmissions: 0 };
 }
+
+const rule = rulesOver(({ rules }: Pick<Server, 'rules'>) => rules, {
+  version: ['text', 'the HTTP version of the request'],
+  resource: ['number', 'the number of the resource'],
+  connection: ['number', 'the number of the connection'],
+  later: ['number', 'how many packets later the acknowledged one was sent'],
+});
+
+export const streamOf = rule('stream', {
+  says: 'With HTTP/3 each resource has its own ordered stream. Otherwise the TCP connection is the stream.',
+  source: 'RFC 9112; RFC 9113; RFC 9114',
+  facts: ['version', 'resource', 'connection'],
+  gives: 'number',
+  is: "if version = 'http3' then resource else connection",
+});
 
 function handleGet(state: Server, { from, payload }: Of<'Get'>): Reaction<Server> {
   const { load, version, connection, resources } = payload;
@@ -58,7 +68,7 @@ function handleGet(state: Server, { from, payload }: Of<'Get'>): Reaction<Server
   const known = isNew ? [] : page.resources;
   const fresh = resources.filter((resource) => !known.includes(resource));
   const responses = fresh.map((resource): Response => {
-    const stream = version === 'http3' ? resource : connection;
+    const stream = streamOf(state, { version, resource, connection });
     return { client: from, load, connection, stream, resource, index: 0 };
   });
   const pages = { ...base.pages, [from]: { load, resources: [...known, ...fresh] } };
@@ -93,6 +103,12 @@ function transmit(state: Server): Reaction<Server> {
   return sendPacket(next, { client, connection, data, tries: 1 });
 }
 
+export const resends = rule('resends', {
+  says: 'It sends a lost packet again.',
+  source: 'RFC 9293 §3.8.1; RFC 9002 §6',
+  is: 'true',
+});
+
 function sendPacket(state: Server, packet: Omit<Packet, 'order' | 'lost'>): Reaction<Server> {
   const { client, data, tries } = packet;
   if (tries > MAX_TRIES) {
@@ -103,11 +119,16 @@ function sendPacket(state: Server, packet: Omit<Packet, 'order' | 'lost'>): Reac
   const name = nameOf(packet);
   const order = state.transmissions + 1;
   const inFlight = [...state.inFlight.filter((one) => nameOf(one) !== name), { ...packet, order, lost: false }];
-  const timer = state.flaws.includes('no-retransmission')
-    ? []
-    : [startTimer('retransmit', state.options.timeout, { packet: name }, name)];
+  const timer = resends(state) ? [startTimer('retransmit', state.options.timeout, { packet: name }, name)] : [];
   return [{ ...state, transmissions: order, inFlight }, [send(client, 'Data', data), ...timer]];
 }
+
+export const isLost = rule('is-lost', {
+  says: 'A packet counts as lost when one that was sent at least 3 packets later on its connection is acknowledged.',
+  source: 'RFC 9002 §6.1.1',
+  facts: ['later'],
+  is: 'later >= 3',
+});
 
 /** An acknowledgement also tells of the packets before it that nobody has acknowledged. */
 function handleAck(state: Server, { from, payload }: Of<'Ack'>): Reaction<Server> {
@@ -116,16 +137,17 @@ function handleAck(state: Server, { from, payload }: Of<'Ack'>): Reaction<Server
   if (acked?.data.load !== payload.load || payload.incarnation !== state.incarnation) return [state, []];
   const inFlight = state.inFlight.filter((one) => one !== acked);
   const isOvertaken = ({ client, connection, order }: Packet) =>
-    client === from && connection === acked.connection && order + REORDERING <= acked.order;
+    client === from &&
+    connection === acked.connection &&
+    order < acked.order &&
+    isLost(state, { later: acked.order - order });
   const [next, effects] = declareLost({ ...state, inFlight }, isOvertaken);
   return [next, [cancelTimer('retransmit', name), ...effects]];
 }
 
-function declareLost(state: Server, isLost: (packet: Packet) => boolean): Reaction<Server> {
-  const found = state.flaws.includes('no-retransmission')
-    ? []
-    : state.inFlight.filter((one) => !one.lost && isLost(one));
-  if (found.length === 0) return [state, []];
+function declareLost(state: Server, isMissed: (packet: Packet) => boolean): Reaction<Server> {
+  const found = state.inFlight.filter((one) => !one.lost && isMissed(one));
+  if (found.length === 0 || !resends(state)) return [state, []];
   const inFlight = state.inFlight.map((one) => (found.includes(one) ? { ...one, lost: true } : one));
   const told = found.map(({ data: { resource, index } }) => step('declare-lost', { resource, index }));
   return [{ ...state, inFlight }, told];

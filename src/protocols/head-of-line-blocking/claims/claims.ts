@@ -16,8 +16,7 @@ import type {
 import { broken, undecided, upheld } from '../../../core/sim/define.ts';
 import { PAGE_TIMEOUT } from '../algorithm/browser.ts';
 import { type Data, messageOf, stepOf, type steps } from '../algorithm/messages.ts';
-
-const BYTES = 'RFC 9293 §3.4; RFC 9000 §2.2';
+import { BYTES } from '../algorithm/receive-buffer.ts';
 
 interface Piece {
   readonly index: number;

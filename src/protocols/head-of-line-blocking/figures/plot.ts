@@ -4,8 +4,8 @@ import { type ProcessId, type RunSoFar, stateIn, type TrueTime, type World } fro
 import { MAX_PLOTS } from '../../../draw/scene/limits.ts';
 import { type Pair, type Plot, type PlotMark, type Scene, tiles } from '../../../draw/scene/plot/parts.ts';
 import { browser } from '../algorithm/browser.ts';
-import { VERSIONS } from '../story/tell.ts';
-import { blockedRows, latestPage, piecesOf, type Waterfall } from '../story/waterfall.ts';
+import { VERSIONS } from '../algorithm/messages.ts';
+import { blockedRows, latestPage, piecesOf, type Row, type Waterfall } from '../story/waterfall.ts';
 
 /** A packet that has waited for this long has a label, µs. */
 const LONG_WAIT = 1_000_000;
@@ -55,21 +55,7 @@ function pageMarks(page: Waterfall, now: TrueTime, hasKey: boolean, isAlone: boo
   const isOneBar = isAlone && held.length === 1;
   const pointsOf = (some: typeof packets) => some.map(({ at, resource }): Pair => [at, resource]);
   const marks: PlotMark[] = [
-    ...rows.flatMap(({ resource: y, discovered, requested, complete }): PlotMark[] => [
-      ...((requested ?? now) > discovered
-        ? [{ bar: [discovered, requested ?? now], y, dashed: true, label: 'queued' } as const]
-        : []),
-      {
-        curve:
-          requested === null
-            ? []
-            : [
-                [requested, y],
-                [complete ?? now, y],
-              ],
-        color: complete === null ? 'grey' : 'green',
-      },
-    ]),
+    ...rows.flatMap((row) => rowMarks(row, now)),
     ...held
       .filter(({ resource, used }, index) => held[index - 1]?.resource !== resource || held[index - 1]?.used !== used)
       .map(
@@ -116,6 +102,14 @@ function pageMarks(page: Waterfall, now: TrueTime, hasKey: boolean, isAlone: boo
       side: 'below',
     },
   ];
+}
+
+/** The wait for a connection, and a line from the request to the last packet. */
+function rowMarks({ resource: y, discovered, requested, complete }: Row, now: TrueTime): readonly PlotMark[] {
+  const queued: PlotMark = { bar: [discovered, requested ?? now], y, dashed: true, label: 'queued' };
+  const curve = requested === null ? [] : [requested, complete ?? now].map((at): Pair => [at, y]);
+  const line: PlotMark = { curve, color: complete === null ? 'grey' : 'green' };
+  return (requested ?? now) > discovered ? [queued, line] : [line];
 }
 
 /** Packets that were used twice or out of order, and resources that lack a piece because of it. */

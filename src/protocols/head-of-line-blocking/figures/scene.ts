@@ -3,9 +3,9 @@ import { count, listOf } from '../../../core/base/words.ts';
 import { type ProcessState, type RunSoFar, stateIn, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
 import { type Browser, browser } from '../algorithm/browser.ts';
-import type { Version } from '../algorithm/messages.ts';
-import { type Server, server } from '../algorithm/server.ts';
-import { VERSIONS } from '../story/tell.ts';
+import { VERSIONS, type Version } from '../algorithm/messages.ts';
+import { heldIn } from '../algorithm/receive-buffer.ts';
+import { type Server, server, streamOf } from '../algorithm/server.ts';
 
 export function scene(world: World, { scenario: { processes, clients } }: RunSoFar): Scene {
   return {
@@ -35,15 +35,15 @@ function serverCard({ responses = [], inFlight = [] }: Partial<Server> = {}): Ca
 }
 
 /** The resources whose packet is missing at the head of a line, and the others that wait behind it. */
-function blockedIn({ buffers, rules }: Browser, id: string, sender: Server | undefined) {
-  const lines = rules.anyOrder ? [] : Object.entries(buffers).filter(([, { held }]) => Object.keys(held).length > 0);
+function blockedIn({ buffers }: Browser, id: string, sender: Server | undefined) {
+  const lines = Object.entries(buffers).filter(([, line]) => heldIn(line).length > 0);
   const missing = lines.flatMap(([stream, { next }]) => {
     const packet = sender?.inFlight.find(
       ({ client, data }) => client === id && data.stream === Number(stream) && data.seq === next,
     );
     return packet?.data.resource ?? [];
   });
-  const held = lines.flatMap(([, line]) => Object.values(line.held).map(({ resource }) => resource));
+  const held = lines.flatMap(([, line]) => heldIn(line).map(({ resource }) => resource));
   return { missing: [...new Set(missing)], behind: [...new Set(held)].filter((one) => !missing.includes(one)) };
 }
 
@@ -57,25 +57,13 @@ function browserCard(state: Browser, { id, snapshot, status }: ProcessState, sen
       ? [0]
       : [];
   const loading = known.filter((one) => ![complete, waiting, missing, behind].some((list) => list.includes(one)));
+  const loaded = complete.filter((one) => one > 0);
+  const queued = cellsOf(load > 0 ? waiting : [], { style: 'dashed' });
+  const lacking = cellsOf(missing, { color: 'red', style: 'dashed' });
   const rows = [
-    {
-      label: 'loaded',
-      cells: cellsOf(
-        complete.filter((one) => one > 0),
-        { color: 'green', style: 'solid' },
-      ),
-    },
-    {
-      label: 'loading',
-      cells: [...cellsOf(loading, { color: 'blue' }), ...cellsOf(load > 0 ? waiting : [], { style: 'dashed' })],
-    },
-    {
-      label: 'blocked',
-      cells: [
-        ...cellsOf(missing, { color: 'red', style: 'dashed' }),
-        ...cellsOf(behind, { color: 'red', style: 'solid' }),
-      ],
-    },
+    { label: 'loaded', cells: cellsOf(loaded, { color: 'green', style: 'solid' }) },
+    { label: 'loading', cells: [...cellsOf(loading, { color: 'blue' }), ...queued] },
+    { label: 'blocked', cells: [...lacking, ...cellsOf(behind, { color: 'red', style: 'solid' })] },
   ];
   const card = (tone: Card['tone'], note?: string): Card => ({ role: VERSIONS[version], tone, rows, note });
   if (load === 0 || status === 'crashed' || (!isLoading && Object.keys(state.pieces).length === 0))
@@ -91,8 +79,11 @@ function browserCard(state: Browser, { id, snapshot, status }: ProcessState, sen
 }
 
 /** How the resources travel decides which of them a missing packet blocks. */
-function linesOf({ version, connections, resources }: Browser): string {
-  return version === 'http3' ? count(resources, 'stream') : count(version === 'http1' ? connections : 1, 'connection');
+function linesOf(state: Browser): string {
+  const { version, connections, resources } = state;
+  if (version !== 'http3') return count(version === 'http1' ? connections : 1, 'connection');
+  const all = Array.from({ length: resources }, (_, index) => index + 1);
+  return count(new Set(all.map((resource) => streamOf(state, { version, resource, connection: 1 }))).size, 'stream');
 }
 
 function blockedNote(version: Version, missing: readonly number[], behind: readonly number[]): string {

@@ -63,14 +63,14 @@ export function scanWaterfall(client?: ProcessId): Scan<Waterfall | undefined> {
 }
 
 type Step = NonNullable<ReturnType<typeof stepAt>>;
-type Told<Name extends Step['name']> = Extract<Step, { name: Name }>;
+type Named<Name extends Step['name']> = Extract<Step, { name: Name }>;
 const PACKETS: readonly string[] = ['send', 'receive', 'lost'];
 
 function placeOf(client: ProcessId, load: number, { stream, seq }: Pick<Data, 'stream' | 'seq'>): string {
   return `${client} ${load} ${stream} ${seq}`;
 }
 
-function discover(page: Page | undefined, { process, at, detail }: Told<'discover'>): Page {
+function discover(page: Page | undefined, { process, at, detail }: Named<'discover'>): Page {
   const isSame = page?.client === process && page.load === detail.load;
   const now: Page = isSame
     ? page
@@ -124,19 +124,6 @@ function noteStep(rows: Map<number, Row>, { name, process, at, detail }: Step, o
       return change(rows, detail.resource, () => ({ complete: at }));
     default:
   }
-}
-
-/** How long packets of a resource waited for one of another resource, µs, each moment counted once. */
-export function blockedFor({ resource, packets }: Row, now: TrueTime): number {
-  let end = 0;
-  let sum = 0;
-  for (const { at, used, waitsFor } of packets) {
-    if (waitsFor === null || waitsFor === resource) continue;
-    const to = used ?? now;
-    sum += Math.max(0, to - Math.max(at, end));
-    end = Math.max(end, to);
-  }
-  return sum;
 }
 
 /** A page is discovered in two steps: its document, and then the rest. */

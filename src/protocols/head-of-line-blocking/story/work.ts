@@ -1,19 +1,10 @@
 /** What HTTP is for: each page that a browser asks for is loaded. */
 
 import { count, joined, roundedLength } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type Job,
-  type Measure,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type Tally,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, Job, Measure, ProcessId, Tally, Wait, Work, World } from '../../../core/sim/define.ts';
+import { operationJobs, stateIn } from '../../../core/sim/define.ts';
+import { shareOf } from '../../common/request-words.ts';
+import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { browser } from '../algorithm/browser.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
@@ -28,34 +19,26 @@ export function work(_world: World, run: EndedRun): readonly Work[] {
 }
 
 function tellPages({ planned, done }: Tally): string {
-  if (planned === 1) return done === 1 ? 'The page is loaded.' : 'The page is not loaded.';
-  if (done === planned) return `${planned === 2 ? 'Both' : `All ${planned}`} pages are loaded.`;
-  return `${planned - done} of ${planned} pages ${planned - done === 1 ? 'is' : 'are'} not loaded.`;
+  const told = done === planned ? done : planned - done;
+  return `${shareOf(told, planned, 'page')} ${told === 1 ? 'is' : 'are'} ${done === planned ? '' : 'not '}loaded.`;
 }
 
 export function measures(_world: World, { scenario, trace }: EndedRun): readonly Measure[] {
   const wrong = stepsIn('deliver', trace).filter(({ detail }) => detail.index !== detail.expected).length;
   const blocked = scenario.clients.flatMap((client) => latestPage(trace, client) ?? []).flatMap(blockedRows).length;
-  const finishes = trace.operations.flatMap((one) => (one.status === 'ok' ? [one] : []));
+  const times = scenario.clients.flatMap((client) => {
+    const page = trace.operations.findLast((one) => one.client === client && one.status === 'ok');
+    const name = trace.operations.length === 1 ? LOAD_TIME : `The load time at ${client}`;
+    return page?.return ? [{ name, text: roundedLength(page.return - page.invoke) }] : [];
+  });
   return [
-    { name: 'The number of pieces used out of turn', text: String(wrong), cost: { value: wrong, kind: 'harm' } },
-    { name: 'The number of complete resources', text: String(stepsIn('complete', trace).length) },
-    { name: 'The number of blocked resources', text: String(blocked) },
-    ...scenario.clients.flatMap((client) => {
-      const page = finishes.findLast((one) => one.client === client);
-      return page?.return
-        ? [
-            {
-              name: trace.operations.length === 1 ? LOAD_TIME : `The load time at ${client}`,
-              text: roundedLength(page.return - page.invoke),
-            },
-          ]
-        : [];
-    }),
+    harmMeasure('The number of pieces used out of turn', wrong),
+    countMeasure('The number of blocked resources', blocked),
+    ...times,
   ];
 }
 
-export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const { inFlight = [] } = stateIn(server, world, process) ?? {};
   if (inFlight.length > 0)
     return {
@@ -72,7 +55,6 @@ export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFa
   return {
     text: joined([
       `${process} waits for ${awaited}.`,
-      scenario.flaws.includes('no-retransmission') && `${state.server} never sends a lost packet again.`,
       isForgotten && `${state.server} has crashed and forgotten the connection.`,
     ]),
     needs: [state.server],

@@ -1,0 +1,65 @@
+/** How many resources a missing packet has blocked. */
+import { count, inMs, listOf } from '../../../core/base/words.ts';
+import { type EndedRun, type OutcomeTelling, stateIn, type Telling, type World } from '../../../core/sim/define.ts';
+import { browser } from '../algorithm/browser.ts';
+import { stepsIn, VERSIONS, type Version } from '../algorithm/messages.ts';
+import { blockedRows, latestPage, piecesOf, type Waterfall } from './waterfall.ts';
+
+/** Of the last page of each browser. */
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  const loads = run.scenario.clients.flatMap((client) => {
+    const page = latestPage(run.trace, client);
+    const state = stateIn(browser, world, client);
+    return page && state ? [{ ...page, version: state.version, blocked: blockedRows(page).length }] : [];
+  });
+  const [worst, ...rest] = loads.toSorted((a, b) => b.blocked - a.blocked);
+  if (worst === undefined) return undefined;
+  const harm = ofDamage(worst, run);
+  if (harm) return { ...harm, result: 'harm', isKey: true };
+  const end = { result: 'fine', title: 'The page is loaded', isKey: true } as const;
+  if (worst.blocked === 0) {
+    const times = loads
+      .slice(0, 3)
+      .flatMap(({ from, until, version }) =>
+        until === null ? [] : [`${inMs(until - from, 0)} over ${VERSIONS[version]}`],
+      );
+    return {
+      ...end,
+      text: `No packet had to wait for a missing one. The page is loaded${times.length > 0 ? ` in ${listOf(times)}` : ''}.`,
+    };
+  }
+  const blocks = `blocked ${count(worst.blocked, 'resource')}`;
+  const others = rest.slice(0, 2).map(({ version, blocked }) => `${blocked} over ${VERSIONS[version]}`);
+  const text =
+    others.length === 0
+      ? `${REACH[worst.version]} That ${blocks}.`
+      : `A missing packet holds up its whole TCP connection or QUIC stream. Over ${VERSIONS[worst.version]} that ${blocks}, against ${others.join(' and ')}.`;
+  return {
+    ...end,
+    text,
+    safe: worst.until === null ? undefined : `A missing packet ${blocks}.`,
+    phrases: { fault: blocks },
+  };
+}
+
+const REACH: Readonly<Record<Version, string>> = {
+  http1:
+    'An HTTP/1.1 connection carries one resource at a time, and the rest queue. A missing packet holds up only its own connection.',
+  http2: 'HTTP/2 sends all resources over one TCP connection, so every packet behind a missing one must wait.',
+  http3: 'HTTP/3 gives each resource its own QUIC stream, so a missing packet holds up only that stream.',
+};
+
+function ofDamage({ rows, client }: Waterfall, { verdicts, trace }: EndedRun): Telling | undefined {
+  const isBroken = (id: string) => verdicts.some(({ claim, holds }) => claim === id && holds === false);
+  const short = rows.filter((row) => row.complete !== null && piecesOf(row) < row.packets.length).length;
+  if (isBroken('whole') && short > 0) {
+    const fault = `calls ${count(short, 'resource')} complete`;
+    const text = `Some packets arrive twice, and ${client} counts both copies. So it ${fault} while pieces are still missing.`;
+    return { title: 'Pieces are missing', text, phrases: { fault } };
+  }
+  const stuck = rows.filter(({ packets }) => packets.some(({ used, waitsFor }) => used === null && waitsFor !== null));
+  if (!isBroken('page-loads') || stuck.length === 0 || stepsIn('declare-lost', trace).length > 0) return undefined;
+  const fault = `${count(stuck.length, 'resource')} ${stuck.length === 1 ? 'stays' : 'stay'} blocked`;
+  const text = `A lost packet is never sent again. The packets behind it wait in vain, so ${fault} at ${client}. The page is not loaded.`;
+  return { title: 'The page does not load', text, phrases: { fault } };
+}
