@@ -2,16 +2,18 @@
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { balancer } from './algorithm/balancer.ts';
 import { cast, names } from './algorithm/cast.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, options } from './algorithm/options.ts';
+import { options } from './algorithm/options.ts';
 import { sender } from './algorithm/sender.ts';
 import { server } from './algorithm/server.ts';
 import { allEjected, anotherChance, failingIsEjected, onlyProbes } from './claims/claims.ts';
 import { loadPlot } from './figures/load-plot.ts';
 import { requestsPlot } from './figures/requests-plot.ts';
 import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { measures, outcome, waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const loadBalancer = defineProtocol({
   id: 'load-balancer',
@@ -57,6 +59,7 @@ export const loadBalancer = defineProtocol({
   always: [failingIsEjected, onlyProbes],
   atEnd: [anotherChance],
   sometimes: [allEjected],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

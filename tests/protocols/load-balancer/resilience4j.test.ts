@@ -25,7 +25,7 @@ function afterCalls(start: Breaker, calls: string): Breaker {
 
 const settings = { ...defaultsOf(options), slidingWindowSize: 5, permittedNumberOfCallsInHalfOpenState: 4 };
 const closed = (minimumNumberOfCalls = 5) =>
-  createBreaker({ flaws: [], options: { ...settings, minimumNumberOfCalls } });
+  createBreaker({ rules: {}, options: { ...settings, minimumNumberOfCalls } });
 const halfOpen = (minimum = 5) => breakerAfter(afterCalls(closed(minimum), 'x'.repeat(minimum)), { type: 'waitOver' });
 const metrics = ({ phase, results }: Breaker) => [phase, results.filter(({ failed }) => failed).length, results.length];
 

@@ -3,7 +3,7 @@ import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import type { ProcessId, Reaction, World } from '../../../core/sim/define.ts';
 import { andThen, cancelTimer, reducer, startTimer, stateIn } from '../../../core/sim/define.ts';
-import { type BreakerEvent, breakerAfter, createBreaker, permits, windowWith } from './breaker.ts';
+import { type BreakerEvent, breakerAfter, createBreaker, permits, rule, windowWith } from './breaker.ts';
 import { BALANCER, CLIENT, serversOf } from './cast.ts';
 import { type Of, type Result, send, step } from './messages.ts';
 import type { Input, Settings } from './options.ts';
@@ -23,17 +23,17 @@ type Timer =
   | { readonly type: 'breakerWait'; readonly server: ProcessId };
 
 function create(input: Input): Balancer {
-  const { seed, options, flaws } = input;
+  const { seed, options, rules } = input;
   const breaker = createBreaker(input);
   const backends = serversOf(input).map((server) => ({ server, breaker, unanswered: 0, lastResult: null }));
-  return { seed, options, flaws, backends, turn: 0, calls: PersistentMap.empty() };
+  return { seed, options, rules, backends, turn: 0, calls: PersistentMap.empty() };
 }
 
 function forward(state: Balancer, { payload: { request } }: Of<'Request'>): Reaction<Balancer> {
   const { backends, calls, options } = state;
   const key = String(request);
   if (calls.get(key) !== undefined) return [state, []];
-  const candidates = candidatesOf(backends, state.turn, options);
+  const candidates = candidatesOf(backends, state.turn, state);
   const chosen = choose(candidates, options, state.seed, request);
   if (chosen === undefined)
     return [state, [step('reject', { request }), send(CLIENT, 'Reply', { request, ok: false })]];
@@ -58,11 +58,18 @@ function handleReply(state: Balancer, { from, payload: { request, ok } }: Of<'Re
   return state.calls.get(String(request))?.server === from ? finish(state, request, ok ? 'ok' : 'error') : [state, []];
 }
 
+export const isFailure = rule('is-failure', {
+  says: 'An error and a timeout both count as a failure.',
+  source: 'Resilience4j, CircuitBreakerMetrics',
+  facts: ['result'],
+  is: "result != 'ok'",
+});
+
 function finish(state: Balancer, request: number, result: Result): Reaction<Balancer> {
   const key = String(request);
   const { server, probe } = present(state.calls.get(key), 'call');
   const { unanswered, lastResult } = backendOf(state, server);
-  const failed = state.flaws.includes('ignore-errors') ? result === 'timeout' : result !== 'ok';
+  const failed = isFailure(state, { result });
   const next = {
     ...withBackend(state, server, { unanswered: unanswered - 1, lastResult: result }),
     calls: state.calls.delete(key),
@@ -74,6 +81,12 @@ function finish(state: Balancer, request: number, result: Result): Reaction<Bala
   ];
   return andThen<Balancer>([next, effects], (now) => informBreaker(now, server, { type: 'result', failed, probe }));
 }
+
+export const halfOpens = rule('half-opens', {
+  says: 'It becomes half-open after a wait.',
+  source: 'Resilience4j, OpenState',
+  is: 'true',
+});
 
 function informBreaker(state: Balancer, server: ProcessId, event: BreakerEvent): Reaction<Balancer> {
   const before = backendOf(state, server).breaker;
@@ -90,7 +103,7 @@ function informBreaker(state: Balancer, server: ProcessId, event: BreakerEvent):
     failures: results.filter(({ failed }) => failed).length,
     probes: results.filter(({ probe }) => probe).length,
   });
-  if (breaker.phase !== 'open' || state.flaws.includes('never-half-open')) return [next, [change]];
+  if (breaker.phase !== 'open' || !halfOpens(state)) return [next, [change]];
   return [next, [change, startTimer('breakerWait', state.options.waitDurationInOpenState, { server }, server)]];
 }
 

@@ -2,7 +2,7 @@
  * A circuit breaker with the rules of Resilience4j's CircuitBreakerStateMachine, for a count-based window and the
  * automatic transition to half-open. The balancer runs one copy of the chart for each server.
  */
-import { chart, type Reaction, type Snapshot } from '../../../core/sim/define.ts';
+import { chart, type Reaction, rulesOver, type Snapshot } from '../../../core/sim/define.ts';
 import { transition } from '../../../core/sim/statechart/actor.ts';
 import type { Phase } from './messages.ts';
 import type { Settings } from './options.ts';
@@ -19,14 +19,34 @@ export interface Breaker extends Settings {
   readonly probes: number;
 }
 
-export function createBreaker({ options, flaws }: Settings): Breaker {
-  return { options, flaws, phase: 'closed', results: [], probes: 0 };
+export function createBreaker({ options, rules }: Settings): Breaker {
+  return { options, rules, phase: 'closed', results: [], probes: 0 };
 }
 
+export const rule = rulesOver(({ rules }: Settings) => rules, {
+  probes: ['number', 'the probes let through so far'],
+  limit: ['number', 'the permitted number of probes', ({ options }) => options.permittedNumberOfCallsInHalfOpenState],
+  result: ['text', 'how the request ended: ok, error or timeout'],
+  results: ['number', 'the results in the window'],
+  failures: ['number', 'the failures in the window'],
+  window: ['number', 'the size of the window; when half-open, the number of probes'],
+  minimum: ['number', 'the minimum number of results', ({ options }) => options.minimumNumberOfCalls],
+  threshold: ['number', 'the failure threshold in %', ({ options }) => options.failureRateThreshold],
+  closed: ['number', 'the breakers that are closed'],
+  servers: ['number', 'the number of servers'],
+  panic: ['number', 'the panic threshold in %', ({ options }) => options.panicThreshold],
+});
+
+export const mayProbe = rule('may-probe', {
+  says: 'A half-open breaker lets it through if it has a probe left.',
+  source: 'Resilience4j, HalfOpenState',
+  facts: ['probes', 'limit'],
+  is: 'probes < limit',
+});
+
 /** Resilience4j's `tryAcquirePermission`. A probe that has ended does not make room for another. */
-export function permits({ phase, probes, options, flaws }: Breaker): boolean {
-  if (phase !== 'half-open') return phase === 'closed';
-  return probes < options.permittedNumberOfCallsInHalfOpenState || flaws.includes('unlimited-probes');
+export function permits(state: Breaker): boolean {
+  return state.phase === 'half-open' ? mayProbe(state, state) : state.phase === 'closed';
 }
 
 function windowSize({ phase, options }: Breaker): number {
@@ -38,20 +58,33 @@ export function windowWith(state: Breaker, result: CallResult): readonly CallRes
   return [...state.results, result].slice(-windowSize(state));
 }
 
-/** CircuitBreakerMetrics: the size of the window caps the minimum. */
-function enoughResults(state: Breaker): boolean {
-  return state.results.length + 1 >= Math.min(state.options.minimumNumberOfCalls, windowSize(state));
+export const hasEnoughResults = rule('enough-results', {
+  says: 'The breaker has enough results to decide.',
+  source: 'Resilience4j, CircuitBreakerMetrics',
+  facts: ['results', 'minimum', 'window'],
+  is: 'results >= min(minimum, window)',
+});
+
+function enoughResults(state: Breaker, result: CallResult): boolean {
+  return hasEnoughResults(state, { results: windowWith(state, result).length, window: windowSize(state) });
 }
 
-/** `checkIfThresholdsExceeded`: reaching the threshold is enough, and the last result may be a success. */
+export const opens = rule('opens', {
+  says: 'The share of failures among them has reached the threshold.',
+  source: 'Resilience4j, CircuitBreakerMetrics',
+  facts: ['failures', 'results', 'threshold'],
+  is: 'failures >= results * threshold / 100',
+});
+
+/** The last result may be a success. */
 function tooManyFailures(state: Breaker, result: CallResult): boolean {
   const results = windowWith(state, result);
   const failures = results.filter(({ failed }) => failed).length;
-  return enoughResults(state) && 100 * failures >= state.options.failureRateThreshold * results.length;
+  return enoughResults(state, result) && opens(state, { failures, results: results.length });
 }
 
 function fewFailures(state: Breaker, result: CallResult): boolean {
-  return enoughResults(state) && !tooManyFailures(state, result);
+  return enoughResults(state, result) && !tooManyFailures(state, result);
 }
 
 function record(state: Breaker, result: CallResult): Reaction<Breaker> {

@@ -1,5 +1,5 @@
 /** What a scenario can choose. The breaker's options have their names from Resilience4j. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 import { serversOf } from './cast.ts';
 
 export const SECOND = 1000 * MS;
@@ -96,30 +96,6 @@ export const options = defineOptions({
   },
 });
 
-export const flaws = defineFlaws([
-  {
-    id: 'ignore-errors',
-    title: 'Count only timeouts',
-    rule: 'A breaker counts an error reply as a failure.',
-    source: 'Resilience4j, CircuitBreakerMetrics',
-    breaks: ['failing-is-ejected'],
-  },
-  {
-    id: 'unlimited-probes',
-    title: 'No limit on probes',
-    rule: 'A half-open breaker lets only a few requests through.',
-    source: 'Resilience4j, HalfOpenState',
-    breaks: ['only-probes'],
-  },
-  {
-    id: 'never-half-open',
-    title: 'Never probe',
-    rule: 'An open breaker becomes half-open after a wait.',
-    source: 'Resilience4j, OpenState',
-    breaks: ['another-chance'],
-  },
-]);
-
 export type Options = OptionsOf<typeof options>;
 export type Input = ProcessInput<Options>;
-export type Settings = Pick<Input, 'options' | 'flaws'>;
+export type Settings = Pick<Input, 'options' | 'rules'>;

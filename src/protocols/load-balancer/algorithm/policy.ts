@@ -1,9 +1,9 @@
 /** Which servers may get a request, and which of them does. */
 import { unreachable } from '../../../core/base/assert.ts';
 import { drawWithin, type ProcessId } from '../../../core/sim/define.ts';
-import { type Breaker, permits } from './breaker.ts';
+import { type Breaker, permits, rule } from './breaker.ts';
 import type { Phase, Result } from './messages.ts';
-import type { Options } from './options.ts';
+import type { Options, Settings } from './options.ts';
 
 /** What the balancer knows about one server. */
 export interface Backend {
@@ -14,9 +14,15 @@ export interface Backend {
   readonly lastResult: Result | null;
 }
 
-/** Envoy, "Panic threshold": with too few servers available, the balancer disregards their health. */
-export function isPanic(phases: readonly Phase[], { panicThreshold }: Options): boolean {
-  return 100 * phases.filter((phase) => phase === 'closed').length < panicThreshold * phases.length;
+export const panics = rule('panics', {
+  says: 'If too few breakers are closed, the balancer ignores them all: panic mode.',
+  source: 'Envoy, “Panic threshold”',
+  facts: ['closed', 'servers', 'panic'],
+  is: 'closed < servers * panic / 100',
+});
+
+export function isPanic(phases: readonly Phase[], state: Settings): boolean {
+  return panics(state, { closed: phases.filter((phase) => phase === 'closed').length, servers: phases.length });
 }
 
 export function phasesOf(backends: readonly Backend[]): readonly Phase[] {
@@ -24,9 +30,9 @@ export function phasesOf(backends: readonly Backend[]): readonly Phase[] {
 }
 
 /** The servers that may get a request, beginning at the index `turn`. */
-export function candidatesOf(backends: readonly Backend[], turn: number, options: Options): readonly Backend[] {
+export function candidatesOf(backends: readonly Backend[], turn: number, state: Settings): readonly Backend[] {
   const inTurn = [...backends.slice(turn), ...backends.slice(0, turn)];
-  return isPanic(phasesOf(backends), options) ? inTurn : inTurn.filter(({ breaker }) => permits(breaker));
+  return isPanic(phasesOf(backends), state) ? inTurn : inTurn.filter(({ breaker }) => permits(breaker));
 }
 
 export function choose(

@@ -11,7 +11,7 @@ import { type Server, server } from '../algorithm/server.ts';
 export function scene(world: World, { scenario }: RunSoFar): Scene {
   const state = balancerIn(world);
   const { options, backends } = state;
-  const note = isPanic(phasesOf(backends), options) ? 'panic: uses all servers' : undefined;
+  const note = isPanic(phasesOf(backends), state) ? 'panic: uses all servers' : undefined;
   return {
     layout: { rows: [[CLIENT, BALANCER], serversOf(scenario)] },
     cards: cardsOf(world, ({ id, snapshot }): Card => {

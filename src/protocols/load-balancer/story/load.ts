@@ -8,7 +8,7 @@ import { server } from '../algorithm/server.ts';
 
 /** What the servers that are not ejected can handle by their service times. */
 export function capacityOf(phases: readonly Phase[], world: World): number {
-  const usesAll = isPanic(phases, balancerIn(world).options);
+  const usesAll = isPanic(phases, balancerIn(world));
   const inUse = statesIn(server, world).filter((_, index) => usesAll || phases[index] === 'closed');
   return Math.round(10 * inUse.reduce((sum, { options }) => sum + SECOND / options.service, 0)) / 10;
 }

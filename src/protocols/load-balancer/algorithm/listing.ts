@@ -1,0 +1,56 @@
+/** The algorithm as the page lists it, its usual mistakes, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { halfOpens, isFailure } from './balancer.ts';
+import { hasEnoughResults, mayProbe, opens } from './breaker.ts';
+import { panics } from './policy.ts';
+
+export const listing = [
+  section(
+    'When the balancer gets a request',
+    'A closed breaker lets it through, and an open one does not.',
+    offer(mayProbe, { leftOut: 'true', mistakes: { 'Allow only one probe': 'probes < 1' } }),
+    offer(panics, { leftOut: 'false' }),
+    'The policy chooses among the servers that are left. If there is none, the request fails.',
+  ),
+  section(
+    'When a request gets its reply, or times out',
+    offer(isFailure, { mistakes: { 'Count only errors': "result = 'error'" } }),
+    offer(hasEnoughResults, { leftOut: 'true' }),
+    offer(opens, {
+      leftOut: 'false',
+      mistakes: {
+        'Open at the first failure': 'failures >= 1',
+        'Open only above the threshold': 'failures > results * threshold / 100',
+      },
+    }),
+    'If so, the breaker opens. Otherwise a half-open breaker closes.',
+  ),
+  section('When a breaker has opened', offer(halfOpens, { leftOut: 'false' })),
+];
+
+export const flaws = defineFlaws([
+  {
+    id: 'ignore-errors',
+    title: 'Count only timeouts',
+    rule: 'A breaker counts an error reply as a failure.',
+    source: 'Resilience4j, CircuitBreakerMetrics',
+    changes: { 'is-failure': "result = 'timeout'" },
+    breaks: ['failing-is-ejected'],
+  },
+  {
+    id: 'unlimited-probes',
+    title: 'No limit on probes',
+    rule: 'A half-open breaker lets only a few requests through.',
+    source: 'Resilience4j, HalfOpenState',
+    changes: { 'may-probe': 'true' },
+    breaks: ['only-probes'],
+  },
+  {
+    id: 'never-half-open',
+    title: 'Never probe',
+    rule: 'An open breaker becomes half-open after a wait.',
+    source: 'Resilience4j, OpenState',
+    changes: { 'half-opens': 'false' },
+    breaks: ['another-chance'],
+  },
+]);

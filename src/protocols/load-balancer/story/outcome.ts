@@ -1,0 +1,87 @@
+/** How the requests ended, and what a broken breaker has done to them. */
+import { count, joined, listOf } from '../../../core/base/words.ts';
+import { type EndedRun, inReach, type OutcomeTelling, stateIn, type World } from '../../../core/sim/define.ts';
+import { isUp } from '../../common/store-work.ts';
+import { balancerIn } from '../algorithm/balancer.ts';
+import { BALANCER, serversOf } from '../algorithm/cast.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { isPanic, phasesOf, prefersIdle } from '../algorithm/policy.ts';
+import { server as serverChart } from '../algorithm/server.ts';
+import { callsSince, hasFailed } from './history.ts';
+import { loadAt } from './load.ts';
+import { ejectedServers, jobsOf, underWayIn } from './work.ts';
+
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  const isBroken = (id: string) => run.verdicts.some(({ claim, holds }) => claim === id && holds === false);
+  if (isBroken('failing-is-ejected')) return tellIgnoredErrors(world, run);
+  if (isBroken('only-probes')) return tellFlood(world, run);
+  if (isBroken('another-chance')) return tellUnused(world);
+  const jobs = jobsOf(run.trace);
+  const done = jobs.filter(({ status }) => status === 'done').length;
+  const underWay = jobs.filter(underWayIn(world)).length;
+  const safe = joined([
+    tellEjections(world, run),
+    underWay > 0 && `Not counted: ${count(underWay, 'request')} still under way.`,
+  ]);
+  // Without an ejection, the whole chart says more than any one moment.
+  const isKey = ejectedServers(run).length === 0;
+  if (done === 0) return { result: 'open', text: 'No request has succeeded yet.', safe, isKey };
+  return { result: 'fine', text: `${count(done, 'request')} succeeded, and none failed. ${safe}`, safe, isKey };
+}
+
+function tellEjections(world: World, run: EndedRun): string {
+  const ejected = ejectedServers(run);
+  if (ejected.length === 0) return 'No breaker opened.';
+  const { backends } = balancerIn(world);
+  if (stepsIn('breaker', run.trace).some(({ detail }) => isPanic(detail.phases, balancerIn(world))))
+    return `Too few breakers stayed closed, so ${BALANCER} went into panic mode.`;
+  const untested = backends.find(({ breaker, unanswered }) => breaker.phase === 'half-open' && unanswered === 0);
+  if (untested !== undefined && isUp(world, BALANCER) && loadAt(run.trace, world.at) === 0)
+    return `Without requests as probes, the breaker for ${untested.server} stays half-open.`;
+  const who =
+    ejected.length === backends.length
+      ? 'Every server was'
+      : `${listOf(ejected)} ${ejected.length === 1 ? 'was' : 'were'}`;
+  const isOver = phasesOf(backends).every((phase) => phase === 'closed');
+  return `${who} ejected${isOver ? ' for a while' : ''}.`;
+}
+
+function tellIgnoredErrors(world: World, { scenario, trace }: EndedRun): OutcomeTelling | undefined {
+  const servers = serversOf(scenario);
+  const failing = servers.find((id) => stateIn(serverChart, world, id)?.options.failing);
+  const calls = callsSince(trace, 0);
+  const errors = calls.filter(({ server, end }) => server === failing && end?.result === 'error').length;
+  if (errors === 0) return undefined;
+  const attracts = prefersIdle(balancerIn(world).options) && errors * servers.length > calls.length;
+  const fault = `${calls.filter(({ server }) => server === failing).length} of ${calls.length} requests`;
+  const text = `${failing} answers with errors at once${attracts ? ', so it looks least busy' : ''}. It got ${fault}, and its breaker ignores the errors.`;
+  return { result: 'harm', text, phrases: { fault } };
+}
+
+function tellFlood(world: World, { trace }: EndedRun): OutcomeTelling | undefined {
+  const probes = callsSince(trace, 0).filter(({ probe }) => probe);
+  const rounds = stepsIn('breaker', trace).filter(({ detail }) => detail.phase === 'half-open').length;
+  const limit = rounds * balancerIn(world).options.permittedNumberOfCallsInHalfOpenState;
+  if (probes.length <= limit) return undefined;
+  const servers = listOf([...new Set(probes.map(({ server }) => server))].sort());
+  const now = `${probes.length} probes instead of ${limit}`;
+  const failed = probes.filter(hasFailed).length;
+  const waiting = probes.filter(({ end }) => end === undefined).length;
+  if (failed + waiting === 0)
+    return { result: 'harm', text: `Without a limit, ${servers} got ${now}. All succeeded.`, phrases: { now } };
+  const fault =
+    failed > 0 ? `${failed} of them failed` : `${waiting} of them ${waiting === 1 ? 'has' : 'have'} no answer yet`;
+  const text = `Without a limit, ${servers} got ${now}. Probes are real requests, and ${fault}.`;
+  return { result: 'harm', text, phrases: { now, fault } };
+}
+
+function tellUnused(world: World): OutcomeTelling {
+  const state = balancerIn(world);
+  const open = state.backends.filter(({ breaker }) => breaker.phase === 'open').map(({ server }) => server);
+  const [unused] = inReach(world, BALANCER, open);
+  if (unused === undefined || isPanic(phasesOf(state.backends), state))
+    return { result: 'harm', text: 'A breaker is still open after its wait, so no probe tests its server.' };
+  const fault = 'its breaker stays open';
+  const text = `${unused} is running, but no probe tests it. So ${fault}, and it gets no requests.`;
+  return { result: 'harm', text, phrases: { fault } };
+}
