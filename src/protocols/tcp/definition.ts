@@ -1,44 +1,33 @@
 /** What the four protocols on this connection have in common: the same ends, watched for different claims. */
 
 import { inMs } from '../../core/base/words.ts';
-import {
-  defineProtocol,
-  draw,
-  type HonestMessage,
-  type Json,
-  kind,
-  type ProtocolDefinition,
-  type ProtocolSpec,
-} from '../../core/sim/define.ts';
-import type { Tone } from '../../core/sim/protocol/presentation.ts';
+import type { HonestMessage, Json, ProtocolDefinition, ProtocolSpec, Tone } from '../../core/sim/define.ts';
+import { defineProtocol, draw, kind } from '../../core/sim/define.ts';
 import { tcpProcess } from './algorithm/machine.ts';
 import { bytes, messageOf, messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { inFlight } from './algorithm/sending.ts';
 import { numberOf, STATES } from './algorithm/state.ts';
-import { waitsFor } from './story/waits-for.ts';
-import { measures, streamWork } from './story/work.ts';
+import { measures, streamWork, waitsFor } from './story/work.ts';
 
 const end = kind({
   machine: tcpProcess,
   epoch: { name: 'connection', of: (end) => (end.connection === 0 ? null : numberOf(end)) },
-  describe: ({ send, receive, congestion, timing, total, connection, life }) => {
-    return {
-      ...(connection === 0 ? {} : { badge: `#${numberOf({ life, connection })}` }),
-      facts: [
-        { name: 'acknowledged', value: `${Math.max(0, Math.min(send.una - 1, total))} of ${total} bytes` },
-        { name: 'in flight', value: bytes(inFlight({ send })) },
-        { name: 'room at the other end', value: bytes(Math.max(0, send.edge - send.next)) },
-        { name: 'congestion window', value: bytes(congestion.cwnd) },
-        { name: 'slow start threshold', value: bytes(congestion.ssthresh) },
-        { name: 'smoothed round trip', value: timing.srtt === undefined ? 'not measured' : inMs(timing.srtt) },
-        { name: 'retransmission timeout', value: inMs(timing.rto) },
-        { name: 'read by the application', value: bytes(receive.read) },
-        { name: 'in the receive buffer', value: bytes(receive.unread.length) },
-        { name: 'held out of order', value: bytes(receive.held.reduce((sum, { data }) => sum + data.length, 0)) },
-      ],
-    };
-  },
+  describe: ({ send, receive, congestion, timing, total, connection, life }) => ({
+    ...(connection === 0 ? {} : { badge: `#${numberOf({ life, connection })}` }),
+    facts: [
+      { name: 'acknowledged', value: `${Math.max(0, Math.min(send.una - 1, total))} of ${total} bytes` },
+      { name: 'in flight', value: bytes(inFlight({ send })) },
+      { name: 'room at the other end', value: bytes(Math.max(0, send.edge - send.next)) },
+      { name: 'congestion window', value: bytes(congestion.cwnd) },
+      { name: 'slow start threshold', value: bytes(congestion.ssthresh) },
+      { name: 'smoothed round trip', value: timing.srtt === undefined ? 'not measured' : inMs(timing.srtt) },
+      { name: 'retransmission timeout', value: inMs(timing.rto) },
+      { name: 'read by the application', value: bytes(receive.read) },
+      { name: 'in the receive buffer', value: bytes(receive.unread.length) },
+      { name: 'held out of order', value: bytes(receive.held.reduce((sum, { data }) => sum + data.length, 0)) },
+    ],
+  }),
 });
 
 const state = (title: string, tone: Tone) => ({ title, says: `is in state ${title}`, tone });
@@ -71,6 +60,12 @@ export function defineTcp(spec: Omit<ProtocolSpec, 'kinds' | 'messages'>): Proto
   const shared = { processes, kinds: { end }, readsClock: true, roles, messages, steps, options };
   const effects = { work: streamWork, measures, waitsFor };
   return { ...defineProtocol({ ...shared, ...effects, behaviours: ['garble'], lie, ...spec }), timers: TIMERS };
+}
+
+/** Processes pair up in order. */
+export function pairNames(first: string, second: string): Readonly<Record<string, string>> {
+  const names = ['', ' 2', ' 3', ' 4'].flatMap((pair) => [first + pair, second + pair]);
+  return Object.fromEntries(names.map((name, place) => [`S${place + 1}`, name]));
 }
 
 /** Share of the segments with data that a bad line changes. */

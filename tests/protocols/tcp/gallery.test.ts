@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../../../src/core/sim/engine/simulation.ts';
 import type { Trace } from '../../../src/core/sim/trace/trace.ts';
-import { stepsNamed } from '../../../src/protocols/tcp/algorithm/messages.ts';
+import { stepsIn } from '../../../src/protocols/tcp/algorithm/messages.ts';
 import { windowHistory } from '../../../src/protocols/tcp/figures/window-history.ts';
 import { tcpCongestion, tcpConnection, tcpFlow, tcpReliability } from '../../../src/protocols/tcp/index.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
@@ -11,33 +11,33 @@ const MS = 1000;
 
 /** Bytes that the application of a process has read by a moment. */
 function deliveredBy(trace: Trace, process: string, until: number = Number.POSITIVE_INFINITY): number {
-  return stepsNamed(trace, 'deliver', process)
+  return stepsIn('deliver', trace, { process })
     .filter(({ at }) => at <= until)
     .reduce((sum, { detail: { from, to } }) => sum + to - from + 1, 0);
 }
 
 /** When the process entered the state for the first time; undefined: never. */
 function entered(trace: Trace, process: string, state: string): number | undefined {
-  return stepsNamed(trace, 'state', process).find(({ detail }) => detail.state === state)?.at;
+  return stepsIn('state', trace, { process }).find(({ detail }) => detail.state === state)?.at;
 }
 
 /** Reasons for which the congestion window changed, in order. */
 function reasons(trace: Trace, process: string): readonly string[] {
-  return stepsNamed(trace, 'window', process).map(({ detail }) => detail.reason);
+  return stepsIn('window', trace, { process }).map(({ detail }) => detail.reason);
 }
 
 /** The states of a process in order. */
 function states({ trace }: Simulation, process: string): string[] {
-  return stepsNamed(trace, 'state', process).map(({ detail }) => String(detail.state));
+  return stepsIn('state', trace, { process }).map(({ detail }) => String(detail.state));
 }
 
 /** Segments with data that a process sent. */
 function dataSegments({ trace }: Simulation, process: string) {
-  return stepsNamed(trace, 'segment', process).filter(({ detail }) => Number(detail.length) > 0);
+  return stepsIn('segment', trace, { process }).filter(({ detail }) => Number(detail.length) > 0);
 }
 
 function discards({ trace }: Simulation, reason: string): number {
-  return stepsNamed(trace, 'discard').filter(({ detail }) => detail.reason === reason).length;
+  return stepsIn('discard', trace).filter(({ detail }) => detail.reason === reason).length;
 }
 
 describe('the gallery of reliability', () => {
@@ -53,12 +53,12 @@ describe('the gallery of reliability', () => {
     const simulation = run('bad-line');
     expect(events(simulation, 'lost').length).toBeGreaterThan(3);
     expect(discards(simulation, 'duplicate')).toBeGreaterThan(0);
-    expect(stepsNamed(simulation.trace, 'accept').some(({ detail }) => detail.held === true)).toBe(true);
+    expect(stepsIn('accept', simulation.trace).some(({ detail }) => detail.held === true)).toBe(true);
     expect(deliveredBy(simulation.trace, 'S2')).toBe(200);
     const worse = edited('bad-line', ['loss=15%', 'loss=40%'], ['duration=10s', 'duration=2min']);
     expect(deliveredBy(worse.trace, 'S2')).toBe(200);
-    expect(stepsNamed(worse.trace, 'deliver').at(-1)?.at).toBeGreaterThan(
-      stepsNamed(simulation.trace, 'deliver').at(-1)?.at ?? 0,
+    expect(stepsIn('deliver', worse.trace).at(-1)?.at).toBeGreaterThan(
+      stepsIn('deliver', simulation.trace).at(-1)?.at ?? 0,
     );
   });
 
@@ -75,9 +75,9 @@ describe('the gallery of reliability', () => {
   });
 
   it('no-checksum: the application reads a letter nobody wrote', () => {
-    expect(
-      stepsNamed(run('no-checksum').trace, 'deliver').some(({ detail }) => String(detail.data).includes('#')),
-    ).toBe(true);
+    expect(stepsIn('deliver', run('no-checksum').trace).some(({ detail }) => String(detail.data).includes('#'))).toBe(
+      true,
+    );
   });
 
   it('no-retransmission: ten bytes are missing for ever', () => {
@@ -90,7 +90,7 @@ describe('the gallery of connections', () => {
 
   it('handshake: no byte is read before one and a half round trips, and a tenth of it at a tenth of the distance', () => {
     const first = ({ trace }: Simulation) =>
-      (stepsNamed(trace, 'deliver', 'S2')[0]?.at ?? 0) - (entered(trace, 'S1', 'SYN-SENT') ?? 0);
+      (stepsIn('deliver', trace, { process: 'S2' })[0]?.at ?? 0) - (entered(trace, 'S1', 'SYN-SENT') ?? 0);
     expect(first(run('handshake'))).toBe(150 * MS);
     expect(first(edited('handshake', ['50..50ms', '5..5ms']))).toBe(15 * MS);
   });
@@ -110,7 +110,7 @@ describe('the gallery of connections', () => {
         'SYN-RECEIVED',
         'ESTABLISHED',
       ]);
-    expect(stepsNamed(run('simultaneous-open').trace, 'open')).toHaveLength(2);
+    expect(stepsIn('open', run('simultaneous-open').trace)).toHaveLength(2);
   });
 
   it('simultaneous-close: both go through CLOSING and TIME-WAIT; in turn only S1 waits', () => {
@@ -121,7 +121,7 @@ describe('the gallery of connections', () => {
 
   it('last-ack-lost: FIN comes again and is answered; with a short wait it meets RST', () => {
     const fins = (simulation: Simulation) =>
-      stepsNamed(simulation.trace, 'segment', 'S2').filter(({ detail }) => detail.flags === 'FIN ACK').length;
+      stepsIn('segment', simulation.trace, { process: 'S2' }).filter(({ detail }) => detail.flags === 'FIN ACK').length;
     expect(fins(run('last-ack-lost'))).toBe(2);
     const resets = (simulation: Simulation) => events(simulation, 'send').filter(({ type }) => type === 'RST').length;
     expect(resets(run('last-ack-lost'))).toBe(0);
@@ -130,15 +130,15 @@ describe('the gallery of connections', () => {
 
   it('half-open: the old connection ends with RST, the new one carries the whole stream', () => {
     const { trace } = run('half-open');
-    expect(stepsNamed(trace, 'abort', 'S2').map(({ detail }) => detail.reason)).toEqual(['reset']);
-    const second = stepsNamed(trace, 'meet', 'S2')[1]?.id ?? Number.POSITIVE_INFINITY;
-    const after = stepsNamed(trace, 'deliver', 'S2').filter(({ id }) => id > second);
+    expect(stepsIn('abort', trace, { process: 'S2' }).map(({ detail }) => detail.reason)).toEqual(['reset']);
+    const second = stepsIn('meet', trace, { process: 'S2' })[1]?.id ?? Number.POSITIVE_INFINITY;
+    const after = stepsIn('deliver', trace, { process: 'S2' }).filter(({ id }) => id > second);
     expect(after.at(-1)?.detail.to).toBe(200);
   });
 
   it('cold-start: four handshakes take many times as long as one', () => {
-    const end = ({ trace }: Simulation) => stepsNamed(trace, 'deliver', 'S2').at(-1)?.at ?? 0;
-    expect(stepsNamed(run('cold-start').trace, 'open', 'S1')).toHaveLength(4);
+    const end = ({ trace }: Simulation) => stepsIn('deliver', trace, { process: 'S2' }).at(-1)?.at ?? 0;
+    expect(stepsIn('open', run('cold-start').trace, { process: 'S1' })).toHaveLength(4);
     expect(deliveredBy(run('cold-start').trace, 'S2')).toBe(120);
     const one = edited('cold-start', ['bytes=30 connections=4', 'bytes=120 connections=1']);
     expect(deliveredBy(one.trace, 'S2')).toBe(120);
@@ -147,12 +147,12 @@ describe('the gallery of connections', () => {
 
   it('old-segment: the late segment arrives during TIME-WAIT; without the wait small letters are read in capitals', () => {
     const late = events(run('old-segment'), 'receive').find(({ message }) => message === 'S1-S2.3');
-    const waits = stepsNamed(run('old-segment').trace, 'state', 'S1');
+    const waits = stepsIn('state', run('old-segment').trace, { process: 'S1' });
     expect(late?.at).toBeGreaterThan(waits.find(({ detail }) => detail.state === 'TIME-WAIT')?.at ?? 0);
     expect(late?.at).toBeLessThan(waits.find(({ detail }) => detail.state === 'CLOSED')?.at ?? 0);
     const mixed = (simulation: Simulation) => {
-      const second = stepsNamed(simulation.trace, 'meet', 'S2')[1]?.id ?? 0;
-      const after = stepsNamed(simulation.trace, 'deliver', 'S2').filter(({ id }) => id > second);
+      const second = stepsIn('meet', simulation.trace, { process: 'S2' })[1]?.id ?? 0;
+      const after = stepsIn('deliver', simulation.trace, { process: 'S2' }).filter(({ id }) => id > second);
       return after.map(({ detail }) => String(detail.data)).join('');
     };
     expect(mixed(run('old-segment'))).toMatch(/^[A-Z]{40}$/);
@@ -163,7 +163,7 @@ describe('the gallery of connections', () => {
 describe('the gallery of flow control', () => {
   const { run, edited } = galleryOf(tcpFlow.id);
   const windows = ({ trace }: Simulation) =>
-    stepsNamed(trace, 'segment', 'S2').map(({ detail }) => Number(detail.window));
+    stepsIn('segment', trace, { process: 'S2' }).map(({ detail }) => Number(detail.window));
 
   it('slow-reader: the window shrinks to nothing and nothing is thrown away', () => {
     expect(windows(run('slow-reader'))).toContain(0);
@@ -193,7 +193,8 @@ describe('the gallery of flow control', () => {
     ];
     expect(near).toBeGreaterThan(4 * far);
     const time = ({ trace }: Simulation, id: string) =>
-      (stepsNamed(trace, 'deliver', id).at(-1)?.at ?? 0) - (stepsNamed(trace, 'deliver', id)[0]?.at ?? 0);
+      (stepsIn('deliver', trace, { process: id }).at(-1)?.at ?? 0) -
+      (stepsIn('deliver', trace, { process: id })[0]?.at ?? 0);
     const ratio = time(run('window-and-distance'), 'S4') / time(run('window-and-distance'), 'S2');
     expect(ratio).toBeGreaterThan(4.5);
     expect(ratio).toBeLessThan(5.5);
@@ -207,7 +208,7 @@ describe('the gallery of flow control', () => {
 describe('the gallery of congestion control', () => {
   const { run, edited } = galleryOf(tcpCongestion.id);
   const windows = ({ trace }: Simulation, process = 'S1') =>
-    stepsNamed(trace, 'window', process).map(({ at, detail }) => ({
+    stepsIn('window', trace, { process }).map(({ at, detail }) => ({
       at,
       cwnd: Number(detail.cwnd),
       reason: detail.reason,

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { stepsNamed } from '../../../src/protocols/tcp/algorithm/messages.ts';
+import { stepsIn } from '../../../src/protocols/tcp/algorithm/messages.ts';
 import { runText } from '../../support/gallery-run.ts';
 
 const windowsWith = (fault: string) =>
-  stepsNamed(runText(`tcp-congestion duration=5s\nset mss=10 ssthresh=400\n${fault}`).trace, 'window');
+  stepsIn('window', runText(`tcp-congestion duration=5s\nset mss=10 ssthresh=400\n${fault}`).trace);
 
 it.each(['S1-S2.1', 'S2-S1.1'])(
   'losing %s of the handshake leaves ssthresh alone, and a window of one segment',

@@ -1,6 +1,8 @@
 /** What an acknowledgement tells the sender: what has arrived, what there is room for, and what seems to be lost. */
+
 import type { ClockReading } from '../../../core/sim/define.ts';
-import { deflate, endRecovery, grow, inflate, startRecovery, THREE } from './congestion.ts';
+import { deflate, endRecovery, grow, inflate, startRecovery } from './congestion.ts';
+import { rule } from './facts.ts';
 import { lengthOf, type Segment } from './segment.ts';
 import { sendAgain } from './sending.ts';
 import { toOffset } from './sequence.ts';
@@ -45,6 +47,13 @@ function progress(context: TcpContext, acknowledged: number, before: number): Ne
   return inTurn(unmeasured(context), (now) => deflate(now, acknowledged), sendAgain);
 }
 
+export const seemsLost = rule('fast-retransmit', {
+  says: 'It is the third duplicate in a row. Fewer may only mean that a segment was overtaken.',
+  source: 'RFC 5681 §3.2',
+  facts: ['duplicates'],
+  is: 'duplicates = 3',
+});
+
 function duplicate(context: TcpContext): Next {
   const { congestion, send } = context;
   if (congestion.recovering) return inflate(context);
@@ -52,7 +61,7 @@ function duplicate(context: TcpContext): Next {
   const counted = { ...context, congestion: { ...congestion, duplicates } };
   // After a timeout, duplicates answer what was sent twice: they tell of no new loss (RFC 6582 §3.2).
   const isNew = send.una > congestion.recover || congestion.recover === 0;
-  return duplicates === THREE && isNew ? inTurn(unmeasured(counted), startRecovery, sendAgain) : [counted, []];
+  return isNew && seemsLost(counted) ? inTurn(unmeasured(counted), startRecovery, sendAgain) : [counted, []];
 }
 
 /** What is sent again is not measured. */

@@ -1,28 +1,30 @@
 /** A segment arrives: the rules of RFC 9293 §3.10.7, in its order. Where it leads is the chart's. */
+
 import type { Effect } from '../../../core/sim/define.ts';
 import { acknowledgeData } from './acknowledging.ts';
 import { passBottleneck } from './bottleneck.ts';
+import { rule } from './facts.ts';
 import { announceConnection, askToClose } from './lifecycle.ts';
 import { type SegmentEvent, step } from './messages.ts';
 import { finIsDue, isAcceptable, offsetOf, serveReader, takeData } from './receiving.ts';
-import { has, isIntact, lengthOf, type Segment } from './segment.ts';
+import { checksumOf, has, lengthOf, type Segment } from './segment.ts';
 import { acknowledge, refuse, transmit } from './sending.ts';
 import { toOffset } from './sequence.ts';
-import {
-  begin,
-  inTurn,
-  isFinAcknowledged,
-  isFinReceived,
-  isSynAcknowledged,
-  type Next,
-  type TcpContext,
-} from './state.ts';
+import type { Next, TcpContext } from './state.ts';
+import { begin, inTurn, isFinAcknowledged, isFinReceived, isSynAcknowledged } from './state.ts';
+
+export const checksumMatches = rule('checksum-matches', {
+  says: 'Its checksum is right.',
+  source: 'RFC 9293 §3.1',
+  facts: ['computed', 'checksum'],
+  is: 'computed = checksum',
+});
 
 /** A full queue on the way or a wrong checksum: no state ever sees it. */
 export function isDropped(context: TcpContext, { payload, reading }: SegmentEvent): boolean {
   return (
     passBottleneck(context, payload, reading.monotonic) === undefined ||
-    (!isIntact(payload) && !context.flaws.includes('no-checksum'))
+    !checksumMatches(context, { computed: checksumOf(payload), checksum: payload.checksum })
   );
 }
 
@@ -54,9 +56,16 @@ function meet({ seq }: Segment): (context: TcpContext) => Next {
   ];
 }
 
-/** Whether it acknowledges our SYN and nothing else. */
-export function answersSyn({ send, space }: TcpContext, { payload: segment }: SegmentEvent): boolean {
-  return has(segment, 'ACK') && toOffset(segment.ack, send.iss, send.una, space) === 1;
+export const acknowledgesSyn = rule('acknowledges-syn', {
+  says: 'The segment acknowledges this end’s SYN, and nothing else.',
+  source: 'RFC 9293 §3.10.7',
+  facts: ['ack', 'seq'],
+  is: 'ack = seq + 1',
+});
+
+export function answersSyn(context: TcpContext, { payload: segment }: SegmentEvent): boolean {
+  // The rule gets a number that has not wrapped around.
+  return has(segment, 'ACK') && acknowledgesSyn(context, { ack: context.send.iss + ackOffset(context, segment) });
 }
 
 /** SYN-ACK: the first data acknowledge the other SYN as well. */
@@ -85,21 +94,26 @@ function nothing(context: TcpContext): Next {
   return [context, []];
 }
 
-/** RST counts where it names exactly what is expected (RFC 5961). */
+export const resetCounts = rule('reset-counts', {
+  says: 'The reset has exactly the sequence number that is expected.',
+  source: 'RFC 5961',
+  facts: ['first', 'expected'],
+  is: 'first = expected',
+});
+
 export function resets(context: TcpContext, { payload: segment }: SegmentEvent): boolean {
-  return isAcceptable(context, segment) && offsetOf(context, segment) === context.receive.next;
+  return isAcceptable(context, segment) && resetCounts(context, { first: offsetOf(context, segment) });
 }
 
 /** A connection exists on both ends, or is about to. */
-export function handleSegment(context: TcpContext, { payload: segment, reading }: SegmentEvent): Next {
+export function handleSegment(context: TcpContext, event: SegmentEvent): Next {
+  const { payload: segment, reading } = event;
   if (!isAcceptable(context, segment)) return handleUnacceptable(context, segment, reading);
   // Whoever sends a second SYN knows nothing of this connection, and our answer tells it so (RFC 5961).
   if (has(segment, 'RST') || has(segment, 'SYN')) return acknowledge(context);
   if (!has(segment, 'ACK')) return [context, []];
-  const ack = ackOffset(context, segment);
-  if (!isSynAcknowledged(context) && (ack < 1 || ack > context.send.max))
-    return refuse(context, segment, lengthOf(segment));
-  return ack > context.send.max ? acknowledge(context) : handleData(context, segment, reading);
+  if (!isSynAcknowledged(context) && !answersSyn(context, event)) return refuse(context, segment, lengthOf(segment));
+  return ackOffset(context, segment) > context.send.max ? acknowledge(context) : handleData(context, segment, reading);
 }
 
 function ackOffset({ send, space }: TcpContext, { ack }: Segment): number {

@@ -2,6 +2,7 @@
 
 import { type ClockReading, cancelTimer, startTimer, type WithReading } from '../../../core/sim/define.ts';
 import { collapse } from './congestion.ts';
+import { rule } from './facts.ts';
 import { step } from './messages.ts';
 import { readRest } from './receiving.ts';
 import { transmit } from './sending.ts';
@@ -62,6 +63,22 @@ export function abort(reason: 'no answer' | 'reset' | 'refused'): (context: TcpC
     return inTurn(ended, (now) => [now, [told]], finish);
   };
 }
+
+export const timeWait = rule('time-wait', {
+  says: 'The end that closed first stays in TIME-WAIT for two segment lifetimes.',
+  source: 'RFC 9293 §3.6.1',
+  facts: ['msl'],
+  gives: 'time',
+  is: '2 * msl',
+});
+
+export const quietTime = rule('quiet-time', {
+  says: 'The end stays quiet until the segments of its old connection have died out.',
+  source: 'RFC 9293; the length is Lightcone’s',
+  facts: ['msl'],
+  gives: 'time',
+  is: '2 * msl',
+});
 
 /** The application reads what is left, and no timer runs any more. */
 export function finish(context: TcpContext): Next {

@@ -2,6 +2,7 @@
  * One end of a connection: the states of RFC 9293, figure 5. A segment is handled once; what it has changed, such as a FIN
  * that is acknowledged now, then leads to the next state.
  */
+import { clamp } from '../../../core/base/geometry.ts';
 import { type Action, action, chart } from '../../../core/sim/define.ts';
 import { passBottleneck } from './bottleneck.ts';
 import {
@@ -15,27 +16,33 @@ import {
   reject,
   resets,
 } from './handle-segment.ts';
-import { abort, askToClose, close, finish, isLastTry, isListener, open, opensAgain, timeOut } from './lifecycle.ts';
+import {
+  abort,
+  askToClose,
+  close,
+  finish,
+  isLastTry,
+  isListener,
+  open,
+  opensAgain,
+  quietTime,
+  timeOut,
+  timeWait,
+} from './lifecycle.ts';
 import { type SegmentEvent, type SegmentKind, step, type TcpEvent } from './messages.ts';
 import { read } from './receiving.ts';
 import { probe } from './sending.ts';
-import {
-  createContext,
-  inTurn,
-  isFinAcknowledged,
-  isFinReceived,
-  isSynAcknowledged,
-  type Next,
-  STATES,
-  type StateName,
-  type TcpContext,
-} from './state.ts';
+import type { Next, StateName, TcpContext } from './state.ts';
+import { createContext, inTurn, isFinAcknowledged, isFinReceived, isSynAcknowledged, STATES } from './state.ts';
 
-type Rule = (context: TcpContext, event: SegmentEvent) => Next;
+/** An hour, in µs. Only a changed rule asks for a longer wait. */
+const MAX_WAIT = 3_600_000_000;
+
+type Handler = (context: TcpContext, event: SegmentEvent) => Next;
 
 /** What a state does with a segment that has come through the narrowest link. */
-function onSegment(rule: Rule): Rule {
-  return (context, event) => rule(passBottleneck(context, event.payload, event.reading.monotonic) ?? context, event);
+function onSegment(handle: Handler): Handler {
+  return (context, event) => handle(passBottleneck(context, event.payload, event.reading.monotonic) ?? context, event);
 }
 
 const GUARDS = {
@@ -119,8 +126,8 @@ const connected = {
 export const tcpProcess = chart<TcpContext, TcpEvent>(createContext)({
   id: 'tcp',
   delays: {
-    pause: ({ settings, quiet, opens }) => (quiet ? 2 * settings.msl : opens ? settings.idle : 0),
-    timeWait: (state) => (state.flaws.includes('no-time-wait') ? 0 : 2 * state.settings.msl),
+    pause: (end) => (end.quiet ? clamp(quietTime(end), 0, MAX_WAIT) : end.opens ? end.settings.idle : 0),
+    timeWait: (end) => clamp(timeWait(end), 0, MAX_WAIT),
   },
   guards: GUARDS,
   actions: ACTIONS,

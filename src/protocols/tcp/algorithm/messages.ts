@@ -1,6 +1,6 @@
 /** Segments, told apart by what they are for, and the steps that the ends record. */
 import { inMs } from '../../../core/base/words.ts';
-import type { EventsOf, ProcessId, StepsOf, Tone, Trace, WithReading } from '../../../core/sim/define.ts';
+import type { EventsOf, ProcessId, Tone, WithReading } from '../../../core/sim/define.ts';
 import { message, vocabularyOf } from '../../../core/sim/define.ts';
 import type { Segment } from './segment.ts';
 
@@ -23,34 +23,27 @@ export type SegmentKind = keyof typeof messages;
 export type WindowReason = 'slow-start' | 'avoidance' | 'fast-retransmit' | 'recovery' | 'recovered' | 'timeout';
 
 type Range = { readonly from: number; readonly to: number };
+export type Accepted = Range & { readonly held: boolean };
+export type Delivered = Range & { readonly data: string };
+export type Resized = { readonly cwnd: number; readonly ssthresh: number; readonly reason: WindowReason };
+export type Sent = Omit<Segment, 'data' | 'checksum'> & {
+  readonly length: number;
+  readonly again?: boolean;
+  readonly probe?: boolean;
+};
 
 export const steps = {
   state: (who: ProcessId, { state }: { readonly state: string }) => `${who} is in ${state}`,
-  segment: (
-    who: ProcessId,
-    {
-      flags,
-      seq,
-      length,
-      again,
-      probe,
-    }: Omit<Segment, 'data' | 'checksum'> & {
-      readonly length: number;
-      readonly again?: boolean;
-      readonly probe?: boolean;
-    },
-  ) =>
+  segment: (who: ProcessId, { flags, seq, length, again, probe }: Sent) =>
     `${who} sends ${flags} ${seq}${length === 0 ? '' : ` with ${bytes(length)}`}${probe ? ' as a probe' : again ? ' again' : ''}`,
-  deliver: (who: ProcessId, { from, to, data }: Range & { readonly data: string }) =>
+  deliver: (who: ProcessId, { from, to, data }: Delivered) =>
     `The application of ${who} reads bytes ${from} to ${to}: “${data}”`,
-  accept: (who: ProcessId, { from, to, held }: Range & { readonly held: boolean }) =>
+  accept: (who: ProcessId, { from, to, held }: Accepted) =>
     `${who} accepts bytes ${from} to ${to}${held ? ' and holds them, because bytes before them are missing' : ''}`,
   discard: (who: ProcessId, { reason }: { readonly reason: string; readonly seq: number; readonly length: number }) =>
     `${who} discards a segment: ${reason}`,
-  window: (
-    who: ProcessId,
-    { cwnd, reason }: { readonly cwnd: number; readonly ssthresh: number; readonly reason: WindowReason },
-  ) => `${who} may have ${bytes(cwnd)} in flight (${reason.replaceAll('-', ' ')})`,
+  window: (who: ProcessId, { cwnd, reason }: Resized) =>
+    `${who} may have ${bytes(cwnd)} in flight (${reason.replaceAll('-', ' ')})`,
   rtt: (who: ProcessId, { sample, rto }: { readonly sample: number; readonly srtt: number; readonly rto: number }) =>
     `${who} measures a round trip of ${inMs(sample)}; the timeout is now ${inMs(rto)}`,
   open: (who: ProcessId, { connection, iss }: { readonly connection: number; readonly iss: number }) =>
@@ -70,37 +63,4 @@ export type SegmentEvent = EventsOf<typeof messages> & WithReading;
 type OwnEvent = WithReading & { readonly type: 'retransmit' | 'persist' | 'read' | 'close' };
 export type TcpEvent = SegmentEvent | OwnEvent;
 
-const vocabulary = vocabularyOf(messages, steps);
-export const { send, step, messageOf, messageAt, stepOf, stepsIn } = vocabulary;
-export type TcpStep = StepsOf<typeof steps>;
-
-type Named<Name extends TcpStep['name']> = Extract<TcpStep, { readonly name: Name }>;
-
-/** The steps of one name among the first `events`, in order. */
-export function stepsNamed<Name extends TcpStep['name']>(
-  trace: Trace,
-  name: Name,
-  process?: ProcessId,
-  events = trace.length,
-): readonly Named<Name>[] {
-  const found: Named<Name>[] = [];
-  const isNamed = (step: TcpStep | undefined): step is Named<Name> => step?.name === name;
-  for (const id of trace.steps(name, 0, events)) {
-    if (process !== undefined && process !== trace.lanes[trace.lane(id)]) continue;
-    const step = vocabulary.stepAt(trace, id);
-    if (isNamed(step)) found.push(step);
-  }
-  return found;
-}
-
-/** Segments that travel together: `SYN`, `ACK, 3 data`. */
-export function wordsOf(types: readonly string[]): string {
-  const names = [...new Set(types)];
-  return names
-    .map((name) => {
-      const times = types.filter((type) => type === name).length;
-      const word = name === 'Data' ? 'data' : name;
-      return times === 1 ? word : `${times} ${word}`;
-    })
-    .join(', ');
-}
+export const { send, step, messageOf, messageAt, stepOf, stepsIn, lastReceived } = vocabularyOf(messages, steps);

@@ -1,5 +1,7 @@
 /** What comes in: kept in order, held where something is missing before it, and read by the application. */
+
 import { startTimer } from '../../../core/sim/define.ts';
+import { rule } from './facts.ts';
 import { step } from './messages.ts';
 import { has, lengthOf, type Segment } from './segment.ts';
 import { acknowledge, promisedEdge } from './sending.ts';
@@ -21,6 +23,13 @@ export function isAcceptable(context: TcpContext, segment: Segment): boolean {
   return edge > next && (inside(offset) || inside(offset + length - 1));
 }
 
+export const isEarly = rule('is-early', {
+  says: 'Bytes before the segment are missing.',
+  source: 'RFC 9293 §3.10.7.4',
+  facts: ['first', 'expected'],
+  is: 'first > expected',
+});
+
 /** Takes the part of the segment's data that is new and inside the window. */
 export function takeData(context: TcpContext, segment: Segment): Next {
   const { receive } = context;
@@ -30,7 +39,7 @@ export function takeData(context: TcpContext, segment: Segment): Next {
   const fin = has(segment, 'FIN') ? { fin: offset + segment.data.length } : {};
   if (to <= from) return [{ ...context, receive: { ...receive, ...fin } }, []];
   const data = segment.data.slice(from - offset, to - offset);
-  const early = from > receive.next;
+  const early = isEarly(context, { first: from });
   const taken = withHeld({
     ...receive,
     ...fin,

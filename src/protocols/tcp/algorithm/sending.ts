@@ -1,7 +1,8 @@
 /** What leaves an end: as much of the stream as both windows allow, sent again where it was lost, and probes of a closed window. */
+
 import { type ClockReading, cancelTimer, type Effect, type Micros, startTimer } from '../../../core/sim/define.ts';
+import { rule } from './facts.ts';
 import { send as sendSegment, step } from './messages.ts';
-import type { Settings } from './options.ts';
 import { checksumOf, kindOf, type Segment } from './segment.ts';
 import { toWire } from './sequence.ts';
 import { inTurn, type Next, numberOf, type TcpContext } from './state.ts';
@@ -54,9 +55,24 @@ function fill(context: TcpContext, at: Micros): Next {
   return [now, effects];
 }
 
+export const usableWindow = rule('usable-window', {
+  says: 'The sender may use what is left of the reported window.',
+  source: 'RFC 9293 §3.8.6',
+  facts: ['window', 'inFlight'],
+  gives: 'number',
+  is: 'window - inFlight',
+});
+
+export const obeysWindow = rule('obeys-window', {
+  says: 'It sends no more than that.',
+  source: 'RFC 9293 §3.8.6',
+  is: 'true',
+});
+
 /** Bytes from this offset on for which the other end has room. */
-function roomFrom({ send, flaws }: TcpContext, offset: number): number {
-  return flaws.includes('ignore-the-window') ? Number.POSITIVE_INFINITY : send.edge - offset;
+function roomFrom(context: TcpContext, offset: number): number {
+  const room = usableWindow(context, { inFlight: offset - context.send.una });
+  return obeysWindow(context) ? room : Number.POSITIVE_INFINITY;
 }
 
 /** The next segment that both windows let out. */
@@ -77,16 +93,25 @@ function nextDraft(context: TcpContext): Draft | undefined {
   return fin ? { offset: next, bytes: 0, fin: true } : undefined;
 }
 
+export const retransmits = rule('retransmits', {
+  says: 'The sender has a timer, and sends its oldest unacknowledged segment again.',
+  source: 'RFC 9293 §3.8.1, RFC 6298',
+  is: 'true',
+});
+
+export const probes = rule('probes', {
+  says: 'The sender probes it with one byte, at growing intervals.',
+  source: 'RFC 9293 §3.8.6.1',
+  is: 'true',
+});
+
 /** The retransmission timer runs while something is under way, the persist timer while only a closed window holds us back. */
 function restartTimers(context: TcpContext): Next {
-  const { send, timing, flaws } = context;
-  if (send.next > send.una) {
-    const retransmits = !flaws.includes('no-retransmission');
-    return [context, [cancelTimer('persist'), ...(retransmits ? [startTimer('retransmit', timing.rto)] : [])]];
-  }
+  const { send, timing } = context;
+  if (send.next > send.una)
+    return [context, [cancelTimer('persist'), ...(retransmits(context) ? [startTimer('retransmit', timing.rto)] : [])]];
   const stuck = send.next > 0 && hasUnsent(context) && send.edge <= send.next;
-  const probes = stuck && !flaws.includes('no-probes');
-  const persist = probes ? startTimer('persist', probeDelay(context)) : cancelTimer('persist');
+  const persist = stuck && probes(context) ? startTimer('persist', probeDelay(context)) : cancelTimer('persist');
   return [context, [cancelTimer('retransmit'), persist]];
 }
 
@@ -173,15 +198,16 @@ function withChecksum(segment: Omit<Segment, 'checksum'>): Segment {
   return { ...segment, checksum: checksumOf(segment) };
 }
 
-/**
- * How far the promise of room goes now. It moves by a whole segment or half the buffer at least, lest the other end
- * send a byte for each byte read (RFC 9293 §3.8.6.2.2).
- */
-export function promisedEdge({ receive, settings }: TcpContext): number {
-  const room = 1 + receive.read + settings.buffer;
-  return room - receive.edge >= leastStep(settings) ? room : receive.edge;
-}
+export const reportsRoom = rule('reports-room', {
+  says: 'The receiver reports new room only once it is a full segment or half the buffer.',
+  source: 'RFC 9293 §3.8.6.2.2',
+  facts: ['freed', 'mss', 'buffer'],
+  is: 'freed >= min(mss, floor(buffer / 2))',
+});
 
-function leastStep({ mss, buffer }: Settings): number {
-  return Math.min(mss, Math.max(1, Math.floor(buffer / 2)));
+/** How far the promise of room goes now. The first promise is the whole buffer. */
+export function promisedEdge(context: TcpContext): number {
+  const { read, edge } = context.receive;
+  const freed = 1 + read + context.settings.buffer - edge;
+  return edge === 0 || (freed > 0 && reportsRoom(context, { freed })) ? edge + freed : edge;
 }

@@ -1,12 +1,6 @@
 /** What one end of a connection knows, and how it begins. Offsets count from the initial number: 0 is SYN, 1 the first byte. */
-import {
-  andThen,
-  drawWithin,
-  type Micros,
-  type ProcessId,
-  type ProcessInput,
-  type Reaction,
-} from '../../../core/sim/define.ts';
+import type { Micros, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
+import { andThen, drawWithin } from '../../../core/sim/define.ts';
 import type { Settings } from './options.ts';
 
 /** By the names of the chart; RFC 9293 writes them in capitals. */
@@ -98,7 +92,7 @@ export interface Timing {
   readonly probes: number;
 }
 
-export interface TcpContext extends Pick<TcpInput, 'id' | 'seed' | 'flaws'> {
+export interface TcpContext extends Pick<TcpInput, 'id' | 'seed' | 'rules'> {
   /** undefined: it has nobody to talk to. */
   readonly peer: ProcessId | undefined;
   readonly opens: boolean;
@@ -126,7 +120,7 @@ export interface TcpContext extends Pick<TcpInput, 'id' | 'seed' | 'flaws'> {
 export type Next = Reaction<TcpContext>;
 export type TcpInput = ProcessInput<Settings>;
 
-export function createContext({ id, processes, options, seed, flaws, incarnation }: TcpInput): TcpContext {
+export function createContext({ id, processes, options, seed, rules, incarnation }: TcpInput): TcpContext {
   const place = processes.indexOf(id);
   const first = place % 2 === 0;
   const peer = processes[first ? place + 1 : place - 1];
@@ -139,7 +133,7 @@ export function createContext({ id, processes, options, seed, flaws, incarnation
     seed,
     life: incarnation,
     settings: options,
-    flaws,
+    rules,
     space: spaceOf(options),
     total: first ? options.bytes : options.answer,
     connection: 0,
@@ -149,13 +143,10 @@ export function createContext({ id, processes, options, seed, flaws, incarnation
   };
 }
 
+export type SpaceSettings = Pick<Settings, 'bytes' | 'answer' | 'buffer' | 'sequenceBits'>;
+
 /** As many numbers as the bits give, and four times what a connection can use. */
-export function spaceOf({
-  bytes,
-  answer,
-  buffer,
-  sequenceBits,
-}: Pick<Settings, 'bytes' | 'answer' | 'buffer' | 'sequenceBits'>): number {
+export function spaceOf({ bytes, answer, buffer, sequenceBits }: SpaceSettings): number {
   const needed = 4 * (bytes + answer + buffer + 2);
   let space = 2 ** sequenceBits;
   while (space < needed) space *= 2;
@@ -172,14 +163,7 @@ function blank({ mss, initialWindow, ssthresh, firstTimeout }: Settings, iss: nu
     // Until the other end has said what it has room for, there is room for SYN alone.
     send: { iss, una: 0, next: 0, max: 0, edge: 1, finished: false, closedLast: false },
     receive: { irs: -1, next: 0, edge: 0, held: [], unread: '', read: 0, fin: undefined },
-    congestion: {
-      cwnd: initialWindow * mss,
-      ssthresh,
-      credit: 0,
-      duplicates: 0,
-      recovering: false,
-      recover: 0,
-    },
+    congestion: { cwnd: initialWindow * mss, ssthresh, credit: 0, duplicates: 0, recovering: false, recover: 0 },
     timing: { srtt: undefined, rttvar: 0, rto: firstTimeout, sample: undefined, tries: 0, probes: 0 },
   };
 }
@@ -211,7 +195,7 @@ export function isFinReceived({ receive }: TcpContext): boolean {
   return receive.fin !== undefined && receive.next > receive.fin;
 }
 
-/** Runs rules one after the other, collecting what they do. */
-export function inTurn(context: TcpContext, ...rules: readonly ((context: TcpContext) => Next)[]): Next {
-  return andThen([context, []], rules);
+/** Runs handlers one after the other, collecting what they do. */
+export function inTurn(context: TcpContext, ...handlers: readonly ((context: TcpContext) => Next)[]): Next {
+  return andThen([context, []], handlers);
 }

@@ -1,36 +1,52 @@
 /** The retransmission timeout: round trips measured, smoothed and doubled in whole microseconds (RFC 6298). */
+
+import { clamp } from '../../../core/base/geometry.ts';
 import type { Micros } from '../../../core/sim/define.ts';
+import { rule } from './facts.ts';
 import { step } from './messages.ts';
 import type { Next, TcpContext, Timing } from './state.ts';
-
-/** A clock tick: timeouts are never so near the round trip that one of these would make them false. */
-const GRANULARITY = 1000;
 
 /** `una` has moved: a segment under measurement that it passed gives a round trip. */
 export function measure(context: TcpContext, now: Micros): Next {
   const { timing, send } = context;
   const { sample } = timing;
   const fresh: Timing = { ...timing, tries: 0, probes: 0 };
-  if (sample === undefined || send.una <= sample.offset) {
-    return [{ ...context, timing: fresh }, []];
-  }
+  if (sample === undefined || send.una <= sample.offset) return [{ ...context, timing: fresh }, []];
   const took = now - sample.at;
   const estimated = estimate(context, fresh, took);
   const { srtt = 0, rto } = estimated;
   return [{ ...context, timing: estimated }, [step('rtt', { sample: took, srtt, rto })]];
 }
 
-function estimate({ settings }: TcpContext, timing: Timing, took: Micros): Timing {
+export const timeout = rule('timeout', {
+  says: 'The timeout is the smoothed round trip plus four times its variation, or plus one clock tick.',
+  source: 'RFC 6298',
+  facts: ['srtt', 'rttvar'],
+  gives: 'time',
+  is: 'srtt + max(1ms, 4 * rttvar)',
+});
+
+function estimate(context: TcpContext, timing: Timing, took: Micros): Timing {
+  const { leastTimeout, mostTimeout } = context.settings;
   const { srtt, rttvar } = timing;
   const smooth = srtt === undefined ? took : srtt + Math.floor((took - srtt) / 8);
   const spread = srtt === undefined ? Math.floor(took / 2) : rttvar + Math.floor((Math.abs(srtt - took) - rttvar) / 4);
-  const wanted = smooth + Math.max(GRANULARITY, 4 * spread);
-  const rto = Math.min(settings.mostTimeout, Math.max(settings.leastTimeout, wanted));
+  const rto = Math.min(mostTimeout, Math.max(leastTimeout, timeout(context, { srtt: smooth, rttvar: spread })));
   return { ...timing, srtt: smooth, rttvar: spread, rto, sample: undefined };
 }
 
-/** A timeout: the next one comes after twice the time, and nothing under way is measured. */
-export function backOff({ timing, settings }: TcpContext): Timing {
-  const rto = Math.min(settings.mostTimeout, timing.rto * 2);
-  return { ...timing, rto: Math.max(rto, timing.rto), sample: undefined, tries: timing.tries + 1 };
+export const nextTimeout = rule('back-off', {
+  says: 'The timeout doubles.',
+  source: 'RFC 6298',
+  facts: ['rto'],
+  gives: 'time',
+  is: '2 * rto',
+});
+
+/** After a timeout nothing under way is measured. The initial timeout may lie outside the limits. */
+export function backOff(context: TcpContext): Timing {
+  const { timing, settings } = context;
+  const least = Math.min(timing.rto, settings.leastTimeout);
+  const rto = clamp(nextTimeout(context), least, Math.max(timing.rto, settings.mostTimeout));
+  return { ...timing, rto, sample: undefined, tries: timing.tries + 1 };
 }

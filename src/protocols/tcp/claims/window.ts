@@ -1,7 +1,7 @@
 /** What the receive window promises: the sender never has more under way than the other end has room for. */
 import { broken, type Claim, type ProcessId, stateOf } from '../../../core/sim/define.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
-import { messageOf, stepOf, type TcpStep } from '../algorithm/messages.ts';
+import { messageOf, type Sent, stepOf } from '../algorithm/messages.ts';
 import { has, isIntact, type Segment } from '../algorithm/segment.ts';
 import { distance } from '../algorithm/sequence.ts';
 
@@ -51,7 +51,7 @@ function withReceived(use: Use, segment: Segment, space: number): Use {
 }
 
 /** How many bytes of the segment lie beyond the window, but for that of a probe. */
-function withSent(use: Use, detail: Extract<TcpStep, { name: 'segment' }>['detail'], space: number) {
+function withSent(use: Use, detail: Sent, space: number) {
   const { flags, seq, length, probe } = detail;
   if (flags.startsWith('RST')) return [use, 0] as const;
   const end = distance(use.iss, seq, space) + length + (/SYN|FIN/.test(flags) ? 1 : 0);

@@ -1,15 +1,8 @@
 /** The saw-tooth: the congestion window grows until a segment is lost, and is halved. */
 import { lengthText } from '../../../core/base/words.ts';
 import { type RunSoFar, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
-import {
-  heightAt,
-  type Pair,
-  type PlotMark,
-  type Scene,
-  seriesColor,
-  tiles,
-  timeAxis,
-} from '../../../draw/scene/plot/parts.ts';
+import type { Pair, PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
+import { heightAt, seriesColor, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import type { TcpContext } from '../algorithm/state.ts';
 import { windowHistory } from './window-history.ts';
@@ -46,17 +39,8 @@ export function congestionPlot(world: World, { scenario, trace }: RunSoFar): Sce
   const note = only?.capacity
     ? `The path holds ${only.settings.bandwidth} bytes/s × ${lengthText(only.roundTrip ?? 0)} round trip. Any more waits in a queue, until that overflows.`
     : undefined;
-  return {
-    cards: tiles(scenario.processes, roleOf),
-    plots: [
-      {
-        x: timeAxis(0),
-        y: { title: `Congestion window${only ? ` of ${only.id}` : ''}: bytes allowed in flight` },
-        marks,
-        note,
-      },
-    ],
-  };
+  const title = `Congestion window${only ? ` of ${only.id}` : ''}: bytes allowed in flight`;
+  return { cards: tiles(scenario.processes, roleOf), plots: [{ x: timeAxis(0), y: { title }, marks, note }] };
 }
 
 /** One sender, with a label on each phase. */
@@ -71,7 +55,7 @@ function explained({ curve, cuts, slowStarts, capacity, settings }: Course): rea
   const tooth = cuts.length > 1 && slowStarts.length === 1 ? 1 : 0;
   const start = cuts[tooth - 1]?.at ?? slowStarts[0]?.to ?? 0;
   const growth = curve.filter(([at]) => at > start && at < (cuts[tooth]?.at ?? Infinity));
-  if (growth.length > 2)
+  if (growth.length > 2 && growth[2]?.[1] === (growth[1]?.[1] ?? 0) + settings.mss)
     marks.push({
       curve: growth.slice(0, Math.ceil(growth.length * 0.3)),
       color: 'now',
@@ -87,21 +71,11 @@ function explained({ curve, cuts, slowStarts, capacity, settings }: Course): rea
       ? [...marks, { rule: 'y', at: settings.ssthresh, label: `threshold: ${settings.ssthresh} bytes`, side: 'left' }]
       : marks;
   const after = heightAt(curve, cut.at);
+  const drop = (at: number, bytes: number) => [bytes, heightAt(curve, at)].map((y): Pair => [at, y]);
   const cause = cut.reason === 'timeout' ? 'timeout' : cut.lost ? 'segment lost' : 'false alarm: nothing lost';
   return [
     ...marks,
-    ...cuts
-      .map(
-        ({ at, bytes }): PlotMark => ({
-          curve: [
-            [at, bytes],
-            [at, heightAt(curve, at)],
-          ],
-          color: 'fault',
-          strong: true,
-        }),
-      )
-      .slice(-MARKED),
+    ...cuts.slice(-MARKED).map(({ at, bytes }): PlotMark => ({ curve: drop(at, bytes), color: 'fault', strong: true })),
     { dots: cuts.map(({ at, bytes }) => [at, bytes]), crosses: true, color: 'fault', label: cause },
     {
       dots: [[cut.at, after]],

@@ -10,7 +10,7 @@ import { rect, type Shape, text } from '../../../draw/shapes.ts';
 import { FONTS, fitted } from '../../../draw/text.ts';
 import { nameOf } from '../../../story/names.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
-import { stepsNamed, wordsOf } from '../algorithm/messages.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import { STATES, type StateName } from '../algorithm/state.ts';
 
 /** Columns and rows of the picture. */
@@ -155,9 +155,19 @@ function underWay({ world }: DiagramView, { id }: End, direction: number, y: num
   ];
 }
 
+/** Segments that travel together: `SYN`, `ACK, 3 data`. */
+function wordsOf(types: readonly string[]): string {
+  const words = [...new Set(types)].map((name) => {
+    const times = types.filter((type) => type === name).length;
+    const word = name === 'Data' ? 'data' : name;
+    return times === 1 ? word : `${times} ${word}`;
+  });
+  return words.join(', ');
+}
+
 /** The states since it was last closed or listening, the present one included. */
 function pathOf(trace: Trace, process: ProcessId, events: number): readonly string[] {
-  const all = stepsNamed(trace, 'state', process, events).map(({ detail }) => detail.state);
+  const all = stepsIn('state', trace, { process, events }).map(({ detail }) => detail.state);
   const begun = all.findLastIndex((state, index) => index < all.length - 1 && state === STATES.closed);
   return begun < 0 ? [STATES.closed, ...all] : all.slice(begun);
 }

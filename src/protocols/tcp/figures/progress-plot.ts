@@ -2,7 +2,7 @@
 import { count, inMs, joined } from '../../../core/base/words.ts';
 import type { RunSoFar, Trace, TrueTime, World } from '../../../core/sim/define.ts';
 import { type Pair, type PlotMark, type Scene, seriesColor, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
-import { bytes, stepsNamed } from '../algorithm/messages.ts';
+import { bytes, stepsIn } from '../algorithm/messages.ts';
 import { type Course, coursesOf } from './congestion-plot.ts';
 
 export const progressFigure = { id: 'progress', title: 'Bytes over time', scene: progressPlot };
@@ -42,7 +42,7 @@ function progressPlot(world: World, { scenario, trace }: RunSoFar): Scene {
 }
 
 function transferOf(course: Course, trace: Trace): Transfer {
-  const reads = stepsNamed(trace, 'deliver', course.peer);
+  const reads = stepsIn('deliver', trace, { process: course.peer });
   const stride = Math.ceil(reads.length / MAX_READS);
   const curve: Pair[] = [[0, 0]];
   let read = 0;
@@ -61,7 +61,7 @@ function shades(
   label: string,
   color: string,
 ): readonly PlotMark[] {
-  return stepsNamed(trace, 'state', id)
+  return stepsIn('state', trace, { process: id })
     .flatMap(({ at, detail }, index, all): PlotMark[] =>
       detail.state === state && at < lastReadAt ? [{ span: [at, all[index + 1]?.at ?? at], color, label }] : [],
     )
@@ -69,7 +69,7 @@ function shades(
 }
 
 function ofConnections({ id, read, lastReadAt }: Transfer, trace: Trace): string {
-  const connections = stepsNamed(trace, 'open', id).filter(({ at }) => at < lastReadAt).length;
+  const connections = stepsIn('open', trace, { process: id }).filter(({ at }) => at < lastReadAt).length;
   if (read === 0) return `${id} has delivered nothing yet.`;
   const total = `${id} has needed ${inMs(lastReadAt, 0)} for ${bytes(read)} over ${count(connections, 'connection')}.`;
   return connections > 1 ? `Every new connection must wait for its own handshake. ${total}` : total;

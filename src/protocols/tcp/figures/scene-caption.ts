@@ -4,7 +4,7 @@ import { messageAt, stepsIn } from '../algorithm/messages.ts';
 import { options } from '../algorithm/options.ts';
 import { isIntact } from '../algorithm/segment.ts';
 import { distance } from '../algorithm/sequence.ts';
-import { spaceOf } from '../algorithm/state.ts';
+import { type SpaceSettings, spaceOf } from '../algorithm/state.ts';
 
 const ORDINALS = ['1st ', '2nd ', '3rd '];
 
@@ -13,8 +13,7 @@ export function relativeCaption(send: EventId, { scenario, trace }: RunSoFar, ha
   const message = messageAt(trace, send);
   if (message?.type !== 'Data' && message?.type !== 'ACK') return message?.type;
   const { seq, ack, data, window: room } = message.payload;
-  const option = (name: keyof Parameters<typeof spaceOf>[0]) =>
-    Number(scenario.options[name] ?? options[name].fallback);
+  const option = (name: keyof SpaceSettings) => Number(scenario.options[name] ?? options[name].fallback);
   const space = spaceOf({
     bytes: option('bytes'),
     answer: option('answer'),

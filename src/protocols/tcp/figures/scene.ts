@@ -1,19 +1,14 @@
 /** The stream as segments at both ends, under each other, with a frame for the window that slides along them. */
 import { clamp } from '../../../core/base/geometry.ts';
 import { count } from '../../../core/base/words.ts';
-import {
-  type ProtocolSpec,
-  type RunSoFar,
-  stateIn,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProtocolSpec, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import { stateIn, stateOf } from '../../../core/sim/define.ts';
 import type { Span } from '../../../core/sim/protocol/scene.ts';
 import { MAX_CELLS } from '../../../draw/scene/limits.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';
+import { retransmits } from '../algorithm/sending.ts';
 import type { TcpContext } from '../algorithm/state.ts';
 import { arrowCaption } from './scene-caption.ts';
 
@@ -28,14 +23,6 @@ export const connectionScene: typeof reliabilityScene = {
 };
 export const flowScene = sceneFor('flow');
 export const congestionScene = sceneFor('congestion');
-
-/** Processes pair up in order. */
-export const SENDERS_AND_RECEIVERS = Object.fromEntries(
-  ['', ' 2', ' 3', ' 4'].flatMap((pair, index) => [
-    [`S${2 * index + 1}`, `Sender${pair}`],
-    [`S${2 * index + 2}`, `Receiver${pair}`],
-  ]),
-);
 
 function sceneFor(topic: Topic): Required<Pick<ProtocolSpec, 'scene' | 'sceneCaption'>> {
   return {
@@ -86,11 +73,8 @@ function bytesRow(
   lookOf: (first: number, end: number) => Cell,
   span: Span,
 ): { readonly cells: readonly Cell[]; readonly span: Span } {
-  const {
-    total,
-    settings: { mss },
-    send,
-  } = sender;
+  const { total, send } = sender;
+  const { mss } = sender.settings;
   const all = Math.ceil(total / mss);
   const length = Math.min(all, MAX_CELLS);
   const skipped = clamp(Math.floor(send.una / mss) - MAX_CELLS / 2, 0, all - length);
@@ -127,7 +111,7 @@ function sendingSpan({ sender: { send, congestion, total }, topic }: Stream): Sp
 }
 
 function senderNote({ sender, receiver, topic }: Stream): Omit<Half, 'row'> {
-  const { send, total, congestion, timing, flaws, settings } = sender;
+  const { send, total, congestion, timing, settings } = sender;
   if (send.una === 0) return {};
   if (send.una > total) return { tone: 'leading', note: 'all bytes are acknowledged', isLasting: true };
   if (topic === 'flow') {
@@ -143,11 +127,11 @@ function senderNote({ sender, receiver, topic }: Stream): Omit<Half, 'row'> {
   }
   const oldest = `bytes ${send.una}–${Math.min(total, send.una + settings.mss - 1)}`;
   if (timing.tries > 0) return { tone: 'seeking', note: `timed out: sends ${oldest} again` };
-  if (congestion.recovering) return { tone: 'seeking', note: `got 3 duplicate acks: sends ${oldest} again` };
+  const duplicates = count(congestion.duplicates, 'duplicate ack');
+  if (congestion.recovering) return { tone: 'seeking', note: `got ${duplicates}: sends ${oldest} again` };
   if (congestion.duplicates === 0) return {};
-  if (flaws.includes('no-retransmission') && congestion.duplicates < 3)
-    return { tone: 'fault', note: 'has no timer, and too few duplicate acks' };
-  return { tone: 'seeking', note: `${count(congestion.duplicates, 'duplicate ack')}: ${oldest} may be lost` };
+  if (!retransmits(sender)) return { tone: 'fault', note: 'has no timer, and too few duplicate acks' };
+  return { tone: 'seeking', note: `${duplicates}: ${oldest} may be lost` };
 }
 
 /** Reads that are searched for a changed letter. */

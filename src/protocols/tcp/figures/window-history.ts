@@ -1,6 +1,6 @@
 /** The congestion window of one sender over a run: how it grows, and where a loss cuts it. */
-import type { ProcessId, Trace, TrueTime } from '../../../core/sim/define.ts';
-import { stepsNamed } from '../algorithm/messages.ts';
+import { eventsOfKind, type ProcessId, type Trace, type TrueTime } from '../../../core/sim/define.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 
 export interface WindowAt {
   readonly at: TrueTime;
@@ -25,13 +25,13 @@ export interface WindowHistory {
 }
 
 export function windowHistory(trace: Trace, sender: ProcessId, first: number): WindowHistory {
-  const opened = stepsNamed(trace, 'open', sender).map(({ at }) => ({
+  const opened = stepsIn('open', trace, { process: sender }).map(({ at }) => ({
     at,
     cwnd: first,
     ssthresh: 0,
     reason: 'open' as const,
   }));
-  const changes = stepsNamed(trace, 'window', sender).map(({ at, detail }) => ({ at, ...detail }));
+  const changes = stepsIn('window', trace, { process: sender }).map(({ at, detail }) => ({ at, ...detail }));
   const losses = lossesOf(trace, sender);
   const points: WindowAt[] = [];
   const cuts: Cut[] = [];
@@ -52,7 +52,7 @@ export function windowHistory(trace: Trace, sender: ProcessId, first: number): W
     if (reason === 'open' || reason === 'timeout') slowStarts.push({ from: at, to: at });
     else if (reason === 'slow-start' && phase !== undefined) phase.to = at;
   }
-  const trips = stepsNamed(trace, 'rtt', sender).map(({ detail }) => detail.sample);
+  const trips = stepsIn('rtt', trace, { process: sender }).map(({ detail }) => detail.sample);
   return {
     points,
     cuts,
@@ -63,9 +63,7 @@ export function windowHistory(trace: Trace, sender: ProcessId, first: number): W
 
 /** When a segment of this sender was lost on the way, or dropped by a full queue. */
 function lossesOf(trace: Trace, sender: ProcessId): readonly TrueTime[] {
-  const dropped = stepsNamed(trace, 'discard').filter(({ detail }) => detail.reason === 'queue full');
-  const found = dropped.map(({ at }) => at);
-  for (let id = trace.next('lost', 0); id < trace.length; id = trace.next('lost', id + 1))
-    if (trace.lanes[trace.from(id)] === sender) found.push(trace.at(id));
-  return found;
+  const dropped = stepsIn('discard', trace).filter(({ detail }) => detail.reason === 'queue full');
+  const lost = eventsOfKind(trace, 'lost').filter((id) => trace.lanes[trace.from(id)] === sender);
+  return [...dropped.map(({ at }) => at), ...lost.map((id) => trace.at(id))];
 }

@@ -1,7 +1,7 @@
 /** Finds the segments that a sentence speaks of. */
 import type { EventId, MessageQuery, ProcessId, Trace } from '../../../core/sim/define.ts';
 import { fateOf, findMessages, triggerOf } from '../../../story/find-messages.ts';
-import { messageAt, stepsIn } from '../algorithm/messages.ts';
+import { lastReceived, messageAt, stepsIn } from '../algorithm/messages.ts';
 import type { Segment } from '../algorithm/segment.ts';
 import type { TcpContext } from '../algorithm/state.ts';
 
@@ -21,22 +21,15 @@ export function lostSegment(trace: Trace, query: MessageQuery): EventId | undefi
 /** The latest ack to the sender, if it reported room and was lost. */
 export function lostWindowUpdate(trace: Trace, sender: ProcessId): EventId | undefined {
   const send = lostSegment(trace, { type: 'ACK', to: sender });
-  return send !== undefined && roomOf(messageAt(trace, send)?.payload) > 0 ? send : undefined;
+  return send !== undefined && messageAt(trace, send)?.payload.window !== 0 ? send : undefined;
 }
 
-/** The sends of the last acks that have reached a lane. */
-export function lastAcks(trace: Trace, lane: number, count: number): readonly EventId[] {
-  const sends: EventId[] = [];
-  for (let tick = trace.tickCount(lane); tick > 0 && sends.length < count; tick -= 1) {
-    const id = trace.tick(lane, tick);
-    if (trace.kind(id) === 'receive' && trace.word(id) === 'ACK') sends.unshift(trace.cause(id));
-  }
-  return [...new Set(sends)];
-}
-
-/** The receive window that a segment reports. No segment sets no limit. */
-export function roomOf({ window: room }: Pick<Segment, 'window'> = { window: Infinity }): number {
-  return room;
+/** The sends of the last acks that have reached a process. */
+export function lastAcks(trace: Trace, process: ProcessId, count: number): readonly EventId[] {
+  if (count === 0) return [];
+  const later = lastAcks(trace, process, count - 1);
+  const ack = lastReceived('ACK', trace, ({ to, send }) => to === process && !later.includes(send));
+  return ack ? [ack.send, ...later] : later;
 }
 
 /** Whether the event handles a segment that was sent before the SYN of the connection that its process is in. */

@@ -1,24 +1,24 @@
 /** What a connection is for: every stream is read to its end, and both ends close. */
 
-import { count, inMs, joined, listOf, roundedLength } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  type Job,
-  type Measure,
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  statesIn,
-  type Tally,
-  type Trace,
-  type TrueTime,
-  type Work,
-  type World,
+import { joined, listOf, roundedLength } from '../../../core/base/words.ts';
+import type {
+  Job,
+  Measure,
+  ProcessId,
+  RunSoFar,
+  Tally,
+  Trace,
+  TrueTime,
+  Wait,
+  Work,
+  World,
 } from '../../../core/sim/define.ts';
+import { eventsOfKind, stateIn, statesIn } from '../../../core/sim/define.ts';
+import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
+import { opensAgain } from '../algorithm/lifecycle.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';
-import { lostSegment, lostWindowUpdate, oldestSegment } from './segment-focus.ts';
+import { isFinReceived, type TcpContext } from '../algorithm/state.ts';
 
 const STREAM_TIME = 'The time until the stream is read';
 
@@ -35,7 +35,7 @@ interface Direction {
   readonly read: number;
 }
 
-function directionsOf(world: World, trace: Trace): readonly Direction[] {
+export function directionsOf(world: World, trace: Trace): readonly Direction[] {
   return statesIn(tcpProcess, world).flatMap(({ peer: reader, total }, lane, all) => {
     if (reader === undefined || total === 0) return [];
     const reads = stepsIn('deliver', trace, { process: reader });
@@ -53,21 +53,14 @@ function directionsOf(world: World, trace: Trace): readonly Direction[] {
 export function streamWork(world: World, { trace }: RunSoFar): readonly Work[] {
   const directions = directionsOf(world, trace);
   const jobs = directions.flatMap(({ reader, planned, ends }) =>
-    Array.from(
-      { length: planned },
-      (_, index): Job => ({
-        process: reader,
-        from: 0,
-        until: ends[index],
-        status: index < ends.length ? 'done' : 'waiting',
-      }),
-    ),
+    Array.from({ length: planned }, (_, index): Job => {
+      return { process: reader, from: 0, until: ends[index], status: index < ends.length ? 'done' : 'waiting' };
+    }),
   );
   const tell = ({ planned, waiting }: Tally) => {
     const one = directions.find((direction) => direction.ends.length < direction.planned) ?? directions[0];
-    if (one?.ends.length === 0 && one.read >= one.total) return `${one.reader} has read no stream to its end.`;
     if (one?.planned === 1 && (waiting === 1 || planned === 1))
-      return `${one.reader} has ${waiting > 0 ? 'not ' : ''}read all ${bytes(one.total)}.`;
+      return `${one.reader} has ${waiting > 0 ? 'not ' : ''}read all ${bytes(one.total)}${one.read >= one.total && waiting > 0 ? ' of one stream' : ''}.`;
     if (waiting === 0) return `${planned === 2 ? 'Both' : `All ${planned}`} streams are read to their end.`;
     return `${waiting} of ${planned} streams ${waiting === 1 ? 'is' : 'are'} not read to the end.`;
   };
@@ -94,76 +87,15 @@ export function connectionWork(world: World, run: RunSoFar): readonly Work[] {
   ];
 }
 
-/** How far the streams have got, for an outcome with undone work. */
-export function tellProgress(world: World, trace: Trace): string {
-  const short = directionsOf(world, trace).find(({ ends, planned }) => ends.length < planned);
-  return short ? `So far ${short.reader} has read ${bytes(short.read)}.` : 'All bytes were read.';
-}
-
-export function lastReadAt(trace: Trace): TrueTime {
-  return stepsIn('deliver', trace, { latest: 1 })[0]?.at ?? 0;
-}
-
 export function bytesRead(world: World, trace: Trace): number {
   return directionsOf(world, trace).reduce((sum, { read }) => sum + read, 0);
 }
 
-export function streamOutcome(world: World, { trace, scenario, verdicts }: EndedRun): OutcomeTelling | undefined {
-  const broken = verdicts.filter(({ holds }) => holds === false);
-  const directions = directionsOf(world, trace).filter(({ planned }) => planned > 0);
-  const [first] = directions;
-  if (first === undefined || broken.some(({ type }) => type === 'safety')) return undefined;
-  const short = directions.find(({ read, total, planned }) => read < total * planned);
-  if (short !== undefined && broken.length > 0) {
-    const text = `${short.reader} has read only ${short.read} of ${bytes(short.total * short.planned)}. The stream is stuck.`;
-    const { text: cause, ...marks } = whyStuck(short.reader, world, { scenario, trace }) ?? {};
-    return { ...marks, result: 'harm', text: joined([cause, text]), isKey: true };
-  }
-  if (garbledIn(trace) > 0)
-    return { result: 'harm', text: 'Some bytes were changed on the way, and were read as they arrived.' };
-  const end = { result: 'fine', safe: tellProgress(world, trace) } as const;
-  const endOf = ({ ends }: Direction) => ends.at(-1) ?? 0;
-  if (directions.length > 1) {
-    const times = directions.map((one) => `by ${one.reader} after ${inMs(endOf(one), 0)}`);
-    return { ...end, isKey: true, text: `All bytes were read: ${listOf(times)}.` };
-  }
-  const all = `${first.reader} has read all ${bytes(first.total)} in order after ${inMs(endOf(first), 0)}.`;
-  if (first.read > first.total)
-    return { ...end, text: `${all} It had read ${bytes(first.read - first.total)} before that connection.` };
-  if (scenario.protocol === 'tcp-flow') {
-    const segments = count(stepsIn('accept', trace).length, 'segment');
-    return { ...end, text: `${all} They came in ${segments}, and its buffer never overflowed.` };
-  }
-  const repeats = retransmissions(trace).filter((at) => at <= endOf(first)).length;
-  return {
-    ...end,
-    text: `${all} That took ${repeats === 0 ? 'no retransmission' : count(repeats, 'retransmission')}.`,
-  };
-}
-
-function whyStuck(
-  reader: ProcessId,
-  world: World,
-  { scenario: { flaws }, trace }: RunSoFar,
-): Omit<OutcomeTelling, 'result'> | undefined {
-  const sender = statesIn(tcpProcess, world).find(({ peer }) => peer === reader);
-  if (sender === undefined) return undefined;
-  const told = (send: number | undefined, fault: string, omission: string) =>
-    send === undefined
-      ? undefined
-      : { text: `${fault}, and ${sender.id} ${omission}.`, phrases: { fault }, focus: { sends: [send] } };
-  if (flaws.includes('no-probes'))
-    return told(lostWindowUpdate(trace, sender.id), 'The ack that reported new room was lost', 'never asks again');
-  if (!flaws.includes('no-retransmission')) return undefined;
-  return told(lostSegment(trace, oldestSegment(sender)), 'A segment was lost', 'has no timer to send it again');
-}
-
-export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
-  const garbled = garbledIn(trace);
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   return [
-    { name: 'The number of corrupted bytes read', text: String(garbled), cost: { value: garbled, kind: 'harm' } },
-    { name: 'The number of bytes read', text: String(bytesRead(world, trace)) },
-    { name: 'The number of retransmissions', text: String(retransmissions(trace).length) },
+    harmMeasure('The number of corrupted bytes read', garbledIn(trace)),
+    countMeasure('The number of bytes read', bytesRead(world, trace)),
+    countMeasure('The number of retransmissions', retransmissions(trace).length),
     ...directionsOf(world, trace).flatMap(({ reader, ends, planned }, _, all) =>
       (ends.length < planned ? [] : ends.slice(-1)).map((at) => ({
         name: all.length === 1 && planned === 1 ? STREAM_TIME : `The finishing time of ${reader}`,
@@ -174,7 +106,7 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
 }
 
 /** When data, a SYN or a FIN was sent again. */
-function retransmissions(trace: Trace): readonly TrueTime[] {
+export function retransmissions(trace: Trace): readonly TrueTime[] {
   const sent = new Set<string>();
   return stepsIn('segment', trace).flatMap(({ at, process, detail: { flags, seq, again, probe } }) => {
     const key = `${process} ${flags} ${seq}`;
@@ -184,6 +116,38 @@ function retransmissions(trace: Trace): readonly TrueTime[] {
   });
 }
 
-function garbledIn(trace: Trace): number {
+export function garbledIn(trace: Trace): number {
   return stepsIn('deliver', trace).reduce((sum, { detail }) => sum + detail.data.split('#').length - 1, 0);
+}
+
+export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
+  const end = stateIn(tcpProcess, world, process);
+  const peer = stateIn(tcpProcess, world, end?.peer);
+  if (end === undefined || peer === undefined) return undefined;
+  const state = String(world.processes.find(({ id }) => id === process)?.snapshot.value);
+  if (state === 'timeWait' || (state === 'closed' && end.quiet && !hasGivenUp(end, trace)))
+    return { text: `${process} waits for old segments to die out.` };
+  const quitter = [end, peer].find((one) => hasGivenUp(one, trace));
+  const text = joined([
+    state !== 'closed' &&
+      `${process} waits for ${state === 'listen' ? `a SYN from ${peer.id}` : awaitedBy(end, peer)}.`,
+    quitter && `${quitter.id} has aborted its connection, and opens no new one.`,
+  ]);
+  return text === '' ? undefined : { text, needs: [peer.id] };
+}
+
+function awaitedBy(end: TcpContext, peer: TcpContext): string {
+  const { send, receive, total } = end;
+  if (send.una === 0) return 'the ack of its SYN';
+  if (send.next > send.una) return `the ack of ${send.una > total ? 'its FIN' : `byte ${send.una}`}`;
+  if (send.next <= total + Number(send.finished) && send.edge <= send.next) return `${peer.id} to report room`;
+  if (receive.unread !== '') return `its application to read ${bytes(receive.unread.length)}`;
+  if (receive.next <= peer.total) return `byte ${receive.next}`;
+  return isFinReceived(end) || end.closes ? 'its application to close' : `the FIN of ${peer.id}`;
+}
+
+/** Whether an opener has aborted its last connection. */
+function hasGivenUp(end: TcpContext, trace: Trace): boolean {
+  const latest = (name: 'abort' | 'open') => stepsIn(name, trace, { process: end.id, latest: 1 })[0]?.id ?? -1;
+  return end.opens && !opensAgain(end) && latest('abort') > latest('open');
 }

@@ -1,0 +1,150 @@
+/** How a run ends, for the streams, for the connections, and for the congestion window. */
+
+import { count, inMs, joined, listOf } from '../../../core/base/words.ts';
+import type {
+  EndedRun,
+  OutcomeTelling,
+  ProcessId,
+  RunSoFar,
+  Trace,
+  TrueTime,
+  World,
+} from '../../../core/sim/define.ts';
+import { eventsOfKind, statesIn } from '../../../core/sim/define.ts';
+import { tcpProcess } from '../algorithm/machine.ts';
+import { bytes, stepsIn } from '../algorithm/messages.ts';
+import { coursesOf } from '../figures/congestion-plot.ts';
+import { lostSegment, lostWindowUpdate, oldestSegment } from './segment-focus.ts';
+import { bytesRead, directionsOf, garbledIn, retransmissions } from './work.ts';
+
+export function streamOutcome(world: World, { trace, scenario, verdicts }: EndedRun): OutcomeTelling | undefined {
+  const broken = verdicts.filter(({ holds }) => holds === false);
+  const directions = directionsOf(world, trace).filter(({ planned }) => planned > 0);
+  const [first] = directions;
+  if (first === undefined || broken.some(({ type }) => type === 'safety')) return undefined;
+  const short = directions.find(({ read, total, planned }) => read < total * planned);
+  if (short !== undefined && broken.length > 0) {
+    const text = `${short.reader} has read only ${short.read} of ${bytes(short.total * short.planned)}. The stream is stuck.`;
+    const { text: cause, ...marks } = whyStuck(short.reader, world, trace) ?? {};
+    return { ...marks, result: 'harm', text: joined([cause, text]), isKey: true };
+  }
+  if (garbledIn(trace) > 0)
+    return { result: 'harm', text: 'Some bytes were changed on the way, and were read as they arrived.' };
+  const end = { result: 'fine', safe: tellProgress(world, trace) } as const;
+  const endOf = ({ ends }: typeof first) => ends.at(-1) ?? 0;
+  if (directions.length > 1) {
+    const times = directions.map((one) => `by ${one.reader} after ${inMs(endOf(one), 0)}`);
+    return { ...end, isKey: true, text: `All bytes were read: ${listOf(times)}.` };
+  }
+  const all = `${first.reader} has read all ${bytes(first.total)} in order after ${inMs(endOf(first), 0)}.`;
+  if (scenario.protocol === 'tcp-flow') {
+    const segments = count(stepsIn('accept', trace).length, 'segment');
+    return { ...end, text: `${all} They came in ${segments}, and its buffer never overflowed.` };
+  }
+  const repeats = retransmissions(trace).filter((at) => at <= endOf(first)).length;
+  return {
+    ...end,
+    text: `${all} That took ${repeats === 0 ? 'no retransmission' : count(repeats, 'retransmission')}.`,
+  };
+}
+
+/** The lost segment that the sender of a stuck stream has done nothing about. */
+function whyStuck(reader: ProcessId, world: World, trace: Trace): Omit<OutcomeTelling, 'result'> | undefined {
+  const sender = statesIn(tcpProcess, world).find(({ peer }) => peer === reader);
+  if (sender === undefined || sender.timing.tries + sender.timing.probes > 0) return undefined;
+  const tell = (send: number | undefined, fault: string, omission: string) =>
+    send === undefined
+      ? undefined
+      : { text: `${fault}, and ${omission}.`, phrases: { fault }, focus: { sends: [send] } };
+  const { id, send } = sender;
+  return send.next > send.una
+    ? tell(lostSegment(trace, oldestSegment(sender)), 'A segment was lost', `no timer makes ${id} send it again`)
+    : tell(lostWindowUpdate(trace, id), 'The ack that reported new room was lost', `${id} never asks again`);
+}
+
+export function connectionOutcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | undefined {
+  if (verdicts.some(({ holds }) => holds === false)) return undefined;
+  const read = bytesRead(world, trace);
+  const delivered = `The applications have read ${bytes(read)}`;
+  const [abort] = stepsIn('abort', trace, { latest: 1 });
+  if (abort)
+    return {
+      result: 'harm',
+      text: `${abort.process} had to abort a connection (${abort.detail.reason}). ${delivered} in all.`,
+    };
+  const opened = trace.lanes.map(
+    (process) => stepsIn('state', trace, { process }).filter(({ detail }) => detail.state === 'ESTABLISHED').length,
+  );
+  const connections = opened.reduce(
+    (sum, own, lane) => (lane % 2 === 0 ? sum + Math.max(own, opened[lane + 1] ?? 0) : sum),
+    0,
+  );
+  const safe = tellProgress(world, trace);
+  if (connections === 0) return { result: 'open', text: 'No connection has been opened.', safe };
+  return {
+    result: 'fine',
+    text: `${delivered} over ${count(connections, 'connection')} in ${inMs(lastReadAt(trace), 0)}, and no end is still open.`,
+    safe,
+  };
+}
+
+export function congestionOutcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling | undefined {
+  const courses = coursesOf(world, trace);
+  const [first, second] = courses;
+  if (first === undefined) return undefined;
+  const end = { result: 'fine', title: 'All bytes arrive', safe: tellProgress(world, trace), isKey: true } as const;
+  if (second !== undefined) {
+    const rates = [first, second].map(({ id, peer, total, roundTrip }) => {
+      const reads = stepsIn('deliver', trace, { process: peer });
+      const last = reads.at(-1);
+      const time = last?.detail.to === total ? last.at : world.at;
+      const rate = Math.round(
+        (1e6 * reads.reduce((sum, { detail }) => sum + detail.data.length, 0)) / Math.max(1, time),
+      );
+      return `${id} got ${rate} bytes/s${roundTrip === undefined ? '' : ` at ${inMs(roundTrip, 0)}`}`;
+    });
+    const both = `${rates.join(', and ')}.`;
+    // Other faults can matter more than the round trips.
+    if (scenario.faults.some(({ kind }) => kind !== 'degrade'))
+      return { ...end, text: `Throughput and round trip: ${both}` };
+    const text = `Windows grow once per round trip. ${both}`;
+    return { ...end, text, safe: text };
+  }
+  const { id, cuts } = first;
+  const timeouts = cuts.filter(({ reason }) => reason === 'timeout').length;
+  if (cuts.length === 0)
+    return {
+      ...end,
+      text: `${id} saw no loss and was done in ${inMs(lastReadAt(trace), 0)}. Its congestion window doubles every round trip up to ${first.settings.ssthresh} bytes, then grows by one segment a round trip.`,
+      phrases: { now: 'doubles every round trip' },
+    };
+  if (timeouts > 0)
+    return {
+      ...end,
+      text: `${id} had ${count(timeouts, 'timeout')}. A timeout cuts the congestion window to one segment, and slow start begins again.`,
+      phrases: { fault: 'cuts the congestion window to one segment' },
+    };
+  const isReordered =
+    eventsOfKind(trace, 'lost').length === 0 && stepsIn('accept', trace).some(({ detail }) => detail.held);
+  if (!cuts.some(({ lost }) => lost))
+    return {
+      ...end,
+      text: `${isReordered ? 'No segment was lost, but some arrived out of order. ' : ''}${id} took the duplicate acknowledgements for losses, and cut its congestion window ${count(cuts.length, 'time')}.`,
+      phrases: { fault: 'cut its congestion window' },
+    };
+  return {
+    ...end,
+    text: `${id} cannot see how much the path holds. It grows its congestion window until a segment is lost, then halves it and tries again.`,
+    phrases: { now: 'grows its congestion window', fault: 'a segment is lost, then halves it' },
+  };
+}
+
+/** How far the streams have got, for an outcome with undone work. */
+function tellProgress(world: World, trace: Trace): string {
+  const short = directionsOf(world, trace).find(({ ends, planned }) => ends.length < planned);
+  return short ? `So far ${short.reader} has read ${bytes(short.read)}.` : 'All bytes were read.';
+}
+
+function lastReadAt(trace: Trace): TrueTime {
+  return stepsIn('deliver', trace, { latest: 1 })[0]?.at ?? 0;
+}

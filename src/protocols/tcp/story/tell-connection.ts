@@ -1,0 +1,175 @@
+/** The sentences of opening and closing a connection. */
+
+import { inMs, joined } from '../../../core/base/words.ts';
+import type { AtEvent, AtStep, EventId, Occasion, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
+import { eventsOfKind, narration, tellObstacles } from '../../../core/sim/define.ts';
+import { triggerOf } from '../../../story/find-messages.ts';
+import { isCausedByTimer } from '../../common/past-events.ts';
+import { acknowledgesSyn } from '../algorithm/handle-segment.ts';
+import { timeWait } from '../algorithm/lifecycle.ts';
+import { type Accepted, type messages, type Sent, type steps, stepsIn } from '../algorithm/messages.ts';
+import { peerOf } from '../claims/segment-origins.ts';
+import { isOfOldConnection, lostSegment } from './segment-focus.ts';
+import { LAST, ofAbort, ofQuiet, ofReset, type WithReason } from './tell-trouble.ts';
+
+const ARRIVAL = { ...LAST, effects: false };
+
+export const tellConnection = narration<typeof messages, typeof steps>({
+  steps: {
+    segment: ofRepetition,
+    accept: ofData,
+    discard: ofQuiet,
+    abort: (at) => ofHalfOpen(at) ?? ofAbort(at),
+    state(at) {
+      const telling = ofState(at);
+      return telling && { focus: LAST, ...telling };
+    },
+  },
+  events: {
+    send(at) {
+      const telling = ofLateSegment(at) ?? ofReset(at);
+      return telling && { ...telling, weight: 'key' };
+    },
+  },
+});
+
+function ofRepetition({ who, event, past, scenario, world, detail }: AtStep<Sent>): Telling | undefined {
+  if (!detail.again && !isCausedByTimer(past, event.id, 'retransmit')) return undefined;
+  const what = detail.length > 0 ? 'data' : detail.flags === 'SYN ACK' ? 'SYN-ACK' : detail.flags.split(' ')[0];
+  const text = joined([
+    `${who} has no acknowledgement for its ${what}, and sends it again.`,
+    tellObstacles(world(), who, [peerOf(scenario, who) ?? who]),
+  ]);
+  return { text, title: 'Sent again', weight: 'key', focus: LAST };
+}
+
+function ofData({ who, event, past, scenario, departed, detail: { from, to } }: AtStep<Accepted>): Telling {
+  if (!isOfOldConnection(past, event.id))
+    return { text: `${who} accepts bytes ${from} to ${to}.`, title: 'Data arrives', weight: 'detail', focus: ARRIVAL };
+  const peer = peerOf(scenario, who);
+  const now = 'A late segment of the old connection';
+  const text = joined([
+    departed(timeWait, peer) && `${peer} opened a new connection without TIME-WAIT.`,
+    `${now} arrives, and ${who} accepts it as new data.`,
+  ]);
+  return { text, title: 'Old data is accepted', weight: 'harm', phrases: { now }, focus: ARRIVAL };
+}
+
+/** The two things that TIME-WAIT is for. */
+function ofLateSegment({ who, event, past, scenario }: AtEvent<'send'>): Telling | undefined {
+  const trigger = triggerOf(past, event.id);
+  if (trigger === undefined) return undefined;
+  const peer = peerOf(scenario, who) ?? who;
+  const exchange = `${past.word(trigger)} ${event.type}`;
+  const isWaiting = (process: ProcessId) => {
+    const [last] = stepsIn('state', past, { process, latest: 1 });
+    return last?.detail.state === 'TIME-WAIT' && !hasCrashedSince(past, process, last.id);
+  };
+  if (exchange === 'Data RST' && isWaiting(peer)) {
+    const phrases = { now: 'A late segment', fault: 'refuses it with RST' };
+    const text = `${phrases.now} arrives after the close. ${peer} is still in TIME-WAIT, so no new connection can take it for its own. ${who} ${phrases.fault}.`;
+    return { text, title: 'A late segment', phrases, focus: LAST };
+  }
+  if (exchange !== 'FIN ACK' || !isWaiting(who)) return undefined;
+  const lost = lostSegment(past, { type: 'ACK', from: who, until: past.at(trigger) });
+  if (lost === undefined) return undefined;
+  const phrases = { fault: 'The last ACK was lost', now: 'acknowledge it again' };
+  const text = `${phrases.fault}, so ${peer} has repeated its FIN. ${who} is still in TIME-WAIT, and can ${phrases.now}.`;
+  return { text, title: 'TIME-WAIT answers', phrases, focus: { ...LAST, sends: [lost], key: 'ACK' } };
+}
+
+function ofHalfOpen({ who, event, past, scenario, detail }: WithReason): Telling | undefined {
+  const peer = peerOf(scenario, who) ?? who;
+  const [met] = stepsIn('meet', past, { process: who, latest: 1 });
+  const untilReset = past.prefix(triggerOf(past, event.id) ?? 0);
+  if (detail.reason !== 'reset' || !met || !hasCrashedSince(untilReset, peer, met.id)) return undefined;
+  const fault = 'RST, a reset';
+  const text = `${peer} forgot the connection in a crash, while ${who} still had it. ${peer} has answered with ${fault}, so ${who} aborts it too.`;
+  return { text, title: `${who} aborts`, weight: 'harm', phrases: { fault }, focus: { chain: 3 } };
+}
+
+function hasCrashedSince(trace: Trace, process: ProcessId, event: EventId): boolean {
+  return eventsOfKind(trace, 'crash').some((id) => id > event && trace.lanes[trace.lane(id)] === process);
+}
+
+function ofOpen({ who, event, past, scenario }: Occasion): Telling {
+  const peer = peerOf(scenario, who) ?? who;
+  const states = stepsIn('state', past, { process: peer, latest: 3 });
+  const opened = states.findLast(({ detail }) => detail.state === 'SYN-SENT');
+  const open = { rule: acknowledgesSyn, focus: ARRIVAL };
+  if (opened === undefined || hasCrashedSince(past, peer, opened.id) || states.at(-1)?.detail.state !== 'ESTABLISHED') {
+    const text = `The SYN of ${who} is acknowledged, so its end is open. Only now may it send data.`;
+    return { ...open, text, title: `${who} is open`, phrases: { settled: 'its end is open' } };
+  }
+  const settled = 'The connection is open';
+  const text = `${settled}, ${inMs(event.at - opened.at, 0)} after the first SYN. Each end chose a start number (seq), and the other confirmed it (ack = seq + 1).`;
+  return { ...open, text, title: 'Handshake done', weight: 'key', phrases: { settled } };
+}
+
+function ofSyn({ who, past }: Occasion): Telling {
+  const [before] = stepsIn('state', past, { process: who, latest: 2 });
+  if (before?.detail.state !== 'SYN-SENT')
+    return { text: `${who} got SYN. It acknowledges it and sends a SYN of its own.`, title: 'SYN-ACK' };
+  const text = `${who} gets a SYN while it waits for the answer to its own. It replies with SYN-ACK: the two attempts become one connection.`;
+  return { text, title: 'The SYNs cross', weight: 'key', focus: { ...ARRIVAL, also: [{ type: 'SYN' }], key: 'SYN' } };
+}
+
+/** What it means to enter a state, by its name in RFC 9293. */
+function ofState(at: AtStep<{ readonly state: string }>): Telling | undefined {
+  const { who } = at;
+  switch (at.detail.state) {
+    case 'SYN-SENT':
+      return {
+        text: `${who} sends SYN to open a connection. No data can travel before the answer is back.`,
+        title: 'SYN',
+      };
+    case 'SYN-RECEIVED':
+      return ofSyn(at);
+    case 'ESTABLISHED':
+      return ofOpen(at);
+    case 'FIN-WAIT-1':
+      return { text: `${who} has sent all its data and closes its direction with FIN.`, title: `${who} closes` };
+    case 'FIN-WAIT-2':
+      return {
+        text: `The FIN of ${who} is acknowledged. The other direction is still open.`,
+        title: 'Half closed',
+        weight: 'detail',
+      };
+    case 'CLOSE-WAIT':
+      return {
+        text: `${who} got FIN, so no more data will come. Its own direction stays open until it sends a FIN too.`,
+        title: 'Half closed',
+      };
+    case 'CLOSING':
+      return {
+        text: `The FINs cross: each end closed before it got the other’s FIN. ${who} waits in CLOSING until its own FIN is acknowledged.`,
+        title: `${who} is closing`,
+        phrases: { now: 'The FINs cross' },
+        focus: { ...ARRIVAL, also: [{ type: 'FIN' }], key: 'FIN' },
+        weight: 'key',
+      };
+    case 'LAST-ACK':
+      return {
+        text: `Each direction has its own FIN. ${who} now closes its direction too, and waits for the last acknowledgement.`,
+        title: `${who} closes`,
+        phrases: { now: 'its own FIN' },
+        focus: { also: [{ type: 'FIN', to: who }] },
+      };
+    case 'TIME-WAIT':
+      return at.decided(timeWait)?.departs
+        ? {
+            text: `${who} does not wait until old segments are gone. A new connection may receive them.`,
+            title: 'No TIME-WAIT',
+            weight: 'key',
+          }
+        : {
+            text: `${who} waits two segment lifetimes for old segments to die out. Only then may a new connection open.`,
+            title: 'TIME-WAIT',
+            rule: timeWait,
+          };
+    case 'CLOSED':
+      return { text: `The connection is closed for ${who}.`, title: 'Closed', weight: 'detail' };
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,51 @@
+/** Losses and broken connections, which the four protocols tell alike. */
+import type { AtEvent, AtStep, Telling } from '../../../core/sim/define.ts';
+import { bytes, messageAt } from '../algorithm/messages.ts';
+import { relativeCaption } from '../figures/scene-caption.ts';
+
+/** Each segment answers an earlier one, so the whole chain would reach back to the handshake. */
+export const LAST = { chain: 1 };
+
+export type WithReason = AtStep<{ readonly reason: string }>;
+
+export function ofReset({ who, event }: AtEvent<'send'>): Telling | undefined {
+  if (event.type !== 'RST') return undefined;
+  const text = `${who} gets a segment that fits none of its connections, and refuses it with RST, a reset.`;
+  return { text, title: 'Reset', phrases: { fault: 'RST' }, focus: LAST };
+}
+
+export function ofAbort({ who, detail }: WithReason): Telling {
+  const cause = detail.reason === 'no answer' ? 'has no answer to its last try' : 'gets a reset';
+  return { text: `${who} ${cause}, so it aborts the connection.`, title: `${who} aborts`, weight: 'harm', focus: LAST };
+}
+
+export function ofQuiet({ who, detail }: WithReason): Telling | undefined {
+  if (detail.reason !== 'quiet') return undefined;
+  const text = `${who} ignores a segment. After a restart or an abort, it stays quiet for two segment lifetimes.`;
+  return { text, title: `${who} stays quiet`, focus: LAST };
+}
+
+function ofLoss({ event, past, scenario }: AtEvent<'lost'>): Telling | undefined {
+  const send = past.cause(event.id);
+  const message = event.reason === 'dropped' ? messageAt(past, send) : undefined;
+  if (message === undefined) return undefined;
+  const { type, payload } = message;
+  let subject = `The ${type} segment`;
+  if (type === 'Data') subject = `The segment with ${relativeCaption(send, { scenario, trace: past }, false)}`;
+  if (type === 'ACK')
+    subject = scenario.protocol === 'tcp-flow' ? `The ack that reports room for ${bytes(payload.window)}` : 'An ack';
+  const fault = `${subject} is lost`;
+  const title = type === 'ACK' ? 'An ack is lost' : 'A segment is lost';
+  return { text: `${fault}. The network tells neither end.`, title, phrases: { fault }, focus: LAST };
+}
+
+function ofNoise({ event, scenario }: AtEvent<'fault'>): Telling | undefined {
+  const fault = scenario.faults[event.fault];
+  if (fault?.kind !== 'corrupt' || event.phase !== 'begin') return undefined;
+  return {
+    text: `From now on, the line changes some of the bytes that ${fault.process} sends.`,
+    title: 'A noisy line',
+  };
+}
+
+export const TROUBLE = { send: ofReset, lost: ofLoss, fault: ofNoise };
