@@ -4,14 +4,16 @@ import { present } from '../../core/base/assert.ts';
 import { defineProtocol, kind, nextServer, type ProcessId, readRuns, retryingClient } from '../../core/sim/define.ts';
 import { ballotText } from '../consensus/algorithm/ballot.ts';
 import { stateText } from '../smr/algorithm/state-machine.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
-import { flaws, options } from './algorithm/options.ts';
+import { options } from './algorithm/options.ts';
 import { server } from './algorithm/server.ts';
 import { DURABLE } from './algorithm/state.ts';
 import { holesFilled, linearizable, oneValueASlot, situations } from './claims/claims.ts';
-import { scene } from './figures/scene.ts';
-import { sceneCaption, tell } from './story/tell.ts';
-import { measures, outcome, waitsFor, work } from './story/work.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 /** Its memory is the server to ask first: the one that answered last, or after a timeout the next one. */
 const client = retryingClient<ProcessId, typeof messages>({
@@ -69,6 +71,7 @@ export const multiPaxos = defineProtocol({
   roles: { follower: 'following', candidate: 'seeking', leader: 'leading' },
   always: [oneValueASlot, linearizable, holesFilled],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

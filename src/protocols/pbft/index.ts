@@ -3,17 +3,18 @@
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { stateText } from '../smr/algorithm/state-machine.ts';
 import { client } from './algorithm/client.ts';
+import { behaviours, lie } from './algorithm/lies.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { commandText, entryText, messages, steps } from './algorithm/messages.ts';
-import { flaws, options } from './algorithm/options.ts';
+import { options } from './algorithm/options.ts';
 import { replica } from './algorithm/replica.ts';
 import { openSlots } from './algorithm/state.ts';
 import { agreement, linearizable, situations } from './claims/claims.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
-import { behaviours, lie } from './story/lies.ts';
-import { measures, outcome } from './story/outcome.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const pbft = defineProtocol({
   id: 'pbft',
@@ -65,6 +66,7 @@ export const pbft = defineProtocol({
   lie,
   always: [agreement, linearizable],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

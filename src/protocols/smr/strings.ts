@@ -1,5 +1,5 @@
 /** What state machine replication says about a run (docs/translating.md). Titles, claims, options and flaws are in the definition. */
-import { count as counted, listOf } from '../../core/base/words.ts';
+import { listOf } from '../../core/base/words.ts';
 
 export const done = 'done';
 export const resultIs = (result: string) => `is ${result}`;
@@ -51,12 +51,8 @@ export const changesNothing = (process: string, command: string, index: number) 
   `${process} gets ${command} a second time. It has applied that request before, so at index ${index} it changes nothing.`;
 export const replays = (process: string, index: number) =>
   `${process} restarts with an empty memory. It replays its log from index 1 to ${index}: that restores its state.`;
-export const ordersDiffer = (names: readonly string[], count: number) =>
-  `${listOf(names)} have applied ${counted(count, 'command')}, but not in the same order.`;
 export const allAgree = (state: string) =>
   `The sequencer has put the commands in one order. Every running replica applies them in that order, so all have ${state}.`;
-export const statesDiffer = (names: readonly string[]) =>
-  `${listOf(names)} have applied the same log, but their states differ.`;
 
 export const differsFromItself = (process: string, count: number) =>
   `${process} has applied the same ${count} entries as itself before its restart, and has another state`;
@@ -90,9 +86,6 @@ export const sequencerRan = 'The sequencer was in service.';
 export const endsDifferently = 'The replicas end in different states.';
 export const longestLag = 'The longest wait of a replica for an entry';
 export const longestStop = 'The longest time without a sequencer';
-export const astrayCount = 'The number of replicas that reach a wrong state';
-export const repeatCount = 'The number of times that a command is applied again';
-export const logLength = 'The length of the log';
 export const needsSequencer = (process: string, sequencer: string) =>
   `${process} waits for entries from ${sequencer}, the sequencer.`;
 export const entriesLost = 'A disk was lost, and no replica’s log has all the entries that were appended.';
@@ -101,5 +94,10 @@ export const reusesIndex = (process: string, command: string, index: number) =>
   `${process}, the sequencer, puts ${command} at index ${index}. It has lost its old log and counts from 1 again.`;
 export const replayed = 'replayed from disk';
 export const beforeCrash = (time: string) => `before the crash: at ${time}`;
+export const otherTime = (stamp: string, stored: string) => `entry says ${stamp}, stores ${stored}`;
 export const replaysWithClock = (process: string) =>
   `${process} restarts and replays its log, but stores the time that its clock shows now. The same log gives a different state.`;
+
+export const titleTaking = 'Taking entries';
+export const asksTaking = (process: string) => `Does ${process} add these entries to its log?`;
+export const whyTaking = 'Every replica must apply the same entries in the same order, so none may be skipped.';

@@ -22,7 +22,7 @@ describe.each([4, 5, 6, 7])('%d replicas', (n) => {
   });
 
   it('have quorums that share a loyal replica, and that need no liar', () => {
-    const [quorum, f] = [quorumOf(n, []), toleratedLiars(n)];
+    const [quorum, f] = [quorumOf({ processes: Array(n), rules: {} }), toleratedLiars(n)];
     expect(2 * quorum - n).toBeGreaterThan(f);
     expect(quorum).toBeLessThanOrEqual(n - f);
   });

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { draw } from '../../../src/core/sim/randomness.ts';
-import { behaviours } from '../../../src/protocols/pbft/story/lies.ts';
+import { behaviours } from '../../../src/protocols/pbft/algorithm/lies.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { IS_LONG, runCount } from '../../support/run-count.ts';
 import { brokenClaims, matches } from '../../support/run-queries.ts';

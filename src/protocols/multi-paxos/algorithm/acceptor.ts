@@ -2,10 +2,17 @@
 import { weigh } from '../../../core/sim/define.ts';
 import { type Ballot, isSame } from '../../consensus/algorithm/ballot.ts';
 import { type Of, type Proposal, send, step } from './messages.ts';
-import { type Next, NO_BALLOT, type Server } from './state.ts';
+import { type Next, NO_BALLOT, rule, type Server } from './state.ts';
 
 /** A promise holds one reference for each proposal that it reports. */
 const REFERENCE_BYTES = 8;
+
+export const mayFollow = rule('may-follow', {
+  says: 'It has promised no higher ballot. One promise covers all slots.',
+  source: 'Paxos Made Simple §2.2, §3',
+  facts: ['ballot', 'promised'],
+  is: 'ballot >= promised',
+});
 
 /** Promises a ballot that is not below its promise, and so gives up a ballot of its own. */
 export function follow(state: Server, ballot: Ballot): Server {

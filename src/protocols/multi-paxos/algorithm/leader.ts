@@ -1,11 +1,11 @@
 /** A server as proposer: phase 1 once for all slots, then phase 2 for each command (Paxos Made Simple, §3). */
 import { present } from '../../../core/base/assert.ts';
-import type { Effect, ProcessId } from '../../../core/sim/define.ts';
-import { type Ballot, isBelow } from '../../consensus/algorithm/ballot.ts';
+import { andThen, type Effect, type ProcessId } from '../../../core/sim/define.ts';
+import type { Ballot } from '../../consensus/algorithm/ballot.ts';
 import { acceptedFrom, follow } from './acceptor.ts';
 import { learn } from './learner.ts';
 import { type Entry, type Of, type Proposal, type Reason, send, step } from './messages.ts';
-import { BATCH, forEach, isMajority, type Next, openSlots, type Server } from './state.ts';
+import { BATCH, type Next, openSlots, rule, type Server } from './state.ts';
 
 /** Phase 1a. Any server may try, however little of the log it has. */
 export function prepare(state: Server): Next {
@@ -18,31 +18,51 @@ export function prepare(state: Server): Next {
   ];
 }
 
+export const hasEnoughPromises = rule('enough-promises', {
+  says: 'It becomes the leader once a majority has promised.',
+  source: 'Paxos Made Simple §2.2',
+  facts: ['promises', 'servers'],
+  is: 'promises > servers / 2',
+});
+
 export function countPromise(state: Server, { from, payload: { accepted } }: Of<'Promise'>): Next {
   if (state.promises.some((known) => known.from === from)) return [state, []];
   return [{ ...state, promises: [...state.promises, { from, accepted }] }, []];
 }
 
+export const fillsHoles = rule('fills-holes', {
+  says: 'It proposes a no-op for each hole between those slots.',
+  source: 'Paxos Made Simple §3',
+  is: 'true',
+});
+
 /** Proposes the reported value in each open slot, and a no-op in each hole between them. */
 export function takeOver(state: Server): Next {
   const reported = reportedValues(state);
   const next = [...reported.keys()].reduce((end, slot) => Math.max(end, slot + 1), Math.max(1, state.chosen.length));
-  const leavesHoles = state.self.flaws.includes('leave-holes');
-  const slots = openSlots(state, next).filter((slot) => reported.has(slot) || !leavesHoles);
-  const [leader, effects] = forEach({ ...state, promises: [], next }, slots, (latest, slot) =>
-    propose(latest, reported.get(slot) ?? { slot, command: null }, reported.has(slot) ? 'reported' : 'hole'),
-  );
+  const proposals = openSlots(state, next)
+    .filter((slot) => reported.has(slot) || fillsHoles(state))
+    .map(
+      (slot) => (latest: Server) =>
+        propose(latest, reported.get(slot) ?? { slot, command: null }, reported.has(slot) ? 'reported' : 'hole'),
+    );
+  const [leader, effects] = andThen<Server>([{ ...state, promises: [], next }, []], proposals);
   return [leader, [step('lead', { ballot: ballotOf(state), next }), ...heartbeats(state), ...effects]];
 }
 
-/** By slot, the proposal with the highest ballot: only its value can have been chosen (§2.2, P2c). */
-function reportedValues({ promises, self }: Server): ReadonlyMap<number, Proposal> {
-  const keepsFirst = self.flaws.includes('first-value');
+export const keepsReport = rule('keeps-report', {
+  says: 'For each open slot, it proposes the reported value with the highest ballot.',
+  source: 'Paxos Made Simple §2.2, P2c',
+  facts: ['reported', 'kept'],
+  is: 'reported > kept',
+});
+
+/** By slot, the only value that can have been chosen. */
+function reportedValues(state: Server): ReadonlyMap<number, Proposal> {
   const reported = new Map<number, Proposal>();
-  for (const proposal of promises.flatMap(({ accepted }) => accepted)) {
-    const known = reported.get(proposal.slot);
-    if (known === undefined || (!keepsFirst && isBelow(known.ballot, proposal.ballot)))
-      reported.set(proposal.slot, proposal);
+  for (const proposal of state.promises.flatMap(({ accepted }) => accepted)) {
+    const kept = reported.get(proposal.slot)?.ballot ?? null;
+    if (keepsReport(state, { reported: proposal.ballot, kept })) reported.set(proposal.slot, proposal);
   }
   return reported;
 }
@@ -69,12 +89,19 @@ function propose(state: Server, { slot, command }: Entry, reason: Reason): Next 
   ];
 }
 
-/** A value is chosen once a majority has accepted it in one ballot. The leader then tells the others. */
+export const hasEnoughAccepts = rule('enough-accepts', {
+  says: 'The value is chosen once a majority has accepted it in one ballot.',
+  source: 'Paxos Made Simple §2.3',
+  facts: ['accepts', 'servers'],
+  is: 'accepts > servers / 2',
+});
+
 export function countAccepted(state: Server, { from, payload: { slot } }: Of<'Accepted'>): Next {
   const before = votesFor(state, slot);
   if (state.chosen.get(slot) !== undefined || before.includes(from)) return [state, []];
   const votes = [...before, from].sort();
-  if (!isMajority(state, votes.length)) return [{ ...state, votes: state.votes.set(String(slot), votes) }, []];
+  if (!hasEnoughAccepts(state, { accepts: votes.length }))
+    return [{ ...state, votes: state.votes.set(String(slot), votes) }, []];
   const entry = { slot, command: present(state.accepted.get(slot), 'the leader’s proposal').command };
   const [next, effects] = learn(state, entry);
   return [next, [...effects, ...state.self.peers.map((peer) => send(peer, 'Chosen', { entries: [entry] }))]];

@@ -1,14 +1,9 @@
 /** The messages and steps of Multi-Paxos. Each slot of the log is one instance of Paxos; slots count from 1. */
-import {
-  type EventsOf,
-  message,
-  operationText,
-  type ProcessId,
-  type Trace,
-  vocabularyOf,
-} from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
 import { type Ballot, ballotText } from '../../consensus/algorithm/ballot.ts';
-import type { Command } from '../../smr/algorithm/state-machine.ts';
+import { type Command, commandText, isSameCommand } from '../../smr/algorithm/state-machine.ts';
+
+export { commandText, isSameCommand };
 
 /** A slot and its value. A null command is a no-op. */
 export type Entry = { readonly slot: number; readonly command: Command | null };
@@ -77,31 +72,11 @@ export const steps = {
 
 export type ServerEvent = EventsOf<Omit<typeof messages, 'Reply' | 'Redirect'>>;
 export type Of<Type extends ServerEvent['type']> = Extract<ServerEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
-
-/** `x=1`, `read x`, `no-op`. */
-export function commandText(command: Command | null): string {
-  return command === null ? 'no-op' : operationText({ op: command.op, key: command.key, value: command.value ?? '' });
-}
+export const { send, step, stepsIn, lastStep, payloadAt } = vocabularyOf(messages, steps);
 
 /** `3:x=1` */
 function entryText({ slot, command }: Entry): string {
   return `${slot}:${commandText(command)}`;
-}
-
-/** Two requests for the same write are different commands. */
-export function isSameCommand(a: Command | null, b: Command | null): boolean {
-  return a?.client === b?.client && a?.request === b?.request;
-}
-
-/** How many of a server's latest steps are searched. */
-export const RECALLED = 20;
-
-/** The last other value that the server had accepted for the slot. */
-export function replacedProposal(process: ProcessId, { slot, command }: Entry, trace: Trace): Proposal | undefined {
-  return stepsIn('accept', trace, { process, latest: RECALLED }).findLast(
-    ({ detail }) => detail.slot === slot && !isSameCommand(detail.command, command),
-  )?.detail;
 }
 
 /** `slot 3`, or `4 slots`. */

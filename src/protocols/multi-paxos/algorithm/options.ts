@@ -1,12 +1,5 @@
-/** The options and flaws of Multi-Paxos. Timeouts have the names and defaults of Raft's, so that runs compare. */
-import {
-  CLIENT_OPTIONS,
-  defineFlaws,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+/** The options of Multi-Paxos. Timeouts have the names and defaults of Raft's, so that runs compare. */
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 
 export const SOURCE = 'Lamport, Paxos Made Simple, 2001';
 export const SESSIONS_SOURCE = 'van Renesse, Altinbuken, Paxos Made Moderately Complex, 2015';
@@ -28,27 +21,3 @@ export const options = defineOptions({
 });
 
 export type Input = ProcessInput<OptionsOf<typeof options>>;
-
-export const flaws = defineFlaws([
-  {
-    id: 'first-value',
-    title: 'Take the first value reported',
-    rule: 'A new leader proposes the reported value with the highest ballot.',
-    source: `${SOURCE}, §2.2`,
-    breaks: ['one-value-a-slot'],
-  },
-  {
-    id: 'leave-holes',
-    title: 'Leave holes open',
-    rule: 'A new leader proposes a no-op for each hole in the log.',
-    source: `${SOURCE}, §3`,
-    breaks: ['holes-filled'],
-  },
-  {
-    id: 'no-sessions',
-    title: 'No client sessions',
-    rule: 'A command that is chosen for two slots is applied only once.',
-    source: SESSIONS_SOURCE,
-    breaks: ['linearizable'],
-  },
-]);

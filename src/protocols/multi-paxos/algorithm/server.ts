@@ -1,11 +1,11 @@
 /** A server's statechart. Timeouts choose the leader; safety does not depend on there being only one. */
 import { chart, drawWithin } from '../../../core/sim/define.ts';
 import { isBelow, isSame } from '../../consensus/algorithm/ballot.ts';
-import { accept, follow, promise, refuse } from './acceptor.ts';
-import { countAccepted, countPromise, keepLeading, prepare, serve, takeOver } from './leader.ts';
-import { handleHeartbeat, learn, sendChosen } from './learner.ts';
+import { accept, follow, mayFollow, promise, refuse } from './acceptor.ts';
+import { countAccepted, countPromise, hasEnoughPromises, keepLeading, prepare, serve, takeOver } from './leader.ts';
+import { handleHeartbeat, learnAll, sendChosen } from './learner.ts';
 import { type Of, type ServerEvent, send } from './messages.ts';
-import { create, forEach, isMajority, type Next, type Server } from './state.ts';
+import { create, type Next, type Server } from './state.ts';
 
 /** The owner of the promised ballot is the best guess at the leader. */
 function redirect(state: Server, { from, payload: { request } }: Of<'Request'>): Next {
@@ -31,10 +31,10 @@ export const server = chart<Server, ServerEvent>(create)({
     heartbeat: ({ self }) => self.options.heartbeat,
   },
   guards: {
-    isLower: (state, { payload }: Of<'Prepare' | 'Accept' | 'Heartbeat'>) => isBelow(payload.ballot, state.promised),
+    isLower: (state, { payload }: Of<'Prepare' | 'Accept' | 'Heartbeat'>) => !mayFollow(state, payload),
     isHigher: ({ promised }, { payload }: Of<'Refuse'>) => promised !== null && isBelow(promised, payload.ballot),
     isCurrent: (state, { payload }: Of<'Promise' | 'Accepted'>) => isSame(payload.ballot, state.promised),
-    hasMajority: (state) => isMajority(state, state.promises.length),
+    hasMajority: (state) => hasEnoughPromises(state),
   },
   actions: {
     prepare,
@@ -50,7 +50,7 @@ export const server = chart<Server, ServerEvent>(create)({
     redirect,
     refuse,
     giveUpBallot: (state, { payload }: Of<'Refuse'>) => [follow(state, payload.ballot), []],
-    learn: (state, { payload }: Of<'Chosen'>) => forEach(state, payload.entries, learn),
+    learn: learnAll,
   },
   initial: 'follower',
   on: { Chosen: { actions: 'learn' }, CatchUp: { actions: 'sendChosen' } },

@@ -1,14 +1,14 @@
 /** What a server holds. Each server is acceptor and learner, and may become the leader (Paxos Made Simple, §3). */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import type { Ballot } from '../../consensus/algorithm/ballot.ts';
 import { EMPTY, type State } from '../../smr/algorithm/state-machine.ts';
 import type { Entry, Proposal } from './messages.ts';
 import type { Input } from './options.ts';
 
 export interface Server {
-  readonly self: Pick<Input, 'id' | 'seed' | 'options' | 'flaws'> & { readonly peers: readonly ProcessId[] };
+  readonly self: Pick<Input, 'id' | 'seed' | 'options' | 'rules'> & { readonly peers: readonly ProcessId[] };
   /** One promise covers all slots. A candidate or leader has promised its own ballot, so it never reuses one. */
   readonly promised: Ballot | null;
   /** Indexed by slot, with gaps. */
@@ -30,6 +30,18 @@ export interface Server {
 
 export type Next = Reaction<Server>;
 
+export const rule = rulesOver(({ self }: Server) => self.rules, {
+  ballot: ['ballot', 'the ballot in the message'],
+  promised: ['ballot', 'the ballot that this server has promised', ({ promised }) => promised],
+  promises: ['number', 'the servers that have promised, itself included', ({ promises }) => promises.length],
+  accepts: ['number', 'the servers that have accepted, itself included'],
+  servers: ['number', 'all servers', ({ self }) => self.peers.length + 1],
+  reported: ['ballot', 'the ballot of a reported proposal'],
+  kept: ['ballot', 'the ballot of the report kept so far for that slot'],
+  request: ['number', 'the number of this request'],
+  last: ['number', 'the number of the client’s last applied request, or 0'],
+});
+
 export const DURABLE = ['promised', 'accepted', 'chosen', 'applied', 'machine'] as const;
 
 /** The fields that belong to one ballot of this server. */
@@ -44,9 +56,9 @@ export const NO_BALLOT: Omit<Server, 'self' | (typeof DURABLE)[number]> = {
 /** The most slots that one catch-up or one retransmission covers. */
 export const BATCH = 32;
 
-export function create({ id, seed, options, flaws, processes }: Input): Server {
+export function create({ id, seed, options, rules, processes }: Input): Server {
   return {
-    self: { id, seed, options, flaws, peers: processes.filter((other) => other !== id) },
+    self: { id, seed, options, rules, peers: processes.filter((other) => other !== id) },
     promised: null,
     accepted: PersistentVector.empty(),
     chosen: PersistentVector.empty(),
@@ -60,10 +72,6 @@ export function majorityOf(servers: number): number {
   return Math.floor(servers / 2) + 1;
 }
 
-export function isMajority({ self }: Server, servers: number): boolean {
-  return servers >= majorityOf(self.peers.length + 1);
-}
-
 /** The slots from `first` up to, not including, `end`. */
 export function slotsBetween(first: number, end: number): readonly number[] {
   return Array.from({ length: Math.max(0, end - first) }, (_, index) => first + index);
@@ -72,15 +80,4 @@ export function slotsBetween(first: number, end: number): readonly number[] {
 /** The slots after the applied ones and before `end` for which the server knows no chosen value. */
 export function openSlots({ applied, chosen }: Server, end: number): readonly number[] {
   return slotsBetween(applied + 1, end).filter((slot) => chosen.get(slot) === undefined);
-}
-
-/** Applies a rule to each item in turn, and collects the effects. */
-export function forEach<Item>(state: Server, items: readonly Item[], rule: (state: Server, item: Item) => Next): Next {
-  let latest = state;
-  const effects = items.flatMap((item) => {
-    const [next, added] = rule(latest, item);
-    latest = next;
-    return added;
-  });
-  return [latest, effects];
 }

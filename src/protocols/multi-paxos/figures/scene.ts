@@ -1,6 +1,7 @@
 /** Each server's latest slots: what is accepted in which ballot, what is chosen, and where the holes are. */
 
 import {
+  type EventId,
   type ProcessState,
   type RunSoFar,
   stateOf,
@@ -11,7 +12,7 @@ import {
 import type { Span } from '../../../core/sim/protocol/scene.ts';
 import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { isBelow } from '../../consensus/algorithm/ballot.ts';
-import { commandText, isSameCommand, replacedProposal } from '../algorithm/messages.ts';
+import { commandText, isSameCommand, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { type Server, slotsBetween } from '../algorithm/state.ts';
 
@@ -38,6 +39,19 @@ export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
       return state === undefined ? clientCard(process, trace) : serverCard(state, process, first, servers, trace);
     }),
   };
+}
+
+/** In the picture, the column says which slot a message is for. */
+export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
+  const proposal = payloadAt('Accept', trace, send);
+  if (proposal !== undefined) return `accept ${commandText(proposal.command)}`;
+  const command = payloadAt('Request', trace, send);
+  if (command?.op === 'write') return `write ${commandText(command)}`;
+  const [reported, ...more] = payloadAt('Promise', trace, send)?.accepted ?? [];
+  if (reported && more.length === 0) return `promise: has ${commandText(reported.command)}`;
+  const prepare = payloadAt('Prepare', trace, send);
+  if (prepare !== undefined) return `prepare ballot ${prepare.ballot.round}`;
+  return trace.word(send) === 'Accepted' ? 'accepted' : undefined;
 }
 
 function serverCard(
@@ -70,16 +84,22 @@ function serverCard(
 
 /** Points out a repeated command, or a slot for which the server has accepted two values. */
 function spanOf({ self, accepted, chosen, applied }: Server, slots: readonly number[], trace: Trace): Span | undefined {
+  const recent = { process: self.id, latest: SHOWN };
+  const accepts = stepsIn('accept', trace, recent).map(({ detail }) => detail);
   const labelOf = (slot: number) => {
     const known = chosen.get(slot);
     const proposal = accepted.get(slot);
-    const old = proposal && replacedProposal(self.id, proposal, trace);
+    const old =
+      proposal && accepts.findLast((one) => one.slot === slot && !isSameCommand(one.command, proposal.command));
     if (old && !known) return `replaces ${commandText(old.command)} of ballot ${old.ballot.round}`;
     if (old && known && isSameCommand(old.command, known.command)) return `accepts ${commandText(proposal.command)}`;
     const isRepeat =
       known?.command &&
       slots.some((one) => one < slot && isSameCommand(chosen.get(one)?.command ?? null, known.command));
-    return isRepeat && slot <= applied && (self.flaws.includes('no-sessions') ? 'applied again' : 'a retry: skipped');
+    if (!isRepeat || slot > applied) return undefined;
+    return stepsIn('skip', trace, recent).some(({ detail }) => detail.slot === slot)
+      ? 'a retry: skipped'
+      : 'applied again';
   };
   return slots
     .slice(-2)

@@ -1,19 +1,23 @@
 /** The client (§4.1): it asks the primary, then everybody, and believes a result that f + 1 replicas report. */
 import { type ClientState, retryingClient } from '../../../core/sim/define.ts';
 import { type messages, type Reply, send } from './messages.ts';
-import { primaryOf, replyQuorumOf } from './quorums.ts';
+import { type Group, primaryOf, rule } from './quorums.ts';
 import { withItem } from './state.ts';
 
 interface Memory {
+  readonly group: Group;
   readonly view: number;
   readonly replies: readonly Reply[];
 }
 
 export type Client = ClientState<Memory>;
 
-export function repliesNeeded({ servers, flaws }: Client): number {
-  return replyQuorumOf(servers.length, flaws);
-}
+export const hasEnoughReplies = rule('enough-replies', {
+  says: 'It accepts a result that more than f replicas report, because one of them is loyal.',
+  source: 'Castro, Liskov 1999, §4.1',
+  facts: ['replies', 'f'],
+  is: 'replies > f',
+});
 
 /** The replies to its latest request. */
 export function repliesOf({ memory, request }: Client): readonly Reply[] {
@@ -24,25 +28,22 @@ function agreeingWith(reply: Reply, client: Client): readonly Reply[] {
   return withItem(repliesOf(client), reply).filter(({ result }) => result === reply.result);
 }
 
+function isAnswer(reply: Reply, client: Client): boolean {
+  return hasEnoughReplies(client.memory.group, { replies: agreeingWith(reply, client).length });
+}
+
 function learn(client: Client, reply: Reply): Memory {
   if (client.current === null || reply.request !== client.request) return client.memory;
-  const agreeing = agreeingWith(reply, client);
   // The lowest view of f + 1 replies is not above that of a loyal replica.
-  const view = agreeing.length < repliesNeeded(client) ? 0 : Math.min(...agreeing.map((one) => one.view));
-  return { view: Math.max(view, client.memory.view), replies: withItem(repliesOf(client), reply) };
+  const view = isAnswer(reply, client) ? Math.min(...agreeingWith(reply, client).map((one) => one.view)) : 0;
+  return { ...client.memory, view: Math.max(view, client.memory.view), replies: withItem(repliesOf(client), reply) };
 }
 
 export const client = retryingClient<Memory, typeof messages>({
-  memory: () => ({ view: 0, replies: [] }),
+  memory: ({ processes, rules }) => ({ group: { processes, rules }, view: 0, replies: [] }),
   ask: ({ id, servers, memory, request, tries }, { op, key, value = null }) =>
     (tries === 1 ? [primaryOf(servers, memory.view)] : servers).map((to) =>
       send(to, 'Request', { op, key, value, client: id, request }),
     ),
-  replies: {
-    Reply: {
-      isAnswer: (reply, state) => agreeingWith(reply, state).length >= repliesNeeded(state),
-      result: ({ result }) => result,
-      learn,
-    },
-  },
+  replies: { Reply: { isAnswer, result: ({ result }) => result, learn } },
 });

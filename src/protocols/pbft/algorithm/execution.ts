@@ -2,6 +2,7 @@
 import { andThen, type Effect, type ProcessId } from '../../../core/sim/define.ts';
 import { applyEntry, type Command } from '../../smr/algorithm/state-machine.ts';
 import { type Entry, type Of, send, step } from './messages.ts';
+import { quorumOf } from './quorums.ts';
 import { type Next, type Replica, slotOf, toOthers, withItem, withSlot } from './state.ts';
 
 export function isExecuted({ machine }: Pick<Replica, 'machine'>, { client, request }: Command): boolean {
@@ -29,7 +30,8 @@ export function commit(state: Replica, { seq, command }: Entry): Next {
 /** A request can get two numbers. The client's session makes sure that it takes effect once. */
 function execute(state: Replica, entry: Entry): Next {
   const { seq, command } = entry;
-  const machine = command === null ? state.machine : applyEntry(state.machine, command, seq, true).state;
+  const machine =
+    command === null ? state.machine : applyEntry(state.machine, command, seq, !isExecuted(state, command)).state;
   const pending = state.pending.filter((one) => !isExecuted({ machine }, one));
   const next = { ...state, executed: seq, executedIn: state.view, machine, pending };
   return [next, [step('execute', entry), ...(command === null ? [] : replyTo(next, command))]];
@@ -45,7 +47,7 @@ function announceCheckpoint(state: Replica): Next {
 export function countCheckpoint(state: Replica, replica: ProcessId, seq: number): Next {
   if (state.checkpoints.some((one) => one.replica === replica && one.seq >= seq)) return [state, []];
   const checkpoints = withItem(state.checkpoints, { replica, seq });
-  const stable = checkpoints.map((one) => one.seq).sort((a, b) => b - a)[state.self.quorum - 1] ?? 0;
+  const stable = checkpoints.map((one) => one.seq).sort((a, b) => b - a)[quorumOf(state.self) - 1] ?? 0;
   const next = { ...state, checkpoints };
   return stable > state.checkpoint ? adoptCheckpoint(next, stable) : [next, []];
 }

@@ -3,8 +3,10 @@
  * Signatures and digests are assumed, not computed: a vote carries the request itself, a certificate is written as the
  * proposal that it proves, and no liar forges either (lies.ts).
  */
-import { type EventsOf, message, operationText, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
-import type { Command } from '../../smr/algorithm/state-machine.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type Command, commandText, isSameCommand } from '../../smr/algorithm/state-machine.ts';
+
+export { commandText, isSameCommand };
 
 /** A null command is the null request, a no-op. */
 export type Entry = { readonly seq: number; readonly command: Command | null };
@@ -61,21 +63,14 @@ export const steps = {
 
 export type ReplicaEvent = EventsOf<Omit<typeof messages, 'Reply'>> | { readonly type: 'viewTimeout' };
 export type Of<Type extends ReplicaEvent['type']> = Extract<ReplicaEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, messageOf, payloadAt } = vocabularyOf(messages, steps);
-
-/** `x=1`, `read x`, `no-op`. */
-export function commandText(command: Command | null): string {
-  return command === null ? 'no-op' : operationText({ op: command.op, key: command.key, value: command.value ?? '' });
-}
+export const { send, step, stepOf, stepsIn, lastStep, lastReceived, messageOf, payloadAt } = vocabularyOf(
+  messages,
+  steps,
+);
 
 /** `3:x=1` */
 export function entryText({ seq, command }: Entry): string {
   return `${seq}:${commandText(command)}`;
-}
-
-/** Two requests for the same write are different commands. */
-export function isSameCommand(a: Command | null, b: Command | null): boolean {
-  return a?.client === b?.client && a?.request === b?.request;
 }
 
 export function isSameProposal(a: Proposal, b: Proposal | undefined): boolean {

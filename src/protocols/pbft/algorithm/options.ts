@@ -1,12 +1,5 @@
-/** The options and flaws of PBFT. */
-import {
-  CLIENT_OPTIONS,
-  defineFlaws,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+/** The options of PBFT. */
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 
 export const SOURCE = 'Castro, Liskov 1999';
 
@@ -29,27 +22,3 @@ export const options = defineOptions({
 });
 
 export type Input = ProcessInput<OptionsOf<typeof options>>;
-
-export const flaws = defineFlaws([
-  {
-    id: 'no-commit-phase',
-    title: 'No commit phase',
-    rule: 'A replica executes a request only when a quorum has reported that it is prepared.',
-    source: `${SOURCE}, §4.2`,
-    breaks: ['agreement', 'linearizable'],
-  },
-  {
-    id: 'small-quorums',
-    title: 'Quorums of f + 1',
-    rule: 'A quorum is 2f + 1 of 3f + 1 replicas, so that any two quorums share a loyal replica.',
-    source: `${SOURCE}, §4.2`,
-    breaks: ['agreement', 'linearizable'],
-  },
-  {
-    id: 'first-reply',
-    title: 'Trust the first reply',
-    rule: 'A client waits for f + 1 equal replies from different replicas.',
-    source: `${SOURCE}, §4.1`,
-    breaks: ['linearizable'],
-  },
-]);

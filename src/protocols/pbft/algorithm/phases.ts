@@ -3,7 +3,7 @@ import { andThen } from '../../../core/sim/define.ts';
 import type { Command } from '../../smr/algorithm/state-machine.ts';
 import { commit, isExecuted } from './execution.ts';
 import { isSameProposal, type Of, type Proposal, send, step } from './messages.ts';
-import { primaryOf } from './quorums.ts';
+import { primaryOf, rule } from './quorums.ts';
 import { isPrimary, type Next, type Replica, slotOf, toOthers, type Vote, withItem, withSlot } from './state.ts';
 
 export function isNew(state: Replica, command: Command): boolean {
@@ -66,17 +66,37 @@ export function votesFor(proposal: Proposal, votes: readonly Vote[]): number {
   return votes.filter((vote) => isSameProposal(proposal, vote)).length;
 }
 
+export const isPrepared = rule('prepared', {
+  says: 'It is prepared once a quorum has voted for its proposal.',
+  source: 'Castro, Liskov 1999, §4.2',
+  facts: ['prepares', 'quorum', 'f'],
+  is: 'prepares >= quorum',
+});
+
+export const votesAgain = rule('votes-again', {
+  says: 'It then sends Commit to all, instead of executing the request at once.',
+  source: 'Castro, Liskov 1999, §4.2',
+  is: 'true',
+});
+
+export const isCommitted = rule('committed', {
+  says: 'If it is prepared, a quorum of commits lets it execute the request.',
+  source: 'Castro, Liskov 1999, §4.2',
+  facts: ['commits', 'quorum', 'f'],
+  is: 'commits >= quorum',
+});
+
 /** The paper's predicates `prepared` and `committed-local`. */
 function advance(state: Replica, seq: number): Next {
   const { proposal, prepares, commits, prepared } = slotOf(state, seq);
   const { view, self } = state;
   if (proposal?.view !== view) return [state, []];
   if (prepared?.view === view)
-    return votesFor(proposal, commits) >= self.quorum ? commit(state, proposal) : [state, []];
-  if (1 + votesFor(proposal, prepares) < self.quorum) return [state, []];
+    return isCommitted(self, { commits: votesFor(proposal, commits) }) ? commit(state, proposal) : [state, []];
+  if (!isPrepared(self, { prepares: 1 + votesFor(proposal, prepares) })) return [state, []];
   const next = withSlot(state, seq, { prepared: proposal, prepares: prepares.filter((vote) => vote.view > view) });
   const noted = step('prepared', proposal);
-  if (self.flaws.includes('no-commit-phase')) return andThen([next, [noted]], (one) => commit(one, proposal));
+  if (!votesAgain(self)) return andThen([next, [noted]], (one) => commit(one, proposal));
   const effects = [noted, ...toOthers(state, (to) => send(to, 'Commit', proposal))];
   return andThen([next, effects], (one) => count(one, 'commits', { ...proposal, replica: self.id }));
 }

@@ -1,22 +1,39 @@
 /** The arithmetic of PBFT: how many may lie, how many must agree, and who is the primary. */
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { clamp } from '../../../core/base/geometry.ts';
+import { type ProcessId, rulesOver } from '../../../core/sim/define.ts';
+import type { Input } from './options.ts';
+
+/** The replicas, and the rules that they and their clients count by. */
+export type Group = Pick<Input, 'processes' | 'rules'>;
 
 /** The paper's f. */
 export function toleratedLiars(replicas: number): number {
   return Math.floor((replicas - 1) / 3);
 }
 
-/** The smallest size at which two quorums share f + 1 replicas: 2f + 1 if there are 3f + 1. */
-export function quorumOf(replicas: number, flaws: readonly string[]): number {
-  const f = toleratedLiars(replicas);
-  return flaws.includes('small-quorums') ? f + 1 : Math.ceil((replicas + f + 1) / 2);
-}
-
 export function primaryOf(replicas: readonly ProcessId[], view: number): ProcessId {
   return replicas[view % replicas.length] ?? '';
 }
 
-/** One of f + 1 equal replies comes from a loyal replica. */
-export function replyQuorumOf(replicas: number, flaws: readonly string[]): number {
-  return flaws.includes('first-reply') ? 1 : toleratedLiars(replicas) + 1;
+export const rule = rulesOver(({ rules }: Group) => rules, {
+  replicas: ['number', 'all replicas', ({ processes }) => processes.length],
+  f: ['number', 'the liars that are tolerated', ({ processes }) => toleratedLiars(processes.length)],
+  quorum: ['number', 'the size of a quorum', (group): number => quorumOf(group)],
+  prepares: ['number', 'the matching prepares, counting the pre-prepare'],
+  commits: ['number', 'the matching commits, counting its own'],
+  replies: ['number', 'the replicas that have sent this same result'],
+  ahead: ['number', 'the replicas that ask for a later view than its own'],
+  calls: ['number', 'the replicas that ask for this view'],
+});
+
+export const quorumSize = rule('quorum', {
+  says: 'Any two quorums share f + 1 replicas, so a quorum is 2f + 1 of 3f + 1.',
+  source: 'Castro, Liskov 1999, §4.2',
+  facts: ['replicas', 'f'],
+  gives: 'number',
+  is: 'ceil((replicas + f + 1) / 2)',
+});
+
+export function quorumOf(group: Group): number {
+  return clamp(quorumSize(group), 1, group.processes.length + 1);
 }

@@ -4,7 +4,7 @@ import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
 import { type Command, EMPTY, type State } from '../../smr/algorithm/state-machine.ts';
 import type { Entry, Proposal, ViewChange } from './messages.ts';
 import type { Input } from './options.ts';
-import { primaryOf, quorumOf } from './quorums.ts';
+import { primaryOf } from './quorums.ts';
 
 export type Vote = Proposal & { readonly replica: ProcessId };
 
@@ -23,7 +23,7 @@ export interface Slot {
 }
 
 export interface Replica {
-  readonly self: Pick<Input, 'id' | 'processes' | 'options' | 'flaws'> & { readonly quorum: number };
+  readonly self: Pick<Input, 'id' | 'processes' | 'options' | 'rules'>;
   readonly view: number;
   /** It has asked for `view`, which has not started yet. */
   readonly isChanging: boolean;
@@ -49,9 +49,9 @@ export type Next = Reaction<Replica>;
 
 const EMPTY_SLOT: Slot = { proposal: null, early: null, prepares: [], commits: [], prepared: null, committed: null };
 
-export function create({ id, processes, options, flaws }: Input): Replica {
+export function create({ id, processes, options, rules }: Input): Replica {
   return {
-    self: { id, processes, options, flaws, quorum: quorumOf(processes.length, flaws) },
+    self: { id, processes, options, rules },
     view: 0,
     isChanging: false,
     log: PersistentVector.empty(),

@@ -12,7 +12,7 @@ import {
   type ViewChange,
 } from './messages.ts';
 import { accept, order } from './phases.ts';
-import { primaryOf, toleratedLiars } from './quorums.ts';
+import { primaryOf, quorumOf, rule } from './quorums.ts';
 import { isPrimary, type Next, openSlots, type Replica, toOthers, withItem } from './state.ts';
 
 const MAX_DOUBLINGS = 10;
@@ -25,16 +25,31 @@ export function askForView(state: Replica, view: number, reason: 'timeout' | 'ot
   return andThen<Replica>([{ ...state, view, isChanging: true }, effects], (next) => countViewChange(next, own));
 }
 
+export const joinsOthers = rule('joins', {
+  says: 'It asks too if more than f replicas do, because one of them is loyal.',
+  source: 'Castro, Liskov 1999, §4.5.2',
+  facts: ['ahead', 'f'],
+  is: 'ahead > f',
+});
+
+export const hasEnoughCalls = rule('enough-calls', {
+  says: 'The new primary starts its view once a quorum has asked for it.',
+  source: 'Castro, Liskov 1999, §4.4',
+  facts: ['calls', 'quorum', 'f'],
+  is: 'calls >= quorum',
+});
+
 export function countViewChange(state: Replica, one: ViewChange): Next {
   const isKnown = state.viewChanges.some(({ replica, view }) => replica === one.replica && view >= one.view);
   if (isKnown || hasStarted(state, one.view)) return [state, []];
   const viewChanges = withItem(state.viewChanges, one).filter(({ view }) => view >= state.view);
   const next = { ...state, viewChanges };
-  // One of f + 1 replicas is loyal, so liars alone cannot force a view change.
   const ahead = viewChanges.map(({ view }) => view).filter((view) => view > state.view);
-  if (ahead.length > toleratedLiars(state.self.processes.length)) return askForView(next, Math.min(...ahead), 'others');
+  if (ahead.length > 0 && joinsOthers(state.self, { ahead: ahead.length }))
+    return askForView(next, Math.min(...ahead), 'others');
   const current = viewChanges.filter(({ view }) => view === state.view);
-  return isPrimary(state) && current.length >= state.self.quorum ? startView(next, current) : [next, []];
+  const starts = isPrimary(state) && state.isChanging && hasEnoughCalls(state.self, { calls: current.length });
+  return starts ? startView(next, current) : [next, []];
 }
 
 function hasStarted(state: Replica, view: number): boolean {
@@ -75,7 +90,7 @@ export function handleNewView(state: Replica, { from, payload }: Of<'NewView'>):
   if (from !== primaryOf(state.self.processes, view) || hasStarted(state, view)) return [state, []];
   const due = proposalsFor(view, viewChanges);
   const isValid =
-    viewChanges.length >= state.self.quorum &&
+    hasEnoughCalls(state.self, { calls: viewChanges.length }) &&
     due.length === proposals.length &&
     due.every((one, index) => isSameProposal(one, proposals[index]));
   return isValid ? enterView(state, payload) : [state, [step('reject', { view })]];
@@ -93,7 +108,7 @@ function enterView(state: Replica, { view, viewChanges, proposals }: NewView): N
 /** A replica waits for its oldest request. In a view change, it waits for the view once a quorum has asked. */
 function awaitedBy(state: Replica): string | null {
   const { view, viewChanges, pending, machine, self } = state;
-  if (state.isChanging) return viewChanges.length >= self.quorum ? `view ${view}` : null;
+  if (state.isChanging) return viewChanges.length >= quorumOf(self) ? `view ${view}` : null;
   const [oldest] = pending;
   if (oldest === undefined) return null;
   // Only progress restarts the timer: a client that gives up and sends its next request does not.

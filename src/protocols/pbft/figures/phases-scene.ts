@@ -2,11 +2,12 @@
 
 import { type RunSoFar, type Scenario, statesIn, type TraceEvent, type World } from '../../../core/sim/define.ts';
 import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../../draw/scene/parts.ts';
+import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import { commandText, isSameProposal, messageOf, stepOf } from '../algorithm/messages.ts';
-import { primaryOf, quorumOf, replyQuorumOf } from '../algorithm/quorums.ts';
+import { primaryOf } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';
 import { isPrimary } from '../algorithm/state.ts';
-import { FAKE, liarsAt } from '../story/lies.ts';
+import { neededIn } from './needed.ts';
 import { scene } from './scene.ts';
 
 export function phasesScene(world: World, run: RunSoFar): Scene {
@@ -92,22 +93,18 @@ function tallyOf(inbox: Inbox, scenario: Scenario): Tally | undefined {
   if (latest?.type === 'Prepare' || latest?.type === 'Commit')
     return votesOf(inbox, latest.type, latest.payload.view, scenario);
   if (latest?.type !== 'Reply') return undefined;
-  const { processes, flaws } = scenario;
+  const needed = neededIn(scenario).Reply;
   const replies = inbox.heard.map(messageOf).flatMap((one) => (one?.type === 'Reply' ? one.payload : []));
-  const votes = processes.map((id) => {
+  const votes = scenario.processes.map((id) => {
     const reply = replies.find(({ replica, request }) => replica === id && request === latest.payload.request);
-    return reply && (reply.result !== FAKE || flaws.includes('first-reply'));
+    return reply && (reply.result !== FAKE || needed === 1);
   });
-  return counted(votes, replyQuorumOf(processes.length, flaws));
+  return counted(votes, needed);
 }
 
 /** The votes for the proposal that the replica accepted last in this view. A vote for another one does not count. */
-function votesOf(
-  inbox: Inbox,
-  type: 'Prepare' | 'Commit',
-  view: number,
-  { processes, flaws }: Scenario,
-): Tally | undefined {
+function votesOf(inbox: Inbox, type: 'Prepare' | 'Commit', view: number, scenario: Scenario): Tally | undefined {
+  const { processes } = scenario;
   const { process, heard, heardInBand, done } = inbox;
   const steps = done.map(stepOf).flatMap((one) => (one?.name === 'accept' || one?.name === 'prepared' ? one : []));
   const last = steps.findLast(({ detail }) => detail.view === view);
@@ -125,7 +122,7 @@ function votesOf(
     if (heard.some((send) => send.process === id && agrees(send))) return true;
     return heardInBand.some((send) => send.process === id) ? false : undefined;
   });
-  return counted(votes, quorumOf(processes.length, flaws));
+  return counted(votes, neededIn(scenario)[type]);
 }
 
 function counted(votes: Tally['votes'], needed: number): Tally {

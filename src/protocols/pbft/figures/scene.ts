@@ -1,20 +1,15 @@
 /** Each replica's order of requests and its votes for the next one; the client's replies. Only we see who lies. */
 
-import {
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import { stateOf, statesIn } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../../draw/scene/parts.ts';
-import { type Client, repliesNeeded, repliesOf } from '../algorithm/client.ts';
+import { type Client, repliesOf } from '../algorithm/client.ts';
+import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import { type Entry, entryText, isSameCommand } from '../algorithm/messages.ts';
 import { votesFor } from '../algorithm/phases.ts';
 import { replica } from '../algorithm/replica.ts';
 import { isPrimary, type Replica, slotOf } from '../algorithm/state.ts';
-import { FAKE, liarsAt } from '../story/lies.ts';
+import { type Needed, neededIn } from './needed.ts';
 
 /** A card shows its latest numbers. */
 const SHOWN = 2;
@@ -23,14 +18,15 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const liars = liarsAt(scenario, world.at);
   const loyal = statesIn(replica, world).filter(({ self }) => !liars.includes(self.id));
   const { processes, clients } = scenario;
+  const needed = neededIn(scenario);
   const square = [processes.filter((_, place) => place % 3 === 0), processes.slice(1, 3)];
   return {
     layout: processes.length > 4 ? 'ring' : { columns: [clients, ...square].filter(({ length }) => length > 0) },
     cards: cardsOf(world, (process) => {
       const state = stateOf(replica, process.snapshot);
-      if (state === undefined) return cardOfClient(process, trace);
+      if (state === undefined) return cardOfClient(process, trace, needed.Reply);
       const role = state.isChanging ? 'wants' : isPrimary(state) ? 'primary,' : 'backup,';
-      const card = { role: `${role} view ${state.view}`, rows: rowsOf(state) };
+      const card = { role: `${role} view ${state.view}`, rows: rowsOf(state, needed) };
       if (liars.includes(process.id)) return { ...card, tone: 'fault', note: 'lies' };
       return process.status === 'up' ? { ...card, ...consequence(state, loyal) } : card;
     }),
@@ -51,21 +47,22 @@ function latestEntries(state: Replica): readonly Entry[] {
 }
 
 /** The votes are those for the first request shown that is not executed, or else for the last one. */
-function rowsOf(state: Replica): readonly Row[] {
+function rowsOf(state: Replica, needed: Needed): readonly Row[] {
   const entries = latestEntries(state);
-  const { quorum, flaws } = state.self;
   const seq = (entries.find((one) => one.seq > state.executed) ?? entries.at(-1))?.seq ?? 0;
   const { proposal, prepares, commits, prepared, committed } = slotOf(state, seq);
-  const prepareVotes =
-    proposal === null ? 0 : prepared?.view === proposal.view ? quorum : 1 + votesFor(proposal, prepares);
-  const commitVotes = proposal === null ? 0 : Math.min(quorum, votesFor(proposal, commits));
+  const row = (label: string, votes: number, of: number): Row => ({
+    label,
+    count: committed ? of : Math.min(votes, of),
+    of,
+  });
+  const isPrepared = prepared !== null && prepared.view === proposal?.view;
+  const prepareVotes = proposal === null ? 0 : 1 + votesFor(proposal, prepares);
   return [
     { label: 'order', cells: entries.map((entry) => cellOf(entry, entry.seq <= state.executed)) },
-    { label: 'prepare votes', count: committed === null ? prepareVotes : quorum, of: quorum },
-    ...(flaws.includes('no-commit-phase')
-      ? []
-      : [{ label: 'commit votes', count: committed === null ? commitVotes : quorum, of: quorum }]),
-  ];
+    row('prepare votes', isPrepared ? needed.Prepare : prepareVotes, needed.Prepare),
+    row('commit votes', proposal === null ? 0 : votesFor(proposal, commits), needed.Commit),
+  ].filter((one) => !('of' in one) || one.of !== 0);
 }
 
 function cellOf(entry: Entry, isExecuted: boolean): Cell {
@@ -94,7 +91,7 @@ function consequence(state: Replica, loyal: readonly Replica[]): Card {
   return rival === undefined ? {} : { note: `${rival.self.id} was told otherwise` };
 }
 
-function cardOfClient(process: ProcessState, trace: Trace): Card {
+function cardOfClient(process: ProcessState, trace: Trace, needed: number): Card {
   const state = process.snapshot.context as Client;
   const card = clientCard(process, trace);
   const cells = repliesOf(state).map(({ result }) => ({
@@ -104,9 +101,9 @@ function cardOfClient(process: ProcessState, trace: Trace): Card {
   const equal = Math.max(0, ...cells.map(({ text }) => cells.filter((other) => other.text === text).length));
   const rows = [
     { label: 'replies', cells },
-    { label: 'equal', count: equal, of: repliesNeeded(state) },
+    { label: 'equal', count: equal, of: needed },
   ];
-  const isFooled = cells.filter(({ text }) => text === FAKE).length >= repliesNeeded(state);
+  const isFooled = cells.filter(({ text }) => text === FAKE).length >= needed;
   return {
     ...card,
     rows: [...(card.rows ?? []), ...rows],

@@ -1,13 +1,12 @@
 /** How a run ends for the clients. */
 
 import { count } from '../../../core/base/words.ts';
-import { type Measure, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import { type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { isExecuted } from '../algorithm/execution.ts';
+import { FAKE, liarsAt } from '../algorithm/lies.ts';
 import { isSameCommand, stepsIn } from '../algorithm/messages.ts';
-import { primaryOf } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';
-import { FAKE, liarsAt } from './lies.ts';
 
 export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   const { scenario, trace } = run;
@@ -39,23 +38,8 @@ export function outcome(world: World, run: RunSoFar): OutcomeTelling {
   };
 }
 
-export function measures(world: World, run: RunSoFar): readonly Measure[] {
-  const { scenario, trace } = run;
-  const harm = (name: string, value: number): Measure => ({ name, text: String(value), cost: { value, kind: 'harm' } });
-  const view = Math.max(0, ...stepsIn('new-view', trace).map(({ detail }) => detail.view));
-  return [
-    harm('The number of places where loyal replicas disagree', disputedNumbers(world, run).length),
-    harm(
-      'The number of made-up results that clients accept',
-      trace.operations.filter(({ result }) => result === FAKE).length,
-    ),
-    { name: 'The last primary', text: `${primaryOf(scenario.processes, view)} (view ${view})` },
-    { name: 'The number of loyal replicas that are up to date', text: String(upToDate(world, run)) },
-  ];
-}
-
 /** The sequence numbers for which loyal replicas executed different requests. */
-function disputedNumbers(world: World, { scenario, trace }: RunSoFar): readonly number[] {
+export function disputedNumbers(world: World, { scenario, trace }: RunSoFar): readonly number[] {
   const liars = liarsAt(scenario, world.at);
   const entries = stepsIn('execute', trace).flatMap(({ process, detail }) => (liars.includes(process) ? [] : detail));
   const last = new Map(entries.map(({ seq, command }) => [seq, command]));
@@ -65,7 +49,7 @@ function disputedNumbers(world: World, { scenario, trace }: RunSoFar): readonly 
 }
 
 /** Counts the loyal replicas that have executed every request that any replica has. */
-function upToDate(world: World, { scenario, trace }: RunSoFar): number {
+export function upToDate(world: World, { scenario, trace }: RunSoFar): number {
   const liars = liarsAt(scenario, world.at);
   const commands = stepsIn('execute', trace).flatMap(({ detail }) => detail.command ?? []);
   return statesIn(replica, world).filter(

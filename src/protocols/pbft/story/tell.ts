@@ -1,130 +1,71 @@
 /** The sentence of the moment: the three phases, and each stage of a view change. */
 
 import { count, joined } from '../../../core/base/words.ts';
-import {
-  type FoundStep,
-  type ProcessId,
-  type Scenario,
-  stateIn,
-  statesIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../../core/sim/define.ts';
-import { isInForce } from '../../../draw/scene/partitions.ts';
-import { receivedSince } from '../../common/past-events.ts';
+import type { AtEvent, AtStep, FoundStep, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
+import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
-import {
-  commandText,
-  type Entry,
-  isSameCommand,
-  isSameProposal,
-  messageOf,
-  type Proposal,
-  payloadAt,
-  type Reply,
-  stepOf,
-  stepsIn,
-} from '../algorithm/messages.ts';
-import { primaryOf, quorumOf, replyQuorumOf, toleratedLiars } from '../algorithm/quorums.ts';
+import { hasEnoughReplies } from '../algorithm/client.ts';
+import { FAKE, liarsAt } from '../algorithm/lies.ts';
+import type { Entry, messages, Proposal, Reply, steps } from '../algorithm/messages.ts';
+import { commandText, isSameCommand, isSameProposal, lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { isCommitted, isPrepared, votesAgain } from '../algorithm/phases.ts';
+import { primaryOf, quorumSize } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';
 import { isPrimary, slotOf } from '../algorithm/state.ts';
-import { FAKE, liarsAt } from './lies.ts';
-
-interface Context {
-  readonly who: ProcessId;
-  readonly event: TraceEvent;
-  readonly scenario: Scenario;
-  readonly past: Trace;
-  readonly quorum: number;
-  readonly liars: readonly ProcessId[];
-}
+import { hasEnoughCalls, joinsOthers } from '../algorithm/view-change.ts';
 
 const RECENT = { latest: 60 };
+/** Draws only the messages that the sentence names. */
+const QUIET = { chain: 0, effects: false };
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  const { processes, flaws } = scenario;
-  const { process: who = '' } = event;
-  const quorum = quorumOf(processes.length, flaws);
-  const context = { who, event, scenario, past, quorum, liars: liarsAt(scenario, event.at) };
-  const retry = tellRetry(event, world, past);
-  if (retry !== undefined) return retry;
-  if (event.kind === 'respond') return ofAnswer(context);
-  const fault = event.kind === 'fault' && event.phase === 'begin' ? scenario.faults[event.fault] : undefined;
-  if (fault?.kind === 'corrupt')
-    return {
-      text: `${fault.process} begins to lie. The others do not know which replica they can trust.`,
-      title: `${fault.process} lies`,
+const ofRetry = ({ event, world, past }: Occasion) => tellRetry(event, world, past);
+
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    accept: (at) => (at.who === primaryOf(at.scenario.processes, at.detail.view) ? ofProposal(at) : ofPrePrepare(at)),
+    prepared: ofPrepared,
+    execute: (at) => ofCatchUp(at) ?? ofDisagreement(at) ?? ofExecution(at),
+    'view-change': ofCall,
+    'new-view': ofNewView,
+    reject: ({ who, detail }) => ({
+      text: `${who} rejects view ${detail.view}: the new primary has left out a prepared request.`,
+      title: 'New view rejected',
       weight: 'key',
-    };
-  const step = stepOf(event);
-  switch (step?.name) {
-    case undefined:
-      return undefined;
-    case 'accept':
-      return who === primaryOf(processes, step.detail.view)
-        ? ofProposal(context, step.detail)
-        : ofPrePrepare(context, step.detail, world());
-    case 'prepared':
-      return ofPrepared(context, step.detail, world());
-    case 'execute':
-      return ofExecution(context, step.detail);
-    case 'view-change': {
-      if (isSilent(context)) return undefined;
-      const { view, reason } = step.detail;
-      const why = reason === 'timeout' ? 'times out' : 'joins the others';
-      return {
-        text: `${who} ${why} and asks for view ${view}, in which ${primaryOf(processes, view)} is the primary.`,
-        title: `Call for view ${view}`,
-        phrases: { now: `asks for view ${view}` },
-        focus: { chain: 0 },
-      };
-    }
-    case 'new-view':
-      return ofNewView(context, step.detail.view, step.detail.kept);
-    case 'reject':
-      return {
-        text: `${who} rejects view ${step.detail.view}: the new primary has left out a prepared request.`,
-        title: 'New view rejected',
-        weight: 'key',
-        focus: { chain: 1 },
-      };
-    default:
-      return {
-        text: `${who} learns that ${quorum} replicas have executed everything up to number ${step?.detail.seq}: a stable checkpoint.`,
-        title: 'Stable checkpoint',
-        focus: { chain: 0, counted: { type: 'Checkpoint' } },
-      };
-  }
+      focus: { chain: 1 },
+    }),
+    stable: ({ who, detail }) => ({
+      text: `${who} learns that a quorum has executed everything up to number ${detail.seq}: a stable checkpoint.`,
+      title: 'Stable checkpoint',
+      focus: { chain: 0, counted: { type: 'Checkpoint' } },
+    }),
+  },
+  events: { respond: ofAnswer, send: ofRetry, step: ofRetry },
+});
+
+function isLiar(process: ProcessId, { scenario, event }: Occasion): boolean {
+  return liarsAt(scenario, event.at).includes(process);
 }
 
-function isSilent({ who, scenario, event }: Context): boolean {
-  return scenario.faults.some(
-    (one) => one.kind === 'corrupt' && one.process === who && one.behaviour === 'silent' && isInForce(one, event.at),
-  );
+/** Of replicas that take a step together, the story follows the first loyal backup. */
+function isFollowed(at: Occasion, view: number, steps: readonly FoundStep<unknown>[]): boolean {
+  const { processes } = at.scenario;
+  const backups = processes.filter((id) => id !== primaryOf(processes, view) && !isLiar(id, at));
+  return backups.find((id) => steps.some((step) => step.process === id && step.at === at.event.at)) === at.who;
 }
 
-function triggerOf({ event, past }: Context): ReturnType<typeof messageOf> {
-  const cause = event.cause === undefined ? undefined : past.seen(event.cause);
-  return cause?.kind === 'receive' ? messageOf(cause) : undefined;
-}
-
-function ofProposal({ who }: Context, { seq, command }: Proposal): Telling {
+function ofProposal({ who, detail: { seq, command } }: AtStep<Proposal>): Telling {
   const now = `gives ${commandText(command)} the number ${seq}`;
-  return {
-    text: `${who}, the primary, ${now}. Replicas execute requests in the order of their numbers.`,
-    title: 'Primary orders',
-    phrases: { now },
-    focus: { chain: 1, key: 'PrePrepare' },
-  };
+  const text = `${who}, the primary, ${now}. Replicas execute requests in the order of their numbers.`;
+  return { text, title: 'Primary orders', phrases: { now }, focus: { chain: 1, key: 'PrePrepare' } };
 }
 
-function ofPrePrepare(context: Context, { view, seq, command }: Proposal, world: World): Telling | undefined {
-  const { who, past, liars, scenario } = context;
+function ofPrePrepare(at: AtStep<Proposal>): Telling | undefined {
+  const { who, past, scenario, world } = at;
+  const { view, seq, command } = at.detail;
   // A loyal primary that has lost its disk can also give a number twice.
-  const deed = liars.includes(primaryOf(scenario.processes, view)) ? 'lies' : 'contradicts itself';
-  for (const other of statesIn(replica, world)) {
+  const deed = isLiar(primaryOf(scenario.processes, view), at) ? 'lies' : 'contradicts itself';
+  const where = (one: Proposal) => one.seq === seq && one.view === view;
+  for (const other of statesIn(replica, world())) {
     const { proposal } = slotOf(other, seq);
     if (proposal?.view === view && !isPrimary(other) && !isSameCommand(proposal.command, command))
       return {
@@ -132,127 +73,128 @@ function ofPrePrepare(context: Context, { view, seq, command }: Proposal, world:
         title: `Primary ${deed}`,
         weight: 'harm',
         phrases: { fault: `The primary ${deed}` },
-        focus: {
-          chain: 0,
-          effects: false,
-          also: [{ type: 'PrePrepare', where: (one: Proposal) => one.seq === seq && one.view === view }],
-        },
+        focus: { ...QUIET, also: [{ type: 'PrePrepare', where }] },
       };
   }
-  if (liars.includes(who)) return undefined;
+  if (isLiar(who, at)) return undefined;
   const now = 'tells the others what it heard';
   return {
     text: `${who} hears that ${commandText(command)} is number ${seq}. The primary might lie, so it ${now}.`,
     title: 'Backups compare',
-    weight: isFollowed(context, view, stepsIn('accept', past, RECENT)) ? 'turn' : 'detail',
+    weight: isFollowed(at, view, stepsIn('accept', past, RECENT)) ? 'turn' : 'detail',
     phrases: { now },
     focus: { chain: 1, key: 'Prepare' },
   };
 }
 
-/** Of replicas that take a step together, the story follows the first loyal backup. */
-function isFollowed(
-  { who, scenario, liars, event }: Context,
-  view: number,
-  steps: readonly { process: ProcessId; at: number }[],
-): boolean {
-  const backups = scenario.processes.filter((id) => id !== primaryOf(scenario.processes, view) && !liars.includes(id));
-  return backups.find((id) => steps.some(({ process, at }) => process === id && at === event.at)) === who;
-}
-
-function ofPrepared(context: Context, proposal: Proposal, world: World): Telling {
-  const { who, quorum, past } = context;
-  const state = stateIn(replica, world, who);
+function ofPrepared(at: AtStep<Proposal>): Telling {
+  const { who, detail: proposal, past, world, decided } = at;
+  const state = stateIn(replica, world(), who);
   const slot = state && slotOf(state, proposal.seq);
   const isAlone = slot?.committed === null && slot.commits.every((vote) => vote.replica === who);
-  const now = `${who} has at least ${count(quorum, 'vote')}`;
+  const now = `${who} has at least ${count(decided(isPrepared)?.facts.quorum ?? 1, 'vote')}`;
   return {
     text: `${now} for ${commandText(proposal.command)} as number ${proposal.seq}. It is prepared${isAlone ? ', but does not know who else is' : ''}.`,
     title: 'First vote',
-    weight: isFollowed(context, proposal.view, stepsIn('prepared', past, RECENT)) ? 'turn' : 'detail',
+    weight: isFollowed(at, proposal.view, stepsIn('prepared', past, RECENT)) ? 'turn' : 'detail',
     phrases: { now },
-    focus: {
-      chain: 0,
-      effects: false,
-      counted: { type: 'Prepare', where: (vote: Proposal) => isSameProposal(vote, proposal) },
-    },
+    focus: { ...QUIET, counted: { type: 'Prepare', where: (vote: Proposal) => isSameProposal(vote, proposal) } },
   };
 }
 
-function ofExecution(context: Context, { seq, command }: Entry): Telling {
-  const { who, quorum, past, liars, scenario } = context;
-  const trigger = triggerOf(context);
-  const settled = `executes ${commandText(command)}`;
-  if (trigger?.type === 'State')
-    return {
-      text: `A checkpoint shows ${who} that it is behind. It fetches the requests that it missed, and ${settled} as number ${seq}.`,
-      title: `${who} catches up`,
-      weight: 'key',
-      phrases: { settled: 'executes' },
-      focus: { chain: 2, effects: false },
-    };
-  const skips = scenario.flaws.includes('no-commit-phase');
-  const view = trigger && 'view' in trigger.payload ? trigger.payload.view : 0;
-  const where = (vote: Proposal) => isSameProposal(vote, { view, seq, command });
-  const focus = { chain: 0, effects: false, counted: { type: skips ? 'Prepare' : 'Commit', where } };
-  const executions = stepsIn('execute', past, RECENT).filter(
-    ({ process, detail }) => detail.seq === seq && !liars.includes(process),
-  );
-  const rival = executions.find(({ process, detail }) => process !== who && !isSameCommand(detail.command, command));
-  if (rival !== undefined && !liars.includes(who)) return ofDisagreement(context, command, rival);
-  const now = `${who} has at least ${count(quorum, 'commit vote')}`;
-  const f = toleratedLiars(scenario.processes.length);
-  const reason =
-    quorum === 2 * f + 1 && f > 0
-      ? ` In PBFT, ${quorum} of ${scenario.processes.length} votes are enough even if ${f === 1 ? 'one replica lies' : `${f} replicas lie`}.`
-      : '';
-  const isIdea = view === 0 && seq === 1;
+function ofCatchUp({ who, event, detail: { seq, command }, past }: AtStep<Entry>): Telling | undefined {
+  if (!payloadAt('State', past, past.cause(event.id))) return undefined;
   return {
-    text: skips
-      ? `${who} is prepared and ${settled} at once, without asking who else is prepared.`
-      : `${now}, and ${settled}.${reason}`,
-    title: skips ? 'No second vote' : 'Second vote',
-    weight: isFollowed(context, view, executions) ? (isIdea ? 'key' : 'turn') : 'detail',
-    phrases: skips ? { settled: 'executes' } : { now, settled: 'executes' },
-    focus,
+    text: `A checkpoint shows ${who} that it is behind. It fetches the requests that it missed, and executes ${commandText(command)} as number ${seq}.`,
+    title: `${who} catches up`,
+    weight: 'key',
+    phrases: { settled: 'executes' },
+    focus: { chain: 2, effects: false },
   };
 }
 
-/** Of the numbers that a replica executes at one instant, the first disagreement is the one to tell. */
-function ofDisagreement(
-  { who, event, past, scenario, quorum }: Context,
-  command: Entry['command'],
-  rival: FoundStep<Entry>,
-): Telling {
-  const { seq } = rival.detail;
-  const [own, other] = [who, rival.process].map((process) =>
-    stepsIn('execute', past, { process, ...RECENT }).findLast(({ detail }) => detail.seq === seq - 1),
+function loyalExecutions(at: Occasion, seq: number): readonly FoundStep<Entry>[] {
+  return stepsIn('execute', at.past, RECENT).filter(
+    ({ process, detail }) => detail.seq === seq && !isLiar(process, at),
   );
-  const isSequel = own?.at === event.at && other && !isSameCommand(own.detail.command, other.detail.command);
+}
+
+function ofExecution(at: AtStep<Entry>): Telling {
+  const { who, detail, scenario, world, decided } = at;
+  const view = stateIn(replica, world(), who)?.view ?? 0;
+  const where = (vote: Proposal) => isSameProposal(vote, { ...detail, view });
+  const followed = view === 0 && detail.seq === 1 ? 'key' : 'turn';
+  const weight = isFollowed(at, view, loyalExecutions(at, detail.seq)) ? followed : 'detail';
+  const executes = `executes ${commandText(detail.command)}`;
+  const commits = decided(isCommitted);
+  if (commits === undefined)
+    return {
+      text: `${who} is prepared and ${executes} at once, without asking who else is prepared.`,
+      title: 'No second vote',
+      weight,
+      phrases: { settled: 'executes' },
+      focus: { ...QUIET, counted: { type: 'Prepare', where } },
+    };
+  const { quorum, f } = commits.facts;
+  const now = `${who} has at least ${count(quorum, 'commit vote')}`;
+  const liars = f === 1 ? 'one replica lies' : `${f} replicas lie`;
+  const reason = `In PBFT, ${quorum} of ${scenario.processes.length} votes are enough even if ${liars}.`;
+  return {
+    text: joined([`${now}, and ${executes}.`, f > 0 && !decided(quorumSize)?.departs && reason]),
+    title: 'Second vote',
+    weight,
+    phrases: { now, settled: 'executes' },
+    focus: { ...QUIET, counted: { type: 'Commit', where } },
+  };
+}
+
+function ofDisagreement(at: AtStep<Entry>): Telling | undefined {
+  const { who, event, scenario, decided } = at;
+  const { seq, command } = at.detail;
+  const rival = loyalExecutions(at, seq).find(
+    (one) => one.process !== who && !isSameCommand(one.detail.command, command),
+  );
+  if (rival === undefined || isLiar(who, at)) return undefined;
+  const isSequel = loyalExecutions(at, seq - 1).some((one) => one.process === who && one.at === event.at);
+  const theirs = commandText(rival.detail.command);
+  const quorum = decided(quorumSize);
   const fault = 'Two loyal replicas disagree';
+  const notes = [
+    { event: event.id, words: `#${seq} is ${commandText(command)}`, tone: 'fault' },
+    { event: rival.id, words: `#${seq} is ${theirs}`, tone: 'fault' },
+  ] as const;
   return {
     text: joined([
-      `${fault}: ${who} executes ${commandText(command)} as number ${seq}, but ${rival.process} executed ${commandText(rival.detail.command)}.`,
-      scenario.flaws.includes('small-quorums') && `Each needed only ${quorum} of ${scenario.processes.length} votes.`,
-      scenario.flaws.includes('no-commit-phase') && 'Neither waited for commit votes.',
+      `${fault}: ${who} executes ${commandText(command)} as number ${seq}, but ${rival.process} executed ${theirs}.`,
+      quorum?.departs && `Each needed only ${quorum.result} of ${scenario.processes.length} votes.`,
+      decided(votesAgain)?.departs && 'Neither waited for commit votes.',
     ]),
     title: 'Replicas disagree',
     weight: isSequel ? 'turn' : 'harm',
     phrases: { fault },
-    focus: {
-      chain: 1,
-      effects: false,
-      notes: [
-        { event: event.id, words: `#${seq} is ${commandText(command)}`, tone: 'fault' },
-        { event: rival.id, words: `#${seq} is ${commandText(rival.detail.command)}`, tone: 'fault' },
-      ],
-    },
+    rule: quorum?.departs ? isCommitted : undefined,
+    focus: { chain: 1, effects: false, notes },
   };
 }
 
-function ofNewView({ who, event, quorum, past }: Context, view: number, kept: number): Telling {
+function ofCall(at: AtStep<{ view: number; reason: 'timeout' | 'others' }>): Telling | undefined {
+  const { who, detail, scenario } = at;
+  if (isLiar(who, at)) return undefined;
+  const why = detail.reason === 'timeout' ? 'times out' : 'joins the others';
+  const now = `asks for view ${detail.view}`;
+  return {
+    text: `${who} ${why} and ${now}, in which ${primaryOf(scenario.processes, detail.view)} is the primary.`,
+    title: `Call for view ${detail.view}`,
+    phrases: { now },
+    rule: at.decided(joinsOthers)?.result ? joinsOthers : undefined,
+    focus: { chain: 0 },
+  };
+}
+
+function ofNewView({ who, event, detail, past, decided }: AtStep<{ view: number; kept: number }>): Telling {
+  const { view, kept } = detail;
   const since = past.steps('stable').length > 0 ? ' after their last checkpoint' : '';
-  const now = `${quorum} replicas ask for a view change`;
+  const now = `${decided(hasEnoughCalls)?.facts.calls} replicas ask for a view change`;
   const report =
     kept === 0
       ? `None reports a prepared request${since}`
@@ -262,9 +204,9 @@ function ofNewView({ who, event, quorum, past }: Context, view: number, kept: nu
     title: `${who} takes over`,
     weight: 'key',
     phrases: { now },
+    rule: hasEnoughCalls,
     focus: {
-      chain: 0,
-      effects: false,
+      ...QUIET,
       notes: kept > 0 ? [{ event: event.id, words: `keeps ${count(kept, 'request')}`, tone: 'settled' }] : [],
       key: 'ViewChange',
       counted: { type: 'ViewChange', where: (one: Pick<Proposal, 'view'>) => one.view === view },
@@ -272,36 +214,37 @@ function ofNewView({ who, event, quorum, past }: Context, view: number, kept: nu
   };
 }
 
-function ofAnswer(context: Context): Telling | undefined {
-  const { who, scenario, liars, past } = context;
-  const trigger = triggerOf(context);
-  if (trigger?.type !== 'Reply') return undefined;
-  const { request, result } = trigger.payload;
-  const needed = replyQuorumOf(scenario.processes.length, scenario.flaws);
-  const now = needed === 1 ? 'takes the first reply' : `has at least ${needed} equal replies`;
-  const lies = receivedSince(past, who, 'Reply', stepsIn('accept', past, RECENT)[0]?.at ?? 0).filter((one) => {
-    const reply = payloadAt('Reply', past, one.id);
-    return reply?.request === request && reply.result === FAKE;
-  });
-  const focus = {
-    notes: lies.map(({ id }) => ({ event: past.cause(id), words: 'fake reply', tone: 'fault' }) as const),
-    chain: 0,
-    effects: false,
-    counted: { type: 'Reply', where: (one: Reply) => one.request === request && one.result === result },
-  };
+function ofAnswer({ who, event, scenario, past, decided }: AtEvent<'respond'>): Telling | undefined {
+  const reply = payloadAt('Reply', past, past.cause(event.id));
+  const replies = decided(hasEnoughReplies)?.facts.replies;
+  if (reply === undefined || replies === undefined) return undefined;
+  const { request, result } = reply;
+  const now = replies === 1 ? 'takes the first reply' : `has at least ${replies} equal replies`;
+  const lie = lastReceived(
+    'Reply',
+    past,
+    ({ to, payload }) => to === who && payload.request === request && payload.result === FAKE,
+  );
+  const counted = { type: 'Reply', where: (one: Reply) => one.request === request && one.result === result };
+  const notes = lie && [{ event: lie.send, words: 'fake reply', tone: 'fault' } as const];
   if (result === FAKE)
     return {
       text: `${who} ${now}, and believes a result that a liar made up.`,
       title: 'Client is fooled',
       weight: 'harm',
       phrases: { fault: 'a liar made up' },
-      focus,
+      rule: hasEnoughReplies,
+      focus: { ...QUIET, notes, counted },
     };
   return {
-    text: `${lies[0] ? `${lies[0].from} sent a fake reply. ` : ''}${who} ${now}, and accepts ${result ?? 'the result'}.${needed > 1 ? ' One liar alone cannot fool it.' : ''}`,
+    text: joined([
+      lie && `${lie.from} sent a fake reply.`,
+      `${who} ${now}, and accepts ${result ?? 'the result'}.`,
+      replies > 1 && 'One liar alone cannot fool it.',
+    ]),
     title: result === null ? 'Client accepts' : 'Client reads',
-    weight: liars.length > 0 && result !== null ? 'key' : 'turn',
-    phrases: { settled: now, ...(lies[0] && { fault: 'a fake reply' }) },
-    focus: { ...focus, settled: focus.counted },
+    weight: liarsAt(scenario, event.at).length > 0 && result !== null ? 'key' : 'turn',
+    phrases: { settled: now, ...(lie && { fault: 'a fake reply' }) },
+    focus: { ...QUIET, notes, counted, settled: counted },
   };
 }

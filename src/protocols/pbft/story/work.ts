@@ -1,29 +1,22 @@
-/** What the replicas are for, what they and their clients wait for, and why PBFT survives a fault. */
+/** What the replicas are for, and what they and their clients wait for. */
 
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  inReach,
-  operationWork,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import { count } from '../../../core/base/words.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { inReach, operationWork, stateIn, statesIn } from '../../../core/sim/define.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
-import { commandText } from '../algorithm/messages.ts';
+import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
+import { FAKE, liarsAt } from '../algorithm/lies.ts';
+import { commandText, stepsIn } from '../algorithm/messages.ts';
 import { votesFor } from '../algorithm/phases.ts';
-import { primaryOf, quorumOf, replyQuorumOf } from '../algorithm/quorums.ts';
+import { primaryOf, quorumOf } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';
 import { isPrimary, type Replica, slotOf } from '../algorithm/state.ts';
-import { liarsAt } from './lies.ts';
+import { disputedNumbers, upToDate } from './outcome.ts';
 
 /** Without a quorum the service is out, even if no client asks. */
-export function work(_world: World, run: RunSoFar): readonly Work[] {
-  const quorum = quorumOf(run.scenario.processes.length, run.scenario.flaws);
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const quorum = Math.min(...statesIn(replica, world).map(({ self }) => quorumOf(self)));
   const service: Work = {
     id: 'quorum',
     isOngoing: true,
@@ -37,33 +30,37 @@ export function work(_world: World, run: RunSoFar): readonly Work[] {
   return [...operationWork(run), service];
 }
 
+export function measures(world: World, run: RunSoFar): readonly Measure[] {
+  const { scenario, trace } = run;
+  const view = Math.max(0, ...stepsIn('new-view', trace).map(({ detail }) => detail.view));
+  return [
+    harmMeasure('The number of places where loyal replicas disagree', disputedNumbers(world, run).length),
+    harmMeasure(
+      'The number of made-up results that clients accept',
+      trace.operations.filter(({ result }) => result === FAKE).length,
+    ),
+    { name: 'The last primary', text: `${primaryOf(scenario.processes, view)} (view ${view})` },
+    countMeasure('The number of loyal replicas that are up to date', upToDate(world, run)),
+  ];
+}
+
 export function waitsFor(process: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
   const state = stateIn(replica, world, process);
   if (state !== undefined) return replicaWait(state);
   if (currentOperation(world, process) === undefined) return undefined;
-  const { processes, flaws } = scenario;
-  const needed = replyQuorumOf(processes.length, flaws);
-  const reached = inReach(world, process, processes);
+  const reached = inReach(world, process, scenario.processes);
   const liars = liarsAt(scenario, world.at);
   const holder = statesIn(replica, world).find(
     ({ self, pending }) =>
       reached.includes(self.id) && !liars.includes(self.id) && pending.some(({ client }) => client === process),
   );
-  const wait = reached.length >= needed && holder && replicaWait(holder);
-  if (!wait)
-    return { text: `${process} waits for ${needed === 1 ? 'a reply' : `${needed} equal replies`}.`, needs: processes };
-  const faulty = [...new Set(liars)];
-  return {
-    ...wait,
-    text: joined([
-      wait.text,
-      faulty.length > 0 && `${listOf(faulty)} ${faulty.length === 1 ? 'is' : 'are'} not loyal.`,
-    ]),
-  };
+  const wait = holder && replicaWait(holder);
+  return wait ?? { text: `${process} waits for enough equal replies.`, needs: scenario.processes };
 }
 
 function replicaWait(state: Replica): Wait | undefined {
-  const { id, processes, quorum } = state.self;
+  const { id, processes } = state.self;
+  const quorum = quorumOf(state.self);
   const { view, executed, checkpoint } = state;
   const primary = primaryOf(processes, view);
   const wait = (text: string, needs = processes): Wait => ({ text: `${id} ${text}.`, needs, via: id });

@@ -63,12 +63,18 @@ export const steps = {
 
 export type ReplicaEvent = EventsOf<typeof messages>;
 export type Of<Type extends ReplicaEvent['type']> = Extract<ReplicaEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, payloadAt } = vocabularyOf(messages, steps);
 
 export function nameOf({ client, request }: Pick<Command, 'client' | 'request'>): string {
   return `${client}/${request}`;
 }
 
-export function commandText({ op, key, value }: Pick<Command, 'op' | 'key' | 'value'>): string {
-  return operationText({ op, key, value: value ?? '' });
+/** `x=1`, `read x`. In protocols that build on this one, null is a no-op. */
+export function commandText(command: Command | null): string {
+  return command === null ? 'no-op' : operationText({ op: command.op, key: command.key, value: command.value ?? '' });
+}
+
+/** Two requests for the same write are different commands. */
+export function isSameCommand(a: Command | null, b: Command | null): boolean {
+  return a?.client === b?.client && a?.request === b?.request;
 }

@@ -1,11 +1,11 @@
 /** One replica: it keeps the log on disk and the state in memory, and applies entries in the order of the log. */
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import { chart, type Effect, type ProcessId, type Reaction, weigh } from '../../../core/sim/define.ts';
+import { chart, type Effect, type ProcessId, type Reaction, rulesOver, weigh } from '../../../core/sim/define.ts';
 import { type Command, commandText, type Entry, nameOf, type Of, type ReplicaEvent, send, step } from './messages.ts';
 import type { ReplicaInput } from './options.ts';
-import { applyEntry, digestAfter, digestOf, EMPTY, extended, type State } from './state-machine.ts';
+import { applyEntry, digestAfter, digestOf, EMPTY, extended, lastRequest, type State } from './state-machine.ts';
 
-export interface Replica extends Pick<ReplicaInput, 'id' | 'options' | 'flaws'> {
+export interface Replica extends Pick<ReplicaInput, 'id' | 'options' | 'rules'> {
   /** On disk. The state is not: after a crash it is made again from the log. */
   readonly log: PersistentVector<Entry>;
   /** Puts all commands in one order, with a log of its own on its disk; it is a replica like the others besides. */
@@ -17,7 +17,7 @@ export interface Replica extends Pick<ReplicaInput, 'id' | 'options' | 'flaws'> 
   readonly state: State;
   /** Commands of clients that this replica is to answer. */
   readonly waiting: readonly Command[];
-  /** What its clock read when it started: the flaw replays by it. */
+  /** Its clock's reading during the replay. */
   readonly startedAt: number;
 }
 
@@ -26,7 +26,7 @@ type Next = Reaction<Replica>;
 /** Entries in one message at most: a replica that was away for long asks again. */
 const BATCH = 64;
 
-function create({ id, processes, options, flaws, reading }: ReplicaInput): Replica {
+function create({ id, processes, options, rules, reading }: ReplicaInput): Replica {
   return {
     id,
     sequencer: processes[0] ?? id,
@@ -38,20 +38,35 @@ function create({ id, processes, options, flaws, reading }: ReplicaInput): Repli
     state: EMPTY,
     waiting: [],
     startedAt: reading.wall,
-    flaws,
+    rules,
   };
 }
+
+const rule = rulesOver(({ rules }: Replica) => rules, {
+  request: ['number', 'the number of this request'],
+  last: ['number', 'the number of the client’s last applied request, or 0'],
+  index: ['number', 'the index of the first entry in the message'],
+  length: ['number', 'the length of this replica’s log', ({ log }) => log.length],
+  stamp: ['time', 'the time in the log entry'],
+  clock: ['time', 'the time on this replica’s clock'],
+});
 
 function isSequencer({ id, sequencer }: Replica): boolean {
   return id === sequencer;
 }
 
-/** A client's command: answered where it was applied before, put in order otherwise. */
+export const isRetry = rule('is-retry', {
+  says: 'If it has applied this request last, it repeats the answer.',
+  source: 'Ongaro, Ousterhout 2014, §8',
+  facts: ['request', 'last'],
+  is: 'request = last',
+});
+
 function handleRequest(state: Replica, event: Of<'Request'>): Next {
   const { from, payload } = event;
-  const before = state.state.sessions.get(from);
-  if (!state.flaws.includes('skip-duplicate-check') && before?.request === payload.request)
-    return [state, [send(from, 'Reply', { request: payload.request, result: before.result })]];
+  const { request } = payload;
+  if (isRetry(state, { request, last: lastRequest(state.state, from) }))
+    return [state, [send(from, 'Reply', { request, result: state.state.sessions.get(from)?.result ?? null })]];
   const waiting = [...state.waiting.filter((one) => nameOf(one) !== nameOf(payload)), payload];
   const next = { ...state, waiting };
   return isSequencer(next) ? order(next, event) : [next, [send(next.sequencer, 'Order', payload)]];
@@ -68,12 +83,18 @@ function order(state: Replica, { payload, reading }: Of<'Order' | 'Request'>): N
   return [next, [step('append', { index: after + 1, command: nameOf(entry) }), ...effects, ...told, ...grown]];
 }
 
+export const leavesNoGap = rule('no-gap', {
+  says: 'It takes the entries only if they leave no gap in its log.',
+  source: 'Schneider 1990, §3',
+  facts: ['index', 'length'],
+  is: 'index <= length + 1',
+});
+
 /** Entries that follow what is there are added; where some are missing in between they are asked for, later. */
 function handleEntries(state: Replica, { payload: { after, entries }, reading }: Of<'Entries'>): Next {
   const { length } = state.log;
-  const gap = after > length;
-  if (gap && !state.flaws.includes('apply-as-they-come')) return [state, []];
-  const fresh = gap ? entries : entries.slice(length - after);
+  if (!leavesNoGap(state, { index: after + 1 })) return [state, []];
+  const fresh = entries.slice(Math.max(0, length - after));
   if (fresh.length === 0) return [state, []];
   const log = fresh.reduce((all, entry) => all.push(entry), state.log);
   return applyAll({ ...state, log }, reading?.wall ?? 0, false);
@@ -96,17 +117,35 @@ function applyAll(state: Replica, wall: number, replayed: boolean): Next {
   return [now, effects];
 }
 
-/** The flaw `operation-reads-local-clock` has the operation ask the clock of the machine that it happens to run on. */
+export const isNew = rule('is-new', {
+  says: 'A command takes effect only if it is newer than its client’s last one.',
+  source: 'Ongaro, Ousterhout 2014, §8',
+  facts: ['request', 'last'],
+  is: 'request > last',
+});
+
+export const timeOfChange = rule('time-of-change', {
+  says: 'A change is stored with the time from its log entry.',
+  source: 'Schneider 1990, §2',
+  facts: ['stamp', 'clock'],
+  gives: 'time',
+  is: 'stamp',
+});
+
+/** If not, the state follows from the log alone. */
+export function mayReadClock({ rules }: Replica): boolean {
+  return timeOfChange.definition.id in rules;
+}
+
 function applyNext(replica: Replica, wall: number, replayed: boolean): Next {
   const entry = replica.log.get(replica.applied);
   if (entry === undefined) return [replica, []];
-  const asksClock = replica.flaws.includes('operation-reads-local-clock');
-  const time = asksClock ? wall : entry.time;
-  const checksDuplicates = !replica.flaws.includes('skip-duplicate-check');
-  const { state, result, effective } = applyEntry(replica.state, entry, time, checksDuplicates);
+  const time = timeOfChange(replica, { stamp: entry.time, clock: wall });
+  const effective = isNew(replica, { request: entry.request, last: lastRequest(replica.state, entry.client) });
+  const { state, result } = applyEntry(replica.state, entry, time, effective);
   const [index, command] = [replica.applied + 1, nameOf(entry)];
   const logDigest = extended(replica.logDigest, entry);
-  const stateDigest = asksClock ? digestOf(state) : digestAfter(entry, logDigest, state);
+  const stateDigest = mayReadClock(replica) ? digestOf(state) : digestAfter(entry, logDigest, state);
   const isThis = (one: Command) => nameOf(one) === command;
   const what = commandText(entry);
   const detail = { index, command, what, effective, replayed, log: logDigest, state: stateDigest };

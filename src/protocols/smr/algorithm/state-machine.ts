@@ -4,7 +4,7 @@ import { Fnv64 } from '../../../core/sim/trace/fnv.ts';
 import * as strings from '../strings.ts';
 import type { Command, Entry } from './messages.ts';
 
-export type { Command };
+export { type Command, commandText, isSameCommand } from './messages.ts';
 
 export type Item = { readonly text: string; readonly changed: number };
 
@@ -16,21 +16,22 @@ export interface State {
 
 export const EMPTY: State = { items: PersistentMap.empty(), sessions: PersistentMap.empty() };
 
-export interface Applied {
+interface Applied {
   readonly state: State;
   readonly result: string | null;
-  /** false: it had been applied before, and is only answered again. */
-  readonly effective: boolean;
+}
+
+/** The number of the client's last request that took effect, or 0. */
+export function lastRequest({ sessions }: State, client: string): number {
+  return sessions.get(client)?.request ?? 0;
 }
 
 /** Deterministic: the same state and entry and time give the same state, wherever and whenever (Schneider 1990, §2). */
-export function applyEntry(state: State, entry: Command, time: number, checksDuplicates: boolean): Applied {
+export function applyEntry(state: State, entry: Command, time: number, isNew: boolean): Applied {
   const { client, request } = entry;
-  const before = state.sessions.get(client);
-  if (checksDuplicates && before !== undefined && request <= before.request)
-    return { state, result: before.result, effective: false };
+  if (!isNew) return { state, result: state.sessions.get(client)?.result ?? null };
   const { items, result } = evaluate(state.items, entry, time);
-  return { state: { items, sessions: state.sessions.set(client, { request, result }) }, result, effective: true };
+  return { state: { items, sessions: state.sessions.set(client, { request, result }) }, result };
 }
 
 function evaluate(

@@ -12,12 +12,14 @@ import {
 } from '../../../core/sim/define.ts';
 import type { Span } from '../../../core/sim/protocol/scene.ts';
 import { type Card, type Cell, cardsOf, clientCard, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
-import { type Applied, commandText, nameOf, stepsIn } from '../algorithm/messages.ts';
-import { type Replica, replica } from '../algorithm/replica.ts';
+import { type Applied, commandText, type Entry, nameOf, stepsIn } from '../algorithm/messages.ts';
+import { mayReadClock, type Replica, replica } from '../algorithm/replica.ts';
 import * as strings from '../strings.ts';
 
 /** Entries that a row holds: the last ones of the sequencer's log. */
 const ENTRIES = 60;
+/** Where states can differ in their times, the states need the room. */
+const ENTRIES_BESIDE_TIMES = 3;
 /** Fewer missing entries are usually just under way. */
 export const BEHIND = 4;
 /** Keys of a state, and characters of each value where there are several: appends change its end. */
@@ -38,10 +40,14 @@ export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
     of: firstInMiddle(scenario.processes),
     left: firstInMiddle(scenario.processes).flatMap((id) => scenario.clients[scenario.processes.indexOf(id)] ?? []),
     ruler: strings.logIndex,
-    first: Math.max(0, (sequencer?.log.length ?? 0) - ENTRIES) + 1,
+    first: sequencer ? hiddenEntries(sequencer) + 1 : 1,
     after: { Entries: 'after' },
   };
   return { logs, cards, groups: [{ of, label: strings.sameState, tone: 'leading' }] };
+}
+
+function hiddenEntries(sequencer: Replica): number {
+  return Math.max(0, sequencer.log.length - (mayReadClock(sequencer) ? ENTRIES_BESIDE_TIMES : ENTRIES));
 }
 
 /** Blue, green and rust have other meanings. */
@@ -62,7 +68,7 @@ function senderCard(process: ProcessState, trace: Trace): Card {
 }
 
 function replicaCard(state: Replica, { id, status }: ProcessState, sequencer: Replica, trace: Trace): Card {
-  const first = Math.max(0, sequencer.log.length - ENTRIES);
+  const first = hiddenEntries(sequencer);
   const applied = stepsIn('apply', trace, { process: id, latest: ENTRIES }).map(({ detail }) => detail);
   const duplicates = new Set(applied.flatMap(({ index, effective }) => (effective ? [] : [index])));
   const entries = state.log.slice(Math.min(first, state.log.length), state.log.length);
@@ -82,15 +88,29 @@ function replicaCard(state: Replica, { id, status }: ProcessState, sequencer: Re
   const note = isDown ? undefined : isReordered ? strings.anotherOrder : noteOf(state, applied.at(-1), trace);
   const last = applied.at(-1);
   const isRepeat = applied.some(({ command, index }) => command === last?.command && index < last.index);
-  const span = spanOf(last, isRepeat, entries.length, isBehind ? missing : 0);
+  const span =
+    spanOf(last, isRepeat, entries.length, isBehind ? missing : 0) ??
+    (last?.effective ? ownTimeSpan(state, entries) : undefined);
   return {
     role: id === sequencer.id ? strings.sequencer : '',
     tone: note !== undefined || (isRepeat && last?.effective) ? 'fault' : isBehind ? 'seeking' : undefined,
     rows: [
       { label: strings.log, cells, span: isDown ? undefined : span, stable: true },
-      { label: strings.state, value: isDown ? '' : shownState(state) },
+      { label: strings.state, value: isDown ? '' : shownState(state, mayReadClock(state)) },
     ],
     note: note ?? (isBehind && entries.length === 0 ? strings.behind(missing) : undefined),
+  };
+}
+
+/** Marks the last entry if its change is stored with another time than the entry has. */
+function ownTimeSpan({ state }: Replica, entries: readonly Entry[]): Span | undefined {
+  const last = entries.at(-1);
+  const stored = last?.op === 'read' ? undefined : state.items.get(last?.key ?? '')?.changed;
+  if (last === undefined || stored === undefined || stored === last.time) return undefined;
+  return {
+    from: entries.length - 1,
+    to: entries.length,
+    label: strings.otherTime(timeText(last.time), timeText(stored)),
   };
 }
 
@@ -101,10 +121,8 @@ function spanOf(last: Applied | undefined, isRepeat: boolean, length: number, mi
   return isRepeat ? { from: length - 1, to: length, label } : undefined;
 }
 
-/** With the flaw, the time of a change is where states differ. */
-export function shownState({ state, flaws }: Replica): string {
+export function shownState({ state }: Replica, showsTime = false): string {
   const items = state.items.entries();
-  const showsTime = flaws.includes('operation-reads-local-clock');
   const most = items.length > 1 || showsTime ? CHARACTERS : 2 * CHARACTERS;
   const texts = items.slice(0, KEYS).map(([key, { text, changed }]) => {
     const value = `${key}=${text.length > most ? `…${text.slice(1 - most)}` : text}`;

@@ -3,7 +3,7 @@
  * request, certificate or checkpoint. It can change numbers, hide certificates, invent results and stay silent.
  */
 import { draw, type HonestMessage, type Json, type ProcessId, type Scenario } from '../../../core/sim/define.ts';
-import { messageOf } from '../algorithm/messages.ts';
+import { messageOf } from './messages.ts';
 
 export const behaviours = ['silent', 'equivocate', 'lie-to-some', 'lie-to-all', 'random'];
 

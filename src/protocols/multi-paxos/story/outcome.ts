@@ -1,0 +1,27 @@
+/** How a run ends: whether there is a leader, and one log. */
+import { noLeader } from '#strings/cluster.ts';
+import { count } from '../../../core/base/words.ts';
+import { type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import { workingLeader } from '../../common/leader.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { server } from '../algorithm/server.ts';
+import { clusterOf } from './work.ts';
+
+export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
+  const safe = 'No slot has two chosen values.';
+  const leader = workingLeader(clusterOf(world));
+  if (leader === undefined) return { result: 'open', text: noLeader, safe };
+  if (trace.operations.length === 0)
+    return { result: 'fine', text: `${leader} leads. No client sent a command.`, safe };
+  const slots = Math.max(0, ...statesIn(server, world).map(({ applied }) => applied));
+  const lost = lastStep('apply', trace, ({ detail }) => detail.slot > slots);
+  if (lost)
+    return {
+      result: 'harm',
+      text: `A disk was lost. Slot ${lost.detail.slot} had been applied, and is now in no server’s state.`,
+    };
+  const leaders = stepsIn('lead', trace).length;
+  const settled = 'Every command is answered, and no slot has two chosen values.';
+  const text = `${settled} Phase 1 was completed ${leaders === 1 ? 'once' : `${leaders} times`} for ${count(slots, 'slot')}.`;
+  return { result: 'fine', title: 'One log', text, safe, phrases: { settled } };
+}
