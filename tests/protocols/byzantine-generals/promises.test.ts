@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
-import { behaviours } from '../../../src/protocols/byzantine-generals/story/lies.ts';
+import { behaviours } from '../../../src/protocols/byzantine-generals/algorithm/lies.ts';
 import { scenarioOf } from '../../laws/run.ts';
 
 function decided(text: string): Map<string, string> {

@@ -1,7 +1,7 @@
 /** A general as a statechart: it commands or listens, round after round, and decides when the last has ended. */
 import { chart } from '../../../core/sim/define.ts';
 import type { GeneralEvent } from './messages.ts';
-import { commands, createState, decide, type General, order, receive, relay } from './state.ts';
+import { commands, createState, decide, type General, isLastRound, order, receive, relay } from './state.ts';
 
 const listening = { Order: { actions: 'receive' }, Relay: { actions: 'receive' } } as const;
 
@@ -12,7 +12,7 @@ export const general = chart<General, GeneralEvent>(createState)({
     // A general that crashed has lost what it heard and can only look on.
     hasCrashed: (state) => state.hasCrashed,
     commands,
-    lastRound: (state) => state.round === state.depth,
+    lastRound: isLastRound,
   },
   actions: { order, receive, relay, decide },
   initial: 'starting',

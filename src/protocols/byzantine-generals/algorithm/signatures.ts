@@ -13,10 +13,8 @@ export function sign(seed: number, signer: ProcessId, value: Value, earlier: rea
   return tag.digest();
 }
 
-/** Whether every general of the path has put its name to this very order. */
-export function verifies(seed: number, { path, value, signatures }: Report): boolean {
-  return (
-    signatures.length === path.length &&
-    path.every((signer, index) => signatures[index] === sign(seed, signer, value, signatures.slice(0, index)))
-  );
+/** How many generals of the path have put their name to this very order. */
+export function validSignatures(seed: number, { path, value, signatures }: Report): number {
+  return path.filter((signer, index) => signatures[index] === sign(seed, signer, value, signatures.slice(0, index)))
+    .length;
 }

@@ -67,7 +67,7 @@ function watching(
 function judged({ events, message }: Finding, world: LiveWorld): Finding {
   const { processes } = world;
   const state = stateOf(general, world.snapshotOf(present(processes[0], 'commander')));
-  if (state === undefined || state.enough || state.promisesAnyway) return broken(events, message);
+  if (state === undefined || state.isPromised) return broken(events, message);
   const traitors = Number(world.option('traitors'));
   const why = `That is not promised: ${processes.length} generals are too few for ${count(traitors, 'traitor')}, it takes ${3 * traitors + 1}.`;
   return { holds: null, events, message: `${message}. ${why}` };

@@ -6,7 +6,7 @@
 import type { Address, EventId, LiveWorld, ProcessId, TraceEvent } from '../../../core/sim/define.ts';
 import { stateOf } from '../../../core/sim/define.ts';
 import { general } from '../algorithm/machine.ts';
-import { stepOf } from '../algorithm/messages.ts';
+import { messageOf, stepOf } from '../algorithm/messages.ts';
 
 export interface Loyalty {
   readonly suspects: ReadonlySet<ProcessId>;
@@ -24,15 +24,18 @@ export interface Decision {
 export const NOTHING_KNOWN: Loyalty = { suspects: new Set(), underway: new Map(), decisions: [] };
 
 /** What `follow` must be shown. */
-export const FOLLOWED = ['relay', 'late', 'decide', 'send', 'receive', 'lost', 'timer', 'crash', 'pause'] as const;
+export const FOLLOWED = ['relay', 'decide', 'send', 'receive', 'lost', 'timer', 'crash', 'pause'] as const;
 
 export function follow(memory: Loyalty, world: LiveWorld, event: TraceEvent): Loyalty {
   const { process } = event;
   switch (event.kind) {
     case 'send':
       return { ...memory, underway: new Map([...memory.underway, [event.message, String(process)]]) };
-    case 'receive':
-      return { ...memory, underway: without(memory.underway, event.message) };
+    case 'receive': {
+      const round = stateOf(general, world.snapshotOf(String(process)))?.round ?? 0;
+      const isLate = (messageOf(event)?.payload.path.length ?? 0) <= round;
+      return suspect({ ...memory, underway: without(memory.underway, event.message) }, isLate ? event.from : undefined);
+    }
     case 'lost':
       return suspect({ ...memory, underway: without(memory.underway, event.message) }, senderOf(event.message));
     case 'crash':
@@ -42,7 +45,6 @@ export function follow(memory: Loyalty, world: LiveWorld, event: TraceEvent): Lo
       return endedInTime(world, event) ? memory : suspect(memory, process);
     case 'step': {
       const step = stepOf(event);
-      if (step?.name === 'late') return suspect(memory, step.detail.from);
       if (step?.name === 'relay') return world.isCorrupt(step.process) ? suspect(memory, process) : memory;
       if (step?.name !== 'decide') return memory;
       const decision = { process: step.process, value: step.detail.value, event: step.id };
@@ -70,7 +72,7 @@ function endedInTime(world: LiveWorld, { at, process }: TraceEvent): boolean {
 /** Its round should have ended by now: its clock is slow, or its timer is held. */
 function isOverdue(world: LiveWorld, process: ProcessId): boolean {
   const state = stateOf(general, world.snapshotOf(process));
-  return state !== undefined && state.round <= state.depth && (state.round + 1) * state.roundLength < world.now;
+  return state !== undefined && state.decision === undefined && (state.round + 1) * state.roundLength < world.now;
 }
 
 function suspect(memory: Loyalty, process: ProcessId | undefined): Loyalty {

@@ -2,8 +2,8 @@
 
 import type { RunSoFar, Scenario, Trace, TraceEvent, World } from '../../../core/sim/define.ts';
 import type { Badge, PhaseReader, Scene } from '../../../draw/scene/parts.ts';
+import { traitorsIn } from '../algorithm/lies.ts';
 import { messageOf, stepOf } from '../algorithm/messages.ts';
-import { traitorsIn } from '../story/lies.ts';
 import { reportKey, reportsOf } from '../story/reports.ts';
 import { scene } from './scene.ts';
 

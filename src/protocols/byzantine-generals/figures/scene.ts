@@ -2,12 +2,11 @@
 import { own } from '../../../core/base/own.ts';
 import { type ProcessId, type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { keyOf, type Value } from '../algorithm/messages.ts';
-import { commands, type General } from '../algorithm/state.ts';
-import { treeOf } from '../algorithm/tree.ts';
-import { traitorsIn } from '../story/lies.ts';
-import { reportsOf, type Told } from '../story/reports.ts';
+import { commands, type General, obeysOrder, votesOn } from '../algorithm/state.ts';
+import { type Passed, reportsOf } from '../story/reports.ts';
 
 const COLORS = { attack: 'blue', retreat: 'purple' } as const;
 
@@ -34,7 +33,7 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   };
 }
 
-function traitorCard(state: General, reports: readonly Told[]): Card {
+function traitorCard(state: General, reports: readonly Passed[]): Card {
   const said = reports.filter(({ from, path }) => from === state.id && path.length <= 2).map(({ value }) => value);
   const cells = cellsOf([...new Set(said)]);
   return {
@@ -47,7 +46,7 @@ function traitorCard(state: General, reports: readonly Told[]): Card {
 }
 
 /** What came from the commander, and what the other lieutenants say came from it. Late and forged reports are struck. */
-function heardRows({ id, processes }: General, reports: readonly Told[]): readonly Row[] {
+function heardRows({ id, processes }: General, reports: readonly Passed[]): readonly Row[] {
   const [commander, ...lieutenants] = processes;
   const others = lieutenants.filter((other) => other !== id);
   const heard = (length: number) =>
@@ -81,16 +80,17 @@ function attacksAlone(state: General, loyal: readonly General[]): boolean {
   return state.decision === 'attack' && others.length > 0 && others.every(({ decision }) => decision === 'retreat');
 }
 
-function noteOf(state: General, isAlone: boolean, reports: readonly Told[]): string | undefined {
+function noteOf(state: General, isAlone: boolean, reports: readonly Passed[]): string | undefined {
   const { id, signed, orders, decision, processes } = state;
   if (isAlone) return 'attacks alone: the loyal generals disagree';
   if (isTorn(state) && decision === undefined) return 'cannot tell who lies';
-  if (signed && orders.length > 1) return 'two different orders: retreats by default';
+  if (orders.length > 1 && obeysOrder(state)) return 'two different orders';
+  if (orders.length > 1) return 'two different orders: retreats by default';
   if (reports.some(({ to, outcome }) => to === id && outcome === 'rejected')) return 'rejects a forged order';
   if (signed || decision === undefined || commands(state)) return undefined;
-  const { votes } = treeOf(state, processes.slice(0, 1));
+  const votes = votesOn(state, processes.slice(0, 1), state.round - 1);
   const agreeing = votes.filter((vote) => vote === decision).length;
   if (votes.length === 1) return undefined;
   if (agreeing * 2 > votes.length) return `majority: ${agreeing} of ${votes.length}`;
-  return isTorn(state) ? 'cannot tell who lies: a tie means retreat' : 'no majority: retreats';
+  return isTorn(state) ? `cannot tell who lies: a tie means ${decision}` : `no majority: ${decision}s`;
 }

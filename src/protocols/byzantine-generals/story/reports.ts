@@ -2,7 +2,7 @@
 import type { EventId, ProcessId, Trace } from '../../../core/sim/define.ts';
 import { keyOf, messageOf, type Path, stepOf, type Value } from '../algorithm/messages.ts';
 
-export interface Told {
+export interface Passed {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly path: Path;
@@ -16,10 +16,10 @@ export interface Told {
 }
 
 /** Among the first `events`, by path and receiver. */
-export function reportsOf(trace: Trace, events: number): ReadonlyMap<string, Told> {
-  const all = new Map<string, Told>();
+export function reportsOf(trace: Trace, events: number): ReadonlyMap<string, Passed> {
+  const all = new Map<string, Passed>();
   const addresses = new Map<string, string>();
-  const change = (key: string, changed: Partial<Told>, cause?: EventId) => {
+  const change = (key: string, changed: Partial<Passed>, cause?: EventId) => {
     const told = all.get(key);
     // The first arrival decides: a late or lost copy changes nothing.
     if (told !== undefined && (told.heard < 0 || told.heard === cause)) all.set(key, { ...told, ...changed });

@@ -2,138 +2,82 @@
 
 import { own } from '../../../core/base/own.ts';
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type FocusSpec,
-  type ProcessId,
-  type RunSoFar,
-  type Scenario,
-  statesIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { AtArrival, AtStep, FocusSpec, Occasion, Telling, Trace, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
-import { DEFAULT_VALUE, keyOf, messageOf, type Report, stepOf, stepsIn, type Value } from '../algorithm/messages.ts';
-import { commands, type General } from '../algorithm/state.ts';
-import { pathsTo, treeOf } from '../algorithm/tree.ts';
-import { traitorsIn } from './lies.ts';
-import { loyalWith, tellDeed, tellUndecided } from './outcome.ts';
+import type { messages, Path, Report, steps, Value } from '../algorithm/messages.ts';
+import { DEFAULT_VALUE, keyOf, messageOf } from '../algorithm/messages.ts';
+import { attackWins, commands, type General, isGenuine, isInTime, obeysOrder } from '../algorithm/state.ts';
+import { tellDeed } from './outcome.ts';
 import { hasOnlyLies, reportKey, reportsOf } from './reports.ts';
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  if (event.kind === 'receive') {
-    const message = messageOf(event);
-    if (message?.type !== 'Relay' || event.process === undefined) return undefined;
-    const traitors = traitorsIn(scenario, event.at);
-    const text = ofReport(
-      message.payload,
-      generalsIn(world()).find(({ id }) => id === event.process),
-      past,
-    );
-    if (text === undefined || traitors.has(event.process)) return undefined;
-    return { text, title: 'The reports differ', focus: heardBy(event.process, past) };
-  }
-  const step = stepOf(event);
-  switch (step?.name) {
-    case 'relay':
-      return step.detail.path.length === 1
-        ? ofOrders(step.process, world())
-        : ofRelays(world(), step.detail.path.length);
-    case 'late':
-      if (reportsOf(past, past.length).get(reportKey(step.detail.path, step.process))?.outcome !== 'late')
-        return undefined;
-      return {
-        text: `${step.detail.from}'s ${step.detail.path.length === 1 ? 'order' : 'report'} reaches ${step.process} after the round. It counts as not sent: a slow general looks like a silent traitor.`,
-        title: 'A late report',
-        weight: 'key',
-        phrases: { fault: 'after the round' },
-        focus: { chain: 1, fault: { type: ['Order', 'Relay'], to: step.process } },
-      };
-    case 'refuse':
-      return {
-        text: `${step.detail.from} has changed the order, but it cannot forge a signature: ${step.process} rejects it.`,
-        title: 'A forgery fails',
-        weight: 'key',
-        phrases: { fault: 'has changed the order' },
-        focus: heardBy(step.process, past),
-      };
-    case 'decide':
-      return ofDecisions(step.process, world(), { scenario, trace: past });
-    default:
-      return undefined;
-  }
-}
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    relay: (at) => (at.detail.path.length === 1 ? ofOrders(at) : ofRelays(at)),
+    late: ofLate,
+    refuse: (at) => ({
+      text: `${at.detail.from} has changed the order, but it cannot forge a signature: ${at.who} rejects it.`,
+      title: 'A forgery fails',
+      weight: 'key',
+      phrases: { fault: 'has changed the order' },
+      rule: isGenuine,
+      focus: heardBy(at),
+    }),
+    decide: ofDecision,
+  },
+  arrivals: { Relay: ofReport },
+});
 
-/** The commander's orders, and the first-hand reports that one lieutenant got. Lies are rust. */
-function heardBy(to: ProcessId, past: Trace): FocusSpec {
+/** The commander's orders, and the first-hand reports that the lieutenant got. Lies are rust. */
+function heardBy({ who, past }: Occasion): FocusSpec {
   const reports = reportsOf(past, past.length);
+  const isLie = ({ path }: Report, _: string, to: string) =>
+    path.length <= 2 && reports.get(reportKey(path, to))?.isLie === true;
   return {
     chain: 0,
     effects: false,
     also: [{ type: 'Order' }],
-    counted: { type: 'Relay', to, where: ({ path }: Report) => path.length === 2 },
-    fault: {
-      type: ['Order', 'Relay'],
-      where: ({ path }: Report, _, receiver) =>
-        path.length <= 2 && reports.get(reportKey(path, receiver))?.isLie === true,
-    },
+    counted: { type: 'Relay', to: who, where: ({ path }: Report) => path.length === 2 },
+    fault: { type: ['Order', 'Relay'], where: isLie },
   };
-}
-
-function generalsIn(world: World): readonly General[] {
-  return statesIn(general, world);
 }
 
 /** The reports that are sent at this instant. */
 function reportsIn(world: World, type: 'Order' | 'Relay') {
   return world.flights.flatMap((flight) => {
     const message = messageOf(flight);
-    return message?.type === type && flight.sentAt === world.at && flight.copy === 1
-      ? [{ ...message.payload, from: flight.from, to: flight.to }]
-      : [];
+    const isNew = message?.type === type && flight.sentAt === world.at && flight.copy === 1;
+    return isNew ? [{ ...message.payload, from: flight.from, to: flight.to }] : [];
   });
 }
 
-function ofOrders(commander: string, world: World): Telling {
-  const orders = reportsIn(world, 'Order');
+function ofOrders({ who, world }: Occasion): Telling | undefined {
+  const orders = reportsIn(world(), 'Order');
   const told = (wanted: Value) => listOf(orders.flatMap(({ value, to }) => (value === wanted ? [to] : [])));
   const [attack, retreat] = [told('attack'), told('retreat')];
-  const fault = `${commander} is a traitor`;
-  const isLong =
-    orders.length === world.processes.length - 1 && orders.filter(({ value }) => value === 'retreat').length > 2;
+  const fault = `${who} is a traitor`;
+  const isLong = orders.length === world().processes.length - 1 && orders.length > 4;
   if (attack !== '' && retreat !== '')
     return {
       text: `${fault}: it orders ${attack} to attack, but ${isLong ? 'the others' : retreat} to retreat.`,
       title: 'Two different orders',
-      covers: (one) => one.kind === 'corrupt' && one.process === commander,
+      covers: (one) => one.kind === 'corrupt' && one.process === who,
       phrases: { fault },
     };
-  if (orders.length === 0) return { text: `No order of ${commander} is on its way.`, title: 'No order' };
-  const now = `to ${attack === '' ? 'retreat' : 'attack'}`;
-  return { text: `${commander} orders ${attack || retreat} ${now}.`, title: 'The order', phrases: { now } };
+  const now = `to ${orders[0]?.value}`;
+  return orders[0] && { text: `${who} orders ${attack || retreat} ${now}.`, title: 'The order', phrases: { now } };
 }
 
-function ofRelays(world: World, round: number): Telling | undefined {
-  const senders = [...new Set(reportsIn(world, 'Relay').map(({ from }) => from))];
-  if (senders.length === 0) return undefined;
-  const states = new Map(generalsIn(world).map((one) => [one.id, one]));
-  const lies = reportsIn(world, 'Relay').filter((report) => isLie(report, states.get(report.from)));
-  const [first] = lies;
-  const unordered = senders.filter((id) => lacksOrder(states.get(id)));
-  if (first === undefined)
+function ofRelays({ event, detail, world }: AtStep<{ path: Path }>): Telling {
+  const lies = reportsIn(world(), 'Relay').filter((report) => isLie(report, stateIn(general, world(), report.from)));
+  if (lies[0] === undefined)
     return {
-      text: joined([
-        senders.length === states.size - 1
-          ? 'The lieutenants tell each other what they have heard.'
-          : `${listOf(senders)} ${senders.length === 1 ? 'reports what it has' : 'report what they have'} heard.`,
-        round === 2 && unordered.length > 0 && `${listOf(unordered)} got no order in time, which counts as retreat.`,
-      ]),
-      title: `Round ${round}: reports`,
-      focus: { chain: 0, effects: false, also: [{ type: 'Relay', since: world.at }] },
+      text: 'The lieutenants tell each other what they have heard.',
+      title: `Round ${detail.path.length}: reports`,
+      focus: { chain: 0, effects: false, also: [{ type: 'Relay', since: event.at }] },
     };
-  const { from, path, value } = first;
+  const { from, path, value } = lies[0];
   const listeners = lies.flatMap((one) => (keyOf(one.path) === keyOf(path) && one.value === value ? [one.to] : []));
   const fault = `${from} lies`;
   const lie = { type: 'Relay', from, to: listeners, where: (one: Report) => keyOf(one.path) === keyOf(path) };
@@ -151,125 +95,81 @@ function isLie({ path, value }: Report, sender: General | undefined): boolean {
   return value !== (own(sender.heard, keyOf(path.slice(0, -1))) ?? DEFAULT_VALUE);
 }
 
-/** Worth a word only where it contradicts what the general was told itself. */
-function ofReport({ path, value }: Report, state: General | undefined, past: Trace): string | undefined {
-  const [commander = '', witness = ''] = path;
-  if (state === undefined || state.decision !== undefined) return undefined;
-  if (state.orders.length > 1 && !state.checksSignatures)
-    return `${state.id} checks no signatures, and now holds two different orders in the name of ${commander}.`;
-  if (state.signed)
-    return state.orders.length > 1
-      ? `${state.id} holds two orders signed by ${commander}: ${commander} is a traitor.`
-      : undefined;
-  const said = own(state.heard, commander);
-  if (path.length > 2 || said === undefined || said === value) return undefined;
-  const reports = reportsOf(past, past.length);
-  if (own(state.heard, keyOf(path)) !== value) return undefined;
-  const hasLie = [reportKey([commander], witness), reportKey([commander], state.id), reportKey(path, state.id)].some(
-    (key) => reports.get(key)?.isLie && reports.get(key)?.outcome === 'heard',
-  );
-  const reason = hasLie ? 'One of them lies, but which?' : `${witness} got no order in time.`;
-  return `${commander} told ${state.id}: ${said}. ${witness} says ${commander} said ${value}. ${reason}`;
-}
-
-/** Told by the lieutenant that it speaks of. What a traitor decides means nothing, so only loyal generals are named. */
-function ofDecisions(who: ProcessId, world: World, run: RunSoFar): Telling | undefined {
-  const { trace, scenario } = run;
-  const steps = stepsIn('decide', trace);
-  const decided = generalsIn(world).filter(
-    ({ id, decision }) => decision !== undefined && !traitorsIn(scenario, world.at).has(id),
-  );
-  const timeOf = ({ id }: General) => steps.find(({ process }) => process === id)?.at ?? world.at;
-  const [first] = decided;
-  if (first?.decision === undefined || !decided.some(({ id }) => id === who)) return undefined;
-  const order = first.decision;
-  // The world already has the later decisions of this instant, which the trace lacks.
-  const decisionOf = (id: ProcessId) => decided.find((one) => one.id === id)?.decision;
-  const earlier = loyalWith(order, world, run);
-  const agreeing = scenario.processes.filter((id) => earlier.includes(id) || decisionOf(id) === order);
-  const silent = loyalWith(undefined, world, run).filter((id) => decisionOf(id) === undefined);
-  const odd = decided.find(({ decision }) => decision !== order);
-  const lieutenant = odd ?? decided.find((one) => !commands(one) && timeOf(one) === world.at);
-  if (lieutenant && lieutenant.id !== who && timeOf(lieutenant) === world.at) return undefined;
-  const reason = lieutenant && reasonOf(lieutenant, timeOf(lieutenant) === world.at);
-  const focus = { ...heardBy(lieutenant?.id ?? who, trace), notes: countNotes(lieutenant, trace) };
-  if (odd !== undefined) {
-    const lie = [...reportsOf(trace, trace.length).values()].find(
-      ({ to, isLie, outcome, value }) => to === odd.id && isLie && outcome === 'heard' && value === odd.decision,
-    );
-    const fault = lie && hasOnlyLies(trace) ? `${lie.from} lied.` : undefined;
-    const text = joined([
-      fault,
-      reason,
-      `${tellDeed(agreeing, order)}${agreeing.length === 1 && silent.length === 0 ? ' alone' : ''}.`,
-    ]);
-    return { text, title: 'No agreement', weight: 'harm', phrases: fault ? { fault } : {}, focus };
-  }
-  if (agreeing.length < scenario.processes.length - traitorsIn(scenario, world.at).size) {
-    const isSaid = agreeing.length === 1 && reason !== undefined;
-    return {
-      text: joined([reason, !isSaid && `${tellDeed(agreeing, order)}.`, silent.length > 0 && tellUndecided(silent)]),
-      title: 'Some decide',
-    };
-  }
-  const settled = `All loyal generals ${order}`;
-  const fault = tellLiars(trace);
-  const rounds = first.depth + 1;
-  const cost =
-    rounds > 2 &&
-    !first.signed &&
-    `That took ${rounds} rounds and ${count(eventsOfKind(trace, 'send').length, 'message')}.`;
+function ofLate({ who, detail: { from, path }, past }: AtStep<{ from: string; path: Path }>): Telling | undefined {
+  if (reportsOf(past, past.length).get(reportKey(path, who))?.outcome !== 'late') return undefined;
   return {
-    text: joined([fault, !cost && reason, `${settled}${cost && fault ? ' all the same' : ''}.`, cost]),
-    title: 'They agree',
+    text: `${from}’s ${path.length === 1 ? 'order' : 'report'} reaches ${who} after the round. It counts as not sent: a slow general looks like a silent traitor.`,
+    title: 'A late report',
     weight: 'key',
-    phrases: { settled, ...(fault && { fault }) },
-    focus: cost ? { chain: 0 } : focus,
+    phrases: { fault: 'after the round' },
+    rule: isInTime,
+    focus: { chain: 1, fault: { type: ['Order', 'Relay'], to: who } },
   };
 }
 
-function tellLiars(trace: Trace): string | undefined {
-  const lies = [...reportsOf(trace, trace.length).values()].filter(({ isLie, value }) => isLie && value !== undefined);
-  if (lies.length === 0 || !hasOnlyLies(trace)) return undefined;
+/** Worth a word only where it contradicts what the general was told itself. */
+function ofReport(at: AtArrival<Report>): Telling | undefined {
+  const { who, from, event, payload, scenario, past, world, departed } = at;
+  const [commander = ''] = payload.path;
+  const state = stateIn(general, world(), who);
+  if (state === undefined || state.decision !== undefined || traitorsIn(scenario, event.at).has(who)) return undefined;
+  const differing = (text: string) => ({ text, title: 'The reports differ', focus: heardBy(at) });
+  if (state.orders.length > 1)
+    return departed(isGenuine, who)
+      ? differing(`${who} checks no signatures, and now holds two different orders in the name of ${commander}.`)
+      : differing(`${who} holds two orders signed by ${commander}: ${commander} is a traitor.`);
+  const said = own(state.heard, commander);
+  const reported = own(state.heard, keyOf(payload.path));
+  if (payload.path.length > 2 || !said || !reported || said === reported) return undefined;
+  const wasOrdered = reportsOf(past, past.length).get(reportKey([commander], from))?.outcome === 'heard';
+  const reason = wasOrdered ? 'One of them lies, but which?' : `${from} got no order in time.`;
+  return differing(`${commander} told ${who}: ${said}. ${from} says ${commander} said ${reported}. ${reason}`);
+}
+
+/** Told in full by one lieutenant. What a traitor decides means nothing, so only loyal generals are named. */
+function ofDecision(at: AtStep<{ value: Value }>): Telling | undefined {
+  const { who, event, detail, scenario, past, world } = at;
+  const loyal = statesIn(general, world()).filter(({ id }) => !traitorsIn(scenario, event.at).has(id));
+  const state = loyal.find(({ id }) => id === who);
+  const done = loyal.filter(({ decision }) => decision !== undefined);
+  const order = done[0]?.decision;
+  if (state === undefined || order === undefined) return undefined;
+  const agreeing = done.flatMap(({ id, decision }) => (decision === order ? id : []));
+  const odd = done.find(({ decision }) => decision !== order);
+  const deed = `${tellDeed(agreeing, order)}${agreeing.length === 1 && done.length === loyal.length ? ' alone' : ''}.`;
+  if (state !== (odd ?? done.find((one) => !commands(one)))) return odd && { text: deed, title: 'No agreement' };
+  const reason = reasonOf(at, state, detail.value);
+  const fault = tellLiars(past);
+  const telling = {
+    rule: state.signed ? obeysOrder : attackWins,
+    phrases: { ...(fault && { fault }) },
+    focus: heardBy(at),
+  };
+  if (odd) return { ...telling, text: joined([fault, reason, deed]), title: 'No agreement', weight: 'harm' };
+  if (done.length < loyal.length) return { ...telling, text: reason, title: 'Some decide' };
+  const settled = `All loyal generals ${order}`;
+  const agreed = { ...telling, title: 'They agree', weight: 'key', phrases: { ...telling.phrases, settled } } as const;
+  if (state.round <= 2 || state.signed) return { ...agreed, text: joined([fault, reason, `${settled}.`]) };
+  const cost = `That took ${state.round} rounds and ${count(eventsOfKind(past, 'send').length, 'message')}.`;
+  return { ...agreed, text: joined([fault, `${settled}${fault ? ' all the same' : ''}.`, cost]), focus: { chain: 0 } };
+}
+
+function tellLiars(past: Trace): string | undefined {
+  const lies = [...reportsOf(past, past.length).values()].filter(({ isLie, value }) => isLie && value !== undefined);
+  if (lies.length === 0 || !hasOnlyLies(past)) return undefined;
   const liars = listOf([...new Set(lies.map(({ from }) => from))]);
-  return lies.every(({ outcome }) => outcome === 'rejected')
-    ? `${liars} lied, but could not forge a signature.`
-    : `${liars} lied.`;
+  const isInVain = lies.every(({ outcome }) => outcome === 'rejected');
+  return `${liars} lied${isInVain ? ', but could not forge a signature' : ''}.`;
 }
 
-/** The count that a lieutenant decides on, at its decision. */
-function countNotes(state: General | undefined, trace: Trace): FocusSpec['notes'] {
-  if (state === undefined || state.signed || commands(state)) return [];
-  const { votes } = treeOf(state, state.processes.slice(0, 1));
-  return stepsIn('decide', trace, { process: state.id }).map(({ id }) => ({
-    event: id,
-    words: countText(votes),
-    tone: 'now',
-  }));
-}
-
-function countText(votes: readonly Value[]): string {
-  const attacks = votes.filter((vote) => vote === 'attack').length;
-  return `${attacks} attack, ${votes.length - attacks} retreat`;
-}
-
-function lacksOrder(state: General | undefined): boolean {
-  return state?.signed === false && own(state.heard, keyOf(state.processes.slice(0, 1))) === undefined;
-}
-
-function reasonOf(state: General, isNow: boolean): string {
-  const { id, decision, signed, orders, processes, heard } = state;
-  const deed = isNow ? `${decision}s` : `decided to ${decision}`;
-  if (signed)
-    return `${id} holds ${count(orders.length, 'order')} ${state.checksSignatures ? 'signed by' : 'in the name of'} ${processes[0]}, so it ${deed}.`;
-  const { votes } = treeOf(state, processes.slice(0, 1));
-  const attacks = votes.filter((vote) => vote === 'attack').length;
-  if (votes.length === 1)
-    return `${id} ${lacksOrder(state) ? 'got no order in time' : `obeys ${processes[0]} without asking the others`}, so it ${deed}.`;
-  const isShort = pathsTo(state, 2).some((path) => own(heard, keyOf(path)) === undefined);
-  const gap = lacksOrder(state)
-    ? `No order reached ${id} in time, which counts as retreat.`
-    : isShort && 'A missing report counts as retreat.';
-  const tie = 2 * attacks === votes.length ? ': no majority' : '';
-  return joined([gap, `${id} ${isNow ? 'counts' : 'counted'} ${countText(votes)}${tie}. So it ${deed}.`]);
+function reasonOf({ who, decided, departed }: Occasion, { heard, orders, processes }: General, value: Value): string {
+  const [commander = ''] = processes;
+  const votes = decided(attackWins)?.facts;
+  if (votes === undefined)
+    return `${who} holds ${count(orders.length, 'order')} ${departed(isGenuine, who) ? 'in the name of' : 'signed by'} ${commander}, so it ${value}s.`;
+  const { attack, retreat } = votes;
+  const gap = own(heard, commander) === undefined && `No order reached ${who} in time, which counts as retreat.`;
+  if (attack + retreat === 1) return gap || `${who} obeys ${commander} without asking the others, so it ${value}s.`;
+  const tie = attack === retreat ? ': no majority' : '';
+  return joined([gap, `${who} counts ${attack} attack, ${retreat} retreat${tie}. So it ${value}s.`]);
 }

@@ -8,8 +8,8 @@ import {
   type Scenario,
   type TrueTime,
 } from '../../../core/sim/define.ts';
-import { messageOf, type Report } from '../algorithm/messages.ts';
-import { sign } from '../algorithm/signatures.ts';
+import { messageOf, type Report } from './messages.ts';
+import { sign } from './signatures.ts';
 
 export const behaviours = ['silent', 'lie-to-some', 'lie-to-all', 'random'];
 
