@@ -1,15 +1,17 @@
 /** Nakamoto consensus: proof of work picks who adds a block, and the longest chain wins. */
 import { defineProtocol, type Fact, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
 import { cast, isMiner, names, SHOP } from './algorithm/cast.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { type Mined, messages, steps } from './algorithm/messages.ts';
 import { miner } from './algorithm/miner.ts';
 import { type Node, pendingPayments } from './algorithm/node.ts';
-import { flaws, options } from './algorithm/options.ts';
+import { options } from './algorithm/options.ts';
 import { shop } from './algorithm/shop.ts';
 import { catchesUp, longestKnown, situations, validChain } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { measures, outcome, waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 const PROMPTS: readonly Prompt[] = [
   { name: 'mine', title: 'Find a block', event: { type: 'mine' } },
@@ -75,6 +77,7 @@ export const nakamoto = defineProtocol({
   always: [validChain, longestKnown],
   atEnd: [catchesUp],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

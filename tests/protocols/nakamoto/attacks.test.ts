@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { passingWorld } from '../../../src/core/sim/engine/simulation.ts';
-import { measures, outcome } from '../../../src/protocols/nakamoto/story/work.ts';
+import { outcome } from '../../../src/protocols/nakamoto/story/outcome.ts';
+import { measures } from '../../../src/protocols/nakamoto/story/work.ts';
 import { topicFiles } from '../../../src/protocols/topics.ts';
 import { runText } from '../../support/gallery-run.ts';
 import { events, steps } from '../../support/run-queries.ts';

@@ -7,9 +7,11 @@ import { type BlocksEvent, type NodeEvent, type Of, send, step } from './message
 import {
   createNode,
   follow,
+  maySpend,
   type Node,
   pendingPayments,
   receiveBlocks,
+  rule,
   sendChain,
   withBlock,
   withPayment,
@@ -59,10 +61,12 @@ function search(state: Miner): Reaction<Miner> {
   return [{ ...state, draws }, [startTimer('proofOfWork', wait)]];
 }
 
-/** `B3` is Bob's block at height 3. On one disk, a miner's valid blocks have ever greater heights. */
-function blockOn({ tip }: Chain, { id, disk }: Miner, payments: readonly Payment[], suffix = ''): Block {
+/** `B3` is Bob's block at height 3. Only a changed rule lets a miner find a second one there, `B3'`. */
+function blockOn({ tip }: Chain, { id: miner, disk, chains }: Miner, payments: readonly Payment[], suffix = ''): Block {
   const height = tip.height + 1;
-  return { id: `${initialOf(id)}${height}${suffix}${disk === 0 ? '' : `.${disk}`}`, parent: tip.id, height, payments };
+  let id = `${initialOf(miner)}${height}${suffix}${disk === 0 ? '' : `.${disk}`}`;
+  while (chains.get(id) !== undefined) id += "'";
+  return { id, parent: tip.id, height, payments };
 }
 
 function publish({ peers }: Miner, blocks: readonly Block[]): readonly Effect[] {
@@ -103,12 +107,19 @@ export function leadOf({ secret, best }: Miner): number {
   return (secret ?? best).tip.height - best.tip.height;
 }
 
-/** Publishing earlier would undo the payment before the shop delivers. */
-function canWin(state: Miner): boolean {
-  return (
-    leadOf(state) > 0 && confirmationsOf(state.best, { payer: state.id, payee: SHOP }) >= state.options.confirmations
-  );
-}
+export const publishes = rule('publishes', {
+  says: 'It publishes its secret chain once that is longer and the shop can deliver.',
+  source: 'Nakamoto 2008, §11',
+  facts: ['secret', 'myHeight', 'confirmations', 'wanted'],
+  is: 'secret > myHeight and confirmations >= wanted',
+});
+
+export const givesUp = rule('gives-up', {
+  says: 'It gives up when it is too far behind.',
+  source: 'Lightcone',
+  facts: ['secret', 'myHeight', 'limit'],
+  is: 'myHeight - secret >= limit',
+});
 
 function reveal(state: Miner): Reaction<Miner> {
   const chain = state.secret ?? state.best;
@@ -121,10 +132,10 @@ function reveal(state: Miner): Reaction<Miner> {
 
 /** A cruder fraud: a block that spends the coin a second time in the same chain. */
 function spendAgain(state: Miner): Reaction<Miner> {
-  const { id, best, flaws } = state;
+  const { id, best } = state;
   if (spendOf(best, id) === undefined) return decline(state, 'has no payment in the chain yet, and so none to repeat');
   const payments = [{ payer: id, payee: state.peers.find(isMiner) ?? id }];
-  if (flaws.includes('no-validation')) return extendAndPublish(state, blockOn(best, state, payments), 'invalid');
+  if (maySpend(state, best, id)) return extendAndPublish(state, blockOn(best, state, payments), 'invalid');
   // The miner does not build on a block that all will reject, so it may reach this height again.
   const invalidBlocks = state.invalidBlocks + 1;
   const block = blockOn(best, state, payments, invalidBlocks === 1 ? 'x' : `x${invalidBlocks}`);
@@ -138,10 +149,11 @@ function decline(state: Miner, reason: string): Reaction<Miner> {
 export const miner = chart<Miner, NodeEvent>(create)({
   id: 'miner',
   guards: {
-    canWin,
+    canWin: (state) =>
+      publishes(state, { confirmations: confirmationsOf(state.best, { payer: state.id, payee: SHOP }) }),
     hasCoin: (state) => !state.payments.some(({ payer }) => payer === state.id),
     hasSecret: (state) => state.secret !== null,
-    isFarBehind: (state) => -leadOf(state) >= state.options.giveUpBehind,
+    isFarBehind: (state) => givesUp(state),
   },
   actions: {
     search,

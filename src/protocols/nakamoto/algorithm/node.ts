@@ -1,6 +1,6 @@
 /** The rules of every node, miner or shop: check blocks, keep all branches, follow the longest (Nakamoto 2008, §5). */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type Effect, type ProcessId, type Reaction, weigh } from '../../../core/sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, rulesOver, weigh } from '../../../core/sim/define.ts';
 import {
   type Block,
   blocksAfter,
@@ -15,7 +15,7 @@ import {
 import { type BlocksEvent, type Of, send, step } from './messages.ts';
 import type { NodeInput } from './options.ts';
 
-export interface Node extends Pick<NodeInput, 'id' | 'options' | 'flaws'> {
+export interface Node extends Pick<NodeInput, 'id' | 'options' | 'rules'> {
   readonly peers: readonly ProcessId[];
   readonly chains: Chains;
   /** The chain that it follows. */
@@ -26,10 +26,20 @@ export interface Node extends Pick<NodeInput, 'id' | 'options' | 'flaws'> {
   readonly payments: readonly Payment[];
 }
 
-export function createNode({ id, processes, options, flaws }: NodeInput): Node {
+export const rule = rulesOver(({ rules }: Node) => rules, {
+  spends: ['number', 'the earlier payments with this coin in the block’s chain'],
+  height: ['number', 'the height of the new block'],
+  myHeight: ['number', 'the height of the public chain that this node follows', ({ best }) => best.tip.height],
+  secret: ['number', 'the height of the secret chain', ({ secret, best }) => (secret ?? best).tip.height],
+  confirmations: ['number', 'the blocks from the one with the payment to the tip'],
+  wanted: ['number', 'the confirmations that the shop asks for', ({ options }) => options.confirmations],
+  limit: ['number', 'the lag at which the attacker gives up', ({ options }) => options.giveUpBehind],
+});
+
+export function createNode({ id, processes, options, rules }: NodeInput): Node {
   const chains = PersistentMap.empty<Chain>().set(GENESIS.tip.id, GENESIS);
   const peers = processes.filter((other) => other !== id);
-  return { id, options, flaws, peers, chains, best: GENESIS, secret: null, payments: [] };
+  return { id, options, rules, peers, chains, best: GENESIS, secret: null, payments: [] };
 }
 
 export function withPayment<State extends Node>(state: State, payment: Payment): State {
@@ -49,6 +59,17 @@ export function withBlock<State extends Node>(state: State, chain: Chain): State
   return chain.tip.payments.reduce<State>(withPayment, { ...state, chains: state.chains.set(chain.tip.id, chain) });
 }
 
+export const isUnspent = rule('unspent', {
+  says: 'It accepts the block only if none of its coins is spent already.',
+  source: 'Nakamoto 2008, §5, step 5',
+  facts: ['spends'],
+  is: 'spends = 0',
+});
+
+export function maySpend(state: Node, { ledger }: Chain, payer: ProcessId): boolean {
+  return isUnspent(state, { spends: ledger.filter((entry) => entry.payer === payer).length });
+}
+
 export function receiveBlocks<State extends Node>(state: State, { from, payload }: BlocksEvent): Reaction<State> {
   let next = state;
   let received: Chain | undefined;
@@ -56,23 +77,27 @@ export function receiveBlocks<State extends Node>(state: State, { from, payload 
     if (next.chains.get(block.id) !== undefined) continue;
     const parent = next.chains.get(block.parent);
     if (parent === undefined) return [state, askForChain(state, from, block, payload.blocks.at(-1) ?? block)];
-    // Step 5: no coin may be spent already.
-    const [spent] = block.payments.flatMap(({ payer }) => spendOf(parent, payer) ?? []);
-    if (spent !== undefined && !state.flaws.includes('no-validation'))
-      return [state, [step('reject', { block: block.id, payer: spent.payer, spentIn: spent.block })]];
+    const payer = block.payments.find((payment) => !maySpend(state, parent, payment.payer))?.payer;
+    if (payer !== undefined)
+      return [state, [step('reject', { block: block.id, payer, spentIn: spendOf(parent, payer)?.block ?? '' })]];
     received = extended(parent, block);
     next = withBlock(next, received);
   }
   return received === undefined ? [state, []] : choose(next, received, from);
 }
 
-/** Only a longer chain wins, so of two equally long ones the first stays. */
+export const switches = rule('switches', {
+  says: 'It switches to another branch only if that is longer.',
+  source: 'Nakamoto 2008, §5',
+  facts: ['height', 'myHeight'],
+  is: 'height > myHeight',
+});
+
 function choose<State extends Node>(state: State, chain: Chain, from: ProcessId): Reaction<State> {
   const { tip } = chain;
   const old = state.best.tip;
   const isExtension = blocksAfter(state.chains, tip.id, ({ height }) => height <= old.height)[0]?.parent === old.id;
-  const switches = tip.height > old.height && !state.flaws.includes('never-switch');
-  const choice = isExtension ? 'extend' : switches ? 'switch' : 'stay';
+  const choice = isExtension ? 'extend' : switches(state, { height: tip.height }) ? 'switch' : 'stay';
   const stored = step('store', {
     block: tip.id,
     height: tip.height,

@@ -1,14 +1,7 @@
-/** What a scenario can choose: mining power, the patience of shop and attacker, and rules to leave out. */
+/** What a scenario can choose: mining power, and the patience of shop and attacker. */
 import { fail, ok, type Result } from '../../../core/base/result.ts';
 import { abridged, count } from '../../../core/base/words.ts';
-import {
-  defineFlaws,
-  defineOptions,
-  MS,
-  type OptionsOf,
-  type ProcessId,
-  type ProcessInput,
-} from '../../../core/sim/define.ts';
+import { defineOptions, MS, type OptionsOf, type ProcessId, type ProcessInput } from '../../../core/sim/define.ts';
 import { isMiner } from './cast.ts';
 
 export const options = defineOptions({
@@ -49,23 +42,6 @@ export const options = defineOptions({
     max: 100,
   },
 });
-
-export const flaws = defineFlaws([
-  {
-    id: 'no-validation',
-    title: 'Payments are not checked',
-    rule: 'A node accepts a block only if its coins are not already spent in that chain.',
-    source: 'Nakamoto 2008, §5, step 5',
-    breaks: ['valid-chain'],
-  },
-  {
-    id: 'never-switch',
-    title: 'Never switch branches',
-    rule: 'A node switches to another branch when that becomes longer.',
-    source: 'Nakamoto 2008, §5',
-    breaks: ['longest-known', 'catches-up'],
-  },
-]);
 
 export type NodeInput = ProcessInput<OptionsOf<typeof options>>;
 

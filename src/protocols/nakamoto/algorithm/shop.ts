@@ -4,7 +4,7 @@ import { SHOP } from './cast.ts';
 import { type Chain, confirmationsOf, spendOf } from './chain.ts';
 import { type BlocksEvent, type NodeEvent, step } from './messages.ts';
 import { miner } from './miner.ts';
-import { createNode, follow, type Node, pendingPayments, receiveBlocks, sendChain, withPayment } from './node.ts';
+import { createNode, follow, type Node, pendingPayments, receiveBlocks, rule, sendChain, withPayment } from './node.ts';
 import type { NodeInput } from './options.ts';
 
 export interface Shop extends Node {
@@ -36,12 +36,19 @@ function checkPayments(before: Shop, event: BlocksEvent): Reaction<Shop> {
   return andThen<Shop>([next, [...effects, ...changes]], deliver);
 }
 
+export const delivers = rule('delivers', {
+  says: 'It hands over the bike once the payment has enough confirmations.',
+  source: 'Nakamoto 2008, §11',
+  facts: ['confirmations', 'wanted'],
+  is: 'confirmations >= wanted',
+});
+
 function deliver(state: Shop): Reaction<Shop> {
-  const { best, served, trusted, options } = state;
+  const { best, served, trusted } = state;
   const due = [...best.ledger, ...pendingPayments(state).map((payment) => ({ ...payment, block: null }))]
     .filter(({ payer, payee }) => payee === SHOP && !served.includes(payer))
     .map((entry) => ({ payer: entry.payer, block: entry.block, confirmations: confirmationsOf(best, entry) }))
-    .filter(({ confirmations }) => confirmations >= options.confirmations);
+    .filter(({ confirmations }) => delivers(state, { confirmations }));
   const payers = due.map(({ payer }) => payer);
   return [
     { ...state, served: [...served, ...payers], trusted: [...trusted, ...payers.filter((one) => !hasPaid(best, one))] },

@@ -1,88 +1,88 @@
 /** The sentences above the figure. */
-import { unreachable } from '../../../core/base/assert.ts';
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  type Fault,
-  type ProcessId,
-  type Scenario,
-  type StepsOf,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type TrueTime,
-  type World,
+import type {
+  AtEvent,
+  AtStep,
+  Occasion,
+  ProcessId,
+  Scenario,
+  StepsOf,
+  Telling,
+  Trace,
+  TrueTime,
 } from '../../../core/sim/define.ts';
-import { triggerOf } from '../../common/past-events.ts';
+import { narration, stateIn } from '../../../core/sim/define.ts';
+import { isInForce } from '../../../draw/scene/partitions.ts';
 import { isMiner, SHOP } from '../algorithm/cast.ts';
-import {
-  type Blocks,
-  type Mined,
-  type Stored,
-  stepOf,
-  type steps,
-  stepsIn,
-  type Undone,
-} from '../algorithm/messages.ts';
-import { miner } from '../algorithm/miner.ts';
+import type { Blocks, Mined, messages, Stored, steps, Undone } from '../algorithm/messages.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { givesUp, miner, publishes } from '../algorithm/miner.ts';
+import { isUnspent, switches } from '../algorithm/node.ts';
+import { delivers, shop } from '../algorithm/shop.ts';
 
 const ARRIVAL = { chain: 1, effects: false };
-/** How many of the latest blocks are searched for a rival of a new one. */
-const RIVALS = 12;
+const KEY = { weight: 'key', focus: ARRIVAL } as const;
+/** The blocks that are searched for a rival of a new one. */
+const RECENT = { latest: 12 };
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  if (event.kind === 'fault')
-    return event.phase === 'begin' ? ofDrift(scenario.faults[event.fault], scenario) : undefined;
-  const found = stepOf(event);
-  if (found === undefined) return undefined;
-  const { process: who, name, detail } = found;
-  switch (name) {
-    case 'follow':
-      return undefined;
-    case 'mine':
-      return withSimultaneous(
-        detail.how === 'secret' ? ofSecretBlock(who, detail) : ofBlock(who, detail, past),
-        who,
-        event.at,
-        past,
-      );
-    case 'store':
-      return ofStored(who, detail, triggerOf(past, event.id), past);
-    case 'undo':
-      return ofUndone(who, detail, scenario, past);
-    case 'fetch':
-      return {
-        text: `${who} gets block ${detail.block}, but lacks ${detail.parent}, the block before it. ${who} asks for the missing part of that chain.`,
-        title: `${who} lacks a block`,
-        focus: { chain: 1 },
-      };
-    case 'reject':
-      return {
-        text: `${who} rejects block ${detail.block}: ${detail.payer}’s coin is already spent in ${detail.spentIn}.`,
-        title: `${who} rejects ${detail.block}`,
-        weight: 'key',
-        focus: ARRIVAL,
-      };
-    default:
-      return ofPayment(found, world, scenario, past);
-  }
-}
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    mine: (at) => withSimultaneous(at.detail.how === 'secret' ? ofSecretBlock(at) : ofBlock(at), at),
+    store: ofStored,
+    fetch: ({ who, detail }) => ({
+      text: `${who} gets block ${detail.block}, but lacks ${detail.parent}, the block before it. ${who} asks for the missing part of that chain.`,
+      title: `${who} lacks a block`,
+      focus: { chain: 1 },
+    }),
+    reject: ({ who, detail }) => ({
+      ...KEY,
+      text: `${who} rejects block ${detail.block}: ${detail.payer}’s coin is already spent in ${detail.spentIn}.`,
+      title: `${who} rejects ${detail.block}`,
+      rule: isUnspent,
+    }),
+    pay: ({ who, detail }) => ({
+      text: `${who} pays ${SHOP} a coin for a bike${detail.isAttack ? ', and starts to mine a secret chain without that payment' : '. The payment counts only once it is in a block'}.`,
+      title: `${who} pays`,
+      weight: 'key',
+    }),
+    decline: ({ who, detail }) => ({ text: `${who} ${detail.reason}.`, title: `${who} cannot pay` }),
+    reveal: ({ who, detail }) => ({
+      text: `With ${detail.block}, ${who}’s secret chain is ${count(detail.lead, 'block')} ahead, and the payment has the confirmations that ${SHOP} asks for. So ${who} publishes the chain.`,
+      title: `${who} publishes the chain`,
+      weight: 'key',
+      rule: publishes,
+      focus: { chain: 0 },
+    }),
+    abandon: ({ who, detail }) => ({
+      ...KEY,
+      text: `${who} is ${count(detail.behind, 'block')} behind the public chain, and gives up the attack.`,
+      title: `${who} gives up`,
+      rule: givesUp,
+    }),
+    deliver: ofDelivery,
+    undo: ofUndone,
+    regain: ({ who, detail }) => ({
+      ...KEY,
+      text: `${detail.payer}’s payment is in ${who}’s chain again, so the bike is paid for.`,
+      title: 'The payment is back',
+    }),
+  },
+  events: { fault: ofDrift },
+});
 
-function ofDrift(fault: Fault | undefined, { options }: Scenario): Telling | undefined {
-  if (fault?.kind !== 'drift' || fault.ppm === 0 || !isMiner(fault.process) || options.mining === 'manual')
-    return undefined;
+function ofDrift({ event, scenario: { faults, options } }: AtEvent<'fault'>): Telling | undefined {
+  const fault = faults[event.fault];
+  if (event.phase !== 'begin' || options.mining === 'manual') return undefined;
+  if (fault?.kind !== 'drift' || fault.ppm === 0 || !isMiner(fault.process)) return undefined;
   const { process, ppm } = fault;
   const consequence = `In this model, a ${ppm > 0 ? 'fast clock means more' : 'slow clock means less'} mining power.`;
-  return {
-    text: `The clock of ${process} runs ${Math.abs(ppm) / 10_000} % ${ppm > 0 ? 'fast' : 'slow'}. ${consequence}`,
-    title: 'A clock drifts',
-    consequence,
-  };
+  const text = `The clock of ${process} runs ${Math.abs(ppm) / 10_000} % ${ppm > 0 ? 'fast' : 'slow'}. ${consequence}`;
+  return { text, title: 'A clock drifts', consequence };
 }
 
 /** Only one event of an instant is told, so its sentence names the blocks that others have just found. */
-function withSimultaneous(telling: Telling, who: ProcessId, at: TrueTime, past: Trace): Telling {
-  const others = stepsIn('mine', past, { latest: RIVALS }).filter((one) => one.at === at && one.process !== who);
+function withSimultaneous(telling: Telling, { who, event, past }: Occasion): Telling {
+  const others = stepsIn('mine', past, RECENT).filter(({ at, process }) => at === event.at && process !== who);
   if (others.length === 0) return telling;
   return {
     ...telling,
@@ -92,89 +92,43 @@ function withSimultaneous(telling: Telling, who: ProcessId, at: TrueTime, past: 
   };
 }
 
-type PaymentStep = StepsOf<Omit<typeof steps, 'follow' | 'mine' | 'store' | 'undo' | 'fetch' | 'reject'>>;
-
-function ofPayment(
-  { process: who, name, detail }: PaymentStep,
-  world: () => World,
-  { options }: Scenario,
-  past: Trace,
-): Telling {
-  switch (name) {
-    case 'pay':
-      return {
-        text: `${who} pays ${SHOP} a coin for a bike${detail.isAttack ? ', and starts to mine a secret chain without that payment' : '. The payment counts only once it is in a block'}.`,
-        title: `${who} pays`,
-        weight: 'key',
-      };
-    case 'decline':
-      return { text: `${who} ${detail.reason}.`, title: `${who} cannot pay` };
-    case 'reveal':
-      return {
-        text: `With ${detail.block}, ${who}’s secret chain is ${count(detail.lead, 'block')} ahead, and ${options.confirmations === 0 ? `${SHOP} waits for no confirmation` : `the payment has the confirmations that ${SHOP} asks for`}. So ${who} publishes the chain.`,
-        title: `${who} publishes the chain`,
-        weight: 'key',
-        focus: { chain: 0 },
-      };
-    case 'abandon':
-      return {
-        text: `${who} is ${count(detail.behind, 'block')} behind the public chain, and gives up the attack.`,
-        title: `${who} gives up`,
-        weight: 'key',
-        focus: ARRIVAL,
-      };
-    case 'deliver': {
-      const { payer, block, confirmations } = detail;
-      const settled = count(confirmations, 'confirmation');
-      const blocks =
-        confirmations === 1 ? `block ${block}` : `${block} and ${count(confirmations - 1, 'block')} after it`;
-      return {
-        text: joined([
-          block === null
-            ? `${who} sees ${payer}’s payment, and hands over the bike with ${settled}: it waits for no block.`
-            : `${payer}’s payment has ${settled} (${blocks}), so ${who} hands over the bike.`,
-          secretLag(payer, world(), past),
-        ]),
-        title: `${who} delivers to ${payer}`,
-        weight: 'key',
-        phrases: { settled },
-        focus: ARRIVAL,
-      };
-    }
-    case 'regain':
-      return {
-        text: `${detail.payer}’s payment is in ${who}’s chain again, so the bike is paid for.`,
-        title: 'The payment is back',
-        weight: 'key',
-        focus: ARRIVAL,
-      };
-    default:
-      return unreachable(name);
-  }
-}
-
-/** Says how far the payer's secret chain lies behind the shop's chain. */
-function secretLag(payer: ProcessId, world: World, past: Trace): string | undefined {
-  const secret = stateIn(miner, world, payer)?.secret;
-  const [followed] = stepsIn('follow', past, { process: SHOP, latest: 1 });
-  const behind = secret && followed ? followed.detail.height - secret.tip.height : 0;
-  return behind > 0 ? `${payer}’s secret chain is ${count(behind, 'block')} behind.` : undefined;
+function ofDelivery({
+  who,
+  detail,
+  world,
+  decided,
+}: AtStep<StepsOf<Pick<typeof steps, 'deliver'>>['detail']>): Telling {
+  const { payer, block, confirmations } = detail;
+  const settled = count(confirmations, 'confirmation');
+  const blocks = confirmations === 1 ? `block ${block}` : `${block} and ${count(confirmations - 1, 'block')} after it`;
+  const secret = stateIn(miner, world(), payer)?.secret;
+  const behind = secret ? (stateIn(shop, world(), who)?.best.tip.height ?? 0) - secret.tip.height : 0;
+  return {
+    ...KEY,
+    text: joined([
+      block === null
+        ? `${who} sees ${payer}’s payment, and hands over the bike with ${settled}: it waits for no block.`
+        : `${payer}’s payment has ${settled} (${blocks}), so ${who} hands over the bike.`,
+      behind > 0 && `${payer}’s secret chain is ${count(behind, 'block')} behind.`,
+    ]),
+    title: `${who} delivers to ${payer}`,
+    phrases: { settled },
+    // The shop's last decision may be about another payment.
+    rule: decided(delivers)?.facts.confirmations === confirmations ? delivers : undefined,
+  };
 }
 
 function isCutOffFromShop(process: ProcessId, at: TrueTime, { faults }: Scenario): boolean {
-  return faults.some(
-    (fault) =>
-      fault.kind === 'partition' &&
-      fault.at <= at &&
-      at < (fault.until ?? Infinity) &&
-      fault.groups.filter((group) => group.includes(SHOP) || group.includes(process)).length === 2,
+  const partitions = faults.filter((fault) => fault.kind === 'partition').filter((fault) => isInForce(fault, at));
+  return partitions.some(
+    ({ groups }) => groups.filter((ids) => ids.includes(SHOP) || ids.includes(process)).length === 2,
   );
 }
 
-function ofUndone(who: ProcessId, { payer, isSpent }: Undone, scenario: Scenario, past: Trace): Telling {
-  const tip = stepsIn('follow', past, { process: who, latest: 1 })[0]?.detail.block;
-  const found = stepsIn('mine', past).findLast(({ detail }) => detail.block.id === tip);
-  const sale = stepsIn('deliver', past).findLast(({ detail }) => detail.payer === payer);
+function ofUndone({ who, detail: { payer, isSpent }, scenario, past }: AtStep<Undone>): Telling {
+  const tip = lastStep('follow', past, ({ process }) => process === who)?.detail.block;
+  const found = lastStep('mine', past, ({ detail }) => detail.block.id === tip);
+  const sale = lastStep('deliver', past, ({ detail }) => detail.payer === payer);
   const wasSecret = found?.detail.how === 'secret';
   const wasCutOff = !wasSecret && found && sale && isCutOffFromShop(found.process, sale.at, scenario);
   const fault = 'The payment is undone';
@@ -184,16 +138,16 @@ function ofUndone(who: ProcessId, { payer, isSpent }: Undone, scenario: Scenario
       `Now it switches to a longer chain${wasSecret ? ` that ${found.process} mined in secret` : ''}.`,
       isSpent ? `${fault}: ${payer} has both the bike and the coin.` : `${fault}, and must be mined again.`,
     ]),
-    title: 'The payment is undone',
+    title: fault,
     weight: 'harm',
     phrases: { fault, settled: 'longer chain' },
+    rule: switches,
     focus: ARRIVAL,
   };
 }
 
-function ofBlock(who: ProcessId, { block, how }: Mined, past: Trace): Telling {
+function ofBlock({ who, detail: { block, how }, past }: AtStep<Mined>): Telling {
   const finds = `${who} finds block ${block.id}`;
-  const title = `${who} finds ${block.id}`;
   if (how === 'invalid')
     return {
       text: `${finds} and cheats: it spends ${who}’s coin a second time.`,
@@ -201,21 +155,17 @@ function ofBlock(who: ProcessId, { block, how }: Mined, past: Trace): Telling {
       weight: 'key',
     };
   const payers = block.payments.filter(({ payee }) => payee === SHOP).map(({ payer }) => payer);
-  const holds =
-    payers.length > 0 &&
-    `It holds ${payers.length > 1 ? `the payments of ${listOf(payers)}` : `${payers[0]}’s payment`}.`;
-  const rival = stepsIn('mine', past, { latest: RIVALS }).find(
+  const holds = payers.length > 0 && `It holds the payment${payers.length > 1 ? 's' : ''} of ${listOf(payers)}.`;
+  const rival = stepsIn('mine', past, RECENT).find(
     ({ detail }) => detail.how === 'honest' && detail.block.parent === block.parent && detail.block.id !== block.id,
   )?.detail.block;
-  const suffix = block.id.includes('.') && 'The suffix marks a block found after a disk wipe.';
-  if (rival === undefined)
-    return {
-      text: joined([
-        `${finds}, adds it after ${block.parent} and broadcasts it.`,
-        holds || suffix || givenUp(who, past),
-      ]),
-      title,
-    };
+  if (rival === undefined) {
+    const suffix = block.id.includes('.') && 'The suffix marks a block found after a disk wipe.';
+    const givenUp = lastStep('abandon', past, ({ process }) => process === who) && `${who} has given up the attack.`;
+    const text = joined([`${finds}, adds it after ${block.parent} and broadcasts it.`, holds || suffix || givenUp]);
+    return { text, title: `${who} finds ${block.id}` };
+  }
+  const where = ({ blocks }: Blocks) => blocks[0]?.id === rival.id;
   return {
     text: joined([
       `${finds} without knowing of ${rival.id}.`,
@@ -223,33 +173,23 @@ function ofBlock(who: ProcessId, { block, how }: Mined, past: Trace): Telling {
       `Both follow ${block.parent}, so the chain forks.`,
     ]),
     title: `Fork at height ${block.height}`,
-    focus: {
-      effects: false,
-      also: [{ type: 'Publish', to: who, where: ({ blocks }: Blocks) => blocks[0]?.id === rival.id }],
-    },
     weight: 'key',
+    focus: { effects: false, also: [{ type: 'Publish', to: who, where }] },
   };
 }
 
-function givenUp(who: ProcessId, past: Trace): string | undefined {
-  const latest = (name: 'abandon' | 'pay') => stepsIn(name, past, { process: who, latest: 1 })[0]?.id ?? -1;
-  return latest('abandon') > latest('pay') ? `${who} has given up the attack.` : undefined;
+function tellRace(who: ProcessId, lead: number): string {
+  const place = lead === 0 ? 'level with' : `${count(Math.abs(lead), 'block')} ${lead > 0 ? 'ahead of' : 'behind'}`;
+  return `${who}’s secret chain is ${place} the public chain that ${who} knows.`;
 }
 
-function leadText(lead: number): string {
-  return lead === 0 ? 'level with' : `${count(Math.abs(lead), 'block')} ${lead > 0 ? 'ahead of' : 'behind'}`;
-}
-
-function ofSecretBlock(who: ProcessId, { block, lead }: Mined): Telling {
-  const race =
-    lead > 0
-      ? `${who} is ahead, but publishes only after seeing the payment confirmed, to get the bike.`
-      : `It is ${leadText(lead)} the public chain that ${who} knows.`;
-  const more = block.payments.length > 0 ? `It pays the same coin back to ${who}.` : race;
-  const text = `${who} finds block ${block.id} in secret. ${more}`;
-  return lead > 0 && block.payments.length === 0
-    ? { text, title: `${who} is ahead`, weight: 'key' }
-    : { text, title: `${who} hides ${block.id}` };
+function ofSecretBlock({ who, detail: { block, lead } }: AtStep<Mined>): Telling {
+  const finds = `${who} finds block ${block.id} in secret.`;
+  const title = `${who} hides ${block.id}`;
+  if (block.payments.length > 0) return { text: `${finds} It pays the same coin back to ${who}.`, title };
+  if (lead <= 0) return { text: `${finds} ${tellRace(who, lead)}`, title };
+  const text = `${finds} ${who} is ahead, but publishes only after seeing the payment confirmed, to get the bike.`;
+  return { text, title: `${who} is ahead`, weight: 'key', rule: publishes };
 }
 
 /** A payment to the shop on the branch that it leaves. */
@@ -267,48 +207,38 @@ function tellLeftPayment(old: string, tip: string, past: Trace): string | undefi
   return `${payer}’s payment in ${left} no longer counts${now.has(payer) ? `, but counts again from ${now.get(payer)}` : ''}.`;
 }
 
-function ofStored(
-  who: ProcessId,
-  { block, old, lead, choice, secretLead }: Stored,
-  cause: TraceEvent | undefined,
-  past: Trace,
-): Telling {
-  const arrival = cause?.kind === 'receive' ? cause : undefined;
+function ofStored({ who, detail: { block, old, lead, choice, secretLead }, past }: AtStep<Stored>): Telling {
   const gets = `${who} gets block ${block}`;
   const focus = ARRIVAL;
   if (secretLead !== undefined)
     return {
-      text: `${gets}. ${who}’s secret chain is ${leadText(secretLead)} the public chain that ${who} knows.`,
+      text: `${gets}. ${tellRace(who, secretLead)}`,
       title: `${who} is ${secretLead === 0 ? 'level' : secretLead > 0 ? 'ahead' : `${count(-secretLead, 'block')} behind`}`,
       weight: secretLead === -1 ? 'detail' : 'turn',
       focus,
     };
-  const payment = choice === 'switch' && who === SHOP ? tellLeftPayment(old, block, past) : undefined;
-  if (choice === 'switch')
+  if (choice === 'switch') {
+    const payment = who === SHOP ? tellLeftPayment(old, block, past) : undefined;
     return {
+      ...KEY,
       text: `Block ${block} is on a longer branch, so ${who} leaves ${old} and switches to ${block}. ${payment ?? 'The longest chain wins.'}`,
       title: `${who} switches to ${block}`,
-      weight: 'key',
       phrases: { now: `Block ${block}`, ...(payment ? {} : { settled: 'The longest chain wins' }) },
-      focus,
+      rule: switches,
     };
+  }
   if (choice === 'stay') {
     const why =
       lead === 0
         ? `Both branches are equally long, so ${who} stays on ${old}, which came first.`
         : `Its branch is ${lead < 0 ? 'shorter, so' : 'longer, but'} ${who} stays on ${old}.`;
-    return { text: `${gets}. ${why}`, title: lead === 0 ? 'Two equal branches' : `${who} stays on ${old}`, focus };
+    const title = lead === 0 ? 'Two equal branches' : `${who} stays on ${old}`;
+    return { text: `${gets}. ${why}`, title, rule: switches, focus };
   }
   if (lead > 1)
     return {
       text: `${who} gets ${lead} missing blocks, and catches up to ${block}.`,
       title: `${who} catches up`,
-      focus,
-    };
-  if (arrival?.type === 'Relay')
-    return {
-      text: `${gets} from ${arrival.from}, who passes it on, and adds it after ${old}.`,
-      title: `${arrival.from} relays a block`,
       focus,
     };
   return { text: `${gets} and adds it after ${old}.`, title: `${who} accepts ${block}`, weight: 'detail', focus };

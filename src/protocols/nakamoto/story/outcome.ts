@@ -1,0 +1,88 @@
+/** How a run ends: whether the shop is paid, and all follow one chain. */
+import { count, joined, listOf } from '../../../core/base/words.ts';
+import { type OutcomeTelling, type ProcessId, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
+import { SHOP } from '../algorithm/cast.ts';
+import { blocksAfter, spendOf } from '../algorithm/chain.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { leadOf, miner } from '../algorithm/miner.ts';
+import type { Node } from '../algorithm/node.ts';
+import { hasPaid, nodeOf } from '../algorithm/shop.ts';
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const nodes = runningNodes(world);
+  const [first] = nodes;
+  if (first === undefined) return { result: 'open', text: 'No node is running.' };
+  const { best } = first;
+  const sales = stepsIn('deliver', run.trace).map(({ detail }) => detail);
+  const buyers = sales.map(({ payer }) => payer);
+  const pending = sales.filter(({ payer, block }) => block === null && !spendOf(best, payer));
+  const lost = sales.find((sale) => !hasPaid(best, sale.payer) && !pending.includes(sale));
+  if (lost !== undefined) {
+    const unpaid = lost.payer;
+    const lesson =
+      lost.block === null ? `${SHOP} waited for no confirmation.` : 'A confirmed payment is never quite final.';
+    const loss = spendOf(best, unpaid) ? `gives the coin back to ${unpaid}` : 'lacks the payment';
+    return {
+      result: 'harm',
+      text: `${SHOP} gave ${unpaid} a bike, but the chain that ends in ${best.tip.id} ${loss}. ${lesson}`,
+    };
+  }
+  const twice = buyers.find((payer, index) => buyers.indexOf(payer) < index);
+  if (twice !== undefined)
+    return {
+      result: 'harm',
+      text: `${SHOP} lost its record of the sale, and gave ${twice} another bike for the same coin.`,
+    };
+  const attacker = statesIn(miner, world).find(({ secret }) => secret !== null);
+  if (attacker !== undefined)
+    return {
+      result: 'open',
+      text: `The attack is not decided. ${raceText(attacker.id, leadOf(attacker))}`,
+      safe: buyers.includes(attacker.id) ? `${attacker.id} has the bike; the attack is undecided.` : undefined,
+    };
+  if (pending[0])
+    return {
+      result: 'open',
+      text: `${pending[0].payer} has the bike, but the longest chain lacks the payment so far.`,
+    };
+  if (best.tip.height === 0) return { result: 'open', text: 'No running node has a block yet.' };
+  const loser = lastStep('abandon', run.trace, ({ process }) => buyers.includes(process))?.process;
+  const safe = loser && `${loser} got the bike, but paid for it.`;
+  const other = nodes.find((node) => node.best.tip.id !== best.tip.id);
+  if (other !== undefined)
+    return {
+      result: 'open',
+      text: `The nodes do not agree yet: ${first.id} is on ${best.tip.id}, and ${other.id} on ${other.best.tip.id}.`,
+      safe,
+    };
+  const stale = staleBlocks(first, run);
+  const all = nodes.length === run.scenario.processes.length ? 'All nodes' : 'All running nodes';
+  const text = joined([
+    `${all} follow one chain of ${count(best.tip.height, 'block')}.`,
+    buyers.length > 0 &&
+      `${SHOP} is paid${stepsIn('undo', run.trace).length > 0 ? ', after a payment was undone for a while' : ''}.`,
+    stale.length > 0 &&
+      `${stale.length > 3 ? `${stale.length} other blocks` : listOf(stale)} ${stale.length > 1 ? 'are' : 'is'} left behind.`,
+  ]);
+  return { result: 'fine', text };
+}
+
+function staleBlocks({ chains, best }: Node, { trace }: RunSoFar): readonly string[] {
+  const kept = new Set(blocksAfter(chains, best.tip.id, () => false).map(({ id }) => id));
+  return stepsIn('mine', trace)
+    .map(({ detail }) => detail.block.id)
+    .filter((id) => !kept.has(id));
+}
+
+export function raceText(attacker: ProcessId, lead: number): string {
+  return lead > 0
+    ? `${attacker}’s secret chain is ahead, and ${attacker} waits to see the payment confirmed.`
+    : `${attacker}’s secret chain needs ${count(1 - lead, 'more block')} to be longer than the public one that ${attacker} knows.`;
+}
+
+/** The nodes that are up, the one with the longest chain first. */
+export function runningNodes({ processes }: World): readonly Node[] {
+  return processes
+    .flatMap(({ status, snapshot }) => (status === 'up' && nodeOf(snapshot)) || [])
+    .sort((a, b) => b.best.tip.height - a.best.tip.height);
+}
