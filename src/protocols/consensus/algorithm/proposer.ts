@@ -17,7 +17,7 @@ interface Stable {
   readonly decided: Proposal | null;
 }
 
-export interface Proposer extends Stable, Pick<ConsensusInput, 'id' | 'seed' | 'options' | 'flaws' | 'rules'> {
+export interface Proposer extends Stable, Pick<ConsensusInput, 'id' | 'seed' | 'options' | 'rules'> {
   readonly acceptors: readonly ProcessId[];
   /** Proposers and learners: they are told of a decision. */
   readonly others: readonly ProcessId[];
@@ -55,7 +55,7 @@ const rule = rulesOver(({ rules }: Proposer) => rules, {
   ],
 });
 
-function create({ id, processes, seed, options, flaws, rules, delayBound }: ConsensusInput): Proposer {
+function create({ id, processes, seed, options, rules, delayBound }: ConsensusInput): Proposer {
   const acceptors = those('acceptor', processes);
   return {
     id,
@@ -74,7 +74,6 @@ function create({ id, processes, seed, options, flaws, rules, delayBound }: Cons
     proposal: null,
     acceptances: [],
     waiting: [],
-    flaws,
   };
 }
 
@@ -135,11 +134,17 @@ export const adoptsValue = rule('adopts-value', {
   is: 'reportedValue != none',
 });
 
+export const ownIsRequested = rule('own-is-requested', {
+  says: 'Its own value is one that a client has requested.',
+  source: 'Paxos Made Simple §2.1',
+  is: 'true',
+});
+
 /** Phase 2a. */
 function propose(state: Proposer): Next {
   const { ballot, highestAccepted, requested, id } = state;
   if (ballot === null) return [state, []];
-  const own = state.flaws.includes('invent-value') ? `${id}’s guess` : (requested ?? '');
+  const own = ownIsRequested(state) ? (requested ?? '') : `${id}’s guess`;
   const proposal = { ballot, value: adoptsValue(state) ? (highestAccepted?.value ?? own) : own };
   return [
     { ...state, proposal },

@@ -1,9 +1,6 @@
 /** How many acceptors each phase needs. */
 
-import { rulesOver } from '../../../core/rules/rule.ts';
-import { changesIn, fewest, type RuleChanges, type Scenario } from '../../../core/sim/define.ts';
-import { those } from './cast.ts';
-import { consensusFlaws } from './flaws.ts';
+import { fewest, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
 
 const rule = rulesOver(({ rules }: { readonly rules: RuleChanges }) => rules, {
   promises: ['number', 'the acceptors whose promise was counted'],
@@ -26,7 +23,7 @@ export const hasEnoughAccepts = rule('enough-accepts', {
 });
 
 /** The same as numbers, for claims, cards and sentences. */
-interface Quorums {
+export interface Quorums {
   readonly promises: number;
   readonly accepts: number;
 }
@@ -36,8 +33,4 @@ export function quorumsOf(rules: RuleChanges, acceptors: number): Quorums {
     promises: fewest(acceptors, (promises) => hasEnoughPromises({ rules }, { promises, acceptors })),
     accepts: fewest(acceptors, (accepts) => hasEnoughAccepts({ rules }, { accepts, acceptors })),
   };
-}
-
-export function quorumsIn(scenario: Scenario): Quorums {
-  return quorumsOf(changesIn(scenario, { flaws: consensusFlaws }), those('acceptor', scenario.processes).length);
 }

@@ -1,15 +1,21 @@
 /** The values that are chosen, as an observer of all acceptors sees them. More than one is a violation. */
 
-import type { ProcessId, RunSoFar } from '../../../core/sim/define.ts';
+import { changesIn, type ProcessId, type RunSoFar, type Scenario } from '../../../core/sim/define.ts';
 import { ballotText } from '../algorithm/ballot.ts';
+import { those } from '../algorithm/cast.ts';
 import { acceptsAtStart, valuesAtStart } from '../algorithm/initial.ts';
+import { flaws } from '../algorithm/listing.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { quorumsIn } from '../algorithm/quorum.ts';
+import { type Quorums, quorumsOf } from '../algorithm/quorum.ts';
 
 interface Chosen {
   readonly value: string;
   /** The acceptors of the first ballot that chose it. */
   readonly of: readonly ProcessId[];
+}
+
+export function quorumsIn(scenario: Scenario): Quorums {
+  return quorumsOf(changesIn(scenario, { flaws }), those('acceptor', scenario.processes).length);
 }
 
 export function chosenValues(

@@ -1,154 +1,53 @@
-/** The sentence of the moment: what a proposer may propose and why, and when a value is chosen. */
+/** The sentence of the moment: what a proposer may propose and why, and what it decides. */
 
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  inReach,
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  type Scenario,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  tellObstacles,
-  type World,
-} from '../../../core/sim/define.ts';
-import type { Decided } from '../../../core/sim/protocol/telling.ts';
+import { count, joined } from '../../../core/base/words.ts';
+import type { AtStep, Occasion, Telling } from '../../../core/sim/define.ts';
+import { inReach, narration, stateIn } from '../../../core/sim/define.ts';
+import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
-import { mayAccept, mayPromise } from '../algorithm/acceptor.ts';
-import { type Ballot, ballotText, isBelow, isSame } from '../algorithm/ballot.ts';
+import { type Ballot, ballotText, isSame } from '../algorithm/ballot.ts';
 import { majorityOf, those } from '../algorithm/cast.ts';
 import { roundAtStart } from '../algorithm/initial.ts';
-import { ballotStartedBy, type Proposal, stepOf, stepsIn } from '../algorithm/messages.ts';
-import { adoptsValue, proposer } from '../algorithm/proposer.ts';
-import { hasEnoughPromises, quorumsIn } from '../algorithm/quorum.ts';
-import { chosenValues, wasRequested } from './chosen.ts';
-import {
-  inBallot,
-  ofBrokenPromise,
-  ofLowerAccept,
-  ofRefusal,
-  ofRelapse,
-  ofWrongDecision,
-  RECENT,
-  tellCalm,
-  tellReporters,
-} from './tell-causes.ts';
+import { ballotStartedBy, lastStep, type messages, type Proposal, type steps, stepsIn } from '../algorithm/messages.ts';
+import { adoptsValue, ownIsRequested, proposer } from '../algorithm/proposer.ts';
+import { hasEnoughAccepts, hasEnoughPromises } from '../algorithm/quorum.ts';
+import { quorumsIn, wasRequested } from './chosen.ts';
+import { inBallot, ofAccept, ofPromise, ofRefusal, RECENT } from './tell-acceptor.ts';
 
 type Proposed = Proposal & { readonly adopted: Ballot | null };
 
-export function tell(
-  event: TraceEvent,
-  world: () => World,
-  scenario: Scenario,
-  trace: Trace,
-  decided: Decided,
-): Telling | undefined {
-  const retry = tellRetry(event, world, trace);
-  if (retry !== undefined) return retry;
-  if (event.kind === 'fault' && event.phase === 'begin' && event.at === 0) return ofFirstCut(scenario, event.fault);
-  const hasTimedOut = event.cause !== undefined && trace.word(event.cause) === 'timeout';
-  const started = ballotStartedBy(event);
-  if (started !== undefined)
-    return (
-      ofMinority(started, scenario, world) ?? {
-        text: hasTimedOut
-          ? `${event.process} times out. It asks the acceptors to promise a higher ballot, ${ballotText(started)}.`
-          : `${event.process} starts a Paxos attempt, ballot ${ballotText(started)}. It asks the acceptors to promise to refuse all lower ballots.`,
-        title: `${event.process} ${isFirstTry(started, scenario) ? 'prepares' : 'tries again'}`,
-        phrases: { now: 'asks the acceptors' },
-        focus: { chain: 0 },
-      }
-    );
-  const step = stepOf(event);
-  if (step === undefined) return undefined;
-  const { process, name, detail } = step;
-  switch (name) {
-    case 'promise': {
-      const now = 'reports that it has accepted';
-      return {
-        text: `${process} promises ballot ${ballotText(detail.ballot)} and ${now} ${detail.accepted?.value ?? 'nothing'}.`,
-        title: detail.accepted ? 'A value is reported' : 'A promise',
-        weight: detail.accepted ? 'turn' : 'detail',
-        phrases: { now },
-        rule: mayPromise,
-        focus: { chain: 1, key: 'Promise' },
-      };
-    }
-    case 'refuse':
-      return {
-        ...ofRefusal(process, detail.ballot, detail.promised, { scenario, trace }),
-        rule: decided(mayPromise)?.result === false ? mayPromise : mayAccept,
-      };
-    case 'propose':
-      return (
-        ofRelapse(process, detail.value, { scenario, trace }) ??
-        ofProposal(process, detail, world(), { scenario, trace })
-      );
-    case 'decide':
-      return ofWrongDecision(process, detail, { scenario, trace });
-    case 'accept':
-      return (
-        ofBrokenPromise(process, detail, { scenario, trace }) ??
-        ofLowerAccept(process, detail, { scenario, trace }) ?? {
-          ...ofAccepted(process, detail, { scenario, trace }),
-          rule: mayAccept,
-        }
-      );
-    default:
-      return undefined;
-  }
-}
+const ofRetry = ({ event, world, past }: Occasion) => tellRetry(event, world, past);
 
-export function outcome(_world: World, run: RunSoFar): OutcomeTelling {
-  const values = chosenValues(run).map(({ value }) => value);
-  const [value] = values;
-  if (value === undefined)
-    return { result: 'open', text: 'No value is chosen by the end of the run.', safe: 'No value is chosen.' };
-  if (values.length > 1)
-    return { result: 'harm', text: `More than one value was chosen: ${listOf(values)}. There is no consensus.` };
-  if (!wasRequested(value, run))
-    return { result: 'harm', text: `The chosen value is ${value}, which no client asked for.` };
-  const settled = `Only ${value} is chosen`;
-  return {
-    result: 'fine',
-    text: `${settled}, and every client that asked is told so.`,
-    safe: `${settled}.`,
-    phrases: { settled },
-  };
-}
+export const tell = narration<typeof messages, typeof steps>({
+  steps: { promise: ofPromise, refuse: ofRefusal, propose: ofProposal, accept: ofAccept, decide: ofWrongDecision },
+  roles: { preparing: ofPrepare },
+  events: { send: ofRetry, step: ofRetry },
+});
 
-/** A run that begins with a cut between its proposers has nothing else to show yet, so it says what they are for. */
-function ofFirstCut({ faults }: Scenario, index: number): Telling | undefined {
-  const cut = faults[index];
-  if (cut?.kind !== 'cut' || !cut.bothWays || those('proposer', [cut.from, cut.to]).length < 2) return undefined;
-  const fault = `The link between ${cut.from} and ${cut.to} is cut`;
-  return {
-    text: `In Paxos, proposers ask acceptors to choose one value, in four steps. ${fault}.`,
-    title: 'Link cut',
-    phrases: { fault },
-  };
-}
-
-function isFirstTry({ process, round }: Ballot, scenario: Scenario): boolean {
-  return round === 1 || round === roundAtStart(process, scenario) + 1;
+function ofPrepare(at: Occasion): Telling | undefined {
+  const { who, event, scenario, past } = at;
+  const ballot = ballotStartedBy(event);
+  if (ballot === undefined) return undefined;
+  const isFirst = ballot.round === 1 || ballot.round === roundAtStart(who, scenario) + 1;
+  const hasTimedOut = event.cause !== undefined && past.word(event.cause) === 'timeout';
+  const text = hasTimedOut
+    ? `${who} times out. It asks the acceptors to promise a higher ballot, ${ballotText(ballot)}.`
+    : `${who} starts a Paxos attempt, ballot ${ballotText(ballot)}. It asks the acceptors to promise to refuse all lower ballots.`;
+  const telling = { text, phrases: { now: 'asks the acceptors' }, focus: { chain: 0 } };
+  if (isFirst) return { ...telling, title: `${who} prepares` };
+  return ofMinority(at) ?? { ...telling, title: `${who} tries again` };
 }
 
 /** The proposer tries again, while it is not in touch with a majority. */
-function ofMinority(ballot: Ballot, scenario: Scenario, world: () => World): Telling | undefined {
-  const { process } = ballot;
-  if (isFirstTry(ballot, scenario) || scenario.faults.length === 0) return undefined;
+function ofMinority({ who, scenario, world }: Occasion): Telling | undefined {
+  if (scenario.faults.length === 0) return undefined;
   const acceptors = those('acceptor', scenario.processes);
-  const reached = inReach(world(), process, acceptors).length;
+  const reached = inReach(world(), who, acceptors).length;
   const needed = quorumsIn(scenario).promises;
   if (reached >= needed) return undefined;
   const fault = `is in touch with ${reached > 0 ? 'only ' : ''}${reached} of ${count(acceptors.length, 'acceptor')}`;
   return {
-    text: joined([
-      `${process} ${fault}, and needs ${count(needed, 'promise')}. It tries again, but in Paxos a minority cannot choose a value.`,
-      tellObstacles(world(), undefined, acceptors),
-    ]),
+    text: `${who} ${fault}, and needs ${count(needed, 'promise')}. It tries again, but in Paxos a minority cannot choose a value.`,
     title: 'No majority',
     weight: 'harm',
     phrases: { fault },
@@ -156,150 +55,93 @@ function ofMinority(ballot: Ballot, scenario: Scenario, world: () => World): Tel
   };
 }
 
-function ofProposal(
-  who: ProcessId,
-  { ballot, value, adopted }: Proposed,
-  world: World,
-  run: RunSoFar,
-): Telling | undefined {
-  const state = stateIn(proposer, world, who);
+function ofProposal(at: AtStep<Proposed>): Telling | undefined {
+  const { who, detail, past, world, decided } = at;
+  const { ballot, value, adopted } = detail;
+  const state = stateIn(proposer, world(), who);
   if (state === undefined || !isSame(ballot, state.ballot)) return undefined;
-  const { requested, promises, acceptors, highestAccepted } = state;
+  const { requested, promises, acceptors } = state;
+  const focus = { chain: 0, key: 'Promise', counted: inBallot('Promise', ballot) };
+  const proposes = { rule: adoptsValue, title: `${who} proposes`, focus };
   const majority = majorityOf(acceptors.length);
-  const told = {
-    rule: adoptsValue,
-    title: `${who} proposes`,
-    focus: { chain: 0, key: 'Promise', counted: inBallot('Promise', ballot) },
-  };
-  if (promises.length < majority)
-    return {
-      ...told,
-      rule: hasEnoughPromises,
-      text: `Only ${promises.length} of ${acceptors.length} acceptors promised. ${who} needs ${majority}, but proposes ${value}.`,
-    };
-  if (adopted === null && value !== requested)
-    return {
-      ...told,
-      weight: 'harm',
-      text: `A majority has promised. ${who} proposes ${value}, which no client has requested.`,
-    };
+  if (promises.length < majority) {
+    const text = `Only ${promises.length} of ${acceptors.length} acceptors promised. ${who} needs ${majority}, but proposes ${value}.`;
+    return { ...proposes, text, rule: hasEnoughPromises };
+  }
+  const now = 'A majority has promised';
+  if (adopted === null && decided(ownIsRequested)?.departs)
+    return { ...proposes, weight: 'harm', text: `${now}. ${who} proposes ${value}, which no client has requested.` };
   if (adopted === null)
     return {
-      ...told,
-      text: `A majority has promised and reports no value. ${who} may propose its own: ${value}.`,
-      phrases: { now: 'A majority has promised' },
+      ...proposes,
+      text: `${now} and reports no value. ${who} may propose its own: ${value}.`,
+      phrases: { now },
     };
-  if (highestAccepted !== null && value !== highestAccepted.value)
-    return {
-      ...told,
-      weight: 'harm',
-      text: `The promises report ${highestAccepted.value}, which may have won already. ${who} ignores it and proposes its own ${value}.`,
-      phrases: { fault: 'ignores it' },
-    };
-  if (requested === value) return { ...told, text: `A promise reported ${value}: ${who} proposes it again.` };
-  const reporters = tellReporters(adopted, promises, run);
-  const rival = stepsIn('promise', run.trace, RECENT)
-    .filter(({ process, detail }) => promises.includes(process) && isSame(detail.ballot, ballot))
-    .map(({ detail }) => detail.accepted)
-    .find((one) => one && one.value !== value);
-  const reported =
-    rival && highestAccepted && rival.ballot.round < highestAccepted.ballot.round
-      ? `${rival.value} from ballot ${rival.ballot.round} and ${value} from ballot ${highestAccepted.ballot.round}. The newest`
-      : `${value}. That value`;
-  return {
-    ...told,
-    title: `${who} gives way`,
-    weight: 'key',
-    text: reporters
-      ? `${reporters.text} Its promise reports ${value}, so Paxos plays safe: ${who} must propose ${value}, not its own ${requested}.`
-      : `${who} wants ${requested}, but the promises report ${reported} may have won already, so Paxos says that ${who} must propose ${value}.`,
-    phrases: { now: 'must propose' },
-    focus: { ...told.focus, ...reporters?.focus },
-  };
-}
-
-function ofAccepted(who: ProcessId, { ballot, value }: Proposal, run: RunSoFar): Telling {
-  const all = those('acceptor', run.scenario.processes).length;
-  const quorum = quorumsIn(run.scenario).accepts;
-  const accepts = stepsIn('accept', run.trace, RECENT);
-  const voters = [
-    ...new Set(
-      accepts
-        .filter(({ detail }) => isSame(detail.ballot, ballot) && detail.value === value)
-        .map(({ process }) => process),
-    ),
-  ];
-  const focus = { chain: 1, effects: false, also: [{ ...inBallot('Accept', ballot), to: voters }] };
-  const other = chosenValues(run, RECENT).find((one) => one.value !== value);
-  const replaced =
-    other === undefined ? tellReplacement(voters.length < quorum ? [who] : voters, { ballot, value }, run) : undefined;
-  if (voters.length < quorum && replaced) return { text: replaced, title: 'A value is replaced', focus };
-  if (voters.length < quorum && other !== undefined && run.scenario.flaws.length === 0)
-    return {
-      text: `${listOf(voters)} ${voters.length === 1 ? 'has' : 'have'} accepted ${value}, although ${other.value} is chosen. Accepted is not chosen: that takes ${quorum} acceptors in one ballot.`,
-      title: 'Another value is accepted',
-      weight: 'key',
-      focus,
-    };
-  if (voters.length < quorum)
-    return {
-      text: `${who} accepts ${value}. It needs ${quorum} acceptors in one ballot, and has ${voters.length}.`,
-      title: `${who} accepts`,
-      weight: 'detail',
-      focus,
-    };
-  const now = `${voters.length} of ${all} acceptors ${voters.length === 1 ? 'has' : 'have'} accepted ${value}`;
-  if (other !== undefined) {
-    return {
-      text: `${now}, so it is chosen. But ${other.value} was chosen before.`,
-      title: 'Two values chosen',
-      weight: 'harm',
-      phrases: { fault: 'chosen before' },
-      focus,
-    };
+  const reported = decided(adoptsValue)?.facts.reportedValue;
+  if (value !== reported) {
+    const text = `The promises report ${reported}, which may have won already. ${who} ignores it and proposes its own ${value}.`;
+    return { ...proposes, text, weight: 'harm', phrases: { fault: 'ignores it' } };
   }
-  const earlier = accepts.filter(
-    ({ at, detail }) => at < (accepts.at(-1)?.at ?? 0) && isSame(detail.ballot, ballot) && detail.value === value,
-  );
-  if (new Set(earlier.map(({ process }) => process)).size >= quorum)
-    return {
-      text: joined([`${now} in ballot ${ballotText(ballot)}. It was chosen already.`, replaced]),
-      title: `${who} accepts too`,
-      weight: replaced ? 'turn' : 'detail',
-      focus,
-    };
-  const settled = `${value} is chosen`;
-  const start = accepts.find(({ detail }) => isSame(detail.ballot, ballot))?.id ?? 0;
-  const wasChosen = chosenValues({ ...run, trace: run.trace.prefix(start) }, RECENT).length > 0;
-  const isFirst = !accepts.some(({ detail }) => isBelow(detail.ballot, ballot));
-  const calm = wasChosen ? undefined : tellCalm(ballot, run);
-  const rule = isFirst && 2 * quorum > all && 'Paxos needs a majority twice: first to promise, then to accept.';
-  return {
-    text: calm
-      ? `${calm.text} ${now}: ${settled}.`
-      : joined([rule, `${now} in ballot ${ballotText(ballot)}: ${settled}${wasChosen ? ' again' : ''}.`, replaced]),
-    title: isFirst ? 'A value is chosen' : 'A later ballot wins',
-    weight: isFirst || calm ? 'key' : 'turn',
-    phrases: { settled: 'is chosen' },
-    focus: {
-      ...focus,
-      ...calm?.focus,
-    },
-  };
+  if (requested === value) return { ...proposes, text: `A promise reported ${value}: ${who} proposes it again.` };
+  const givesWay = { ...proposes, title: `${who} gives way`, weight: 'key', phrases: { now: 'must propose' } } as const;
+  const reporter = tellReporter(at, adopted, promises);
+  if (reporter !== undefined) {
+    const text = `${reporter.text} Its promise reports ${value}, so Paxos plays safe: ${who} must propose ${value}, not its own ${requested}.`;
+    return { ...givesWay, text, focus: { ...focus, ...reporter.focus } };
+  }
+  const rival = stepsIn('promise', past, RECENT)
+    .filter((one) => promises.includes(one.process) && isSame(one.detail.ballot, ballot))
+    .map((one) => one.detail.accepted)
+    .find((one) => one && one.value !== value && one.ballot.round < adopted.round);
+  const reports = rival
+    ? `${rival.value} from ballot ${rival.ballot.round} and ${value} from ballot ${adopted.round}. The newest`
+    : `${value}. That value`;
+  const text = `${who} wants ${requested}, but the promises report ${reports} may have won already, so Paxos says that ${who} must propose ${value}.`;
+  return { ...givesWay, text };
 }
 
-/** One of the acceptors gives up another value at this instant. The caller has seen that no other value is chosen. */
-function tellReplacement(
-  acceptors: readonly ProcessId[],
-  { ballot, value }: Proposal,
-  { trace }: RunSoFar,
-): string | undefined {
-  for (const process of acceptors) {
-    const [before, now] = stepsIn('accept', trace, { process, latest: 2 });
-    if (before === undefined || now?.at !== trace.at(trace.length - 1)) continue;
-    const old = before.detail;
-    if (old.value !== value && isBelow(old.ballot, ballot))
-      return `${process} accepts ${value} after ${old.value}. It may: the ballot is higher, and ${old.value} was not chosen.`;
+/** What is special about an acceptor that reports the value of this ballot. */
+function tellReporter({ past }: Occasion, ballot: Ballot, promises: readonly string[]): Telling | undefined {
+  const accepts = stepsIn('accept', past, RECENT).filter(({ detail }) => isSame(detail.ballot, ballot));
+  for (const { id, process, detail } of accepts.filter((one) => promises.includes(one.process))) {
+    const event = restartAfter(past, id);
+    if (event !== undefined && past.word(event) !== 'wiped')
+      return {
+        text: `${process} kept ${detail.value} on disk through its crash.`,
+        focus: { notes: [{ event, words: `restarts with ${detail.value}`, tone: 'settled' }] },
+      };
+    if (accepts.length === 1) return { text: `Only ${process} took ${detail.value} in ballot ${ballotText(ballot)}.` };
   }
   return undefined;
+}
+
+/** A decision is told only if it is wrong. */
+function ofWrongDecision({
+  who,
+  detail: { ballot, value },
+  scenario,
+  past,
+  decided,
+}: AtStep<Proposal>): Telling | undefined {
+  const focus = { chain: 0, effects: false, also: [inBallot('Accept', ballot)] };
+  if (!wasRequested(value, { trace: past, scenario })) {
+    const fault = 'no client asked for it';
+    const text = `The acceptors have chosen “${value}”, but ${fault}: ${ballot.process} made that value up. Agreement alone is not enough.`;
+    return { text, title: 'An invented value wins', weight: 'harm', phrases: { fault }, focus };
+  }
+  const other = lastStep('decide', past, ({ detail }) => detail.value !== value);
+  if (other === undefined) return undefined;
+  const { departs, facts } = decided(hasEnoughAccepts) ?? {};
+  const fault = 'Two values have won';
+  return {
+    text: joined([
+      `${fault}: ${who} decides ${value}, but ${other.process} has decided ${other.detail.value}.`,
+      departs && `Each needed only ${facts?.accepts} of ${facts?.acceptors} acceptors, not a majority.`,
+    ]),
+    title: 'Two decisions',
+    rule: hasEnoughAccepts,
+    weight: 'harm',
+    phrases: { fault },
+    focus: { ...focus, notes: [{ event: other.id, words: 'decided before', tone: 'fault' }] },
+  };
 }

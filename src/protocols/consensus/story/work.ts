@@ -1,4 +1,4 @@
-/** What a fault can change in Paxos, what its processes wait for, and why it survives. */
+/** What a fault can change in Paxos, and what its processes wait for. */
 
 import { count, listOf } from '../../../core/base/words.ts';
 import {

@@ -1,0 +1,193 @@
+/** What an acceptor promises, refuses and accepts, and when that chooses a value. */
+
+import { joined, lengthText, listOf } from '../../../core/base/words.ts';
+import type { AtStep, MessageQuery, ProcessId, Telling } from '../../../core/sim/define.ts';
+import { restartAfter } from '../../common/restarts.ts';
+import { mayAccept, mayPromise } from '../algorithm/acceptor.ts';
+import { type Ballot, ballotText, isBelow, isSame } from '../algorithm/ballot.ts';
+import { those } from '../algorithm/cast.ts';
+import { lastStep, type Proposal, stepsIn } from '../algorithm/messages.ts';
+import { chosenValues, quorumsIn } from './chosen.ts';
+
+export const RECENT = { latest: 200 };
+
+export function inBallot(type: string, ballot: Ballot): MessageQuery {
+  return { type, where: (payload: Pick<Proposal, 'ballot'>) => isSame(payload.ballot, ballot) };
+}
+
+export function ofPromise({ who, detail }: AtStep<{ ballot: Ballot; accepted: Proposal | null }>): Telling {
+  const now = 'reports that it has accepted';
+  return {
+    text: `${who} promises ballot ${ballotText(detail.ballot)} and ${now} ${detail.accepted?.value ?? 'nothing'}.`,
+    title: detail.accepted ? 'A value is reported' : 'A promise',
+    weight: detail.accepted ? 'turn' : 'detail',
+    phrases: { now },
+    rule: mayPromise,
+    focus: { chain: 1, key: 'Promise' },
+  };
+}
+
+export function ofRefusal(at: AtStep<{ ballot: Ballot; promised: Ballot }>): Telling {
+  const { who, event, scenario, past, decided } = at;
+  const { ballot, promised } = at.detail;
+  const promise = lastStep(
+    'promise',
+    past,
+    ({ process, detail }) => process === who && isSame(detail.ballot, promised),
+  );
+  const isStuck = promised.round > 1 && chosenValues({ scenario, trace: past }, RECENT).length === 0;
+  const isOwn = ballot.process === promised.process;
+  const cause = isOwn
+    ? `${ballot.process}’s retry overtook its own slow message`
+    : `${promised.process} outbid ${ballot.process}`;
+  return {
+    text: joined([
+      `${who} refuses ballot ${ballotText(ballot)}: it has promised ${ballotText(promised)}, which is higher.`,
+      isStuck && `${cause}, and Paxos has chosen nothing yet.`,
+    ]),
+    title: `${ballot.process} is refused`,
+    weight: 'key',
+    phrases: { fault: 'refuses' },
+    rule: decided(mayPromise) ? mayPromise : mayAccept,
+    focus: {
+      chain: 1,
+      key: 'Refuse',
+      fault: { type: 'Refuse' },
+      context: isStuck && !isOwn ? [{ type: 'Accept', from: promised.process, to: who }] : [],
+      notes: [
+        ...(isOwn ? [{ event: event.id, words: 'too late', tone: 'fault' } as const] : []),
+        ...(promise ? [{ event: promise.id, words: `promises ${ballotText(promised)}`, tone: 'now' } as const] : []),
+      ],
+    },
+  };
+}
+
+export function ofAccept(at: AtStep<Proposal>): Telling {
+  return { ...(ofBrokenPromise(at) ?? ofLowerAccept(at) ?? ofCount(at)), rule: mayAccept };
+}
+
+function ofBrokenPromise({ who, detail: { ballot, value }, past }: AtStep<Proposal>): Telling | undefined {
+  const promise = lastStep('promise', past, ({ process }) => process === who);
+  if (promise === undefined || !isBelow(ballot, promise.detail.ballot)) return undefined;
+  const rival = promise.detail.ballot.process;
+  const restart = restartAfter(past, promise.id);
+  const fault = 'breaks its promise';
+  const notes = [
+    { event: past.next('send', past.cause(promise.id)), words: `promises ${rival}`, tone: 'now' } as const,
+    ...(restart ? [{ event: restart, words: 'forgets', tone: 'fault' } as const] : []),
+  ];
+  return {
+    text: `${who} promised ${rival} to refuse lower ballots${restart ? ', but forgot that in a crash' : ''}. It ${fault}, and accepts ${value} in a lower ballot.`,
+    title: 'Broken promise',
+    weight: 'harm',
+    phrases: { fault },
+    focus: { chain: 1, effects: false, notes },
+  };
+}
+
+/** An acceptor gives up a chosen value for that of a lower ballot. */
+function ofLowerAccept({
+  who,
+  event,
+  detail: { ballot, value },
+  scenario,
+  past,
+}: AtStep<Proposal>): Telling | undefined {
+  const old = lastStep('accept', past, ({ id, process }) => process === who && id < event.id)?.detail;
+  if (old === undefined || old.value === value || !isBelow(ballot, old.ballot)) return undefined;
+  const chosen = chosenValues({ scenario, trace: past }, RECENT);
+  if (chosen.length !== 1 || chosen[0]?.value !== old.value) return undefined;
+  const fault = 'from a lower ballot';
+  const context = [{ ...inBallot('Accept', old.ballot), to: who }];
+  return {
+    text: `Paxos has chosen ${old.value}. But ${who} replaces it with ${value} ${fault}, which it should refuse.`,
+    title: 'A lower ballot',
+    weight: 'harm',
+    phrases: { fault },
+    focus: { chain: 1, effects: false, context, notes: [{ event: event.id, words: 'should refuse', tone: 'fault' }] },
+  };
+}
+
+/** Counts the acceptors of the ballot, as no process can. */
+function ofCount(at: AtStep<Proposal>): Telling {
+  const { who, event, scenario, past } = at;
+  const { ballot, value } = at.detail;
+  const all = those('acceptor', scenario.processes).length;
+  const quorum = quorumsIn(scenario).accepts;
+  const accepts = stepsIn('accept', past, RECENT);
+  const votes = accepts.filter(({ detail }) => isSame(detail.ballot, ballot) && detail.value === value);
+  const voters = [...new Set(votes.map(({ process }) => process))];
+  const focus = { chain: 1, effects: false, also: [{ ...inBallot('Accept', ballot), to: voters }] };
+  const other = chosenValues({ scenario, trace: past }, RECENT).find((one) => one.value !== value);
+  const have = `${voters.length === 1 ? 'has' : 'have'} accepted ${value}`;
+  const now = `${voters.length} of ${all} acceptors ${have}`;
+  if (other !== undefined && voters.length >= quorum) {
+    const text = `${now}, so it is chosen. But ${other.value} was chosen before.`;
+    return { text, title: 'Two values chosen', weight: 'harm', phrases: { fault: 'chosen before' }, focus };
+  }
+  if (other !== undefined && accepts.some(({ detail }) => isBelow(ballot, detail.ballot))) {
+    const text = `${listOf(voters)} ${have}, although ${other.value} is chosen. Accepted is not chosen: that takes ${quorum} acceptors in one ballot.`;
+    return { text, title: 'Another value is accepted', weight: 'key', focus };
+  }
+  const replaced = other === undefined && tellReplacement(at, voters.length < quorum ? [who] : voters);
+  if (voters.length < quorum && replaced) return { text: replaced, title: 'A value is replaced', focus };
+  if (voters.length < quorum) {
+    const text = `${who} accepts ${value}. It needs ${quorum} acceptors in one ballot, and has ${voters.length}.`;
+    return { text, title: `${who} accepts`, weight: 'detail', focus };
+  }
+  if (new Set(votes.filter((vote) => vote.at < event.at).map(({ process }) => process)).size >= quorum) {
+    const text = joined([`${now} in ballot ${ballotText(ballot)}. It was chosen already.`, replaced]);
+    return { text, title: `${who} accepts too`, weight: replaced ? 'turn' : 'detail', focus };
+  }
+  const wasChosen = chosenValues({ scenario, trace: past.prefix(votes[0]?.id ?? 0) }, RECENT).length > 0;
+  const isFirst = !accepts.some(({ detail }) => isBelow(detail.ballot, ballot));
+  const calm = wasChosen ? undefined : tellCalm(at);
+  const idea = isFirst && 2 * quorum > all && 'Paxos needs a majority twice: first to promise, then to accept.';
+  return {
+    text: calm
+      ? `${calm.text} ${now}: ${value} is chosen.`
+      : joined([
+          idea,
+          `${now} in ballot ${ballotText(ballot)}: ${value} is chosen${wasChosen ? ' again' : ''}.`,
+          replaced,
+        ]),
+    title: isFirst ? 'A value is chosen' : 'A later ballot wins',
+    weight: isFirst || calm ? 'key' : 'turn',
+    phrases: { settled: 'is chosen' },
+    focus: { ...focus, ...calm?.focus },
+  };
+}
+
+/** One of the acceptors gives up another value at this instant. The caller has seen that no other value is chosen. */
+function tellReplacement(
+  { event, detail, past }: AtStep<Proposal>,
+  acceptors: readonly ProcessId[],
+): string | undefined {
+  for (const process of acceptors) {
+    const [before, now] = stepsIn('accept', past, { process, latest: 2 });
+    if (before === undefined || now?.at !== event.at) continue;
+    const old = before.detail;
+    if (old.value !== detail.value && isBelow(old.ballot, detail.ballot))
+      return `${process} accepts ${detail.value} after ${old.value}. It may: the ballot is higher, and ${old.value} was not chosen.`;
+  }
+  return undefined;
+}
+
+/** What has changed, when a value is chosen after earlier ballots have failed. */
+function tellCalm({ event, detail: { ballot }, scenario, past, world }: AtStep<Proposal>): Telling | undefined {
+  if (ballot.round === 1) return undefined;
+  const { gst = 0 } = scenario.model;
+  if (gst > 0 && gst <= event.at) {
+    const unbounded = `Until ${lengthText(gst)}, delays had no bound and no ballot won.`;
+    return { text: `${unbounded} Now ballot ${ballotText(ballot)} gets through.` };
+  }
+  const rival = world().processes.find(
+    ({ id, status, snapshot }) => id !== ballot.process && status === 'up' && snapshot.value === 'refused',
+  );
+  const since = rival && past.steps('role').findLast((id) => past.lane(id) === rival.lane);
+  if (rival === undefined || since === undefined) return undefined;
+  return {
+    text: `${rival.id} waits a random time before it tries again, so ${ballot.process} can finish.`,
+    focus: { notes: [{ event: since, words: 'waits a random time', tone: 'now' }] },
+  };
+}
