@@ -54,13 +54,12 @@ export const messages = {
 export const steps = {
   accept: (who: ProcessId, { key, value, stamp }: Version) =>
     `${who} accepts ${key}=${value} with timestamp ${stampText(stamp)}`,
-  discard: (who: ProcessId, { key, value }: Discard) =>
-    `${who} discards ${key}=${value}: the other write has a later timestamp`,
+  discard: (who: ProcessId, { key, value }: Discard) => `${who} discards ${key}=${value} for another write`,
 };
 
 export type ReplicaEvent = EventsOf<typeof messages>;
 export type Of<Type extends ReplicaEvent['type']> = Extract<ReplicaEvent, { type: Type }>;
-export const { send, step, messageAt, stepOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, lastStep, messageAt, stepsIn, payloadAt } = vocabularyOf(messages, steps);
 
 export function isLater(a: Stamp, b: Stamp): boolean {
   return a.time > b.time || (a.time === b.time && compareNames(a.process, b.process) > 0);

@@ -1,33 +1,14 @@
 /** One replica: it accepts writes, gives them timestamps, and keeps of every key the version with the latest one. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { timeText } from '../../../core/base/words.ts';
-import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
-import { defineOptions, MS, reducer, startTimer, weigh } from '../../../core/sim/define.ts';
-import { isLater, type Of, type ReplicaEvent, type Stamp, send, step, type Version } from './messages.ts';
+import { compareNames } from '../../../core/base/rank.ts';
+import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { reducer, rulesOver, startTimer, weigh } from '../../../core/sim/define.ts';
+import { type Of, type ReplicaEvent, send, step, type Version } from './messages.ts';
+import type { LwwInput } from './options.ts';
 
-export const options = defineOptions({
-  stamps: {
-    title: 'Timestamps',
-    hint: 'lamport: one more than the highest seen. hybrid: the time of day, if that is higher.',
-    fallback: 'lamport',
-    choices: ['lamport', 'hybrid'],
-  },
-  gossip: {
-    title: 'Gossip interval',
-    hint: 'How often a replica sends all its data to another replica.',
-    fallback: 100 * MS,
-    min: 5 * MS,
-    perProcess: true,
-  },
-  requestTimeout: {
-    title: 'Request timeout',
-    hint: 'How long a client waits for an answer before it gives up.',
-    fallback: 500 * MS,
-    formerly: 'patience',
-  },
-});
-
-export interface Replica extends Pick<Input, 'id' | 'options' | 'flaws'> {
+export interface Replica extends Pick<LwwInput, 'id' | 'options' | 'rules'> {
+  /** All replicas, in the order that breaks ties. */
+  readonly ranked: readonly ProcessId[];
   readonly peers: readonly ProcessId[];
   /** On disk before anything is answered, these three. */
   readonly store: PersistentMap<Version>;
@@ -45,15 +26,25 @@ export interface Replica extends Pick<Input, 'id' | 'options' | 'flaws'> {
 const LISTED_BYTES = 8;
 
 type Next = Reaction<Replica>;
-type Input = ProcessInput<OptionsOf<typeof options>>;
+
+const rule = rulesOver(({ rules }: Replica) => rules, {
+  seen: ['number', 'the highest timestamp that this replica has seen', ({ seen }) => seen],
+  received: ['number', 'the highest timestamp that the sender has seen'],
+  clock: ['number', 'the time of day on this replica’s clock, in µs'],
+  time: ['number', 'the timestamp of the arriving write'],
+  myTime: ['number', 'the timestamp of the stored write'],
+  replica: ['number', 'the replica that accepted the arriving write'],
+  myReplica: ['number', 'the replica that accepted the stored write'],
+});
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({
   id: 'lww',
-  create: ({ id, processes, options, flaws }: Input) => ({
+  create: ({ id, processes, options, rules }: LwwInput) => ({
     id,
+    ranked: processes.toSorted(compareNames),
     peers: processes.filter((other) => other !== id),
     options,
-    flaws,
+    rules,
     store: PersistentMap.empty(),
     seen: 0,
     answered: PersistentMap.empty(),
@@ -63,6 +54,26 @@ export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip'
   start: (state) => [state, [startTimer('gossip', state.options.gossip)]],
   on: { Request: serve, Spread: merge, gossip },
 });
+
+export const lamportStamp = rule('lamport-stamp', {
+  says: 'The write gets a timestamp above all that the replica has seen.',
+  source: 'Lamport 1978',
+  facts: ['seen', 'clock'],
+  gives: 'number',
+  is: 'seen + 1',
+});
+
+export const hybridStamp = rule('hybrid-stamp', {
+  says: 'The write gets the time of day, but at least one more than all that the replica has seen.',
+  source: 'After Kulkarni et al. 2014',
+  facts: ['seen', 'clock'],
+  gives: 'number',
+  is: 'max(clock, seen + 1)',
+});
+
+export function nextTime(state: Replica, clock: number): number {
+  return (state.options.stamps === 'hybrid' ? hybridStamp : lamportStamp)(state, { clock });
+}
 
 function serve(state: Replica, { from, payload, reading }: Of<'Request'>): Next {
   const heard = witness(state, payload.seen);
@@ -77,28 +88,13 @@ function serve(state: Replica, { from, payload, reading }: Of<'Request'>): Next 
       [send(from, 'Reply', { seen: heard.seen, request, result })],
     ];
   }
-  const stamp = nextStamp(heard, reading?.wall ?? 0);
+  const stamp = { time: nextTime(heard, reading?.wall ?? 0), process: state.id };
   const version: Version = { key, value: value ?? '', stamp, write: `${from}/${request}` };
   const answered = heard.answered.set(from, { request, result: null });
   const [next, effects] = keepLater({ ...heard, answered, seen: Math.max(heard.seen, stamp.time) }, version);
   const spread = next.peers.map((peer) => send(peer, 'Spread', { seen: next.seen, versions: [version] }));
   const reply = send(from, 'Reply', { seen: next.seen, request, result: null });
   return [next, [step('accept', version), ...effects, ...spread, reply]];
-}
-
-/**
- * By Lamport's rule a new write is above everything seen; a hybrid clock is the same with the time of day where that is
- * ahead (Kulkarni et al. 2014). The flaw takes the time of day alone.
- */
-function nextStamp({ id, seen, options, flaws }: Replica, wall: number): Stamp {
-  if (flaws.includes('wall-clock-stamps')) return { time: wall, process: id };
-  return { time: options.stamps === 'hybrid' ? Math.max(wall, seen + 1) : seen + 1, process: id };
-}
-
-/** A count, or a time of day with as many digits as tell two timestamps apart. */
-export function timestampText({ options, flaws }: Replica, time: number): string {
-  if (flaws.includes('wall-clock-stamps')) return timeText(time);
-  return options.stamps === 'hybrid' ? timeText(time, 6) : String(time);
 }
 
 function merge(state: Replica, { payload }: Of<'Spread'>): Next {
@@ -112,13 +108,21 @@ function merge(state: Replica, { payload }: Of<'Spread'>): Next {
   return [now, effects];
 }
 
-/** Last write wins: of two versions of a key the one with the later timestamp stays, the other is discarded. */
+export const laterWins = rule('later-wins', {
+  says: 'A write replaces the stored one if its timestamp is higher. The higher replica wins a tie.',
+  source: 'Kleppmann, chapter 5, Last write wins',
+  facts: ['time', 'myTime', 'replica', 'myReplica'],
+  is: 'time > myTime or time = myTime and replica > myReplica',
+});
+
 function keepLater(state: Replica, version: Version): Next {
   const { key } = version;
   const old = state.store.get(key);
   if (old === undefined) return [{ ...state, store: state.store.set(key, version) }, []];
   if (old.write === version.write) return [state, []];
-  const [winner, loser] = isLater(version.stamp, old.stamp) ? [version, old] : [old, version];
+  const rankOf = ({ stamp }: Version) => state.ranked.indexOf(stamp.process) + 1;
+  const facts = { time: version.stamp.time, myTime: old.stamp.time, replica: rankOf(version), myReplica: rankOf(old) };
+  const [winner, loser] = laterWins(state, facts) ? [version, old] : [old, version];
   const next = { ...state, store: state.store.set(key, winner) };
   if (state.discarded.get(loser.write) === true) return [next, []];
   const detail = { key, winner: winner.write, loser: loser.write, value: loser.value };
@@ -135,7 +139,15 @@ function gossip(state: Replica): Next {
   return [{ ...state, turn: turn + 1 }, [...sent, startTimer('gossip', state.options.gossip)]];
 }
 
-/** Lamport's rule on receiving: never behind anything one has heard of. */
-function witness(state: Replica, seen: number): Replica {
-  return seen > state.seen ? { ...state, seen } : state;
+export const onReceive = rule('on-receive', {
+  says: 'The replica remembers the highest timestamp that it has heard of.',
+  source: 'Lamport 1978',
+  facts: ['seen', 'received'],
+  gives: 'number',
+  is: 'max(seen, received)',
+});
+
+function witness(state: Replica, received: number): Replica {
+  const seen = onReceive(state, { received });
+  return seen === state.seen ? state : { ...state, seen };
 }

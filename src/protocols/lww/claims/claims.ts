@@ -2,7 +2,7 @@
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../../core/sim/define.ts';
 import { broken, stateOf, upheld } from '../../../core/sim/define.ts';
-import type { Discard, steps, Version } from '../algorithm/messages.ts';
+import { type Discard, isLater, type Stamp, type steps, type Version } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
 
 /** Where and when a write was taken, in the order of happened-before. */
@@ -11,13 +11,14 @@ interface Accepted {
   readonly process: ProcessId;
   readonly vector: Readonly<Record<ProcessId, number>>;
   readonly value: string;
+  readonly stamp: Stamp;
 }
 /** By name of the write. */
 type Writes = PersistentMap<Accepted>;
 
-function accepted(writes: Writes, event: TraceEvent, { write, key, value }: Version): Writes {
+function accepted(writes: Writes, event: TraceEvent, { write, key, value, stamp }: Version): Writes {
   const { id, process = '', vector = {} } = event;
-  return writes.set(write, { event: id, process, vector, value: `${key}=${value}` });
+  return writes.set(write, { event: id, process, vector, value: `${key}=${value}`, stamp });
 }
 
 /** a happened before b exactly when b knows of a's own count. */
@@ -41,7 +42,8 @@ export const laterSurvives: Claim<Writes, Step<typeof steps, 'accept' | 'discard
     const pair = pairOf(writes, step.detail);
     if (pair === undefined || !happenedBefore(...pair)) return [writes, undefined];
     const [winner, loser] = pair;
-    const message = `${step.process} discards ${loser.value} for ${winner.value}, which happened before it: the later write has the earlier timestamp.`;
+    const why = isLater(winner.stamp, loser.stamp) ? ': the later write has the earlier timestamp' : '';
+    const message = `${step.process} discards ${loser.value} for ${winner.value}, which happened before it${why}.`;
     return [writes, broken([winner.event, loser.event, step.id], message)];
   },
 };

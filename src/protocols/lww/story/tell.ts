@@ -1,100 +1,94 @@
 /** The sentence of the moment: which write gets which timestamp, and which one is lost for it. */
-
-import {
-  type MessageQuery,
-  type Scenario,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Discard, type Of, stepOf, stepsIn } from '../algorithm/messages.ts';
-import { type Replica, replica, timestampText } from '../algorithm/replica.ts';
-import { type Accepted, happenedBefore, LOOKED_AT, wasCutOff, writeText } from './losses.ts';
+import { type AtStep, type MessageQuery, narration, stateIn, type Telling } from '../../../core/sim/define.ts';
+import { type Discard, lastStep, type messages, type Of, type steps, type Version } from '../algorithm/messages.ts';
+import { hybridStamp, lamportStamp, laterWins, replica } from '../algorithm/replica.ts';
+import { type Accepted, acceptOf, happenedBefore, timestampText, wasCutOff, writeText } from './stamps.ts';
 import { tellClient } from './work.ts';
 
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
-  const step = stepOf(event);
-  const state = step && stateIn(replica, world(), step.process);
-  if (step === undefined || state === undefined) return tellClient(event, world, past);
-  const { process, name, detail } = step;
-  if (name === 'discard') return ofDiscard(detail, state, past);
-  const now = `${process} accepts ${writeText(detail)}`;
-  const rule = state.flaws.includes('wall-clock-stamps')
-    ? 'the time on its own clock'
-    : state.options.stamps === 'hybrid'
-      ? 'at least its time of day, and above all that it has seen'
-      : 'one more than the highest that it has seen';
+export const tell = narration<typeof messages, typeof steps>({
+  steps: { accept: ofAccept, discard: ofDiscard },
+  events: {
+    step: ({ event, world, past }) => tellClient(event, world, past),
+    timer: ({ event, world, past }) => tellClient(event, world, past),
+  },
+});
+
+function ofAccept({ who, detail, event, world, decided }: AtStep<Version>): Telling | undefined {
+  const state = stateIn(replica, world(), who);
+  if (state === undefined) return undefined;
+  const [rule, usual] = decided(hybridStamp)
+    ? [hybridStamp, 'at least its time of day, and above all that it has seen']
+    : [lamportStamp, 'one more than the highest that it has seen'];
+  const now = `${who} accepts ${writeText(detail)}`;
+  const why = decided(rule)?.departs ? 'the time on its own clock' : usual;
   return {
-    text: `${now} with timestamp t=${timestampText(state, detail.stamp.time)}: ${rule}.`,
+    text: `${now} with timestamp ${timestampText(state, detail.stamp.time)}: ${why}.`,
     title: `${writeText(detail)} is written`,
     weight: 'key',
+    rule,
     phrases: { now },
-    focus: { chain: 1, effects: false, also: [{ type: 'Spread', from: process, since: event.at }] },
+    focus: { chain: 1, effects: false, also: [{ type: 'Spread', from: who, since: event.at }] },
   };
 }
 
-function ofDiscard(discard: Discard, state: Replica, past: Trace): Telling {
-  const writes = stepsIn('accept', past, { latest: LOOKED_AT });
-  const [winner, loser] = [discard.winner, discard.loser].map((write) =>
-    writes.findLast(({ detail }) => detail.write === write),
-  );
-  const lost = writeText(discard);
-  const title = `${state.id} discards ${lost}`;
-  if (winner === undefined || loser === undefined)
-    return { text: `${title}: another write has a later timestamp.`, title };
-  const settled = writeText(winner.detail);
-  const [high, low] = [winner, loser].map(({ detail }) => `t=${timestampText(state, detail.stamp.time)}`);
-  const isTie = winner.detail.stamp.time === loser.detail.stamp.time;
+function ofDiscard({ who, detail, scenario, past, world, decided, departed }: AtStep<Discard>): Telling | undefined {
+  const state = stateIn(replica, world(), who);
+  const [winner, loser] = [detail.winner, detail.loser].map((write) => acceptOf(write, past));
+  if (state === undefined || winner === undefined || loser === undefined) return undefined;
+  const lost = writeText(detail);
+  const kept = writeText(winner.detail);
+  const times = [winner, loser].map((write) => write.detail.stamp.time);
+  const [high, low] = times.map((time) => timestampText(state, time));
+  const isTie = times[0] === times[1];
   const wins = isTie
     ? `wins the tie at ${high} by its higher replica number`
     : `has the higher timestamp (${high} > ${low})`;
-  const won = requestOf(winner);
-  const focus = { chain: 1, effects: false, also: [won, requestOf(loser)], settled: won };
-  const isReplaced = happenedBefore(loser, winner, past);
-  if (isReplaced && loser.process === state.id && !isTie && !state.flaws.includes('wall-clock-stamps'))
+  // One message can bring several keys, and the picture shows the last comparison.
+  const { time, myTime } = decided(laterWins)?.facts ?? {};
+  const rule = times.every((one) => one === time || one === myTime) ? laterWins : undefined;
+  const requests = [winner, loser].map(requestOf);
+  const focus = { chain: 1, effects: false, also: requests, settled: requestOf(winner) };
+  if (happenedBefore(loser, winner, past)) {
+    const spread = { type: 'Spread', from: loser.process, to: winner.process, since: loser.at, until: loser.at };
+    const isLuck = isTie || departed(lamportStamp) || departed(hybridStamp);
+    const why = isLuck ? `${kept} ${wins}, so` : `So it ${wins}, whatever the time of day, and`;
     return {
-      text: `${settled} was written after ${lost} was seen. So it ${wins}, whatever the time of day, and ${title}.`,
-      title: `${settled} replaces ${lost}`,
-      weight: 'key',
-      phrases: { settled },
-      focus: {
-        ...focus,
-        also: [
-          ...focus.also,
-          { type: 'Spread', from: loser.process, to: winner.process, since: loser.at, until: loser.at },
-        ],
-      },
+      text: `${kept} was written after ${lost} was seen. ${why} ${who} discards ${lost}.`,
+      title: `${kept} replaces ${lost}`,
+      weight: loser.process === who ? 'key' : 'detail',
+      rule,
+      phrases: { settled: kept },
+      focus: { ...focus, also: [...requests, spread] },
     };
-  if (isReplaced || loser.process !== state.id)
+  }
+  const settled = `${kept} ${wins}`;
+  if (loser.process !== who)
     return {
-      text: `${settled} ${wins}, so ${title}.`,
-      title: `${settled} ${isReplaced ? 'replaces' : 'beats'} ${lost}`,
-      weight: isReplaced && loser.process === state.id ? 'key' : isReplaced ? 'detail' : 'turn',
+      text: `${settled}, so ${who} discards ${lost}.`,
+      title: `${kept} beats ${lost}`,
+      rule,
       phrases: { settled },
       focus,
     };
   const isInverted = happenedBefore(winner, loser, past);
-  const isLater = !isTie && loser.at > winner.at;
-  const blocked = !isInverted && wasCutOff(winner, state.id, past);
-  const cause = isInverted
-    ? `${lost} was written after ${settled}, but the clocks disagree`
-    : blocked
-      ? isLater
-        ? `${lost} was written later, but a partition hid ${settled} from ${state.id}`
-        : 'Both sides of a partition accepted a write'
-      : 'Neither write knew of the other';
-  const fault = `${lost} is lost`;
+  const isHidden = !isInverted && wasCutOff(winner, who, scenario);
+  const parted =
+    loser.at > winner.at
+      ? `${lost} was written later, but a partition hid ${kept} from ${who}`
+      : 'Both sides of a partition accepted a write';
+  const concurrent = isHidden ? parted : 'Neither write knew of the other';
+  const cause = isInverted ? `${lost} was written after ${kept}, but the clocks disagree` : concurrent;
   // The write that raised the winner's clock explains its higher timestamp.
-  const earlier = blocked && writes.findLast((one) => one.id < winner.id && happenedBefore(one, winner, past));
-  const also = [...focus.also, ...(earlier ? [requestOf(earlier)] : [])];
+  const earlier =
+    isHidden && lastStep('accept', past, (one) => one.id < winner.id && happenedBefore(one, winner, past));
+  const fault = `${lost} is lost`;
   return {
-    text: `${cause}. ${settled} ${wins}, so ${fault}.`,
+    text: `${cause}. ${settled}, so ${fault}.`,
     title: fault,
     weight: 'harm',
-    phrases: { settled: `${settled} ${wins}`, fault },
-    focus: { ...focus, also, fault: requestOf(loser) },
+    rule,
+    phrases: { settled, fault },
+    focus: { ...focus, also: earlier ? [...requests, requestOf(earlier)] : requests, fault: requestOf(loser) },
   };
 }
 

@@ -1,19 +1,34 @@
-/** Which replica still lacks which update, and why a fault costs little. */
-
-import { eventsOfKind, type ProcessId, type RunSoFar, type Wait, type World } from '../../../core/sim/define.ts';
-import { type Progress, type Replication, replicaWait } from '../../common/replication.ts';
+/** The work of the replicas: to answer clients, and to spread each write. */
+import { count, listOf } from '../../../core/base/words.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, operationWork, stateIn } from '../../../core/sim/define.ts';
+import type { Progress, Replication } from '../../common/replication.ts';
+import { finalValue, replicationWork, replicaWait, survivors } from '../../common/replication.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { storeClients } from '../../common/store-clients.ts';
 import { isLater, payloadAt, stepsIn, type Version } from '../algorithm/messages.ts';
-import { writeText } from './losses.ts';
+import { type Replica, replica } from '../algorithm/replica.ts';
+import { lostWrites, writeText } from './stamps.ts';
+
+const MAX_NAMED = 2;
 
 export const { tellClient, clientWait } = storeClients();
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), ...replicationWork(world, replicationOf(run))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const values = survivingStates(world).map((state) => named(contentOf(state), 'key') || 'empty');
+  return [damageCount('lost writes', lostWrites(world, trace).length), ...finalValue(values)];
+}
 
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
   return clientWait(process, world, run.trace) ?? replicaWait(process, world, replicationOf(run));
 }
 
 /** A version makes all those of its key with a lower timestamp needless. */
-export function replicationOf({ trace, scenario }: RunSoFar): Replication {
+function replicationOf({ trace, scenario }: RunSoFar): Replication {
   const writes = stepsIn('accept', trace);
   const ordered = writes.map(({ detail }) => detail).sort((a, b) => (isLater(a.stamp, b.stamp) ? 1 : -1));
   const ranks = new Map(ordered.map(({ write }, index) => [write, index + 1]));
@@ -30,4 +45,16 @@ export function replicationOf({ trace, scenario }: RunSoFar): Replication {
       (id) => payloadAt('Spread', trace, id)?.versions.map((version) => progress(id, version)) ?? [],
     ),
   };
+}
+
+export function survivingStates(world: World): readonly Replica[] {
+  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
+}
+
+export function contentOf({ store }: Replica): readonly Version[] {
+  return store.entries().map(([, version]) => version);
+}
+
+export function named(versions: readonly Version[], noun: string): string {
+  return versions.length > MAX_NAMED ? count(versions.length, noun) : listOf(versions.map(writeText));
 }

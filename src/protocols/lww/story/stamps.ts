@@ -1,0 +1,59 @@
+/** How timestamps are shown, and which writes they have cost. */
+import { timeText } from '../../../core/base/words.ts';
+import { type FoundStep, type Scenario, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
+import { partitionedLinks } from '../../../draw/scene/partitions.ts';
+import { lastStep, stepsIn, type Version } from '../algorithm/messages.ts';
+import { nextTime, type Replica, replica } from '../algorithm/replica.ts';
+
+export type Accepted = FoundStep<Version>;
+
+/** The kind of clock, by the inputs that the rule in force depends on. */
+export function clockOf(state: Replica): 'Lamport clock' | 'hybrid clock' | 'time of day' {
+  const timeAt = (seen: number, clock: number) => nextTime({ ...state, seen }, clock);
+  if (timeAt(0, 1e9) === timeAt(0, 0)) return 'Lamport clock';
+  return timeAt(1e9, 0) === timeAt(0, 0) ? 'time of day' : 'hybrid clock';
+}
+
+/** A count, or a time of day with as many digits as tell two timestamps apart. */
+export function timestampText(state: Replica, time: number): string {
+  const clock = clockOf(state);
+  if (clock === 'Lamport clock') return `t=${time}`;
+  return `t=${clock === 'hybrid clock' ? timeText(time, 6) : timeText(time)}`;
+}
+
+export function writeText({ key, value }: Pick<Version, 'key' | 'value'>): string {
+  return `${key}=${value}`;
+}
+
+export function acceptOf(write: string, trace: Trace): Accepted | undefined {
+  return lastStep('accept', trace, ({ detail }) => detail.write === write);
+}
+
+export function happenedBefore({ id }: Accepted, later: Accepted, trace: Trace): boolean {
+  return trace.vector(later.id, trace.lane(id)) >= trace.vector(id, trace.lane(id));
+}
+
+/** Whether a partition separated this replica from the one that accepted the write. */
+export function wasCutOff({ process, at }: Accepted, other: string, scenario: Scenario): boolean {
+  const links = partitionedLinks(scenario, at);
+  return links.has(`${process}-${other}`) || links.has(`${other}-${process}`);
+}
+
+/** The writes that went with a disk, or were discarded only for writes that did not know of them. */
+export function lostWrites(world: World, trace: Trace): readonly Version[] {
+  const writes = new Map(stepsIn('accept', trace).map((write) => [write.detail.write, write]));
+  const discarded = new Set<string>();
+  const replaced = new Set<string>();
+  for (const { detail } of stepsIn('discard', trace)) {
+    const [winner, loser] = [detail.winner, detail.loser].map((name) => writes.get(name));
+    (winner && loser && happenedBefore(loser, winner, trace) ? replaced : discarded).add(detail.loser);
+  }
+  const held = heldWrites(statesIn(replica, world));
+  return [...writes.values()]
+    .map(({ detail }) => detail)
+    .filter(({ write }) => !replaced.has(write) && (discarded.has(write) || !held.has(write)));
+}
+
+export function heldWrites(states: readonly Replica[]): ReadonlySet<string> {
+  return new Set(states.flatMap(({ store }) => store.entries().map(([, { write }]) => write)));
+}
