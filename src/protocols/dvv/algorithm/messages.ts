@@ -1,6 +1,6 @@
 /** What clients, replicas and their gossip say. Three encodings of one causality travel side by side. */
 import { count, listOf } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, type RuleChanges, vocabularyOf } from '../../../core/sim/define.ts';
 import { showVector, type Vector } from './vectors.ts';
 
 /** One written value with its stamp. */
@@ -21,11 +21,16 @@ export type SchemeId = 'dotted' | 'server' | 'client';
 /** By encoding; those that the option leaves out are absent. */
 export type Each<Value> = { readonly [scheme in SchemeId]?: Value };
 
+/** The part of the encoding that answers clients, which is always the first. */
+export function answering<Value>(each: Each<Value> = {}): Value | undefined {
+  return Object.values(each)[0];
+}
+
 /** What a client is told of a key: the siblings it has now seen, and the context to send with the next write. */
 export type Seen = { readonly ids: readonly string[]; readonly values: readonly string[]; readonly context: Vector };
 
-/** What a client remembers, by key: what the last answer told. */
-export type Memory = { readonly seen: Readonly<Record<string, Each<Seen>>> };
+/** What a client remembers: by key, what the last answer told. */
+export type Memory = { readonly rules: RuleChanges; readonly seen: Readonly<Record<string, Each<Seen>>> };
 
 export type Get = { readonly key: string; readonly request: number };
 export type Put = Get & { readonly id: string; readonly value: string; readonly contexts: Each<Vector> };
@@ -57,7 +62,7 @@ export const messages = {
   Put: message<Put>({ title: 'Write', tone: 'seeking', caption: ({ key, value }) => `write ${key}=${value}` }),
   Answer: message<Get & { readonly seen: Each<Seen> }>({
     reply: true,
-    caption: ({ key, seen }) => `${key} is ${Object.values(seen)[0]?.values.join(' | ') || 'nothing'}`,
+    caption: ({ key, seen }) => `${key} is ${answering(seen)?.values.join(' | ') || 'nothing'}`,
   }),
   /** All keys; `back`: this answers another, and is not answered. */
   Sync: message<{ readonly keys: Readonly<Record<string, Each<KeyState>>>; readonly back: boolean }>({
@@ -77,7 +82,10 @@ export const steps = {
 
 export type ReplicaEvent = EventsOf<typeof messages>;
 export type Of<Type extends ReplicaEvent['type']> = Extract<ReplicaEvent, { type: Type }>;
-export const { send, step, payloadAt, stepOf, stepAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, lastReceived, lastSent, lastStep, payloadAt, stepOf, stepAt, stepsIn } = vocabularyOf(
+  messages,
+  steps,
+);
 
 /** `tea (S1 3; S2 1)`: the value, its dot, and what its writer had read. */
 export function showVersion({ value, dot, knows }: Version): string {

@@ -1,39 +1,25 @@
 /** A replica: answers reads, carries out writes, and gossips all it holds to one other replica at a time. */
 
-import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
-import { defineOptions, drawWithin, MS, reducer, startTimer, weigh } from '../../../core/sim/define.ts';
-import { type Each, type Get, type KeyState, type Of, type ReplicaEvent, type Seen, send, step } from './messages.ts';
-import { nothing, type Scheme, schemesFor } from './schemes.ts';
+import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { drawWithin, reducer, startTimer, weigh } from '../../../core/sim/define.ts';
+import {
+  answering,
+  type Each,
+  type Get,
+  type KeyState,
+  type Of,
+  type ReplicaEvent,
+  type Seen,
+  send,
+  step,
+} from './messages.ts';
+import type { DvvInput } from './options.ts';
+import { nothing, type Scheme, schemesFor, usesContext } from './schemes.ts';
 
-export const options = defineOptions({
-  stamps: {
-    title: 'Encodings',
-    hint: 'all: dotted version vectors and two kinds of plain version vectors side by side. answering: only the one that answers clients.',
-    fallback: 'all',
-    choices: ['all', 'answering'],
-  },
-  gossip: {
-    title: 'Gossip interval',
-    hint: 'How long a replica waits before it sends its data to another replica.',
-    fallback: [100 * MS, 200 * MS],
-    min: 10 * MS,
-    perProcess: true,
-  },
-  requestTimeout: {
-    title: 'Request timeout',
-    hint: 'How long a client waits for an answer before it gives up.',
-    fallback: 500 * MS,
-    perProcess: true,
-    usedBy: ({ clients }) => clients,
-  },
-});
-
-export interface Replica extends Pick<Input, 'id' | 'seed' | 'incarnation' | 'options' | 'flaws'> {
+export interface Replica extends Pick<DvvInput, 'id' | 'seed' | 'incarnation' | 'options' | 'rules'> {
   readonly peers: readonly ProcessId[];
   /** Rounds begun since the last start: part of addresses of chance. */
   readonly rounds: number;
-  /** The first answers clients. */
-  readonly schemes: readonly Scheme[];
   /** On disk before any answer leaves, both. */
   readonly keys: Readonly<Record<string, Each<KeyState>>>;
   /** By client: its last request that was carried out, so that a message that comes twice writes once. */
@@ -44,25 +30,33 @@ export interface Replica extends Pick<Input, 'id' | 'seed' | 'incarnation' | 'op
 const [SIBLING_BYTES, KEY_BYTES] = [32, 32];
 
 type Next = Reaction<Replica>;
-type Input = ProcessInput<OptionsOf<typeof options>>;
 
 export const replica = reducer<Replica, ReplicaEvent | { readonly type: 'gossip' }>({
   id: 'dvv',
-  create: ({ id, processes, seed, incarnation, options, flaws }: Input) => ({
+  create: ({ id, processes, seed, incarnation, options, rules }: DvvInput) => ({
     id,
     peers: processes.filter((peer) => peer !== id),
     seed,
     incarnation,
     options,
     rounds: 0,
-    schemes: schemesFor(options.stamps, flaws),
-    flaws,
+    rules,
     keys: {},
     done: {},
   }),
   start: (state) => [state, [startGossip(state)]],
   on: { Get: serveGet, Put: servePut, Sync: merge, gossip },
 });
+
+/** The first one answers clients. */
+export function schemesOf({ options, rules }: Replica): readonly Scheme[] {
+  return schemesFor(options.stamps, rules);
+}
+
+/** The siblings of a key in the encoding that answers clients. */
+export function heldAt({ keys }: Replica, key: string): KeyState {
+  return answering(keys[key]) ?? nothing;
+}
 
 function startGossip({ seed, id, incarnation, rounds, options }: Replica): Effect {
   return startTimer('gossip', drawWithin(seed, `${id}/${incarnation}/gossip/${rounds}`, options.gossip));
@@ -76,14 +70,15 @@ function servePut(context: Replica, { from, payload }: Of<'Put'>): Next {
   const { key, request, id, value, contexts } = payload;
   if (request <= (context.done[from] ?? 0)) return [context, [answer(context, from, payload)]];
   const held = context.keys[key] ?? {};
+  const schemes = schemesOf(context);
   const each: Each<KeyState> = Object.fromEntries(
-    context.schemes.map((scheme) => {
-      const known = context.flaws.includes('ignore-context') ? {} : (contexts[scheme.id] ?? {});
+    schemes.map((scheme) => {
+      const known = usesContext(context.rules) ? (contexts[scheme.id] ?? {}) : {};
       const write = { id, value, count: request, context: known, client: from, replica: context.id };
-      return [scheme.id, scheme.put(held[scheme.id] ?? nothing, write)];
+      return [scheme.id, scheme.put(held[scheme.id] ?? nothing, write, context.rules)];
     }),
   );
-  const arrived = Object.fromEntries(context.schemes.map((scheme) => [scheme.id, [id]]));
+  const arrived = Object.fromEntries(schemes.map((scheme) => [scheme.id, [id]]));
   const next = {
     ...context,
     keys: { ...context.keys, [key]: each },
@@ -94,7 +89,7 @@ function servePut(context: Replica, { from, payload }: Of<'Put'>): Next {
 
 function answer(context: Replica, to: ProcessId, { key, request }: Get): Effect {
   const seen: Each<Seen> = Object.fromEntries(
-    context.schemes.map((scheme) => {
+    schemesOf(context).map((scheme) => {
       const state = context.keys[key]?.[scheme.id] ?? nothing;
       const ids = state.versions.map(({ id }) => id);
       return [scheme.id, { ids, values: state.versions.map(({ value }) => value), context: scheme.context(state) }];
@@ -115,18 +110,19 @@ function gossip(context: Replica): Next {
 function merge(context: Replica, { from, payload }: Of<'Sync'>): Next {
   const changed: [string, Each<KeyState>][] = [];
   const steps: Effect[] = [];
+  const schemes = schemesOf(context);
   let differs = false;
   for (const key of Object.keys(payload.keys).sort()) {
     const theirs = payload.keys[key] ?? {};
     const held = context.keys[key] ?? {};
     const each: Each<KeyState> = Object.fromEntries(
-      context.schemes.map(({ id, merge }) => [id, merge(held[id] ?? nothing, theirs[id] ?? nothing)]),
+      schemes.map(({ id, merge }) => [id, merge(held[id] ?? nothing, theirs[id] ?? nothing, context.rules)]),
     );
     const arrived = Object.fromEntries(
-      context.schemes.map(({ id }) => [id, (theirs[id] ?? nothing).versions.map((version) => version.id)]),
+      schemes.map(({ id }) => [id, (theirs[id] ?? nothing).versions.map((version) => version.id)]),
     );
     // What comes and is not kept is an operation too, even where nothing changes.
-    const old = context.schemes.every(({ id }) => holdsAll(held[id] ?? nothing, arrived[id] ?? []));
+    const old = schemes.every(({ id }) => holdsAll(held[id] ?? nothing, arrived[id] ?? []));
     if (!old || !isSame(each, held)) {
       changed.push([key, each]);
       steps.push(...stateSteps({ ...context, keys: { [key]: each } }, key, 'merge', arrived));
@@ -156,13 +152,13 @@ function holdsAll({ versions }: KeyState, ids: readonly string[]): boolean {
 
 /** What the key holds now, in the encoding that answers; the others beside it. */
 function stateSteps(
-  { keys, schemes }: Replica,
+  context: Replica,
   key: string,
   because: 'get' | 'put' | 'merge',
   arrived: Each<readonly string[]>,
 ): readonly Effect[] {
-  const told = schemes.map((scheme) => {
-    const state = keys[key]?.[scheme.id] ?? nothing;
+  const told = schemesOf(context).map((scheme) => {
+    const state = context.keys[key]?.[scheme.id] ?? nothing;
     const siblings = state.versions;
     return [scheme.id, { siblings, context: scheme.context(state), arrived: arrived[scheme.id] ?? [] }] as const;
   });

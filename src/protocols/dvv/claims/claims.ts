@@ -58,14 +58,14 @@ export const besideFalse = beside(
 );
 export const besideLost = beside('lost-beside', 'A plain version vector loses a write', 'lost');
 
-interface Told {
+interface Reported {
   readonly history: History;
   /** Writes told of already, by encoding. */
   readonly told: PersistentMap<true>;
 }
 
-/** Told once for each write and encoding. */
-function beside(id: string, title: string, kind: Mistake['kind']): Situation<Told> {
+/** Reported once for each write and encoding. */
+function beside(id: string, title: string, kind: Mistake['kind']): Situation<Reported> {
   return {
     id,
     title,

@@ -1,27 +1,14 @@
 /** The values of one key at each replica, each with its dot and its vector, and what each client has read. */
 
 import { count } from '../../../core/base/words.ts';
-import {
-  type ClientState,
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type World,
-} from '../../../core/sim/define.ts';
+import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
+import type { ClientState, EventId, ProcessId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
+import { stateOf, statesIn } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
-import {
-  type KeyState,
-  type Memory,
-  payloadAt,
-  type SchemeId,
-  stepsIn,
-  type Version,
-  valuesText,
-} from '../algorithm/messages.ts';
-import { replica } from '../algorithm/replica.ts';
-import { nothing, schemesFor } from '../algorithm/schemes.ts';
+import type { KeyState, Memory, SchemeId, Version } from '../algorithm/messages.ts';
+import { answering, lastStep, payloadAt, stepsIn, valuesText } from '../algorithm/messages.ts';
+import { replica, schemesOf } from '../algorithm/replica.ts';
+import { keepsDot, nothing } from '../algorithm/schemes.ts';
 import type { Vector } from '../algorithm/vectors.ts';
 
 /** Values that a row holds: the last ones. */
@@ -37,11 +24,14 @@ const LOOKED_AT = 60;
 interface Subject extends RunSoFar {
   readonly key: string;
   readonly scheme: SchemeId;
+  readonly hasDots: boolean;
 }
 
 export function scene(world: World, run: RunSoFar): Scene {
-  const key = stepsIn('basis', run.trace, { latest: 1 })[0]?.detail.key ?? 'x';
-  const subject = { ...run, key, scheme: schemeOf(run) };
+  const [first] = statesIn(replica, world);
+  const scheme = (first && schemesOf(first)[0]?.id) ?? 'dotted';
+  const hasDots = scheme === 'dotted' && first !== undefined && keepsDot(first.rules);
+  const subject = { ...run, key: lastStep('basis', run.trace)?.detail.key ?? 'x', scheme, hasDots };
   const { clients, processes } = run.scenario;
   const side = (parity: number) => clients.filter((_, place) => place % 2 === parity);
   return {
@@ -54,13 +44,12 @@ export function scene(world: World, run: RunSoFar): Scene {
 export function sceneCaption(send: EventId, run: RunSoFar): string | undefined {
   const [state, ...others] = Object.values(payloadAt('Sync', run.trace, send)?.keys ?? {});
   if (state !== undefined && others.length === 0)
-    return `sync: ${valuesText(state[schemeOf(run)]?.versions ?? []) || 'nothing'}`;
+    return `sync: ${valuesText(answering(state)?.versions ?? []) || 'nothing'}`;
   const put = payloadAt('Put', run.trace, send);
   if (put === undefined) return undefined;
-  const writes = stepsIn('basis', run.trace, { events: send, latest: LOOKED_AT }).map(({ detail }) => detail);
-  const ids = writes.findLast(({ id }) => id === put.id)?.basis[schemeOf(run)];
-  if (ids === undefined) return undefined;
-  const only = ids.length === 1 ? writes.findLast(({ id }) => id === ids[0])?.value : undefined;
+  const writeOf = (id: string | undefined) => lastStep('basis', run.trace, ({ detail }) => detail.id === id)?.detail;
+  const ids = answering(writeOf(put.id)?.basis) ?? [];
+  const only = ids.length === 1 ? writeOf(ids[0])?.value : undefined;
   return `${put.key}=${put.value}, saw ${only ?? (ids.length === 0 ? 'nothing' : count(ids.length, 'value'))}`;
 }
 
@@ -68,10 +57,6 @@ export function sceneCaption(send: EventId, run: RunSoFar): string | undefined {
 function colorOf(id: string): string {
   const [client = 0, request = 0] = id.match(/\d+/g)?.map(Number) ?? [];
   return `write ${client + 3 * request}`;
-}
-
-function schemeOf({ scenario }: RunSoFar): SchemeId {
-  return schemesFor('answering', scenario.flaws)[0]?.id ?? 'dotted';
 }
 
 function writerCard(process: ProcessState, subject: Subject): Card {
@@ -91,11 +76,11 @@ function writerCard(process: ProcessState, subject: Subject): Card {
 }
 
 function replicaCard({ id, snapshot }: ProcessState, subject: Subject): Card {
-  const { key, scheme } = subject;
+  const { key, scheme, hasDots } = subject;
   const held: KeyState = stateOf(replica, snapshot)?.keys[key]?.[scheme] ?? nothing;
-  const { clients, processes, flaws } = subject.scenario;
+  const { clients, processes } = subject.scenario;
   const isCrowded = clients.length > BESIDE_STACK;
-  const [latest] = stepsIn('state', subject.trace, { latest: 1 });
+  const latest = lastStep('state', subject.trace);
   const isBehind = latest?.detail.siblings.some((one) => held.versions.every((own) => own.id !== one.id));
   const gone =
     isCrowded || latest?.process !== id
@@ -106,7 +91,6 @@ function replicaCard({ id, snapshot }: ProcessState, subject: Subject): Card {
       ...gone.map((one): Cell => ({ text: textOf(one), color: 'grey', style: 'struck' })),
       ...held.versions.map((one) => ({ text: textOf(one), color: colorOf(one.id), style })),
     ].slice(-SHOWN);
-  const hasDots = scheme === 'dotted' && !flaws.includes('no-dot');
   const counters = processes.length > NAMED_COUNTERS ? 'by replica' : `[${processes.map(shortName)}]`;
   const { note, isWrong } = noteOf(id, held, subject);
   return {
@@ -152,7 +136,7 @@ function noteOf(id: ProcessId, { versions }: KeyState, subject: Subject): { note
   const put = lastPut(id, held, subject);
   const write = writes.find((one) => one.id === put?.id);
   if (put === undefined || write === undefined) {
-    if (subject.scenario.flaws.length > 0) return {};
+    if (!isUnchanged(subject.scenario)) return {};
     return versions.length > 1 ? { note: `${valuesText(versions)} are concurrent and stay` } : {};
   }
   const [{ gone, kept }, { client, value, read }] = [put, write];

@@ -1,22 +1,10 @@
 /** The values that are left at the end, and whether any was lost or kept by mistake. */
 
-import { abridged } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type Measure,
-  type OutcomeTelling,
-  operationWork,
-  type RunSoFar,
-  stateIn,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { finalValue, replicationWork, survivors, survivorsDo, wipeHarm } from '../../common/replication.ts';
-import { damageCount } from '../../common/request-words.ts';
-import { type Version, valuesText } from '../algorithm/messages.ts';
-import { type Replica, replica } from '../algorithm/replica.ts';
-import { judge, noHistory } from '../claims/history.ts';
-import { replicationOf } from './work.ts';
+import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { survivorsDo, wipeHarm } from '../../common/replication.ts';
+import { valuesText } from '../algorithm/messages.ts';
+import { heldAt, type Replica } from '../algorithm/replica.ts';
+import { replicationOf, survivingStates } from './work.ts';
 
 const HARMS = [
   ['no-lost-update', 'A write was lost', 'a replica discarded a value that the next writer had not seen'],
@@ -37,13 +25,13 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const safe = 'No acknowledged write is lost.';
   const idsOf = (state: Replica): string =>
     keys
-      .flatMap((key) => siblingsOf(state, key).map(({ id }) => id))
+      .flatMap((key) => heldAt(state, key).versions.map(({ id }) => id))
       .sort()
       .join();
   if (new Set(states.map(idsOf)).size > 1)
     return { text: 'The replicas still differ. No write was lost so far.', result: 'open', safe };
-  const key = keys.find((one) => siblingsOf(first, one).length > 1) ?? keys[0];
-  const siblings = siblingsOf(first, key);
+  const key = keys.find((one) => heldAt(first, one).versions.length > 1) ?? keys[0];
+  const siblings = heldAt(first, key).versions;
   const settled = 'No write was lost';
   const kept =
     siblings.length > 1
@@ -55,43 +43,4 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
     phrases: { settled },
     safe,
   };
-}
-
-export function work(world: World, run: RunSoFar): readonly Work[] {
-  return [...operationWork(run), ...replicationWork(world, replicationOf(run))];
-}
-
-export function measures(world: World, { trace, verdicts }: EndedRun): readonly Measure[] {
-  const contentOf = (state: Replica) =>
-    Object.keys(state.keys)
-      .sort()
-      .map(
-        (key) =>
-          `${key}={${siblingsOf(state, key)
-            .map(({ value }) => value)
-            .sort()
-            .join(', ')}}`,
-      );
-  const wrong = { lost: new Set<string>(), 'false-sibling': new Set<string>() };
-  let history = noHistory;
-  // Judging costs as much as the run, and finds nothing where the claims hold.
-  const end = verdicts.some(({ holds }) => holds === false) ? trace.length : 0;
-  for (let id = 0; id < end; id += 1) {
-    const [next, mistakes] = judge(history, trace.seen(id));
-    for (const one of mistakes) if (one.answers) wrong[one.kind].add(one.id);
-    history = next;
-  }
-  return [
-    damageCount('writes discarded by mistake', wrong.lost.size),
-    damageCount('writes kept by mistake', wrong['false-sibling'].size),
-    ...finalValue(survivingStates(world).map((state) => abridged(contentOf(state).join(', '), 60) || 'empty')),
-  ];
-}
-
-function survivingStates(world: World): readonly Replica[] {
-  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
-}
-
-function siblingsOf({ keys, schemes }: Replica, key: string): readonly Version[] {
-  return keys[key]?.[schemes[0]?.id ?? 'dotted']?.versions ?? [];
 }

@@ -1,11 +1,47 @@
-/** Which replica still lacks which update, and why a fault costs little. */
-
-import type { ProcessId, RunSoFar, Wait, World } from '../../../core/sim/define.ts';
-import { type Progress, type Replication, replicaWait } from '../../common/replication.ts';
+/** The work of the replicas: to answer clients, and to spread each write. */
+import { abridged } from '../../../core/base/words.ts';
+import type { EndedRun, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { operationWork, stateIn } from '../../../core/sim/define.ts';
+import type { Progress, Replication } from '../../common/replication.ts';
+import { finalValue, replicationWork, replicaWait, survivors } from '../../common/replication.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { storeClients } from '../../common/store-clients.ts';
 import { payloadAt, stepAt } from '../algorithm/messages.ts';
+import { heldAt, type Replica, replica } from '../algorithm/replica.ts';
+import { judge, noHistory } from '../claims/history.ts';
 
 export const { tellClient, clientWait } = storeClients();
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), ...replicationWork(world, replicationOf(run))];
+}
+
+export function measures(world: World, { trace, verdicts }: EndedRun): readonly Measure[] {
+  const wrong = { lost: new Set<string>(), 'false-sibling': new Set<string>() };
+  let history = noHistory;
+  // Judging costs as much as the run, and finds nothing where the claims hold.
+  const end = verdicts.some(({ holds }) => holds === false) ? trace.length : 0;
+  for (let id = 0; id < end; id += 1) {
+    const [next, mistakes] = judge(history, trace.seen(id));
+    for (const one of mistakes) if (one.answers) wrong[one.kind].add(one.id);
+    history = next;
+  }
+  return [
+    damageCount('writes discarded by mistake', wrong.lost.size),
+    damageCount('writes kept by mistake', wrong['false-sibling'].size),
+    ...finalValue(survivingStates(world).map(contentOf)),
+  ];
+}
+
+function contentOf(state: Replica): string {
+  const valuesOf = (key: string) => heldAt(state, key).versions.map(({ value }) => value);
+  const keys = Object.keys(state.keys).sort();
+  return abridged(keys.map((key) => `${key}={${valuesOf(key).sort().join(', ')}}`).join(', '), 60) || 'empty';
+}
+
+export function survivingStates(world: World): readonly Replica[] {
+  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
+}
 
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
   return clientWait(process, world, run.trace) ?? replicaWait(process, world, replicationOf(run));
