@@ -1,8 +1,9 @@
 /** Conflict-free replicated data types: a counter, registers, a set and a text, replicated by state or by operations. */
 
 import { defineProtocol, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
-import { flaws, options, ownOperations, SHAPIRO } from './algorithm/options.ts';
+import { options, ownOperations, SHAPIRO } from './algorithm/options.ts';
 import { replica } from './algorithm/replica.ts';
 import { LETTERS, tagText } from './algorithm/types/ids.ts';
 import { valuesOf } from './algorithm/words.ts';
@@ -15,9 +16,9 @@ import {
   sameUpdatesSameState,
 } from './claims/claims.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
-import { measures, outcome, work } from './story/outcome.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { waitsFor } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 const REPLICA_NAMES = LETTERS.map((letter, index) => [`S${index + 1}`, `Replica ${letter.toUpperCase()}`]);
 
@@ -37,7 +38,7 @@ export const crdt = defineProtocol({
     replica: kind({
       machine: replica,
       timers: ['sync'],
-      durable: ['data', 'queue', 'log', 'answered'],
+      durable: ['data', 'queue', 'early', 'log', 'answered'],
       describe: (state) => ({
         facts: [
           ...valuesOf(state.data),
@@ -47,7 +48,7 @@ export const crdt = defineProtocol({
               .map(([origin, number]) => tagText({ origin, number }))
               .join(' '),
           },
-          { name: 'out of order', value: state.queue.map(tagText).join(' ') || '–' },
+          { name: 'out of order', value: [...state.queue, ...state.early].map(tagText).join(' ') || '–' },
         ].map((fact) => ({ ...fact, stable: true })),
       }),
     }),
@@ -72,6 +73,7 @@ export const crdt = defineProtocol({
   always: [sameUpdatesSameState, countedOnce, removedStaysRemoved, causalOrder],
   atEnd: [replicasConverge],
   sometimes: [heldBack],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

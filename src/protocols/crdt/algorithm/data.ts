@@ -1,9 +1,9 @@
 /** What a replica holds: one object of each type. An update is prepared at its origin, and then applied everywhere. */
 import { unreachable } from '../../../core/base/assert.ts';
-import type { OperationInput } from '../../../core/sim/define.ts';
+import { NO_CHANGES, type OperationInput } from '../../../core/sim/define.ts';
 import { type Counter, counted, mergeCounters } from './types/counter.ts';
 import { combine, covers, type Letter, type Stamp, type Tag, type Vector } from './types/ids.ts';
-import { mergeAsSiblings, mergeSets, type OrSet, union, without } from './types/or-set.ts';
+import { mergeSets, type OrSet, union, without } from './types/or-set.ts';
 import { mergeRegisters, type Registers } from './types/registers.ts';
 import { deleted, inserted, isSameText, mergeTexts, type Text, visible } from './types/text.ts';
 
@@ -63,7 +63,7 @@ function changeOf({ set, text }: Data, operation: OperationInput): Change | unde
 }
 
 /** Concurrent updates commute. It leaves `seen` to `markSeen`. */
-export function apply(before: Data, update: Update): Data {
+export function apply(before: Data, update: Update, rules = NO_CHANGES): Data {
   const { origin, number, time, needs } = update;
   const data = { ...before, time: Math.max(before.time, time) };
   switch (update.op) {
@@ -73,7 +73,7 @@ export function apply(before: Data, update: Update): Data {
     case 'write':
       return {
         ...data,
-        registers: mergeRegisters(data.registers, [{ key: update.key, value: update.value, origin, time }]),
+        registers: mergeRegisters(data.registers, [{ key: update.key, value: update.value, origin, time }], rules),
       };
     case 'add':
       // The new tag replaces those that its origin had seen, so repeated adds do not grow the set.
@@ -108,16 +108,14 @@ export function markSeen(data: Data, { origin, number }: Tag): Data {
   return { ...data, seen: { ...data.seen, [origin]: number } };
 }
 
-/** Commutative, associative and idempotent, unless a flaw replaces a rule. */
-export function merge(one: Data, other: Data, flaws: readonly string[] = []): Data {
-  // Sums feed on each other and would overflow.
-  const sum = (a: number, b: number) => Math.min(a + b, 1e12);
+/** Commutative, associative and idempotent, unless a rule is changed. */
+export function merge(one: Data, other: Data, rules = NO_CHANGES): Data {
   return {
     seen: combine(one.seen, other.seen, Math.max),
     time: Math.max(one.time, other.time),
-    counter: mergeCounters(one.counter, other.counter, flaws.includes('merge-by-sum') ? sum : Math.max),
-    registers: mergeRegisters(one.registers, other.registers),
-    set: flaws.includes('merge-by-union') ? mergeAsSiblings(one, other) : mergeSets(one, other),
+    counter: mergeCounters(one.counter, other.counter, rules),
+    registers: mergeRegisters(one.registers, other.registers, rules),
+    set: mergeSets(one, other, rules),
     text: mergeTexts(one.text, other.text),
   };
 }

@@ -1,4 +1,5 @@
 /** What clients and replicas say to each other, and the steps that replicas record. */
+
 import { listOf } from '../../../core/base/words.ts';
 import {
   type EventsOf,
@@ -9,13 +10,14 @@ import {
   vocabularyOf,
 } from '../../../core/sim/define.ts';
 import type { Data, Update } from './data.ts';
+import { hasCounts } from './types/counter.ts';
 import { type Tag, tagText, type Vector } from './types/ids.ts';
 import { elementsOf } from './types/or-set.ts';
 import { textValue } from './types/text.ts';
 import { changeText } from './words.ts';
 
-type Carried = { readonly update: Update };
-type Merged = { readonly from: ProcessId; readonly changed: boolean; readonly content: string };
+export type Carried = { readonly update: Update };
+export type Merged = { readonly from: ProcessId; readonly changed: boolean; readonly content: string };
 type Numbered = { readonly request: number };
 
 export const messages = {
@@ -41,7 +43,7 @@ export const steps = {
   update: (who: ProcessId, { update }: Carried) => `${who} makes update ${updateText(update)}`,
   apply: (who: ProcessId, { update }: Carried) => `${who} applies ${updateText(update)}`,
   hold: (who: ProcessId, { update, missing }: Carried & { readonly missing: readonly Tag[] }) =>
-    `${who} holds ${updateText(update)} back, and waits for ${listOf(missing.map(tagText))}`,
+    `${who} holds ${updateText(update)} back${missing.length > 0 ? `, and waits for ${listOf(missing.map(tagText))}` : ''}`,
   merge: (who: ProcessId, { from, content }: Merged) => `${who} merges the state of ${from}, and has ${content}`,
 };
 
@@ -60,8 +62,8 @@ const LONGEST_CAPTION = 20;
 /** The content, if it is of one type and short. */
 function stateCaption({ counter, registers, set, text }: Data): string {
   const [only = 'state', ...others] = [
-    ...(Object.values(counter.increment).some(Boolean) ? [`[${Object.values(counter.increment).join(', ')}]`] : []),
-    ...(Object.values(counter.decrement).some(Boolean) ? ['state'] : []),
+    ...(hasCounts(counter.increment) ? [`[${Object.values(counter.increment).join(', ')}]`] : []),
+    ...(hasCounts(counter.decrement) ? ['state'] : []),
     ...registers.map(({ key, value }) => `${key}=${value}`),
     ...(set.length > 0 ? [`{${elementsOf(set).join(', ')}}`] : []),
     ...(text.length > 0 ? [`"${textValue(text)}"`] : []),
@@ -71,4 +73,4 @@ function stateCaption({ counter, registers, set, text }: Data): string {
 
 export type CrdtEvent = EventsOf<typeof messages>;
 export type Of<Type extends CrdtEvent['type']> = Extract<CrdtEvent, { type: Type }>;
-export const { send, step, stepOf, stepAt, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, lastStep, stepsIn, payloadAt } = vocabularyOf(messages, steps);

@@ -1,6 +1,6 @@
-/** What a scenario can choose: how updates travel, what clients ask, and rules to leave out. */
+/** What a scenario can choose: how updates travel, and what clients ask. */
 import type { OptionsOf, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 import { MAX_CHARACTERS } from './data.ts';
 
@@ -44,29 +44,5 @@ export const ownOperations: readonly OwnOperation[] = [
     hint: 'Deletes the character at this position, counted from 0. It fails if there is none.',
   },
 ];
-
-export const flaws = defineFlaws([
-  {
-    id: 'merge-by-union',
-    title: 'Merge by union',
-    rule: 'A merge drops each item that one side has seen and removed.',
-    source: 'Bieniusa et al. 2012; DeCandia et al. 2007, §4.4',
-    breaks: ['removed-stays-removed', 'same-updates-same-state'],
-  },
-  {
-    id: 'merge-by-sum',
-    title: 'Merge by sum',
-    rule: 'A merge of two counters takes the larger number of each entry.',
-    source: SHAPIRO,
-    breaks: ['counted-once', 'same-updates-same-state'],
-  },
-  {
-    id: 'no-causal-delivery',
-    title: 'No causal delivery',
-    rule: 'An operation waits until all that it depends on is applied.',
-    source: SHAPIRO,
-    breaks: ['causal-order', 'same-updates-same-state', 'removed-stays-removed'],
-  },
-]);
 
 export type CrdtInput = ProcessInput<OptionsOf<typeof options>>;

@@ -3,14 +3,14 @@
 import { unreachable } from '../../../core/base/assert.ts';
 import { abridged, listOf } from '../../../core/base/words.ts';
 import type { Change, Data, Update } from './data.ts';
-import { counterValue } from './types/counter.ts';
+import { counterValue, hasCounts } from './types/counter.ts';
 import { type Tag, tagText } from './types/ids.ts';
 import { elementsOf } from './types/or-set.ts';
 import { textValue } from './types/text.ts';
 
 /** The values of the objects that are in use. */
 export function valuesOf({ counter, registers, set, text }: Data): readonly { name: string; value: string }[] {
-  const hasCounted = [counter.increment, counter.decrement].some((vector) => Object.values(vector).some(Boolean));
+  const hasCounted = [counter.increment, counter.decrement].some(hasCounts);
   return [
     ...(hasCounted ? [{ name: 'counter', value: String(counterValue(counter)) }] : []),
     ...(registers.length > 0

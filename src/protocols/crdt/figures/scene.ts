@@ -1,36 +1,26 @@
 /** Each replica shows the objects that the workload uses, the updates that it has seen, and its hold-back queue. */
 import { abridged, listOf } from '../../../core/base/words.ts';
 import { type EventId, type RunSoFar, type Scenario, stateIn, stateOf, type World } from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type Cell,
-  type ClientOperation,
-  cardsOf,
-  clientCard,
-  type Group,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { Card, Cell, ClientOperation, Group, Row, Scene } from '../../../draw/scene/parts.ts';
+import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
 import { areConcurrent, type Data, type Update } from '../algorithm/data.ts';
-import { payloadAt, requestText, stepsIn } from '../algorithm/messages.ts';
-import { appliedEarly, hasApplied, isByState, type Replica, replica, updatesKey } from '../algorithm/replica.ts';
-import { counterValue } from '../algorithm/types/counter.ts';
+import { payloadAt, requestText } from '../algorithm/messages.ts';
+import { hasApplied, isSame, type Replica, replica, updatesKey } from '../algorithm/replica.ts';
+import { counterValue, mergedCounts } from '../algorithm/types/counter.ts';
 import { combine, covers, LETTERS, type Letter, tagText, unseenIn, type Vector } from '../algorithm/types/ids.ts';
 import { textValue } from '../algorithm/types/text.ts';
 import { changeOf, changeText } from '../algorithm/words.ts';
 import { haveSameState } from '../claims/claims.ts';
-import { lastMerge, type Merge } from '../story/last-merge.ts';
+import { lastMerge, type Merge, recentUpdates } from '../story/updates.ts';
 
 /** The most registers that a card shows. */
 const MAX_KEYS = 3;
 const MAX_ROWS = 8;
 const LONGEST_TEXT = 24;
-/** How many updates the scene looks back. */
-const RECENT = 16;
 
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const { processes, clients, workload } = scenario;
-  const recent = stepsIn('update', trace, { latest: RECENT }).map(({ detail }) => detail.update);
+  const recent = recentUpdates(trace);
   const isCounter = workload.some(({ op }) => String(op) === 'increment');
   return {
     layout: { rows: [clients, processes].filter(isFilled) },
@@ -38,8 +28,8 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
     cards: cardsOf(world, (process) => {
       const state = stateOf(replica, process.snapshot);
       if (state !== undefined) {
-        const merge = isByState(state) ? lastMerge(process.id, state, trace) : undefined;
-        const merged = merge === undefined ? [] : isCounter ? [mergeRow(state, merge)] : setBefore(merge);
+        const merge = lastMerge(process);
+        const merged = merge && isCounter ? [mergeRow(state, merge)] : [];
         return replicaCard(state, workload, recent, merged);
       }
       return clientCard(process, trace, (operation) => [
@@ -82,8 +72,7 @@ function replicaCard(
   merged: readonly Row[],
 ): Card {
   const { data, queue } = state;
-  const objects = [...objectRows(data, workload), ...merged];
-  const isEarly = isFilled(appliedEarly(state));
+  const objects = [...objectRows(data, workload), ...removedRows(state, recent), ...merged];
   const waiting = queue.map(
     (update): Cell => ({
       text: changeText(update),
@@ -94,7 +83,7 @@ function replicaCard(
   const needsTags = workload.some(({ args }) => args?.element !== undefined);
   const delivery: Row[] = [
     ...(needsTags ? [{ label: 'seen', cells: seenCells(state) }] : []),
-    ...(isEarly || !isFilled(waiting) ? [] : [{ label: 'held back', cells: waiting }]),
+    ...(isFilled(waiting) ? [{ label: 'held back', cells: waiting }] : []),
   ];
   const rows = [...objects.slice(0, MAX_ROWS - delivery.length), ...delivery];
   return { role: '', tone: 'following', rows, ...consequence(state, recent) };
@@ -107,22 +96,32 @@ function seenCells(state: Replica): readonly Cell[] {
   );
   return [
     ...ranges.filter(({ text }) => text !== ''),
-    ...appliedEarly(state).map((tag) => ({ text: tagText(tag), color: 'fault' })),
+    ...state.early.map((tag) => ({ text: tagText(tag), color: 'fault' })),
   ];
 }
 
 /** How the last merge computed each entry of the increments. */
-function mergeRow({ setup }: Replica, merge: Merge): Row {
+function mergeRow({ setup, data }: Replica, merge: Merge): Row {
   const cells = vectorCells(merge.own.counter.increment, (origin, own) => {
-    const arrived = merge.arrived.counter.increment[origin];
-    return setup.flaws.includes('merge-by-sum') ? `${own}+${arrived}` : `max(${own},${arrived})`;
+    const arrived = merge.arrived.counter.increment[origin] ?? 0;
+    const result = data.counter.increment[origin];
+    if (!(mergedCounts.definition.id in setup.rules)) return `max(${own},${arrived})`;
+    return result === own + arrived ? `${own}+${arrived}` : `${own},${arrived}→${result}`;
   });
   return { label: 'merge', cells };
 }
 
-function setBefore({ own }: Merge): readonly Row[] {
-  const cells = own.set.map((member) => ({ text: member.element, subscript: tagText(member) }));
-  return isFilled(cells) ? [{ label: 'set before', cells }] : [];
+/** The tags that recent removes have taken away. A replica stores no such list: it knows them as seen, but absent. */
+function removedRows(state: Replica, recent: readonly Update[]): readonly Row[] {
+  const known = recent.filter((update) => hasApplied(state, update));
+  const cells = known.flatMap((add): Cell[] => {
+    if (add.op !== 'add' || state.data.set.some((member) => isSame(member, add))) return [];
+    const isRemoved = known.some((one) => one.op === 'remove' && one.element === add.element && covers(one.needs, add));
+    return isRemoved
+      ? [{ text: add.element, subscript: tagText(add), color: colorOf(add.origin), style: 'struck' }]
+      : [];
+  });
+  return isFilled(cells) ? [{ label: 'removed', cells }] : [];
 }
 
 function objectRows({ counter, registers, set, text }: Data, workload: Scenario['workload']): readonly Row[] {
@@ -178,24 +177,15 @@ function colorOf(origin: Letter): number {
 }
 
 function consequence(state: Replica, recent: readonly Update[]): Card {
-  const { data, queue } = state;
-  const [first] = queue;
+  const { data, queue, early } = state;
+  const first = early[0] ?? queue[0];
   if (first !== undefined) {
     const missing = listOf(unseenIn(first.needs, data.seen).map((tag) => changeOf(tag, recent)));
-    return isFilled(appliedEarly(state))
-      ? { tone: 'fault', note: `${changeText(first)} before ${missing}` }
-      : { tone: 'seeking', note: `waits for ${missing}` };
+    if (isFilled(early)) return { tone: 'fault', note: `${changeText(first)} before ${missing}` };
+    return { tone: 'seeking', note: missing === '' ? undefined : `waits for ${missing}` };
   }
-  const { increment, decrement } = data.counter;
-  if (
-    isFilled(
-      unseenIn(
-        combine(increment, decrement, (a, b) => a + b),
-        data.seen,
-      ),
-    )
-  )
-    return { tone: 'fault', note: 'counted twice' };
+  const counts = combine(data.counter.increment, data.counter.decrement, (a, b) => a + b);
+  if (isFilled(unseenIn(counts, data.seen))) return { tone: 'fault', note: 'counted twice' };
   const known = recent.filter((update) => hasApplied(state, update));
   const remove = known.findLast(({ op }) => op === 'remove');
   if (remove?.op === 'remove') {

@@ -1,11 +1,42 @@
-/** Which replica still lacks which update, and why a fault costs little. */
-
-import type { ProcessId, RunSoFar, Wait, World } from '../../../core/sim/define.ts';
-import { type Replication, replicaWait } from '../../common/replication.ts';
+/** The work of the replicas: to answer clients, and to spread each update. */
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { operationJobs, operationWork, stateIn, statesIn } from '../../../core/sim/define.ts';
+import { finalValue, type Replication, replicationWork, replicaWait, survivors } from '../../common/replication.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { storeClients } from '../../common/store-clients.ts';
+import type { Update } from '../algorithm/data.ts';
 import { payloadAt, requestText, stepsIn, updateText } from '../algorithm/messages.ts';
+import { hasApplied, type Replica, replica } from '../algorithm/replica.ts';
+import { combine, covers, type Vector } from '../algorithm/types/ids.ts';
+import { contentOf } from '../algorithm/words.ts';
 
 export const { tellClient, clientWait } = storeClients({ name: (operation) => `“${requestText(operation)}”` });
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  // "There is nothing to remove" is a proper answer.
+  const jobs = operationJobs(run).map((job) => (job.status === 'refused' ? { ...job, status: 'done' as const } : job));
+  return [...operationWork(run, jobs), ...replicationWork(world, replicationOf(run))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const updates = stepsIn('update', trace).map(({ detail }) => detail.update);
+  const lost = new Set(statesIn(replica, world).flatMap((state) => lostWrites(updates, state)));
+  const values = survivingStates(world).map(({ data }) => contentOf(data));
+  return [...finalValue(values), damageCount('discarded concurrent writes', lost.size)];
+}
+
+export function survivingStates(world: World): readonly Replica[] {
+  return survivors(world).flatMap((id) => stateIn(replica, world, id) ?? []);
+}
+
+/** The writes that a replica got and whose values are gone, although no later write of the key had seen them. */
+export function lostWrites(updates: readonly Update[], state: Replica): readonly Update[] {
+  const writes = updates.filter((update) => update.op === 'write').filter((write) => hasApplied(state, write));
+  const seen = new Map<string, Vector>();
+  for (const { key, needs } of writes) seen.set(key, combine(needs, seen.get(key) ?? {}, Math.max));
+  const values = new Map(state.data.registers.map(({ key, value }) => [key, value]));
+  return writes.filter((write) => !covers(seen.get(write.key) ?? {}, write) && values.get(write.key) !== write.value);
+}
 
 export function waitsFor(process: ProcessId, world: World, run: RunSoFar): Wait | undefined {
   return clientWait(process, world, run.trace) ?? replicaWait(process, world, replicationOf(run));

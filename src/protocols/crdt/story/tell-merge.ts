@@ -1,0 +1,134 @@
+/** The sentence for a merge: which rule has joined the two states, and with what result. */
+import { type AtStep, stateOf, type Telling } from '../../../core/sim/define.ts';
+import { areConcurrent, type Data, type Update } from '../algorithm/data.ts';
+import type { Merged } from '../algorithm/messages.ts';
+import { isSame, replica } from '../algorithm/replica.ts';
+import { counterValue, mergedCounts } from '../algorithm/types/counter.ts';
+import { covers, tagText, unseenIn } from '../algorithm/types/ids.ts';
+import { comparesTags, itemStays, type Member } from '../algorithm/types/or-set.ts';
+import { laterWins } from '../algorithm/types/registers.ts';
+import { contentOf } from '../algorithm/words.ts';
+import { lastMerge, type Merge, recentUpdates, requestsOf } from './updates.ts';
+
+/** `data` is the result. */
+type AtMerge = AtStep<Merged> & Merge & { readonly data: Data };
+
+export function ofMerge(at: AtStep<Merged>): Telling {
+  const { who, past, event } = at;
+  const { from, changed, content } = at.detail;
+  if (!changed) {
+    const isCopy = !past.streams && past.copy(past.cause(event.id)) > 1;
+    const text = isCopy
+      ? `${who} merges a duplicate of the state of ${from}. The second merge changes nothing: it has ${content}.`
+      : `${who} merges the state of ${from}, and nothing changes.`;
+    return {
+      text,
+      title: isCopy ? 'Merged twice' : 'Nothing new',
+      weight: isCopy ? 'key' : 'turn',
+      focus: { chain: 1 },
+    };
+  }
+  const settled = `now has ${content}`;
+  const plain = { text: `${who} merges the state of ${from} and ${settled}.`, phrases: { settled } };
+  const process = at.world().processes.find(({ id }) => id === who);
+  const merge = process && lastMerge(process);
+  const data = process && stateOf(replica, process.snapshot)?.data;
+  // After a pause, more messages may have changed the replica in the same instant.
+  const isLast = merge && data && contentOf(data) === content;
+  if (!isLast || unseenIn(merge.own.seen, merge.arrived.seen).length === 0)
+    return { ...plain, title: `${who} catches up`, focus: { chain: 1 } };
+  const both = { ...at, ...merge, data };
+  const isNews = (one: Update): boolean => covers(merge.own.seen, one) !== covers(merge.arrived.seen, one);
+  const focus = { chain: 1, also: requestsOf(past, isNews) };
+  const reason =
+    ofRegisters(both) ?? ofRemoved(both) ?? ofAddWins(both, recentUpdates(past).filter(isNews)) ?? ofCounts(both);
+  return { ...plain, title: `${who} merges`, weight: 'key', focus, ...reason };
+}
+
+function ofCounts({ who, detail: { from }, own, arrived, data, past, decided }: AtMerge): Telling | undefined {
+  const decision = decided(mergedCounts);
+  if (decision === undefined) return undefined;
+  const { facts, result, departs } = decision;
+  const [mine, theirs, merged] = [facts.mine, facts.theirs, result].map((counts) => `[${counts.join(', ')}]`);
+  if (mine === merged) return undefined;
+  // An earlier state explains the counts that both had already.
+  const where = ({ seen }: Data): boolean => [own, arrived].every((one) => unseenIn(seen, one.seen).length === 0);
+  const earlier = { type: 'State', from: [who, from], to: [who, from], where };
+  const shared = {
+    rule: mergedCounts,
+    focus: { chain: 1, also: [...requestsOf(past, (one) => covers(data.seen, one)), earlier] },
+  };
+  if (departs) {
+    const fault = 'Counts that both states include are counted twice';
+    const text = `${who} adds ${theirs} to its own ${mine} and gets ${merged}. ${fault}.`;
+    return { ...shared, text, title: `${who} counts twice`, weight: 'harm', phrases: { fault } };
+  }
+  const settled = `The total is ${counterValue(data.counter)}`;
+  return {
+    ...shared,
+    text: `${who} had ${mine} and receives ${theirs}. It now has the larger count for each replica: ${merged}. ${settled}.`,
+    title: `${who} merges to ${counterValue(data.counter)}`,
+    phrases: { now: `receives ${theirs}`, settled },
+  };
+}
+
+function ofRegisters({ who, own, arrived, data }: AtMerge): Telling | undefined {
+  // The last key, whose comparison the picture shows.
+  for (const winner of data.registers.toReversed()) {
+    const loser = [...own.registers, ...arrived.registers].find(
+      ({ key, time, origin }) => key === winner.key && (time !== winner.time || origin !== winner.origin),
+    );
+    if (loser === undefined) continue;
+    const settled = `keeps ${winner.key}=${winner.value}`;
+    const fault = `discards ${loser.value === winner.value ? 'the other ' : ''}${loser.key}=${loser.value}`;
+    const why =
+      winner.time > loser.time
+        ? `its Lamport time is higher (${winner.time} > ${loser.time})`
+        : 'the later replica wins a tie';
+    return {
+      text: `${who} merges and ${settled}, because ${why}. It ${fault}.`,
+      rule: laterWins,
+      phrases: { settled, fault },
+    };
+  }
+  return undefined;
+}
+
+function ofRemoved(at: AtMerge): Telling | undefined {
+  const { who, own, arrived, data } = at;
+  const lacks = ({ set }: Data, { element }: Member): boolean => set.every((one) => one.element !== element);
+  const removed = [...own.set, ...arrived.set].find((member) =>
+    [own, arrived].some((side) => covers(side.seen, member) && lacks(side, member)),
+  );
+  if (removed === undefined) return undefined;
+  if (at.decided(comparesTags)?.departs && data.set.some((one) => isSame(one, removed))) {
+    const fate = lacks(own, removed) ? 'is back' : 'stays';
+    const fault = `the removed item ${removed.element} ${fate}`;
+    const text = `${who} takes the union of both sets, so ${fault}. A union cannot tell "removed" from "not added yet".`;
+    return { text, title: `A removed item ${fate}`, weight: 'harm', phrases: { fault } };
+  }
+  if (!lacks(data, removed)) return undefined;
+  const settled = 'it stays removed';
+  const text = `${who} merges to ${contentOf(data)}. One replica had seen the add of ${removed.element} (tag ${tagText(removed)}) and removed it, so ${settled}.`;
+  return { text, rule: comparisonOf(removed.number, false, at), phrases: { settled } };
+}
+
+/** `updates`: those that the merge brings together. */
+function ofAddWins(at: AtMerge, updates: readonly Update[]): Telling | undefined {
+  const add = updates.find(
+    (one) =>
+      one.op === 'add' &&
+      at.data.set.some((member) => isSame(member, one)) &&
+      updates.some((other) => other.op === 'remove' && other.element === one.element && areConcurrent(one, other)),
+  );
+  if (add?.op !== 'add') return undefined;
+  const settled = 'the add wins';
+  const text = `${at.who} merges and keeps ${add.element}. Each add has its own tag. The remove had not seen the new tag ${tagText(add)}, so ${settled}.`;
+  return { text, title: 'The add wins', rule: comparisonOf(add.number, true, at), phrases: { settled } };
+}
+
+/** The rule, if its last comparison is the one that the sentence speaks of. */
+function comparisonOf(tag: number, stays: boolean, { decided }: AtMerge): Telling['rule'] {
+  const decision = decided(itemStays);
+  return decision?.facts.tag === tag && decision.result === stays ? itemStays : undefined;
+}
