@@ -3,15 +3,16 @@
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './algorithm/client.ts';
 import { controller, prompts } from './algorithm/controller.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, isController, options } from './algorithm/options.ts';
+import { isController, options } from './algorithm/options.ts';
 import { percentOf, positionsOf } from './algorithm/placement.ts';
 import { entriesOf, server } from './algorithm/server.ts';
 import { nothingLost, oneOwner, situations } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
-import { measures, outcome, work } from './story/outcome.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { waitsFor } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const consistentHashing = defineProtocol({
   id: 'consistent-hashing',
@@ -82,6 +83,7 @@ export const consistentHashing = defineProtocol({
   },
   always: [oneOwner, nothingLost],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -1,21 +1,36 @@
 /** A client computes the owner of a key from the members that it last heard of, and asks that server directly. */
-import { type ClientState, retryingClient } from '../../../core/sim/define.ts';
+import { type ClientState, type RuleChanges, retryingClient, rulesOver } from '../../../core/sim/define.ts';
 import { type messages, send } from './messages.ts';
 import { type HashingInput, isController, setupOf } from './options.ts';
 import { type Change, hashOf, ownerAmong } from './placement.ts';
 
-type Memory = ReturnType<typeof setupOf>;
+type Memory = ReturnType<typeof setupOf> & { readonly rules: RuleChanges };
 
-/** A newer list of members is worth another try at once. With any other the client waits for its timeout. */
+const rule = rulesOver(({ rules }: Memory) => rules, {
+  epoch: ['number', 'the epoch in the message'],
+  myEpoch: ['number', 'the epoch of this client’s list of members', ({ change }) => change.epoch],
+});
+
+export const membersAreNew = rule('members-are-new', {
+  says: 'It takes the list if that is newer, and asks again at once. Otherwise it waits for its timeout.',
+  source: 'Lightcone',
+  facts: ['epoch', 'myEpoch'],
+  is: 'epoch > myEpoch',
+});
+
 const onMembers = {
   isAnswer: () => false,
-  redirects: ({ epoch }: Change, { memory }: ClientState<Memory>) => epoch > memory.change.epoch,
+  redirects: (change: Change, { memory }: ClientState<Memory>) => membersAreNew(memory, change),
   learn: ({ memory }: ClientState<Memory>, change: Change) =>
-    change.epoch > memory.change.epoch ? { ...memory, change } : memory,
+    membersAreNew(memory, change) ? { ...memory, change } : memory,
 };
 
 export const client = retryingClient<Memory, typeof messages>({
-  memory: (input) => setupOf({ ...input, options: input.options as HashingInput['options'] }), // the protocol's options
+  // The options are those of this protocol.
+  memory: (input) => ({
+    ...setupOf({ ...input, options: input.options as HashingInput['options'] }),
+    rules: input.rules,
+  }),
   ask({ memory, request, tries, redirects, servers }, { op, key, value = '' }) {
     const owner = ownerAmong(memory.placement, memory.change.after)(hashOf(key));
     // A server that was removed and switched off cannot tell of the change.

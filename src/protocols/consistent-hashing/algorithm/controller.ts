@@ -1,7 +1,7 @@
 /** The controller keeps the list of members, and changes it by one server at a time. It never sees a key. */
 import { Queue } from '../../../core/base/queue.ts';
 import type { Effect, ProcessId, Prompt, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, reducer, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { type HashingEvent, send, step } from './messages.ts';
 import { type HashingInput, isController, serversOf, setupOf } from './options.ts';
 import { type Change, movesOf, type Placement } from './placement.ts';
@@ -9,13 +9,13 @@ import { type Change, movesOf, type Placement } from './placement.ts';
 /** An operator's wish that a server be a member, or not. */
 type Order = { readonly type: 'order'; readonly server: ProcessId; readonly isMember: boolean };
 
-export interface Controller {
+export interface Controller extends Pick<HashingInput, 'rules'> {
   readonly placement: Placement;
   readonly servers: readonly ProcessId[];
   readonly resendEvery: number;
   /** The latest one. */
   readonly change: Change;
-  /** The servers that still have keys to hand over. The next change waits for them. */
+  /** The servers that still have keys to hand over. */
   readonly givers: readonly ProcessId[];
   readonly orders: Queue<Order>;
 }
@@ -26,6 +26,7 @@ export const controller = reducer<Controller, HashingEvent | Order | { readonly 
   id: 'controller',
   create: (input: HashingInput) => ({
     ...setupOf(input),
+    rules: input.rules,
     servers: serversOf(input.processes),
     resendEvery: input.options.resendEvery,
     givers: [],
@@ -55,11 +56,22 @@ export function prompts(process: ProcessId, processes: readonly ProcessId[]): re
   ]);
 }
 
+const rule = rulesOver(({ rules }: Controller) => rules, {
+  givers: ['number', 'the servers that still have keys to hand over', ({ givers }) => givers.length],
+});
+
+export const mayBegin = rule('may-begin', {
+  says: 'The change waits until all keys of the last one are handed over.',
+  source: 'Lightcone',
+  facts: ['givers'],
+  is: 'givers = 0',
+});
+
 /** An order that changes nothing, or that would leave no member, is dropped. */
 function beginNext(start: Controller, earlier: readonly Effect[]): Next {
   let state = start;
   const effects = [...earlier];
-  for (let order = state.orders.first; order !== undefined && state.givers.length === 0; order = state.orders.first) {
+  for (let order = state.orders.first; order !== undefined && mayBegin(state); order = state.orders.first) {
     const { server, isMember } = order;
     const { epoch, after: before } = state.change;
     const after = state.servers.filter((one) => (one === server ? isMember : before.includes(one)));

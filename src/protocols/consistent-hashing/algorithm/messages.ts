@@ -10,9 +10,9 @@ export type Entry = {
   readonly requests: Readonly<Record<ProcessId, number>>;
 };
 type Request = { readonly request: number };
-type Epoch = { readonly epoch: number };
-type Access = { readonly key: string; readonly value: string | null };
-type Keys = { readonly keys: readonly string[] };
+export type Epoch = { readonly epoch: number };
+export type Access = { readonly key: string; readonly value: string | null };
+export type Keys = { readonly keys: readonly string[] };
 
 /** `add S4` or `remove S2`. */
 export function changeText({ before, after }: Change): string {
@@ -68,4 +68,4 @@ export const steps = {
 
 export type HashingEvent = EventsOf<typeof messages>;
 export type Of<Type extends HashingEvent['type']> = Extract<HashingEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, lastStep, stepsIn } = vocabularyOf(messages, steps);

@@ -1,6 +1,6 @@
-/** What a scenario can choose: how keys are placed, who is a member at first, and a rule to leave out. */
+/** What a scenario can choose: how keys are placed, and who is a member at first. */
 import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 import type { Change, Placement } from './placement.ts';
 
 export const options = defineOptions({
@@ -39,16 +39,6 @@ export const options = defineOptions({
   },
   ...CLIENT_OPTIONS,
 });
-
-export const flaws = defineFlaws([
-  {
-    id: 'serve-while-moving',
-    title: 'Serve while moving',
-    rule: 'A server stops serving a key before it sends the key to its new owner.',
-    source: 'Redis Cluster specification, live reconfiguration',
-    breaks: ['one-owner', 'nothing-lost'],
-  },
-]);
 
 export type HashingInput = ProcessInput<OptionsOf<typeof options>>;
 

@@ -3,17 +3,15 @@
  * the new owner has stored them. All its state is on disk.
  */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { type Effect, type ProcessId, type Reaction, reducer } from '../../../core/sim/define.ts';
+import { type Effect, type ProcessId, type Reaction, reducer, rulesOver } from '../../../core/sim/define.ts';
 import { type Entry, type HashingEvent, type Of, send, step } from './messages.ts';
 import { type HashingInput, isController, setupOf } from './options.ts';
 import type { Change, Placement } from './placement.ts';
 import { FIRST_KEYS, FIRST_VALUE, HASHES, hashOf, movesOf, ownerAmong } from './placement.ts';
 
-export interface Server {
-  readonly id: ProcessId;
+export interface Server extends Pick<HashingInput, 'id' | 'rules'> {
   readonly controller: ProcessId;
   readonly placement: Placement;
-  readonly servesWhileMoving: boolean;
   /** The latest one that it has heard of. A change that takes and brings it no hashes passes it by. */
   readonly change: Change;
   /** The hashes that it serves, in order. */
@@ -31,7 +29,7 @@ type Next = Reaction<Server>;
 export const server = reducer<Server, HashingEvent>({
   id: 'server',
   create(input: HashingInput) {
-    const { id, processes, flaws } = input;
+    const { id, processes, rules } = input;
     const { placement, change } = setupOf(input);
     const ownerOf = ownerAmong(placement, change.after);
     const own = FIRST_KEYS.filter((key) => ownerOf(hashOf(key)) === id);
@@ -39,7 +37,7 @@ export const server = reducer<Server, HashingEvent>({
       id,
       controller: processes.find(isController) ?? id,
       placement,
-      servesWhileMoving: flaws.includes('serve-while-moving'),
+      rules,
       change,
       hashes: HASHES.filter((hash) => ownerOf(hash) === id),
       entries: withEntries(
@@ -56,6 +54,11 @@ export const server = reducer<Server, HashingEvent>({
 
 export function serves({ hashes }: Server, key: string): boolean {
   return hashes.includes(hashOf(key));
+}
+
+/** The owner of a key by the latest change that this server knows. */
+export function ownerIn({ placement, change }: Server, key: string): ProcessId {
+  return ownerAmong(placement, change.after)(hashOf(key));
 }
 
 /** It has no hashes, and none on their way out. */
@@ -86,6 +89,17 @@ function refuse(state: Server, client: ProcessId, key: string): Next {
   return [state, [step('refuse', { key, client }), send(client, 'NotHere', state.change)]];
 }
 
+const rule = rulesOver(({ rules }: Server) => rules, {
+  epoch: ['number', 'the epoch in the message'],
+  lastEpoch: ['number', 'the last epoch in which this server took keys from the sender, or 0'],
+});
+
+export const stopsServing = rule('stops-serving', {
+  says: 'It first stops serving the hashes that it loses.',
+  source: 'Redis Cluster specification, live reconfiguration',
+  is: 'true',
+});
+
 /** The controller repeats `Move` until it hears `Moved`, so this also makes up for lost messages. */
 function give(state: Server, { payload: change }: Of<'Move'>): Next {
   if (change.epoch < state.gaveIn) return [state, []];
@@ -96,7 +110,7 @@ function give(state: Server, { payload: change }: Of<'Move'>): Next {
     ...state,
     change,
     // A write that came after the keys were sent would stay behind, and be deleted with them.
-    hashes: state.servesWhileMoving ? state.hashes : state.hashes.filter((hash) => !leaving.has(hash)),
+    hashes: stopsServing(state) ? state.hashes.filter((hash) => !leaving.has(hash)) : state.hashes,
     gaveIn: change.epoch,
     takers: change.after.filter((one) => moves.some(({ to }) => to === one)),
   };
@@ -113,15 +127,22 @@ function handOver(state: Server): readonly Effect[] {
   );
 }
 
+export const keysAreNew = rule('keys-are-new', {
+  says: 'It stores the keys and serves their hashes, unless it has had them before.',
+  source: 'Lightcone',
+  facts: ['epoch', 'lastEpoch'],
+  is: 'epoch > lastEpoch',
+});
+
 function take(state: Server, { from, payload: { change, entries } }: Of<'Keys'>): Next {
   const stored = send(from, 'Stored', { epoch: change.epoch });
   // A second copy must not undo the writes since the first.
-  if (change.epoch <= (state.tookIn.get(from) ?? 0)) return [state, [stored]];
+  if (!keysAreNew(state, { epoch: change.epoch, lastEpoch: state.tookIn.get(from) ?? 0 })) return [state, [stored]];
   const arriving = movesOf(state.placement, change).filter((move) => move.from === from && move.to === state.id);
   const next = {
     ...state,
     change,
-    hashes: [...state.hashes, ...arriving.map(({ hash }) => hash)].sort((a, b) => a - b),
+    hashes: [...new Set([...state.hashes, ...arriving.map(({ hash }) => hash)])].sort((a, b) => a - b),
     entries: withEntries(state.entries, entries),
     tookIn: state.tookIn.set(from, change.epoch),
   };

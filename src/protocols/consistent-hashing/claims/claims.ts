@@ -3,7 +3,7 @@ import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../../core/sim/define.ts';
 import { steps } from '../algorithm/messages.ts';
 import { FIRST_KEYS, FIRST_VALUE, SIZE } from '../algorithm/placement.ts';
-import { entriesOf, server, serves } from '../algorithm/server.ts';
+import { entriesOf, keysAreNew, server, serves } from '../algorithm/server.ts';
 
 export const oneOwner: Claim<null, Step<typeof steps, 'take'>> = {
   id: 'one-owner',
@@ -39,8 +39,8 @@ export const nothingLost: Claim<PersistentMap<Written>, Step<typeof steps, 'writ
     if (name === 'write') return [written.set(detail.key, { value: detail.value, events: [id] }), undefined];
     const holder = name === 'read' ? process : detail.to;
     const { entries, change } = stateOf(server, world.snapshotOf(holder)) ?? {};
-    // A server saves the change before it confirms any keys.
-    const isWiped = name === 'delete' && change?.epoch === 0;
+    // A server saves the change before it confirms any keys, unless a changed rule lets it ignore them.
+    const isWiped = name === 'delete' && change?.epoch === 0 && !(keysAreNew.definition.id in world.rules);
     for (const key of name === 'read' ? [detail.key] : detail.keys) {
       const [last, held] = [written.get(key), entries?.get(key)?.value];
       if (last === undefined || last.value === held) continue;

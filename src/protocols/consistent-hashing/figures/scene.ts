@@ -1,19 +1,13 @@
 /** The ring of hashes, coloured by who serves them, with the keys and the servers at their places. */
 
 import { type ProcessId, type RunSoFar, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
-import {
-  type Arc,
-  type Card,
-  type Cell,
-  cardsOf,
-  clientCard,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { Arc, Card, Cell, Row, Scene } from '../../../draw/scene/parts.ts';
+import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
 import { type Controller, controller } from '../algorithm/controller.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { lastStep } from '../algorithm/messages.ts';
 import { FIRST_VALUE, hashOf, ownerAmong, percentOf, positionsOf, SIZE } from '../algorithm/placement.ts';
 import { entriesOf, isSpare, type Server, server, serves } from '../algorithm/server.ts';
+import { type Key, keysOf } from '../story/keys.ts';
 
 /** More keys would hide the ring. */
 const MAX_KEYS = 48;
@@ -21,12 +15,6 @@ const KEYS_IN_A_ROW = 3;
 const MAX_ROWS = 4;
 /** The colour of what two servers serve. */
 const TWICE = 'red';
-
-interface Key {
-  readonly key: string;
-  /** The latest change gives it another owner. */
-  readonly moves: boolean;
-}
 
 export function scene(world: World, run: RunSoFar): Scene {
   const [control] = statesIn(controller, world);
@@ -58,13 +46,6 @@ export function scene(world: World, run: RunSoFar): Scene {
       return { ...serverCard(state, control, keys), ...warning(state, colors, run) };
     }),
   };
-}
-
-/** All keys that any server holds. */
-export function keysOf(world: World, { placement, change }: Controller): readonly Key[] {
-  const [before, after] = [ownerAmong(placement, change.before), ownerAmong(placement, change.after)];
-  const held = new Set(statesIn(server, world).flatMap((one) => entriesOf(one).map(({ key }) => key)));
-  return [...held].sort().map((key) => ({ key, moves: before(hashOf(key)) !== after(hashOf(key)) }));
 }
 
 /** By hash. One that is on its way has no colour. */
@@ -122,11 +103,10 @@ function keyRows(cells: readonly Cell[]): readonly Row[] {
   }));
 }
 
-/** What goes wrong at a server that serves while keys move. */
+/** Hashes that another server serves too, or the loss of the latest write. */
 function warning(state: Server, colors: readonly (ProcessId | undefined)[], { trace }: RunSoFar): Card {
-  if (!state.servesWhileMoving) return {};
   if (state.hashes.some((hash) => colors[hash] === TWICE)) return { tone: 'fault', note: 'two owners' };
-  const last = stepsIn('write', trace, { latest: 1 })[0]?.detail;
+  const last = lastStep('write', trace)?.detail;
   const isMissing = last !== undefined && serves(state, last.key) && state.entries.get(last.key)?.value !== last.value;
   return isMissing ? { tone: 'fault', note: `${last.key}=${last.value} is lost` } : {};
 }

@@ -1,77 +1,69 @@
 /** The sentence of the moment: which keys move, and why. */
 
 import { listOf } from '../../../core/base/words.ts';
-import {
-  type ProcessId,
-  type Scenario,
-  stateIn,
-  statesIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../../core/sim/define.ts';
-import { wipedAt } from '../../common/past-events.ts';
-import { type Controller, controller } from '../algorithm/controller.ts';
-import { changeText, type Entry, keysText, stepOf } from '../algorithm/messages.ts';
-import { type Change, hashOf, movesOf, ownerAmong, percentOf } from '../algorithm/placement.ts';
-import { server, serves } from '../algorithm/server.ts';
-import { keysOf } from '../figures/scene.ts';
+import type { AtEvent, AtStep, ProcessId, Telling } from '../../../core/sim/define.ts';
+import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import { controller } from '../algorithm/controller.ts';
+import type { Access, Epoch, Keys, messages, Of, steps } from '../algorithm/messages.ts';
+import { changeText, keysText } from '../algorithm/messages.ts';
+import { hashOf, movesOf, percentOf } from '../algorithm/placement.ts';
+import { ownerIn, server, serves, stopsServing } from '../algorithm/server.ts';
+import { busiestShare, keysOf } from './keys.ts';
 import { handoverWait, tellClient } from './work.ts';
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  const step = stepOf(event);
-  if (event.kind === 'timer' && event.timer === 'resend') {
-    const wait = handoverWait(event.process ?? '', world());
-    return (
-      wait && { text: `${wait.text} The order is sent again.`, title: 'The order is repeated', focus: { chain: 0 } }
-    );
-  }
-  if (step === undefined) return tellClient(event, world, past);
-  const who = step.process;
-  switch (step.name) {
-    case 'change': {
-      const now = changeText(step.detail);
-      const text = `${who} begins to ${now}. ${percentOf(step.detail.hashes)} of all hashes get a new owner.`;
+const ARRIVAL = { chain: 1, effects: false };
+
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    change({ who, detail }) {
+      const now = changeText(detail);
+      const text = `${who} begins to ${now}. ${percentOf(detail.hashes)} of all hashes get a new owner.`;
       return { text, title: `Order: ${now}`, phrases: { now }, focus: { chain: 0 } };
-    }
-    case 'give': {
-      const now = `sends ${keysText(step.detail.keys)} away`;
-      const text = stateIn(server, world(), who)?.servesWhileMoving
-        ? `${who} ${now}, but goes on serving.`
-        : `${who} stops serving the hashes that it loses, and ${now}.`;
-      return { text, title: `${who} sends keys`, phrases: { now }, focus: { chain: 0 } };
-    }
-    case 'take': {
-      const conflict = ofTwoOwners(who, step.detail.from, step.detail.keys, world());
-      if (conflict !== undefined) return conflict;
-      const now = `${keysText(step.detail.keys)} from ${step.detail.from}`;
-      const text = `${who} stores ${now}, and now serves those hashes.`;
-      return { text, title: `${who} takes over`, phrases: { now }, focus: { chain: 1, effects: false } };
-    }
-    case 'delete': {
-      if (step.detail.keys.length === 0) return undefined;
-      const now = `${step.detail.to} has confirmed`;
-      const text = `${now}, so ${who} deletes ${keysText(step.detail.keys)}.`;
-      return { text, title: 'Old copies go', phrases: { now }, focus: { chain: 1, effects: false } };
-    }
-    case 'changed': {
-      const state = stateIn(controller, world(), who);
-      if (state?.change.epoch !== step.detail.epoch) return undefined;
-      return { ...ofChange(world(), state), weight: scenario.clients.length === 0 ? 'key' : 'turn' };
-    }
-    case 'write':
-    case 'read':
-      return ofAccess(who, step.name, step.detail, world());
-    case 'refuse':
-      return ofRefusal(who, step.detail.key, step.detail.client, world(), wipedAt({ scenario, trace: past }, who) >= 0);
-  }
+    },
+    give({ who, detail, decided }) {
+      const now = `sends ${keysText(detail.keys)} away`;
+      const text = decided(stopsServing)?.result
+        ? `${who} stops serving the hashes that it loses, and ${now}.`
+        : `${who} ${now}, but goes on serving.`;
+      return { text, title: `${who} sends keys`, rule: stopsServing, phrases: { now }, focus: { chain: 0 } };
+    },
+    take: ofTake,
+    delete({ who, detail: { keys, to } }) {
+      if (keys.length === 0) return undefined;
+      const now = `${to} has confirmed`;
+      return {
+        text: `${now}, so ${who} deletes ${keysText(keys)}.`,
+        title: 'Old copies go',
+        phrases: { now },
+        focus: ARRIVAL,
+      };
+    },
+    changed: ofChanged,
+    write: (at) => ofAccess(at, 'write'),
+    read: (at) => ofAccess(at, 'read'),
+    refuse: ofRefusal,
+  },
+  events: { step: ({ event, world, past }) => tellClient(event, world, past), timer: ofTimer },
+});
+
+function ofTimer({ who, event, world, past }: AtEvent<'timer'>): Telling | undefined {
+  if (event.timer !== 'resend') return tellClient(event, world, past);
+  const wait = handoverWait(who, world());
+  return wait && { text: `${wait.text} The order is sent again.`, title: 'The order is repeated', focus: { chain: 0 } };
 }
 
-function ofTwoOwners(who: ProcessId, from: ProcessId, keys: readonly string[], world: World): Telling | undefined {
-  const [giver, taker] = [from, who].map((id) => stateIn(server, world, id));
-  const shared = keys.filter((key) => giver && taker && serves(giver, key) && serves(taker, key));
-  if (shared.length === 0) return undefined;
+function ofTake({ who, detail: { from, keys }, world }: AtStep<Keys & { readonly from: ProcessId }>): Telling {
+  const [giver, taker] = [from, who].map((id) => stateIn(server, world(), id));
+  const shared = keys.filter((key) => giver && serves(giver, key));
+  if (shared.length === 0) {
+    const now = `${keysText(keys)} from ${from}`;
+    return {
+      text: `${who} stores ${now}, and now serves those hashes.`,
+      title: `${who} takes over`,
+      phrases: { now },
+      focus: ARRIVAL,
+    };
+  }
   const changed = shared.find((key) => giver?.entries.get(key)?.value !== taker?.entries.get(key)?.value);
   const write =
     changed === undefined ? '' : ` Only ${from} has the write ${changed}=${giver?.entries.get(changed)?.value}.`;
@@ -80,14 +72,16 @@ function ofTwoOwners(who: ProcessId, from: ProcessId, keys: readonly string[], w
     title: 'Two owners',
     weight: 'harm',
     phrases: { fault: 'two owners' },
-    focus: { chain: 1, effects: false },
+    focus: ARRIVAL,
   };
 }
 
 /** What the latest change has moved. */
-function ofChange(world: World, control: Controller): Telling {
+function ofChanged({ who, detail, scenario, world }: AtStep<Epoch>): Telling | undefined {
+  const control = stateIn(controller, world(), who);
+  if (control?.change.epoch !== detail.epoch) return undefined;
   const { change, placement } = control;
-  const keys = keysOf(world, control);
+  const keys = keysOf(world(), control);
   const moves = movesOf(placement, change);
   const named = (end: 'from' | 'to') => {
     const ids = [...new Set(moves.map((move) => move[end]))].sort();
@@ -103,30 +97,24 @@ function ofChange(world: World, control: Controller): Telling {
       : `${added} joined, and took its ${arcs} from ${named('from')}`;
   const virtual =
     placement.virtualNodes > 1 ? `Each server has ${placement.virtualNodes} positions (virtual nodes). ` : '';
-  const most = Math.max(...statesIn(server, world).map(({ hashes }) => hashes.length));
-  const rest = added === undefined ? `The busiest now serves ${percentOf(most)}.` : 'The others stay.';
-  const where = (sent: { readonly change: Change; readonly entries: readonly Entry[] }) =>
-    sent.change.epoch === change.epoch && sent.entries.length > 0;
+  const rest = added === undefined ? `The busiest now serves ${busiestShare(world())}.` : 'The others stay.';
+  const where = (sent: Of<'Keys'>['payload']) => sent.change.epoch === change.epoch && sent.entries.length > 0;
   return {
     text:
       placement.rule === 'ring'
         ? `${virtual}${onRing}: ${now}. ${rest}`
         : `${added ? `${added} joined` : `${removed} left`}, so a key’s owner is now its hash mod ${change.after.length}, not mod ${change.before.length}: ${now} (the filled ones).`,
     title: now,
+    weight: scenario.clients.length === 0 ? 'key' : 'turn',
     phrases: { now },
     focus: { chain: 0, effects: false, also: [{ type: 'Keys', where }] },
   };
 }
 
-function ofAccess(
-  who: ProcessId,
-  kind: 'read' | 'write',
-  { key, value }: { readonly key: string; readonly value: string | null },
-  world: World,
-): Telling {
+function ofAccess({ who, detail: { key, value }, world }: AtStep<Access>, kind: 'read' | 'write'): Telling {
   const now = `${kind === 'read' ? 'answers' : 'stores'} ${key}=${value ?? 'nothing'}`;
-  const state = stateIn(server, world, who);
-  const isSentAway = state !== undefined && ownerAmong(state.placement, state.change.after)(hashOf(key)) !== who;
+  const state = stateIn(server, world(), who);
+  const isSentAway = state !== undefined && ownerIn(state, key) !== who;
   return {
     text: isSentAway
       ? `${who} ${now}, although it has already sent ${key} to its new owner.`
@@ -137,16 +125,16 @@ function ofAccess(
   };
 }
 
-function ofRefusal(who: ProcessId, key: string, client: ProcessId, world: World, isWiped: boolean): Telling {
-  const lack = isWiped ? `${who} does not serve ${key} now` : `The key ${key} has not reached ${who} yet`;
-  const state = stateIn(server, world, who);
-  const owner = state && ownerAmong(state.placement, state.change.after)(hashOf(key));
-  const isMoving = !statesIn(server, world).some((one) => serves(one, key));
-  const where = ({ entries }: { readonly entries: readonly Entry[] }) => entries.some((one) => one.key === key);
+function ofRefusal({ who, detail, world }: AtStep<{ readonly key: string; readonly client: ProcessId }>): Telling {
+  const { key, client } = detail;
+  const state = stateIn(server, world(), who);
+  const owner = state && ownerIn(state, key);
+  const isMoving = !statesIn(server, world()).some((one) => serves(one, key));
+  const where = ({ entries }: Of<'Keys'>['payload']) => entries.some((one) => one.key === key);
   return {
     text:
       owner === who || state?.change.epoch === 0
-        ? `${lack}, so it refuses. ${client} must try again later.`
+        ? `${who} does not serve ${key} now, so it refuses. ${client} must try again later.`
         : `The key ${key} ${isMoving ? 'is moving' : 'belongs'} to ${owner}. ${who} refuses, and tells ${client} the new list of servers.`,
     title: `${who} refuses`,
     weight: 'key',

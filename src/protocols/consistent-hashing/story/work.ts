@@ -1,19 +1,16 @@
-/** What a handover waits for, and why it survives some faults. */
-
+/** The work of the store: to answer clients, to carry out changes of servers, and to serve every hash. */
 import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  tellObstacles,
-  type Wait,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Tally, Wait, Work, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, isCut, operationWork, stateIn, statesIn, tellObstacles } from '../../../core/sim/define.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
+import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';
 import { controller } from '../algorithm/controller.ts';
+import { changeText, stepsIn } from '../algorithm/messages.ts';
 import { isController } from '../algorithm/options.ts';
-import { server, serves } from '../algorithm/server.ts';
+import { percentOf, SIZE } from '../algorithm/placement.ts';
+import { type Server, server, serves } from '../algorithm/server.ts';
+import { lostWrites, movedKeys } from './keys.ts';
 
 export const { tellClient, clientWait } = storeClients({
   isServer: (id) => !isController(id),
@@ -28,6 +25,79 @@ export const { tellClient, clientWait } = storeClients({
     ]);
   },
 });
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  const orders = {
+    id: 'order',
+    jobs: orderJobs(world, run),
+    tell: tellOrders,
+    wait: 'The time for one change of servers',
+  };
+  return [...operationWork(run), orders, serviceWork(world, outageOf(world))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const unserved = unservedHashes(world);
+  return [
+    damageCount('lost writes', lostWrites(world, trace).length),
+    { name: 'The share of hashes out of service', text: percentOf(unserved), cost: { value: unserved, kind: 'harm' } },
+    { name: 'The number of keys handed over', text: String(movedKeys(trace)) },
+  ];
+}
+
+function tellOrders({ planned, done }: Tally): string {
+  if (planned === 1) return `The change of servers is ${done === 1 ? '' : 'not '}complete.`;
+  return `${done} of ${planned} changes of servers ${done === 1 ? 'is' : 'are'} complete.`;
+}
+
+/** A job for each order to add or remove a server, unless the controller found nothing to do. */
+function orderJobs(world: World, { scenario, trace }: RunSoFar): readonly Job[] {
+  const begun = new Set(stepsIn('change', trace));
+  const ended = stepsIn('changed', trace);
+  const moot = new Set(eventsOfKind(trace, 'moot').map((id) => scenario.faults[trace.subject(id)]));
+  return scenario.faults
+    .toSorted((a, b) => a.at - b.at)
+    .flatMap((fault): Job[] => {
+      if (fault.kind !== 'trigger' || !/^(add|remove)/.test(fault.timer) || fault.at > world.at) return [];
+      const job = { process: fault.process, from: fault.at };
+      if (moot.has(fault)) return [{ ...job, status: 'abandoned', until: fault.at }];
+      const change = [...begun].find(
+        ({ at, detail }) => at >= fault.at && changeText(detail).replace(' ', '') === fault.timer,
+      );
+      if (change === undefined) {
+        const isQueued = !isUp(world, fault.process) || stateIn(controller, world, fault.process)?.orders.length;
+        return isQueued ? [{ ...job, status: 'waiting' }] : [];
+      }
+      begun.delete(change);
+      const until = ended.find(({ id, detail }) => id > change.id && detail.epoch === change.detail.epoch)?.at;
+      return [{ ...job, until, status: until === undefined ? 'waiting' : 'done' }];
+    });
+}
+
+function outageOf(world: World): Outage | undefined {
+  const unserved = unservedHashes(world);
+  if (unserved === 0) return undefined;
+  const servers = statesIn(server, world);
+  const away = servers.flatMap(({ id, hashes }) => (hashes.length > 0 && !isUsable(world, id) ? [id] : []));
+  const giver = servers.find(({ takers }) => takers.length > 0);
+  const reason =
+    away.length > 0
+      ? joined([tellObstacles(world, undefined, away), 'Hashing alone makes no copies.'])
+      : giver && tellUnfinished(giver, world);
+  return { text: `${percentOf(unserved)} of all hashes are out of service.`, reason };
+}
+
+function tellUnfinished({ id, takers }: Server, world: World): string {
+  return joined([`${id} has not finished handing keys over.`, tellObstacles(world, id, [id, ...takers])]);
+}
+
+function unservedHashes(world: World): number {
+  return SIZE - new Set(statesIn(server, world).flatMap(({ id, hashes }) => (isUsable(world, id) ? hashes : []))).size;
+}
+
+function isUsable(world: World, process: ProcessId): boolean {
+  return isUp(world, process) && world.processes.some(({ id }) => id !== process && !isCut(world, id, process));
+}
 
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
   return handoverWait(process, world) ?? clientWait(process, world, trace);
