@@ -3,15 +3,16 @@
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './algorithm/client.ts';
 import { checkNames, fingerStart, usualNames } from './algorithm/identifiers.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
-import { checkBits, flaws, options, ownOperations, STOICA, ZAVE } from './algorithm/options.ts';
+import { checkBits, options, ownOperations, STOICA, ZAVE } from './algorithm/options.ts';
 import type { Stored } from './algorithm/state.ts';
 import { oneRing, rightOwner, ringHeals, situations } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
-import { measures, outcome, work } from './story/outcome.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { waitsFor } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const chord = defineProtocol({
   id: 'chord',
@@ -58,6 +59,7 @@ export const chord = defineProtocol({
   always: [rightOwner, oneRing],
   atEnd: [ringHeals],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

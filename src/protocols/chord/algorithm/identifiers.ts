@@ -26,11 +26,6 @@ export function isBetween(from: ProcessId, at: ProcessId, to: number): boolean {
   return distance(placeOf(from), placeOf(at)) < distance(placeOf(from), to);
 }
 
-/** Whether the key is in (from, to]: `to` owns it if no node lies between the two. */
-export function isUpTo(from: ProcessId, key: number, to: ProcessId): boolean {
-  return distance(placeOf(from), key) <= distance(placeOf(from), placeOf(to));
-}
-
 /** The nodes in clockwise order after a place. One at that place comes last. */
 export function clockwiseFrom(place: number, nodes: readonly ProcessId[]): readonly ProcessId[] {
   return nodes.toSorted((a, b) => distance(place, placeOf(a)) - distance(place, placeOf(b)));

@@ -1,8 +1,9 @@
 /** Recursive lookups (Chord §IV-D): each node passes one on to the last node before the key that it knows. */
 import { cancelTimer, type Effect, type ProcessId, startTimer } from '../../../core/sim/define.ts';
-import { fingerStart, isBetween, isUpTo } from './identifiers.ts';
+import { fingerStart, placeOf } from './identifiers.ts';
 import { type Answer, type Lookup, type Of, send, step } from './messages.ts';
-import { type ChordNode, forget, type Next, shortcutsOf } from './state.ts';
+import { STOICA } from './options.ts';
+import { type ChordNode, forget, type Next, rule, shortcutsOf } from './state.ts';
 
 /** The next node has not acknowledged a lookup. */
 export type HopTimeout = { readonly type: 'hop'; readonly lookup: Lookup; readonly to: ProcessId };
@@ -42,10 +43,20 @@ export function setFinger(state: ChordNode, { request, owner }: Pick<Answer, 're
   return [{ ...state, fingers: state.fingers.with(request - 1, owner) }, []];
 }
 
-/** Every hop comes closer to the key, so a lookup ends whatever the fingers are. A node without a successor drops it. */
+export const precedesKey = rule('precedes-key', {
+  says: 'Otherwise it passes the lookup to its last finger that lies before the key, clockwise.',
+  source: `${STOICA}, §IV-D`,
+  facts: ['me', 'node', 'key'],
+  is: 'me < node and node < key or key <= me and (me < node or node < key)',
+});
+
+/**
+ * Every hop comes closer to the key, so a lookup ends whatever the fingers are. A node without a successor drops it.
+ * Only a changed rule can lead it in a circle, or leave it without a next node. Then it is dropped too.
+ */
 function route(state: ChordNode, lookup: Lookup): readonly Effect[] {
   const { id, successors, options } = state;
-  if (successors.length === 0) return [];
+  if (successors.length === 0 || lookup.path.includes(id)) return [];
   const passed = { ...lookup, path: [...lookup.path, id] };
   const recorded = (effect: Effect) => (lookup.purpose === 'finger' ? [] : [effect]);
   const owner = knownOwner(state, lookup.key);
@@ -53,8 +64,8 @@ function route(state: ChordNode, lookup: Lookup): readonly Effect[] {
     const answer = { ...passed, owner, successors: lookup.purpose === 'join' ? successors : [] };
     return [...recorded(step('found', { ...answer, hops: lookup.path.length })), send(lookup.origin, 'Found', answer)];
   }
-  // There is one: the successor lies before the key.
-  const to = shortcutsOf(state).findLast((node) => isBetween(id, node, lookup.key)) ?? id;
+  const to = shortcutsOf(state).findLast((node) => precedesKey(state, { node: placeOf(node), key: lookup.key }));
+  if (to === undefined) return [];
   return [
     ...recorded(step('forward', { ...passed, to })),
     send(to, 'Lookup', passed),
@@ -62,9 +73,22 @@ function route(state: ChordNode, lookup: Lookup): readonly Effect[] {
   ];
 }
 
+export const onlySuccessor = rule('only-successor', {
+  says: 'Only its successor can be named as the owner, and none of its other fingers.',
+  source: `${STOICA}, §IV-D`,
+  is: 'true',
+});
+
+export const ownsKey = rule('owns-key', {
+  says: 'It names that node if the key lies after itself and not after that node, clockwise.',
+  source: `${STOICA}, §IV-D`,
+  facts: ['me', 'key', 'node'],
+  is: 'me < key and key <= node or node <= me and (me < key or key <= node)',
+});
+
 function knownOwner(state: ChordNode, key: number): ProcessId | undefined {
-  const trusted = state.flaws.includes('trust-fingers') ? shortcutsOf(state) : state.successors.slice(0, 1);
-  return trusted.find((node) => isUpTo(state.id, key, node));
+  const trusted = onlySuccessor(state) ? state.successors.slice(0, 1) : shortcutsOf(state);
+  return trusted.find((node) => ownsKey(state, { key, node: placeOf(node) }));
 }
 
 function hopOf({ origin, purpose, request }: Lookup, to: ProcessId): string {

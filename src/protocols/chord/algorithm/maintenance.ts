@@ -2,7 +2,8 @@
 import { cancelTimer, type Effect, type ProcessId, startTimer } from '../../../core/sim/define.ts';
 import { isBetween, placeOf } from './identifiers.ts';
 import { type Of, send, step } from './messages.ts';
-import { type ChordNode, forget, type Next, shortened, withSuccessors } from './state.ts';
+import { STOICA, ZAVE } from './options.ts';
+import { type ChordNode, forget, type Next, rule, shortened, withSuccessors } from './state.ts';
 
 /** A node looks up its own identifier, through one contact after the other. */
 export function askToJoin(state: ChordNode): Next {
@@ -53,11 +54,19 @@ export function tellNeighbours(state: ChordNode, { from, payload }: Of<'GetNeigh
   return [state, [send(from, 'Neighbours', { predecessor, successors, routine })]];
 }
 
+export const closerSuccessor = rule('closer-successor', {
+  says: 'If that predecessor lies between the two, it is asked next and becomes the successor. Otherwise the successor is notified.',
+  source: `${STOICA}; ${ZAVE}`,
+  facts: ['me', 'node', 'successor'],
+  is: 'me < node and node < successor or successor <= me and (me < node or node < successor)',
+});
+
 /** A closer node becomes the successor only when it has answered. The paper adopts it at once, even if it is dead. */
 export function stabilize(state: ChordNode, { from, payload: { predecessor, successors } }: Of<'Neighbours'>): Next {
   if (from !== state.asked) return [state, []];
   const [next, effects] = withSuccessors({ ...state, asked: null }, [from, ...successors]);
-  if (isBetween(state.id, predecessor, placeOf(from))) return ask(next, predecessor, false, effects);
+  const isCloser = closerSuccessor(state, { node: placeOf(predecessor), successor: placeOf(from) });
+  if (isCloser && predecessor !== state.id) return ask(next, predecessor, false, effects);
   return [next, [...effects, cancelTimer('reply'), send(from, 'Notify', { routine: predecessor === state.id })]];
 }
 
@@ -74,11 +83,18 @@ export function passOver(state: ChordNode): Next {
     : askSuccessor(next, false, effects);
 }
 
-/** A closer node becomes the predecessor at once, any other only if the present one is dead. */
+export const closerPredecessor = rule('closer-predecessor', {
+  says: 'The sender becomes the predecessor at once if it lies between the present one and this node.',
+  source: `${STOICA}; ${ZAVE}`,
+  facts: ['predecessor', 'node', 'me'],
+  is: 'predecessor < node and node < me or me <= predecessor and (predecessor < node or node < me)',
+});
+
 export function rectify(state: ChordNode, { from }: Of<'Notify'>): Next {
-  const { id, predecessor, challenger, options } = state;
+  const { predecessor, challenger, options } = state;
   if (from === predecessor) return [state, []];
-  if (isBetween(predecessor, from, placeOf(id))) return withPredecessor(state, from);
+  if (closerPredecessor(state, { predecessor: placeOf(predecessor), node: placeOf(from) }))
+    return withPredecessor(state, from);
   if (challenger !== null) return [state, []];
   return [{ ...state, challenger: from }, [send(predecessor, 'Ping', null), startTimer('ping', options.replyTimeout)]];
 }

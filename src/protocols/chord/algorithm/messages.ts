@@ -41,7 +41,7 @@ export const messages = {
 };
 
 type Node = { readonly node: ProcessId };
-type List = { readonly successors: readonly ProcessId[] };
+export type List = { readonly successors: readonly ProcessId[] };
 
 /** `forward` and `found` are recorded for the lookups of clients and of joining nodes. */
 export const steps = {
@@ -58,4 +58,4 @@ export const steps = {
 
 export type ChordEvent = EventsOf<typeof messages>;
 export type Of<Type extends ChordEvent['type']> = Extract<ChordEvent, { type: Type }>;
-export const { messageOf, payloadAt, send, step, stepOf, stepsIn } = vocabularyOf(messages, steps);
+export const { lastStep, messageOf, payloadAt, send, step, stepOf, stepsIn } = vocabularyOf(messages, steps);

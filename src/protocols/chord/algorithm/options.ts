@@ -1,8 +1,8 @@
-/** What a scenario can choose: what a node knows, how often it checks that, and rules to leave out. */
+/** What a scenario can choose: what a node knows, and how often it checks that. */
 
 import type { Problem } from '../../../core/base/result.ts';
 import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { MAX_BITS, placeOf, sizeOf } from './identifiers.ts';
@@ -64,23 +64,6 @@ export const ownOperations: readonly OwnOperation[] = [
     hint: 'Asks the node who owns the key, which is taken mod 2^bits. Each retry asks the next node.',
   },
 ];
-
-export const flaws = defineFlaws([
-  {
-    id: 'no-successor-list',
-    title: 'No successor list',
-    rule: 'A node knows several successors, so that it can skip those that fail.',
-    source: `${STOICA}, §IV-E`,
-    breaks: ['one-ring', 'ring-heals'],
-  },
-  {
-    id: 'trust-fingers',
-    title: 'A finger is taken for the owner',
-    rule: 'Only the node just before a key names its owner.',
-    source: `${STOICA}, §IV-D`,
-    breaks: ['right-owner'],
-  },
-]);
 
 export type ChordInput = ProcessInput<OptionsOf<typeof options>>;
 

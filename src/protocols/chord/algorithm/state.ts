@@ -1,10 +1,10 @@
 /** What a node knows of the ring, and the two changes that lookups and stabilization share. */
-import type { ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { clockwiseFrom, fingerStart, ownerOf, placeOf } from './identifiers.ts';
 import { step } from './messages.ts';
-import { type ChordInput, firstMembers } from './options.ts';
+import { type ChordInput, firstMembers, STOICA } from './options.ts';
 
-export interface ChordNode extends Pick<ChordInput, 'id' | 'options' | 'flaws'> {
+export interface ChordNode extends Pick<ChordInput, 'id' | 'options' | 'rules'> {
   /** Only a member answers. To the others any other node looks dead. */
   readonly status: 'outside' | 'joining' | 'member';
   /** The nodes that it can join through, in the order in which it will try them. */
@@ -27,7 +27,7 @@ export type Next = Reaction<ChordNode>;
 export type Stored = { readonly wasOutside: boolean };
 
 /** The ring begins as a correct one: Zave shows that one which grows from a single node can go wrong. */
-export function create({ id, processes, options, flaws, stable }: ChordInput): ChordNode {
+export function create({ id, processes, options, rules, stable }: ChordInput): ChordNode {
   const members = firstMembers(processes, options.spares);
   const others = clockwiseFrom(placeOf(id), members).filter((node) => node !== id);
   const isFirstMember = stable === undefined && members.includes(id);
@@ -36,11 +36,11 @@ export function create({ id, processes, options, flaws, stable }: ChordInput): C
   return {
     id,
     options,
-    flaws,
+    rules,
     status: isFirstMember ? 'member' : hasJoined ? 'joining' : 'outside',
     contacts: processes.filter((node) => node !== id),
     predecessor: (isFirstMember && others.at(-1)) || id,
-    successors: isFirstMember ? others.slice(0, listLength({ options, flaws })) : [],
+    successors: isFirstMember ? others.slice(0, lengthOfList({ id, options, rules })) : [],
     fingers: Array.from({ length: options.fingers ? options.bits - 1 : 0 }, (_, index) =>
       isFirstMember ? fingerAt(index) : null,
     ),
@@ -50,14 +50,33 @@ export function create({ id, processes, options, flaws, stable }: ChordInput): C
   };
 }
 
-function listLength({ options, flaws }: Pick<ChordNode, 'options' | 'flaws'>): number {
-  return flaws.includes('no-successor-list') ? 1 : options.successors;
+type Setup = Pick<ChordNode, 'id' | 'options' | 'rules'>;
+
+export const rule = rulesOver(({ rules }: Setup) => rules, {
+  me: ['number', 'the position of this node', ({ id }) => placeOf(id)],
+  node: ['number', 'the position of the other node'],
+  key: ['number', 'the key that is looked up'],
+  successor: ['number', 'the position of the successor'],
+  predecessor: ['number', 'the position of the predecessor'],
+  r: ['number', 'the length of the successor list in the settings', ({ options }) => options.successors],
+});
+
+export const listLength = rule('list-length', {
+  says: 'It keeps a list of r successors.',
+  source: `${STOICA}, §IV-E`,
+  facts: ['r'],
+  gives: 'number',
+  is: 'r',
+});
+
+function lengthOfList(setup: Setup): number {
+  return Math.max(1, listLength(setup));
 }
 
 /** In a small ring the list ends before it comes round to the node itself. */
 export function shortened(state: ChordNode, list: readonly ProcessId[]): readonly ProcessId[] {
   const end = list.indexOf(state.id);
-  return list.slice(0, Math.min(listLength(state), end < 0 ? list.length : end));
+  return list.slice(0, Math.min(lengthOfList(state), end < 0 ? list.length : end));
 }
 
 export function withSuccessors(state: ChordNode, list: readonly ProcessId[]): Next {

@@ -2,17 +2,10 @@
 
 import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
 import { MAX_ROWS, MAX_TABLES } from '../../../draw/scene/limits.ts';
-import {
-  type Card,
-  cardsOf,
-  clientCard,
-  type Pointer,
-  type RoutingTable,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { Card, Pointer, RoutingTable, Row, Scene } from '../../../draw/scene/parts.ts';
+import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
 import { clockwiseFrom, fingerStart, ownerOf, placeOf } from '../algorithm/identifiers.ts';
-import { messageOf, stepsIn } from '../algorithm/messages.ts';
+import { lastStep, messageOf } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
 import { ringSize } from '../algorithm/options.ts';
 import { type ChordNode, shortcutsOf } from '../algorithm/state.ts';
@@ -38,7 +31,7 @@ export function scene(world: World, run: RunSoFar): Scene {
   const circle = Object.fromEntries(world.processes.filter(isOnCircle).map(({ id }) => [id, placeOf(id)]));
   const owner = way?.named === undefined ? undefined : ownerOf(way.key, [...members.keys()]);
   const before = owner && clockwiseFrom(placeOf(owner), [...members.keys()]).at(-2);
-  const joined = stepsIn('join', run.trace, { latest: 1 })[0]?.process;
+  const joined = lastStep('join', run.trace)?.process;
   return {
     layout: {
       circle,
@@ -73,12 +66,11 @@ function wayAhead({ drawnFlights }: World): Way | undefined {
 
 /** The latest lookup of a client, unless a pointer of the ring has changed since. */
 function latestWay({ trace }: RunSoFar): Way | undefined {
-  const latest = { latest: 1 };
-  const [[forward], [found]] = [stepsIn('forward', trace, latest), stepsIn('found', trace, latest)];
+  const forward = lastStep('forward', trace);
+  const found = lastStep('found', trace);
   const last = (found?.id ?? -1) > (forward?.id ?? -1) ? found : forward;
   if (last?.detail.purpose !== 'client') return undefined;
-  const changes = [stepsIn('successors', trace, latest), stepsIn('join', trace, latest)].flat();
-  if (changes.some(({ id }) => id > last.id)) return undefined;
+  if ([lastStep('successors', trace), lastStep('join', trace)].some((one) => one && one.id > last.id)) return undefined;
   const { detail } = last;
   const next = 'owner' in detail ? detail.owner : detail.to;
   return { key: detail.key, nodes: detail.path, next, named: last === found ? next : undefined };
@@ -110,18 +102,11 @@ function fingerTable({ id, successors, fingers, options }: ChordNode, used: Proc
 
 function successorPointers(members: Members, joined: ProcessId | undefined): readonly Pointer[] {
   const [, second = []] = ringsOf(members);
-  return [...members].flatMap(
-    ([
-      from,
-      {
-        successors: [to],
-      },
-    ]): Pointer[] => {
-      if (to === undefined) return [];
-      if (second.includes(from) || !members.has(to)) return [{ from, to, tone: 'fault' }];
-      return [{ from, to, tone: to === joined ? 'leading' : undefined }];
-    },
-  );
+  return [...members.values()].flatMap(({ id: from, successors: [to] }): Pointer[] => {
+    if (to === undefined) return [];
+    if (second.includes(from) || !members.has(to)) return [{ from, to, tone: 'fault' }];
+    return [{ from, to, tone: to === joined ? 'leading' : undefined }];
+  });
 }
 
 /** One value and not cells, of which a phone would show only the last two. */

@@ -1,73 +1,60 @@
 /** The sentence of the moment: where a lookup goes and why, and which pointer is repaired. */
 
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type FocusSpec,
-  type ProcessId,
-  type Scenario,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../../core/sim/define.ts';
-import { ownerOf, placeOf } from '../algorithm/identifiers.ts';
-import { type Answer, type Lookup, messageOf, stepOf } from '../algorithm/messages.ts';
+import { count } from '../../../core/base/words.ts';
+import type { AtEvent, AtStep, FocusSpec, ProcessId, Telling } from '../../../core/sim/define.ts';
+import { narration, stateIn } from '../../../core/sim/define.ts';
+import { isCausedByTimer } from '../../common/past-events.ts';
+import { ownerOf } from '../algorithm/identifiers.ts';
+import { ownsKey, precedesKey } from '../algorithm/lookup.ts';
+import { closerPredecessor, closerSuccessor } from '../algorithm/maintenance.ts';
+import { type Answer, type List, type Lookup, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
 import { membersAmong, ringsOf } from '../claims/ring.ts';
 import { tellClient } from './work.ts';
 
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
-  if (event.kind === 'send') return ofRequest(event, past);
-  const step = stepOf(event);
-  if (step === undefined) return tellClient(event, world, past);
-  const who = step.process;
-  switch (step.name) {
-    case 'forward':
-      return ofForward(who, step.detail, world());
-    case 'found':
-      return ofAnswer(who, step.detail, world());
-    case 'join':
-      return {
-        text: `${who} joins with ${step.detail.successors[0]} as its successor. It must still make itself known.`,
-        title: `${who} joins`,
-        phrases: { now: `${who} joins` },
-        focus: { chain: 1, effects: false },
-      };
-    case 'successors':
-      return ofSuccessors(who, step.detail.successors, step.detail.before, world);
-    case 'predecessor':
-      return {
-        text: `${step.detail.node} has notified ${who}, and becomes its predecessor: the node before it.`,
-        title: `${who} is notified`,
-        phrases: { now: `notified ${who}` },
-        focus: { chain: 0, effects: false, also: [{ type: 'Notify', from: step.detail.node, to: who }] },
-      };
-    case 'suspect': {
-      const fault = `no answer from ${step.detail.node}`;
-      return {
-        text: `${who} has ${fault} when its timer fires, so it takes that node for dead.`,
-        title: `${step.detail.node} is silent`,
-        phrases: { fault },
-        focus: unanswered(who, step.detail.node),
-      };
-    }
-  }
-}
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    forward: ofForward,
+    found: ofAnswer,
+    join: ({ who, detail }) => ({
+      text: `${who} joins with ${detail.successors[0]} as its successor. It must still make itself known.`,
+      title: `${who} joins`,
+      phrases: { now: `${who} joins` },
+      focus: { chain: 1, effects: false },
+    }),
+    successors: ofSuccessors,
+    predecessor: ({ who, detail }) => ({
+      text: `${detail.node} has notified ${who}, and becomes its predecessor: the node before it.`,
+      title: `${who} is notified`,
+      rule: closerPredecessor,
+      phrases: { now: `notified ${who}` },
+      focus: { chain: 0, effects: false, also: [{ type: 'Notify', from: detail.node, to: who }] },
+    }),
+    suspect: ({ who, detail }) => ({
+      text: `${who} has no answer from ${detail.node} when its timer fires, so it takes that node for dead.`,
+      title: `${detail.node} is silent`,
+      phrases: { fault: `no answer from ${detail.node}` },
+      focus: unanswered(who, detail.node),
+    }),
+  },
+  events: {
+    send: ofRequest,
+    step: ({ event, world, past }) => tellClient(event, world, past),
+    timer: ({ event, world, past }) => tellClient(event, world, past),
+  },
+});
 
 function unanswered(from: ProcessId, to: ProcessId): FocusSpec {
   const question = { type: ['Lookup', 'GetNeighbours'], from, to };
   return { chain: 0, also: [question], fault: question };
 }
 
-function ofRequest(event: TraceEvent, past: Trace): Telling | undefined {
-  const message = event.kind === 'send' ? messageOf(event) : undefined;
-  if (message?.type !== 'Lookup' || message.payload.path.length > 0) return undefined;
-  const { origin, key, purpose } = message.payload;
-  const cause = past.cause(event.id);
-  const timer = cause >= 0 && past.kind(cause) === 'timer' ? past.word(cause) : undefined;
-  if (timer === 'requestTimeout') return undefined;
-  if (timer === 'retryJoin')
+function ofRequest({ event, past }: AtEvent<'send'>): Telling | undefined {
+  const lookup = payloadAt('Lookup', past, event.id);
+  if (lookup === undefined || lookup.path.length > 0 || isCausedByTimer(past, event.id, 'requestTimeout'))
+    return undefined;
+  const { origin, key, purpose } = lookup;
+  if (isCausedByTimer(past, event.id, 'retryJoin'))
     return { text: `${origin} has not joined yet, and asks again who owns key ${key}.`, title: `${origin} asks again` };
   const now = `asks who owns key ${key}`;
   return {
@@ -91,26 +78,27 @@ export function hopsOf({ origin, purpose, request, path }: Lookup): FocusSpec {
   };
 }
 
-function ofForward(who: ProcessId, lookup: Lookup & { readonly to: ProcessId }, world: World): Telling {
+function ofForward({ who, detail: lookup, world }: AtStep<Lookup & { readonly to: ProcessId }>): Telling {
   const { key, to, path, purpose } = lookup;
   const now = `passes the lookup to ${to}`;
   return {
-    text: stateIn(node, world, who)?.options.fingers
+    text: stateIn(node, world(), who)?.options.fingers
       ? `${who} has a few shortcuts, its fingers. It ${now}, the last finger before key ${key}.`
       : `${who} has no shortcuts, so it ${now}, its successor.`,
     title: `Hop ${path.length}: ${to}`,
     weight: purpose === 'client' ? 'turn' : 'detail',
+    rule: precedesKey,
     phrases: { now },
     focus: hopsOf({ ...lookup, path: [...path, to] }),
   };
 }
 
-function ofAnswer(who: ProcessId, answer: Answer, world: World): Telling {
+function ofAnswer({ who, detail: answer, world }: AtStep<Answer>): Telling {
   const { key, owner, path, purpose } = answer;
-  const state = stateIn(node, world, who);
-  const right = ownerOf(key, [...membersAmong(world.processes).keys()]);
+  const state = stateIn(node, world(), who);
+  const right = ownerOf(key, [...membersAmong(world().processes).keys()]);
   const link = state?.successors[0] === owner ? 'successor' : 'finger';
-  const shared = { title: `${who} names ${owner}`, focus: hopsOf(answer) };
+  const shared = { title: `${who} names ${owner}`, rule: ownsKey, focus: hopsOf(answer) };
   if (owner !== right) {
     const fault = `${who} names its ${link === 'finger' ? 'finger (shortcut)' : link} ${owner}`;
     const settled = `the owner is ${right}`;
@@ -124,10 +112,10 @@ function ofAnswer(who: ProcessId, answer: Answer, world: World): Telling {
   }
   const now = count(path.length - 1, 'hop');
   const settled = `${owner} owns key ${key}`;
-  const rule = state?.options.fingers
+  const how = state?.options.fingers
     ? 'Each node forwards to its last finger (shortcut) before the key. '
     : 'Without shortcuts, a lookup walks from node to node. ';
-  const way = path.length === 1 ? '' : rule;
+  const way = path.length === 1 ? '' : how;
   return {
     ...shared,
     text: `${way}After ${now}, ${who} sees that its ${link} ${settled}.`,
@@ -136,33 +124,18 @@ function ofAnswer(who: ProcessId, answer: Answer, world: World): Telling {
   };
 }
 
-function ofSuccessors(
-  who: ProcessId,
-  [first, ...later]: readonly ProcessId[],
-  before: ProcessId | null,
-  world: () => World,
-): Telling | undefined {
+function ofSuccessors(at: AtStep<List & { readonly before: ProcessId | null }>): Telling | undefined {
+  const { who, world, decided } = at;
+  const { successors, before } = at.detail;
+  const [first] = successors;
+  if (before === null || first === before) return undefined;
   if (first === undefined) {
     const fault = `${who} has no successor left`;
-    const focus = before === null ? undefined : unanswered(who, before);
-    return {
-      text:
-        before === null
-          ? `${fault}.`
-          : `With no answer from ${before}, ${fault}. A node without one drops every lookup.`,
-      title: 'The ring breaks',
-      weight: 'harm',
-      phrases: { fault },
-      focus,
-    };
+    const text = `With no answer from ${before}, ${fault}. A node without one drops every lookup.`;
+    return { text, title: 'The ring breaks', weight: 'harm', phrases: { fault }, focus: unanswered(who, before) };
   }
-  if (first === before || before === null) {
-    const text = `${who} updates its list: after ${first} it has ${listOf(later)}.`;
-    return later.length === 0
-      ? undefined
-      : { text, title: 'A list changes', weight: 'detail', focus: { chain: 1, effects: false } };
-  }
-  if (ownerOf(placeOf(who) + 1, [first, before]) === first) {
+  // Only a node that has an answer asks this rule. Any other has timed out.
+  if (decided(closerSuccessor) !== undefined) {
     const settled = `takes ${first} as its successor`;
     return {
       text: `${who} asks ${before} for its predecessor, and learns that ${first} stands between them. So ${who} ${settled}.`,

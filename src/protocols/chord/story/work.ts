@@ -1,7 +1,23 @@
-/** What a node or a lookup waits for, and why the ring survives some faults. */
-import { type ProcessId, type RunSoFar, stateIn, type Wait, type World } from '../../../core/sim/define.ts';
+/** The work of the ring: to answer lookups, to let nodes join, and to stay whole. */
+import type {
+  EndedRun,
+  Job,
+  Measure,
+  ProcessId,
+  RunSoFar,
+  Tally,
+  Wait,
+  Work,
+  World,
+} from '../../../core/sim/define.ts';
+import { eventsOfKind, operationJobs, stateIn, tellObstacles, withStatus } from '../../../core/sim/define.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
+import { type Outage, serviceWork } from '../../common/store-work.ts';
+import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
+import type { ChordNode } from '../algorithm/state.ts';
+import { liveSuccessor, type Members, membersAmong, ringDefect, withWrongSuccessor } from '../claims/ring.ts';
 
 export const { tellClient, clientWait } = storeClients({
   name: ({ args }) => `the lookup of key ${args?.key}`,
@@ -10,6 +26,69 @@ export const { tellClient, clientWait } = storeClients({
     return tellUnreachable(call, world) || (isLost ? `${call.server} has no successor, so it drops lookups.` : '');
   },
 });
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [
+    { id: 'lookup', jobs: operationJobs(run), tell: tellLookups, wait: 'The wait for one lookup' },
+    { id: 'join', jobs: joinJobs(world, run), tell: tellJoins, wait: 'The time for one node to join' },
+    serviceWork(world, outageOf(world)),
+  ];
+}
+
+export function measures(world: World, { trace, matches }: EndedRun): readonly Measure[] {
+  const members = membersAmong(world.processes);
+  const last = lastStep('found', trace, ({ detail }) => detail.purpose === 'client')?.detail;
+  const stranded = [...members.keys()].filter((id) => liveSuccessor(members, id) === undefined);
+  return [
+    damageCount('wrong answers', matches.filter(({ situation }) => situation === 'wrong-owner').length),
+    damageCount('nodes without a live successor', stranded.length),
+    ...(last ? [{ name: `The last route to key ${last.key}`, text: [...last.path, last.owner].join(' → ') }] : []),
+  ];
+}
+
+function tellLookups({ planned, done }: Tally): string {
+  if (planned === 1) return done === 1 ? 'The lookup was answered.' : 'The lookup got no answer.';
+  return done === planned ? 'Every lookup was answered.' : `${planned - done} of ${planned} lookups got no answer.`;
+}
+
+function tellJoins({ planned, done }: Tally): string {
+  if (planned === 1) return `The join is ${done === 1 ? '' : 'not '}complete.`;
+  return `${done} of ${planned} joins ${done === 1 ? 'is' : 'are'} complete.`;
+}
+
+/** From a node's first request until it has joined. Nothing is owed to a node that has crashed. */
+function joinJobs(world: World, { trace }: RunSoFar): readonly Job[] {
+  const joins = stepsIn('join', trace);
+  const jobs = new Map<number | string, Job>();
+  for (const id of eventsOfKind(trace, 'send')) {
+    const lookup = payloadAt('Lookup', trace, id);
+    if (lookup?.purpose !== 'join' || lookup.path.length > 0) continue;
+    const process = lookup.origin;
+    const join = joins.find((one) => one.process === process && one.id > id);
+    const key = join?.id ?? process;
+    if (jobs.has(key) || (join === undefined && withStatus(world, 'crashed', [process]).length > 0)) continue;
+    jobs.set(key, { process, from: trace.at(id), until: join?.at, status: join ? 'done' : 'waiting' });
+  }
+  return [...jobs.values()];
+}
+
+function outageOf(world: World): Outage | undefined {
+  const members = membersAmong(world.processes);
+  if (members.size === 0 || ringDefect(members) !== undefined)
+    return { text: 'Stabilization has not repaired the ring.' };
+  const running = runningMembers(world);
+  if (running.size === 0) return { text: 'No member is running.' };
+  const obstacleOf = ({ id, successors }: ChordNode) => tellObstacles(world, id, successors.slice(0, 1));
+  const wrong = withWrongSuccessor(running);
+  if (wrong !== undefined)
+    return { text: `${wrong.id} has not found its right successor.`, reason: obstacleOf(wrong) || undefined };
+  const reason = [...running.values()].map(obstacleOf).find(Boolean);
+  return reason === undefined ? undefined : { text: 'The ring is cut.', reason };
+}
+
+export function runningMembers({ processes }: World): Members {
+  return membersAmong(processes.filter(({ status }) => status === 'up'));
+}
 
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
   const state = stateIn(node, world, process);

@@ -1,0 +1,55 @@
+/** The algorithm as the page lists it, its usual mistakes, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { onlySuccessor, ownsKey, precedesKey } from './lookup.ts';
+import { closerPredecessor, closerSuccessor } from './maintenance.ts';
+import { STOICA } from './options.ts';
+import { listLength } from './state.ts';
+
+export const listing = [
+  section(
+    'When a node gets a lookup',
+    offer(onlySuccessor, { leftOut: 'false' }),
+    offer(ownsKey, {
+      mistakes: {
+        'Forget that the ring wraps around': 'me < key and key <= node',
+        'Compare only with the key': 'key <= node',
+      },
+    }),
+    offer(precedesKey, { mistakes: { 'Forget that the ring wraps around': 'me < node and node < key' } }),
+  ),
+  section('When a node joins', 'It looks up its own position, and copies the successors of the node that answers.'),
+  section(
+    'When a node stabilizes',
+    'It looks up one finger again, and asks its successor for its predecessor and its successors.',
+    offer(listLength, { leftOut: '1' }),
+    offer(closerSuccessor, {
+      leftOut: 'false',
+      mistakes: { 'Forget that the ring wraps around': 'me < node and node < successor' },
+    }),
+  ),
+  section(
+    'When a node is notified',
+    offer(closerPredecessor, { leftOut: 'false', mistakes: { 'Take every node that notifies': 'true' } }),
+    'Any other node becomes the predecessor only if the present one does not answer a ping.',
+  ),
+  section('When a node does not answer', 'It is taken for dead, and dropped from the successors and fingers.'),
+];
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-successor-list',
+    title: 'No successor list',
+    rule: 'A node knows several successors, so that it can skip those that fail.',
+    source: `${STOICA}, §IV-E`,
+    changes: { 'list-length': '1' },
+    breaks: ['one-ring', 'ring-heals'],
+  },
+  {
+    id: 'trust-fingers',
+    title: 'A finger is taken for the owner',
+    rule: 'Only the node just before a key names its owner.',
+    source: `${STOICA}, §IV-D`,
+    changes: { 'only-successor': 'false' },
+    breaks: ['right-owner'],
+  },
+]);
