@@ -4,13 +4,15 @@ import { cacheServer } from './algorithm/cache-server.ts';
 import { cast, names } from './algorithm/cast.ts';
 import { client } from './algorithm/client.ts';
 import { database, initialRows } from './algorithm/database.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, shown, steps } from './algorithm/messages.ts';
-import { flaws, options, PAPER } from './algorithm/options.ts';
+import { options, PAPER } from './algorithm/options.ts';
 import { cacheConverges, noStaleFill, setRefused, staleHit } from './claims/claims.ts';
 import { orderPlot } from './figures/order-plot.ts';
 import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { measures, outcome, waitsFor } from './story/work.ts';
+import { measures, waitsFor } from './story/work.ts';
 
 export const cache = defineProtocol({
   id: 'cache',
@@ -66,6 +68,7 @@ export const cache = defineProtocol({
   always: [noStaleFill],
   atEnd: [cacheConverges],
   sometimes: [staleHit, setRefused],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -1,18 +1,10 @@
 /** The cache keeps values and leases in memory only, and never asks the database (Nishtala et al. 2013, §2, §3.2.1). */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  cancelTimer,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  startTimer,
-  stateIn,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, Reaction, World } from '../../../core/sim/define.ts';
+import { cancelTimer, reducer, rulesOver, startTimer, stateIn, withStatus } from '../../../core/sim/define.ts';
 import { CACHE } from './cast.ts';
 import { type CacheEvent, type Entry, type Of, send, step, type Value } from './messages.ts';
-import type { CacheInput, Settings } from './options.ts';
+import { type CacheInput, PAPER, type Settings } from './options.ts';
 
 export interface CacheServer extends Settings {
   readonly entries: PersistentMap<Entry>;
@@ -23,12 +15,13 @@ export interface CacheServer extends Settings {
 type Expiry = { readonly type: 'expiry'; readonly key: string };
 
 export const EMPTY: Entry = { kind: 'empty' };
+const NO_LEASE = { token: null, holder: null };
 
 export const cacheServer = reducer<CacheServer, CacheEvent | Expiry>({
   id: 'cache',
-  create: ({ options, flaws, incarnation }: CacheInput) => ({
+  create: ({ options, rules, incarnation }: CacheInput) => ({
     options,
-    flaws,
+    rules,
     incarnation,
     entries: PersistentMap.empty(),
     leasesGiven: 0,
@@ -45,17 +38,32 @@ export function entryOf(state: CacheServer | undefined, key: string): Entry {
   return state?.entries.get(key) ?? EMPTY;
 }
 
-/** §3.2.1: the first reader that misses gets a lease, and the others wait. */
+const rule = rulesOver(({ rules }: CacheServer) => rules, {
+  token: ['text', 'the token in the set'],
+  lease: ['text', 'the token of the key’s open lease'],
+});
+
+export const mustWait = rule('must-wait', {
+  says: 'While a lease for the key is open, the reader is told to wait and ask again.',
+  source: `${PAPER}, §3.2.1`,
+  facts: ['lease'],
+  is: 'lease != none',
+});
+
+export const givesLease = rule('gives-lease', {
+  says: 'Otherwise it is a miss, and the reader gets a lease: a new token for the key.',
+  source: `${PAPER}, §3.2.1`,
+  is: 'true',
+});
+
 function handleGet(state: CacheServer, { from, payload }: Of<'Get'>): Reaction<CacheServer> {
   const { key } = payload;
   const entry = entryOf(state, key);
   if (entry.kind === 'value') return [state, [send(from, 'Hit', { ...payload, value: entry.value })]];
-  if (entry.kind === 'lease')
-    return [
-      state,
-      [step('defer', { key, by: from, token: entry.token, holder: entry.holder }), send(from, 'Wait', payload)],
-    ];
-  if (state.flaws.includes('no-lease')) return [state, [send(from, 'Miss', { ...payload, token: null })]];
+  const { token: lease, holder } = entry.kind === 'lease' ? entry : NO_LEASE;
+  if (mustWait(state, { lease }))
+    return [state, [step('defer', { key, by: from, token: lease, holder }), send(from, 'Wait', payload)]];
+  if (!givesLease(state)) return [state, [send(from, 'Miss', { ...payload, token: null })]];
   const leasesGiven = state.leasesGiven + 1;
   // A set from before a restart must not match a new lease.
   const token = `${state.incarnation}/${leasesGiven}`;
@@ -69,11 +77,17 @@ function handleGet(state: CacheServer, { from, payload }: Of<'Get'>): Reaction<C
   ];
 }
 
-/** §3.2.1: a set needs the token of the key's current lease. */
+export const setCounts = rule('set-counts', {
+  says: 'It stores the value only if the set has the token of the key’s open lease.',
+  source: `${PAPER}, §3.2.1`,
+  facts: ['token', 'lease'],
+  is: 'token = lease and lease != none',
+});
+
 function handleSet(state: CacheServer, { from, payload }: Of<'Set'>): Reaction<CacheServer> {
   const entry = entryOf(state, payload.key);
-  const hasLease = entry.kind === 'lease' && entry.token === payload.token;
-  if (hasLease || state.flaws.includes('no-lease')) return store(state, payload.key, payload.value, from);
+  const lease = entry.kind === 'lease' ? entry.token : null;
+  if (setCounts(state, { token: payload.token, lease })) return store(state, payload.key, payload.value, from);
   return [state, [step('refuse', { ...payload, by: from })]];
 }
 

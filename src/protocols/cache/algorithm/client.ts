@@ -4,17 +4,11 @@
  */
 import { present } from '../../../core/base/assert.ts';
 import { Queue } from '../../../core/base/queue.ts';
-import {
-  chart,
-  invoke,
-  step as kernelStep,
-  type OperationInput,
-  type Reaction,
-  respond,
-} from '../../../core/sim/define.ts';
+import type { OperationInput, Reaction } from '../../../core/sim/define.ts';
+import { chart, invoke, step as kernelStep, respond, rulesOver } from '../../../core/sim/define.ts';
 import { CACHE, DATABASE } from './cast.ts';
 import { type CacheEvent, type Of, send, step, type Value } from './messages.ts';
-import type { CacheInput, Settings } from './options.ts';
+import { type CacheInput, PAPER, type Settings } from './options.ts';
 
 export interface Client extends Settings {
   readonly queue: Queue<OperationInput>;
@@ -35,8 +29,8 @@ type Answer = { readonly payload: { readonly request: number } };
 
 const NEW_OPERATION = { gets: 0, databaseTries: 0, hasMissed: false, token: null };
 
-function create({ options, flaws }: CacheInput): Client {
-  return { options, flaws, queue: Queue.empty(), request: 0, key: '', value: null, ...NEW_OPERATION };
+function create({ options, rules }: CacheInput): Client {
+  return { options, rules, queue: Queue.empty(), request: 0, key: '', value: null, ...NEW_OPERATION };
 }
 
 function begin(state: Client): Reaction<Client> {
@@ -78,15 +72,28 @@ function update(state: Client): Reaction<Client> {
   return [{ ...state, databaseTries: state.databaseTries + 1 }, [send(DATABASE, 'Update', { key, value, request })]];
 }
 
-/** §2: a writer deletes, because deletes are idempotent. */
+const rule = rulesOver(({ rules }: Client) => rules, {});
+
+export const commitsFirst = rule('commits-first', {
+  says: 'It writes to the database first, and tells the cache afterwards. Otherwise it deletes first.',
+  source: `${PAPER}, §2, figure 1`,
+  is: 'true',
+});
+
+export const writerDeletes = rule('writer-deletes', {
+  says: 'After the write it deletes the cached value. Otherwise it sets the new one.',
+  source: `${PAPER}, §2`,
+  is: 'true',
+});
+
 function invalidate(state: Client): Reaction<Client> {
   const { key, value, request } = state;
-  const sets = state.flaws.includes('set-on-write') && !deletesFirst(state);
+  const sets = commitsFirst(state) && !writerDeletes(state);
   return [state, [sets ? send(CACHE, 'Overwrite', { key, value, request }) : send(CACHE, 'Delete', { key, request })]];
 }
 
 function deletesFirst(state: Client): boolean {
-  return state.flaws.includes('delete-before-commit');
+  return !commitsFirst(state);
 }
 
 function isAnswer(state: Client, { payload }: Answer): boolean {

@@ -1,6 +1,6 @@
 /** The messages and steps of a look-aside cache (Nishtala et al. 2013, figure 1 and §3.2.1). */
 import { abridged } from '../../../core/base/words.ts';
-import { type EventsOf, message, type ProcessId, type StepsOf, vocabularyOf } from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
 
 /** null: the database has no such row. That answer is cached like any other. */
 export type Value = string | null;
@@ -39,7 +39,7 @@ export const messages = {
   Update: message<Request & Item>({ tone: 'following', caption: ({ value }) => `write ${shown(value)}` }),
   Committed: message<Request>({ reply: true, tone: 'following', caption: () => 'ok' }),
   Delete: message<Request>({ tone: 'seeking', caption: () => 'delete' }),
-  /** With the flaw `set-on-write`, a writer sends this instead of a delete. It needs no lease. */
+  /** A writer that does not delete sends this instead. It needs no lease. */
   Overwrite: message<Request & Item>({ tone: 'leading', caption: ({ value }) => `set ${shown(value)}` }),
   Ack: message<Request>({ reply: true, caption: () => 'ok' }),
 };
@@ -47,7 +47,7 @@ export const messages = {
 export const steps = {
   lease: (who: ProcessId, { key, holder }: Key & { readonly token: string; readonly holder: ProcessId }) =>
     `${who} gives ${holder} the lease for ${key}`,
-  defer: (who: ProcessId, { key, by }: Key & Lease & From & { readonly holder: ProcessId }) =>
+  defer: (who: ProcessId, { key, by }: Key & Lease & From & { readonly holder: ProcessId | null }) =>
     `${who} tells ${by} to wait for ${key}`,
   store: (who: ProcessId, { key, value }: Change & Item & From) => `${who} stores ${key}=${shown(value)}`,
   refuse: (who: ProcessId, { key, value, by }: Item & Lease & From) =>
@@ -68,5 +68,5 @@ export const steps = {
 
 export type CacheEvent = EventsOf<typeof messages>;
 export type Of<Type extends CacheEvent['type']> = Extract<CacheEvent, { type: Type }>;
-export type StepNamed<Name extends keyof typeof steps> = Extract<StepsOf<typeof steps>, { name: Name }>;
-export const { send, step, stepOf, stepAt, stepsIn, messageOf, messageAt } = vocabularyOf(messages, steps);
+export type Detail<Name extends keyof typeof steps> = Parameters<(typeof steps)[Name]>[1];
+export const { send, step, lastStep, stepOf, stepAt, stepsIn, messageOf, messageAt } = vocabularyOf(messages, steps);

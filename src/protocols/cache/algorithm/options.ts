@@ -1,5 +1,5 @@
-/** What a scenario can choose: options, and rules to leave out. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+/** What a scenario can choose. */
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 
 export const PAPER = 'Nishtala et al. 2013';
 
@@ -45,29 +45,5 @@ export const options = defineOptions({
   },
 });
 
-export const flaws = defineFlaws([
-  {
-    id: 'no-lease',
-    title: 'No leases',
-    rule: 'A reader may fill the cache only with a lease, a permission that any delete cancels.',
-    source: `${PAPER}, §3.2.1`,
-    breaks: ['no-stale-fill', 'cache-converges'],
-  },
-  {
-    id: 'set-on-write',
-    title: 'Writers set the cache',
-    rule: 'A writer deletes the cached value, and does not set the new one.',
-    source: `${PAPER}, §2`,
-    breaks: ['cache-converges', 'no-stale-fill'],
-  },
-  {
-    id: 'delete-before-commit',
-    title: 'Writers delete first',
-    rule: 'A writer changes the database first, and then deletes the cached value.',
-    source: `${PAPER}, §2, figure 1`,
-    breaks: ['cache-converges'],
-  },
-]);
-
 export type CacheInput = ProcessInput<OptionsOf<typeof options>>;
-export type Settings = Pick<CacheInput, 'options' | 'flaws'>;
+export type Settings = Pick<CacheInput, 'options' | 'rules'>;

@@ -1,17 +1,11 @@
 /** The contents of the cache and of the database for one key, over a stretch of time. */
-import {
-  type EventId,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
+import { own } from '../../../core/base/own.ts';
+import type { EventId, ProcessId, RunSoFar, Scenario, TrueTime, World } from '../../../core/sim/define.ts';
+import { stateIn } from '../../../core/sim/define.ts';
 import { cacheIn, EMPTY, entryOf } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { database, rowOf } from '../algorithm/database.ts';
 import { type Entry, stepAt, type Value } from '../algorithm/messages.ts';
-import { initialValue } from '../story/history.ts';
 
 export interface Period {
   readonly from: TrueTime;
@@ -63,4 +57,9 @@ function changeAt(id: EventId, process: ProcessId, key: string, { trace }: RunSo
 
 function holding(value: Value): Entry {
   return { kind: 'value', value };
+}
+
+function initialValue({ initial }: Scenario, key: string): Value {
+  const value = own(initial[DATABASE] ?? {}, key);
+  return value === undefined ? null : String(value);
 }

@@ -1,23 +1,15 @@
-/** Looks a bounded way into the past, for sentences and figures. */
-import { own } from '../../../core/base/own.ts';
-import type { EventId, RunSoFar, Scenario, Trace } from '../../../core/sim/define.ts';
+/** What has happened to a key, for sentences and figures. */
+import type { EventId, Occasion, RunSoFar, Scenario, Trace } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { DATABASE } from '../algorithm/cast.ts';
-import { messageAt, type StepNamed, shown, stepAt, type steps, type Value } from '../algorithm/messages.ts';
+import { lastStep, messageAt, shown, stepAt, type steps, stepsIn, type Value } from '../algorithm/messages.ts';
 
-/** Keeps the cost of a sentence from growing with the run. */
-const RECENT_EVENTS = 1000;
+/** These keep the cost of a sentence from growing with the run. */
+const RECENT = 100;
 const FIRST_REQUESTS = 50;
 
-export function recentSteps<Name extends keyof typeof steps>(
-  name: Name,
-  key: string,
-  trace: Trace,
-): readonly StepNamed<Name>[] {
-  return trace
-    .steps(name, Math.max(0, trace.length - RECENT_EVENTS))
-    .map((id) => stepAt(trace, id))
-    .filter((step): step is StepNamed<Name> => step?.detail.key === key);
+export function recentSteps<Name extends keyof typeof steps>(name: Name, key: string, trace: Trace) {
+  return stepsIn(name, trace, { latest: RECENT }).filter(({ detail }) => detail.key === key);
 }
 
 /** A value for a sentence, with its key if the run has several. */
@@ -31,22 +23,16 @@ export function sendBehind(step: EventId, trace: Trace): EventId {
   return trace.cause(trace.cause(step));
 }
 
-export function initialValue({ initial }: Scenario, key: string): Value {
-  const value = own(initial[DATABASE] ?? {}, key);
-  return value === undefined ? null : String(value);
-}
-
-/** The database's value, if a recent write or wipe shows that it is not `value`. */
-export function newerValue(key: string, value: Value, run: RunSoFar): Value | undefined {
-  const commit = recentSteps('commit', key, run.trace).at(-1);
-  const knownSince = commit?.at ?? run.trace.at(Math.max(0, run.trace.length - RECENT_EVENTS));
-  const actual = wipedAt(run, DATABASE) > knownSince ? null : commit?.detail.value;
+/** The database's value, if a write or wipe shows that it is not `value`. */
+export function newerValue(key: string, value: Value, { scenario, past }: Occasion): Value | undefined {
+  const commit = lastStep('commit', past, ({ detail }) => detail.key === key);
+  const actual = wipedAt({ scenario, trace: past }, DATABASE) > (commit?.at ?? 0) ? null : commit?.detail.value;
   return actual === value ? undefined : actual;
 }
 
 /** The key of the latest step or message. Figures show one key at a time. */
 export function currentKey({ scenario, trace }: RunSoFar): string {
-  for (let id = trace.length - 1; id >= Math.max(0, trace.length - RECENT_EVENTS); id -= 1) {
+  for (let id = trace.length - 1; id >= Math.max(0, trace.length - RECENT); id -= 1) {
     const key = stepAt(trace, id)?.detail.key ?? messageAt(trace, id)?.payload.key;
     if (key !== undefined) return key;
   }

@@ -1,60 +1,50 @@
 /** The sentence of the moment, for clients and the database. */
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { ProcessId, RunSoFar, Scenario, Telling, Trace, TraceEvent, World } from '../../../core/sim/define.ts';
+import { type AtEvent, type AtStep, narration, type Telling } from '../../../core/sim/define.ts';
 import { cacheIn, entryOf } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
-import { type StepNamed, shown, stepOf, type Value } from '../algorithm/messages.ts';
+import { commitsFirst, writerDeletes } from '../algorithm/client.ts';
+import { type Detail, type messages, shown, type steps, type Value } from '../algorithm/messages.ts';
 import { itemText, newerValue, recentSteps, sendBehind } from './history.ts';
 import { ofDefer, ofDelete, ofExpire, ofRefuse, ofStore } from './tell-cache.ts';
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, trace: Trace): Telling | undefined {
-  const { process: who } = event;
-  if (event.kind === 'restart' && who === CACHE) {
-    const consequence = `${CACHE} is empty: it keeps values and leases in memory only.`;
-    return { text: `${CACHE} restarts empty: it keeps values and leases in memory only.`, consequence };
-  }
-  if (event.kind === 'crash' && who !== undefined) return ofWriterCrash(who, world(), scenario);
-  if (event.kind === 'step' && event.name === 'give-up')
-    return {
-      text: `${who} has no answer from ${DATABASE} after the last try, and gives up.`,
-      title: `${who} gives up`,
-    };
-  const step = stepOf(event);
-  const run = { scenario, trace };
-  switch (step?.name) {
-    case 'miss':
-      return ofMiss(step);
-    case 'hit':
-      return ofHit(step, run);
-    case 'query':
-      return ofQuery(step, trace);
-    case 'fetch':
-      return ofFetch(step, run);
-    case 'commit':
-      return ofCommit(step, world, run);
-    case 'bypass':
-      return ofBypass(step);
-    case 'retry':
-      return { text: `${who} has no answer from ${DATABASE}, and asks again.`, title: `${who} asks again` };
-    case 'defer':
-      return ofDefer(step, trace);
-    case 'store':
-      return ofStore(step, world, run);
-    case 'refuse':
-      return ofRefuse(step, world(), run);
-    case 'delete':
-      return ofDelete(step, run);
-    case 'expire':
-      return ofExpire(step);
-    default:
-      return undefined;
-  }
-}
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    miss: ofMiss,
+    hit: ofHit,
+    query: ofQuery,
+    fetch: ofFetch,
+    commit: ofCommit,
+    bypass: ofBypass,
+    retry: ({ who }) => ({
+      text: `${who} has no answer from ${DATABASE}, and asks again.`,
+      title: `${who} asks again`,
+    }),
+    defer: ofDefer,
+    store: ofStore,
+    refuse: ofRefuse,
+    delete: ofDelete,
+    expire: ofExpire,
+  },
+  events: {
+    crash: ofWriterCrash,
+    restart({ who }) {
+      const why = 'it keeps values and leases in memory only.';
+      return who === CACHE
+        ? { text: `${who} restarts empty: ${why}`, consequence: `${who} is empty: ${why}` }
+        : undefined;
+    },
+    step({ who, event }) {
+      const text = `${who} has no answer from ${DATABASE} after the last try, and gives up.`;
+      return event.name === 'give-up' ? { text, title: `${who} gives up` } : undefined;
+    },
+  },
+});
 
 /** Tells a crash between the two halves of a write. */
-function ofWriterCrash(who: ProcessId, world: World, { flaws }: Scenario): Telling | undefined {
-  const deletesFirst = flaws.includes('delete-before-commit');
-  const phase = world.processes.find(({ id }) => id === who)?.snapshot.value;
+function ofWriterCrash({ who, world, departed }: AtEvent<'crash'>): Telling | undefined {
+  const deletesFirst = departed(commitsFirst, who) !== undefined;
+  const phase = world().processes.find(({ id }) => id === who)?.snapshot.value;
   if (phase !== (deletesFirst ? 'invalidating' : 'updating')) return undefined;
   const consequence = deletesFirst
     ? `${who} has sent the delete, but not the write.`
@@ -62,7 +52,7 @@ function ofWriterCrash(who: ProcessId, world: World, { flaws }: Scenario): Telli
   return { text: `${who} crashes. ${consequence}`, title: `${who} crashes`, consequence };
 }
 
-function ofMiss({ process: who, detail: { key, token } }: StepNamed<'miss'>): Telling {
+function ofMiss({ who, detail: { key, token } }: AtStep<Detail<'miss'>>): Telling {
   const next =
     token === null ? `So ${who} asks ${DATABASE}.` : `${who} gets a lease, the permission to fill in the value.`;
   return {
@@ -73,25 +63,25 @@ function ofMiss({ process: who, detail: { key, token } }: StepNamed<'miss'>): Te
   };
 }
 
-function ofHit(step: StepNamed<'hit'>, run: RunSoFar): Telling {
-  const { scenario, trace } = run;
-  const { key, value } = step.detail;
-  const newer = newerValue(key, value, run);
-  if (newer !== undefined) return ofStaleHit(step, newer, run);
-  const hits = recentSteps('hit', key, trace).filter(({ at, detail }) => at === step.at && detail.value === value);
+function ofHit(at: AtStep<Detail<'hit'>>): Telling {
+  const { event, scenario, past } = at;
+  const { key, value } = at.detail;
+  const newer = newerValue(key, value, at);
+  if (newer !== undefined) return ofStaleHit(at, newer);
+  const hits = recentSteps('hit', key, past).filter((one) => one.at === event.at && one.detail.value === value);
   const readers = [...new Set(hits.map(({ process }) => process))];
   const isAlone = readers.length === 1;
   const settled = `${listOf(readers)} ${isAlone ? 'gets' : 'get'} ${itemText(key, value, scenario)} from ${CACHE}`;
   const focus = {
     chain: isAlone ? 2 : 0,
     effects: false,
-    sends: isAlone ? [] : hits.map(({ id }) => sendBehind(id, trace)),
+    sends: isAlone ? [] : hits.map(({ id }) => sendBehind(id, past)),
     settled: { type: ['Get', 'Hit'] },
   };
   const text = `${settled}: a hit${isAlone ? '' : ' for each'}.`;
   const telling = { text, title: `A hit: ${shown(value)}`, phrases: { settled }, focus };
-  const fill = recentSteps('store', key, trace).findLast(({ id }) => id < sendBehind(step.id, trace));
-  if (fill === undefined || readers.includes(fill.detail.by) || trace.word(trace.cause(fill.id)) !== 'Set')
+  const fill = recentSteps('store', key, past).findLast(({ id }) => id < sendBehind(event.id, past));
+  if (fill === undefined || readers.includes(fill.detail.by) || past.word(past.cause(fill.id)) !== 'Set')
     return telling;
   const { by } = fill.detail;
   const now = `${by} asked ${DATABASE} and filled ${CACHE}`;
@@ -108,16 +98,14 @@ function ofHit(step: StepNamed<'hit'>, run: RunSoFar): Telling {
   };
 }
 
-function ofStaleHit(
-  { id, process: who, detail: { key, value } }: StepNamed<'hit'>,
-  newer: Value,
-  { scenario, trace }: RunSoFar,
-): Telling {
-  const commit = recentSteps('commit', key, trace).at(-1);
+function ofStaleHit({ who, event, detail, scenario, past, departed }: AtStep<Detail<'hit'>>, newer: Value): Telling {
+  const { key, value } = detail;
+  const commit = recentSteps('commit', key, past).at(-1);
   const isBeforeDelete =
-    scenario.flaws.every((flaw) => flaw === 'no-lease') &&
+    !departed(commitsFirst) &&
+    !departed(writerDeletes) &&
     commit?.detail.value === newer &&
-    !recentSteps('delete', key, trace).some((one) => one.id > commit.id && one.id < sendBehind(id, trace));
+    !recentSteps('delete', key, past).some((one) => one.id > commit.id && one.id < sendBehind(event.id, past));
   const fault = `the old ${itemText(key, value, scenario)}`;
   return {
     text: joined([
@@ -132,11 +120,11 @@ function ofStaleHit(
 }
 
 /** Tells a herd of readers, whether or not a lease holds it back. */
-function ofQuery({ detail: { key, by } }: StepNamed<'query'>, trace: Trace): Telling | undefined {
-  const filled = recentSteps('store', key, trace).at(-1)?.id ?? -1;
-  const queries = recentSteps('query', key, trace).filter(({ id }) => id > filled);
+function ofQuery({ detail: { key, by }, past }: AtStep<Detail<'query'>>): Telling | undefined {
+  const filled = recentSteps('store', key, past).at(-1)?.id ?? -1;
+  const queries = recentSteps('query', key, past).filter(({ id }) => id > filled);
   const askers = new Set(queries.map(({ detail }) => detail.by));
-  const lease = recentSteps('lease', key, trace).at(-1);
+  const lease = recentSteps('lease', key, past).at(-1);
   if (lease?.detail.holder !== by)
     return askers.size < 3
       ? undefined
@@ -144,9 +132,9 @@ function ofQuery({ detail: { key, by } }: StepNamed<'query'>, trace: Trace): Tel
           text: `${askers.size} readers have asked ${DATABASE} for the same ${key}: a thundering herd.`,
           title: 'Many ask the database',
           weight: 'key',
-          focus: { chain: 0, effects: false, counted: { type: 'Query', since: filled < 0 ? 0 : trace.at(filled) } },
+          focus: { chain: 0, effects: false, counted: { type: 'Query', since: filled < 0 ? 0 : past.at(filled) } },
         };
-  const deferred = recentSteps('defer', key, trace).filter(({ id, detail }) => id > lease.id && detail.by !== by);
+  const deferred = recentSteps('defer', key, past).filter(({ id, detail }) => id > lease.id && detail.by !== by);
   const others = new Set(deferred.map(({ detail }) => detail.by)).size;
   if (others === 0 || lease.id < filled || queries.filter(({ id }) => id > lease.id).length > 1) return undefined;
   const settled = `Only ${by} got the lease and asks ${DATABASE}`;
@@ -164,11 +152,8 @@ function ofQuery({ detail: { key, by } }: StepNamed<'query'>, trace: Trace): Tel
   };
 }
 
-function ofFetch(
-  { process: who, detail: { key, value, fills } }: StepNamed<'fetch'>,
-  { scenario, trace }: RunSoFar,
-): Telling {
-  const bypass = fills ? undefined : recentSteps('bypass', key, trace).findLast(({ process }) => process === who);
+function ofFetch({ who, detail: { key, value, fills }, scenario, past }: AtStep<Detail<'fetch'>>): Telling {
+  const bypass = fills ? undefined : recentSteps('bypass', key, past).findLast(({ process }) => process === who);
   const cause = bypass?.detail.after === 'get' ? `, because no answer came from ${CACHE} in time` : '';
   const got = `${who} gets ${itemText(key, value, scenario)} from ${DATABASE}`;
   return {
@@ -180,39 +165,30 @@ function ofFetch(
   };
 }
 
-function ofCommit(
-  { detail: { key, value, by, request } }: StepNamed<'commit'>,
-  world: () => World,
-  { scenario, trace }: RunSoFar,
-): Telling {
+function ofCommit({ detail, scenario, past, world, departed }: AtStep<Detail<'commit'>>): Telling {
+  const { key, value, by, request } = detail;
   const settled = `writes ${itemText(key, value, scenario)}`;
-  const text = `${by} ${settled} to ${DATABASE}.`;
-  const telling = {
-    text,
-    title: `${by} ${settled}`,
-    phrases: { settled },
-    focus: { chain: 1, effects: false, settled: { type: 'Update' } },
-  };
-  if (!scenario.flaws.includes('delete-before-commit')) return telling;
+  const focus = { chain: 1, effects: false, settled: { type: 'Update' } };
+  const plain = { text: `${by} ${settled} to ${DATABASE}.`, title: `${by} ${settled}`, phrases: { settled }, focus };
+  if (!departed(commitsFirst, by)) return plain;
   const entry = entryOf(cacheIn(world()), key);
-  if (entry.kind !== 'value' || entry.value === value) return telling;
-  const fault = `the old ${shown(entry.value)}`;
-  const deletion = recentSteps('delete', key, trace).findLast(
-    ({ detail }) => detail.by === by && detail.request === request,
+  const isDeleted = recentSteps('delete', key, past).some(
+    (one) => one.detail.by === by && one.detail.request === request,
   );
-  const fill = recentSteps('store', key, trace).at(-1);
-  if (deletion === undefined || fill === undefined) return { ...telling, text: `${text} ${CACHE} still has ${fault}.` };
+  const fill = recentSteps('store', key, past).at(-1);
+  if (entry.kind !== 'value' || entry.value === value || !isDeleted || fill === undefined) return plain;
+  const fault = `the old ${shown(entry.value)}`;
   const now = `${by}’s delete`;
   return {
-    ...telling,
     text: `${now} came before the write of ${shown(value)}. In between, ${fill.detail.by} put ${fault} into ${CACHE}, and it is still there.`,
     title: 'The delete came too early',
     weight: 'harm',
     phrases: { now, settled: `the write of ${shown(value)}`, fault },
+    focus,
   };
 }
 
-function ofBypass({ process: who, detail: { key, after } }: StepNamed<'bypass'>): Telling {
+function ofBypass({ who, detail: { key, after } }: AtStep<Detail<'bypass'>>): Telling {
   const texts = {
     get: `${who} has no answer from ${CACHE}, and asks ${DATABASE} instead.`,
     wait: `${who} was told to wait for ${key} at every try, and now asks ${DATABASE} without a lease.`,

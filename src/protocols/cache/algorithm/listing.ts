@@ -1,0 +1,58 @@
+/** The algorithm as the page lists it, its usual mistakes, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { givesLease, mustWait, setCounts } from './cache-server.ts';
+import { commitsFirst, writerDeletes } from './client.ts';
+import { PAPER } from './options.ts';
+
+export const listing = [
+  section(
+    'When a client reads',
+    'It asks the cache. After a miss it asks the database, and sends the value to the cache in a set.',
+  ),
+  section(
+    'When the cache lacks the value',
+    offer(mustWait, { leftOut: 'false' }),
+    offer(givesLease, { leftOut: 'false' }),
+  ),
+  section(
+    'When the cache gets a set',
+    offer(setCounts, { leftOut: 'true', mistakes: { 'Do not compare the tokens': 'lease != none' } }),
+  ),
+  section(
+    'When a client writes',
+    offer(commitsFirst, {
+      leftOut: 'false',
+      guards: ['deletesFirst', 'hasWriteAndDeletesFirst', 'isAnswerAndDeletesFirst'],
+    }),
+    offer(writerDeletes, { leftOut: 'false' }),
+    'With databaseDeletes, the database sends a delete too, and repeats it until the cache confirms it.',
+  ),
+  section('When the cache gets a delete, or an entry expires', 'It drops the key’s value or lease.'),
+];
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-lease',
+    title: 'No leases',
+    rule: 'A reader may fill the cache only with a lease, a permission that any delete cancels.',
+    source: `${PAPER}, §3.2.1`,
+    changes: { 'gives-lease': 'false', 'set-counts': 'true' },
+    breaks: ['no-stale-fill', 'cache-converges'],
+  },
+  {
+    id: 'set-on-write',
+    title: 'Writers set the cache',
+    rule: 'A writer deletes the cached value, and does not set the new one.',
+    source: `${PAPER}, §2`,
+    changes: { 'writer-deletes': 'false' },
+    breaks: ['cache-converges', 'no-stale-fill'],
+  },
+  {
+    id: 'delete-before-commit',
+    title: 'Writers delete first',
+    rule: 'A writer changes the database first, and then deletes the cached value.',
+    source: `${PAPER}, §2, figure 1`,
+    changes: { 'commits-first': 'false' },
+    breaks: ['cache-converges'],
+  },
+]);

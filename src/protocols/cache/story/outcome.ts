@@ -1,0 +1,75 @@
+/** Whether an old value is left in the cache, or was read from it. */
+import { count, joined } from '../../../core/base/words.ts';
+import { eventsOfKind, type OutcomeTelling, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
+import { shareOf } from '../../common/request-words.ts';
+import { cacheIn } from '../algorithm/cache-server.ts';
+import { CACHE, DATABASE } from '../algorithm/cast.ts';
+import { database } from '../algorithm/database.ts';
+import { messageAt, shown, stepsIn } from '../algorithm/messages.ts';
+import type { StaleItem } from '../claims/stale.ts';
+import { itemText, sendBehind } from './history.ts';
+import { countStaleHits, hasLostRows, staleIn } from './work.ts';
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const { trace } = run;
+  const [stale] = staleIn(world);
+  if (hasLostRows(run))
+    return { result: 'harm', text: joined([`${DATABASE} lost its data with its disk.`, stale && tellStale(stale)]) };
+  if (stale !== undefined)
+    return {
+      result: 'harm',
+      text: `${tellStale(stale)} ${tellRemedy(stale.key, world) ?? 'No delete is on its way, and the old value never expires.'}`,
+    };
+  const safe =
+    cacheIn(world) === undefined
+      ? `${CACHE} is down, and has lost only copies.`
+      : `${CACHE} holds no old value at the end.`;
+  const staleReads = countStaleHits(run);
+  if (staleReads > 0)
+    return {
+      result: 'harm',
+      text: `${count(staleReads, 'read')} got an old value from ${CACHE}, which holds none at the end.`,
+    };
+  if (trace.operations.length === 0) return { result: 'open', text: 'No client has read or written anything.' };
+  const hits = trace.steps('hit').length;
+  const reads = hits + trace.steps('fetch').length;
+  const load =
+    hits > 0
+      ? `${shareOf(hits, reads, 'read')} ${hits === 1 ? 'was a hit' : 'were hits'}.`
+      : `${DATABASE} answered every read.`;
+  return { result: 'fine', text: joined([safe, tellLostSet(world, run) ?? (reads > 0 && load)]), safe };
+}
+
+/** An old value can stay out only by luck, if its set needs no lease and is lost. */
+function tellLostSet(world: World, { scenario, trace }: RunSoFar): string | undefined {
+  if (cacheIn(world) === undefined) return undefined;
+  const rows = new Map(stepsIn('commit', trace).map(({ detail }) => [detail.key, detail.value]));
+  const arrived = new Set([...trace.steps('store'), ...trace.steps('refuse')].map((id) => sendBehind(id, trace)));
+  for (const loss of eventsOfKind(trace, 'lost')) {
+    const send = trace.cause(loss);
+    const message = messageAt(trace, send);
+    const needsNoLease = message?.type === 'Overwrite' || (message?.type === 'Set' && message.payload.token === null);
+    if (!needsNoLease || arrived.has(send)) continue;
+    const { key, value } = message.payload;
+    if (rows.has(key) && rows.get(key) !== value)
+      return `${trace.lanes[trace.lane(send)]}’s set was lost, so it could not put the old ${itemText(key, value, scenario)} there.`;
+  }
+  return undefined;
+}
+
+function tellStale({ key, cached, actual }: StaleItem): string {
+  return `${CACHE} still has ${shown(cached)} for ${key}, but ${DATABASE} has ${shown(actual)}.`;
+}
+
+/** A sentence on something that may still remove an old value. undefined: nothing is under way or scheduled. */
+export function tellRemedy(key: string, world: World): string | undefined {
+  const stored = stateIn(database, world, DATABASE);
+  if (stored?.pendingDeletes.get(key) !== undefined) return `${DATABASE} has yet to deliver its delete.`;
+  if (stored !== undefined && stored.options.ttl > 0) return 'The old value has not expired yet.';
+  const writer = world.processes.find(({ snapshot, status }) => snapshot.value === 'updating' && status !== 'crashed');
+  if (writer !== undefined) return `${writer.id} has not finished a write.`;
+  const isBusy =
+    world.flights.some(({ type }) => ['Update', 'Committed', 'Delete', 'Overwrite', 'Set'].includes(type)) ||
+    world.processes.some(({ inbox }) => inbox.length > 0);
+  return isBusy ? 'Some messages have not been handled yet.' : undefined;
+}
