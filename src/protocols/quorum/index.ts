@@ -4,16 +4,16 @@ import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/de
 import { client, clientStorage } from './algorithm/client.ts';
 import { entryText } from './algorithm/entry.ts';
 import { checkVersions, earlierWrites, impliedStorage, initialReplica } from './algorithm/initial.ts';
-import { listing } from './algorithm/listing.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, isStandIn, options } from './algorithm/options.ts';
+import { isStandIn, options } from './algorithm/options.ts';
 import { keepsValues, replica, replicaStorage } from './algorithm/replica.ts';
 import { standIn } from './algorithm/stand-in.ts';
 import { anomalies, linearizable, replicasConverge, seesLastWrite } from './claims/claims.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
-import { measures, outcome, work } from './story/outcome.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { waitsFor } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const quorum = defineProtocol({
   id: 'quorum',

@@ -1,6 +1,7 @@
-/** Quorum replication, as the page lists it. */
-import { offer, section } from '../../../core/sim/define.ts';
+/** Quorum replication, as the page lists it, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
 import { keepsVersions, nextVersion, prefersAnswer, replyCounts, writesBack } from './client.ts';
+import { LAST_ARRIVAL } from './options.ts';
 import { acknowledges, keepsValues, replaces } from './replica.ts';
 import { hasEnoughAcks, hasEnoughAnswers } from './sizes.ts';
 
@@ -61,3 +62,30 @@ export const listing = [
     offer(keepsVersions, { leftOut: 'false' }),
   ),
 ];
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-write-back',
+    title: 'No write-back',
+    rule: 'A reader writes a value back to a quorum before it returns it.',
+    source: 'Attiya, Bar-Noy, Dolev 1995',
+    changes: { 'writes-back': 'false' },
+    breaks: ['linearizable'],
+  },
+  {
+    id: 'overwrite-newer',
+    title: 'The last arrival wins',
+    rule: 'A replica replaces its value only by one with a higher version.',
+    source: 'Attiya, Bar-Noy, Dolev 1995',
+    changes: { replaces: LAST_ARRIVAL },
+    breaks: ['sees-last-write', 'linearizable'],
+  },
+  {
+    id: 'forget-values',
+    title: 'Values in memory only',
+    rule: 'A replica writes a value to stable storage before it acknowledges it.',
+    source: 'DeCandia et al. 2007, §4.6',
+    changes: { 'keeps-values': 'false' },
+    breaks: ['sees-last-write', 'linearizable'],
+  },
+]);

@@ -1,6 +1,6 @@
-/** What a scenario can choose: the sizes of the quorums, the repairs, rules to leave out, and who is a stand-in. */
+/** What a scenario can choose: the sizes of the quorums, the repairs, and who is a stand-in. */
 import type { OptionsOf, ProcessId, ProcessInput, RuleChanges } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 
 const QUORUM_SIZE = { kind: 'integer', fallback: 2, min: 1, max: 16, dial: { from: 1, to: 5, step: 1 } } as const;
 
@@ -63,34 +63,7 @@ export const options = defineOptions({
   ...CLIENT_OPTIONS,
 });
 
-const LAST_ARRIVAL = 'tag != myTag';
-
-export const flaws = defineFlaws([
-  {
-    id: 'no-write-back',
-    title: 'No write-back',
-    rule: 'A reader writes a value back to a quorum before it returns it.',
-    source: 'Attiya, Bar-Noy, Dolev 1995',
-    changes: { 'writes-back': 'false' },
-    breaks: ['linearizable'],
-  },
-  {
-    id: 'overwrite-newer',
-    title: 'The last arrival wins',
-    rule: 'A replica replaces its value only by one with a higher version.',
-    source: 'Attiya, Bar-Noy, Dolev 1995',
-    changes: { replaces: LAST_ARRIVAL },
-    breaks: ['sees-last-write', 'linearizable'],
-  },
-  {
-    id: 'forget-values',
-    title: 'Values in memory only',
-    rule: 'A replica writes a value to stable storage before it acknowledges it.',
-    source: 'DeCandia et al. 2007, §4.6',
-    changes: { 'keeps-values': 'false' },
-    breaks: ['sees-last-write', 'linearizable'],
-  },
-]);
+export const LAST_ARRIVAL = 'tag != myTag';
 
 /** Whether the higher tag is known to mean the newer write. Changed rules may order writes in another way, and safely. */
 export function ordersByTag(rules: RuleChanges): boolean {

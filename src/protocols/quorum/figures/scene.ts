@@ -1,25 +1,11 @@
 /** The replicas between their clients, with a frame around each quorum: where the frames overlap, a read meets a write. */
 
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type Cell,
-  cardsOf,
-  clientCard,
-  type Group,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { EventId, ProcessId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
+import { stateOf, statesIn } from '../../../core/sim/define.ts';
+import type { Card, Cell, Group, Row, Scene } from '../../../draw/scene/parts.ts';
+import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
 import { type Client, client, type Round } from '../algorithm/client.ts';
-import { type Entry, isNewer, newestOf } from '../algorithm/entry.ts';
+import { type Entry, isNewer } from '../algorithm/entry.ts';
 import { copiesAtStart } from '../algorithm/initial.ts';
 import { childrenOf, hashAt, isLeaf, leafOf, ROOT } from '../algorithm/merkle.ts';
 import { type Answer, payloadAt, stepsIn } from '../algorithm/messages.ts';
@@ -27,7 +13,7 @@ import { isStandIn, ordersByTag } from '../algorithm/options.ts';
 import { isBehind, keepsValues, type Replica, replica } from '../algorithm/replica.ts';
 import { quorumsOf } from '../algorithm/sizes.ts';
 import { type StandIn, standIn } from '../algorithm/stand-in.ts';
-import { lossText, lostEntry, RECENT } from '../story/lost-entry.ts';
+import { lossText, lostEntry, newestBefore, RECENT } from '../story/history.ts';
 
 /** The most keys that a card shows. */
 const MAX_KEYS = 4;
@@ -175,13 +161,7 @@ function finishedPart({ setup }: Client, process: ProcessId, { trace }: RunSoFar
   const [begin] = stepsIn('begin', trace, last);
   if (begin === undefined) return {};
   const { key, op } = begin.detail;
-  const newestBefore = (name: 'read' | 'write') =>
-    newestOf(
-      stepsIn(name, trace, { events: begin.id, latest: RECENT })
-        .map(({ detail }) => detail.entry)
-        .filter((entry) => entry?.key === key),
-    );
-  const written = newestBefore('write');
+  const written = newestBefore('write', process, key, trace)?.detail.entry;
   if (op === 'write') {
     const [write] = stepsIn('write', trace, last);
     if (write === undefined || write.id < begin.id) return {};
@@ -199,6 +179,7 @@ function finishedPart({ setup }: Client, process: ProcessId, { trace }: RunSoFar
   ];
   if (!ordersByTag(setup.rules)) return { rows };
   if (isNewer(written, entry)) return { rows, tone: 'fault', note: 'stale: missed the write' };
-  if (isNewer(newestBefore('read'), entry)) return { rows, tone: 'fault', note: 'older than the last read' };
+  if (isNewer(newestBefore('read', process, key, trace)?.detail.entry, entry))
+    return { rows, tone: 'fault', note: 'older than the last read' };
   return { rows, note: answers.some((one) => isNewer(entry, one.entry)) ? 'highest version wins' : undefined };
 }

@@ -1,28 +1,14 @@
 /** How a run ended for its readers and writers. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type Measure,
-  type OutcomeTelling,
-  operationWork,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  tellObstacles,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
-import { damageCount } from '../../common/request-words.ts';
-import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
 import { client } from '../algorithm/client.ts';
 import { type Entry, entryText, isNewer } from '../algorithm/entry.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { isStandIn, replicasOf } from '../algorithm/options.ts';
-import { isBehind, replica } from '../algorithm/replica.ts';
-import { outageOf } from './work.ts';
+import { replica } from '../algorithm/replica.ts';
+import { behindAmong } from './work.ts';
 
 const HARMS: Readonly<Record<string, string>> = {
   'stale-read': 'A read missed a finished write',
@@ -62,40 +48,10 @@ function wipedWrite(world: World, { scenario, trace }: RunSoFar): Entry | undefi
   )?.detail.entry;
 }
 
-export function work(world: World, run: RunSoFar): readonly Work[] {
-  return [...operationWork(run), serviceWork(world, outageOf(world) ?? failedAntiEntropy(world, run))];
-}
-
-function failedAntiEntropy(world: World, { scenario }: RunSoFar): Outage | undefined {
-  const running = replicasOf(scenario.processes).filter((id) => isUp(world, id));
-  const [first, ...more] = statesIn(replica, world)[0]?.options.antiEntropy ? behindAmong(running, world) : [];
-  if (first === undefined) return undefined;
-  return {
-    text: `Anti-entropy has not brought ${listOf([first, ...more])} up to date.`,
-    reason: tellObstacles(world, first, running),
-  };
-}
-
-export function measures(world: World, { trace, scenario }: RunSoFar): readonly Measure[] {
-  const behind = behindAmong(replicasOf(scenario.processes), world);
-  return [
-    damageCount('stale reads', countStaleReads(trace)),
-    { name: 'The number of replicas that are behind at the end', text: String(behind.length) },
-  ];
-}
-
-function behindAmong(ids: readonly ProcessId[], world: World): readonly ProcessId[] {
-  const all = ids.flatMap((id) => stateIn(replica, world, id)?.entries.entries() ?? []);
-  return ids.filter((id) => {
-    const state = stateIn(replica, world, id);
-    return state !== undefined && all.some(([, entry]) => isBehind(state, entry));
-  });
-}
-
 /** The setting that allows the harm, if there is one. */
-function excuseFor(harm: string, world: World, { scenario: { processes, flaws } }: EndedRun): string {
+function excuseFor(harm: string, world: World, { scenario: { processes } }: EndedRun): string {
   const setup = statesIn(client, world)[0]?.setup;
-  if (setup === undefined || flaws.length > 0) return '';
+  if (setup === undefined) return '';
   const [sum, replicas] = [setup.readQuorum + setup.writeQuorum, replicasOf(processes).length];
   if (sum <= replicas) return ` R + W = ${sum} is not more than N = ${replicas}, which allows that.`;
   if (setup.options.sloppy && processes.some(isStandIn)) return ' Sloppy quorums need not overlap, which allows that.';

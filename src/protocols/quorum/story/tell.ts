@@ -1,139 +1,76 @@
 /** The sentence of the moment: who has answered, which value wins, and who is repaired. */
-
 import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type MessageQuery,
-  type ProcessId,
-  type Scenario,
-  type StepsOf,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  tellObstacles,
-  type World,
-} from '../../../core/sim/define.ts';
-import type { Decided } from '../../../core/sim/protocol/telling.ts';
+import type { AtArrival, AtEvent, AtStep, MessageQuery, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
+import { narration, stateIn, tellObstacles } from '../../../core/sim/define.ts';
 import { client, nextVersion, prefersAnswer, writesBack } from '../algorithm/client.ts';
-import { type Entry, entryText, isNewer, newestOf } from '../algorithm/entry.ts';
+import { type Entry, entryText, isNewer } from '../algorithm/entry.ts';
 import { isLeaf, ROOT } from '../algorithm/merkle.ts';
-import { type Answer, payloadAt, type Route, stepOf, type steps, stepsIn } from '../algorithm/messages.ts';
+import { type Answer, type Detail, lastStep, type messages, type Route, type steps } from '../algorithm/messages.ts';
 import { isStandIn, replicasOf } from '../algorithm/options.ts';
 import { replaces } from '../algorithm/replica.ts';
-import { hasEnoughAcks } from '../algorithm/sizes.ts';
-import { lossText, lostEntry, RECENT } from './lost-entry.ts';
+import { hasEnoughAcks, hasEnoughAnswers } from '../algorithm/sizes.ts';
+import { lossText, lostEntry, newestBefore } from './history.ts';
 import { waitsFor } from './work.ts';
 
-const STORED: Readonly<Record<Route, (who: ProcessId, entry: string) => string>> = {
-  write: (who, entry) => `${who} stores ${entry} and acknowledges it.`,
-  repair: (who, entry) => `Read repair: ${who} was behind when it answered. So the reader sends it the newer ${entry}.`,
-  handoff: (who, entry) => `Hinted handoff: ${who} gets ${entry}, which a stand-in kept for it.`,
-  'anti-entropy': (who, entry) => `Anti-entropy: ${who} gets ${entry} from another replica.`,
-};
-
-const TITLES: Readonly<Record<Route, string>> = {
-  write: 'A replica stores it',
-  repair: 'Read repair',
-  handoff: 'Hinted handoff',
-  'anti-entropy': 'Anti-entropy',
-};
-
-export function tell(
-  event: TraceEvent,
-  world: () => World,
-  scenario: Scenario,
-  past: Trace,
-  decided: Decided,
-): Telling | undefined {
-  const step = stepOf(event);
-  if (step === undefined) return ofLateWrite(event, decided, past) ?? ofTimeout(event, world);
-  const { name, detail, process: who } = step;
-  switch (name) {
-    case 'begin':
-      return ofBegin(who, detail.op, detail.key, world());
-    case 'version':
-      return ofVersion(step, world(), past);
-    case 'store':
-      return ofStore(step, past);
-    case 'write':
-      return ofWrite(step, past);
-    case 'write-back':
-      return {
-        text: `${who} has found ${entryText(detail.entry)} on too few replicas: a later read could miss it. So ${who} writes it back before returning it.`,
-        title: `${who} writes back`,
-        rule: writesBack,
-        weight: 'key',
-        phrases: { now: 'writes it back' },
-        focus: { chain: 0, also: [writeOf(detail.entry), replyWith(detail.entry, who)], settled: { type: 'Value' } },
-      };
-    case 'read':
-      return ofRead(step, world(), scenario, past);
-    case 'hint':
-      return {
-        text: `The client timed out waiting for ${detail.hint}. ${who} keeps ${entryText(detail.entry)} in its place, with a hint.`,
-        title: 'A stand-in helps',
-        weight: 'key',
-        focus: { chain: 1 },
-      };
-    case 'handed-off':
-      return {
-        text: `${detail.hint} has confirmed the write, so ${who} deletes its copy.`,
-        title: 'The hint is deleted',
-        weight: 'detail',
-      };
-    case 'differ':
-      return {
-        text: ofDifference(who, detail.peer, detail.nodes),
-        title: detail.nodes.includes(ROOT)
-          ? 'The roots differ'
-          : detail.nodes.every(isLeaf)
-            ? 'A leaf differs'
-            : 'A half differs',
-        weight: 'key',
-        focus: { chain: 1 },
-      };
-  }
-}
-
-function ofStore({ process: who, detail }: Extract<StepsOf<typeof steps>, { name: 'store' }>, past: Trace): Telling {
-  const now = entryText(detail.entry);
-  const lost = lostEntry(past, who, detail.entry.key, detail.entry);
-  if (lost?.isOverwritten)
-    return {
-      text: `${now} reaches ${who} late. ${who} keeps it instead of the newer ${entryText(lost.entry)}.`,
-      title: 'Old replaces new',
-      rule: replaces,
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    begin: ofBegin,
+    version: ofVersion,
+    store: ofStore,
+    write: ofWrite,
+    read: ofRead,
+    'write-back': ({ who, detail: { entry } }) => ({
+      text: `${who} has found ${entryText(entry)} on too few replicas: a later read could miss it. So ${who} writes it back before returning it.`,
+      title: `${who} writes back`,
+      rule: writesBack,
       weight: 'key',
-      phrases: { now },
-      focus: { chain: 1, effects: false },
-    };
-  return {
-    text: STORED[detail.by](who, now),
-    title: TITLES[detail.by],
-    weight: detail.by === 'write' ? 'detail' : 'key',
-    phrases: { now },
-    focus: { chain: detail.by === 'repair' ? 2 : 1 },
-  };
+      phrases: { now: 'writes it back' },
+      focus: { chain: 0, also: [writeOf(entry), replyWith(entry, who)], settled: { type: 'Value' } },
+    }),
+    hint: ({ who, detail: { hint, entry } }) => ({
+      text: `The client timed out waiting for ${hint}. ${who} keeps ${entryText(entry)} in its place, with a hint.`,
+      title: 'A stand-in helps',
+      weight: 'key',
+      focus: { chain: 1 },
+    }),
+    differ: (at) => ({ ...ofDifference(at), weight: 'key', focus: { chain: 1 } }),
+  },
+  arrivals: { Write: ofLateWrite },
+  events: {
+    timer: ofTimeout,
+    step({ who, event }) {
+      if (event.name !== 'give-up') return undefined;
+      const text = `${who} gives up: too few answers have arrived.`;
+      return { text, title: `${who} gives up`, weight: 'key', focus: { chain: 0, effects: false } };
+    },
+  },
+});
+
+function ofBegin({ who, detail: { op, key }, world }: AtStep<Detail<'begin'>>): Telling | undefined {
+  const setup = stateIn(client, world(), who)?.setup;
+  const focus = { chain: 0 };
+  if (op === 'read') {
+    const now = `asks every replica for ${key}`;
+    const text = `${who} ${now}, and waits for R = ${setup?.readQuorum} of them.`;
+    return { text, title: `${who} reads ${key}`, phrases: { now }, focus };
+  }
+  if (setup?.options.singleWriter) return undefined;
+  return { text: `Before writing, ${who} asks for the newest version of ${key}.`, title: `${who} reads first`, focus };
 }
 
-function ofVersion(
-  { process: who, detail: { entry } }: Extract<StepsOf<typeof steps>, { name: 'version' }>,
-  world: World,
-  past: Trace,
-): Telling {
-  const setup = stateIn(client, world, who)?.setup;
+function ofVersion({ who, detail: { entry }, past, world, decided }: AtStep<Detail<'version'>>): Telling {
   const now = `sends ${entryText(entry)} to every replica`;
-  const told = { title: `${who} sends v${entry.version}`, phrases: { now } };
-  const before = stepsIn('version', past, { latest: RECENT }).filter(
-    ({ detail }) => detail.entry.key === entry.key && detail.entry.version === entry.version - 1,
-  );
-  if (setup?.options.singleWriter || before[0] === undefined || before.some(({ process }) => process === who))
-    return { ...told, text: `${who} ${now}, and waits for W = ${setup?.writeQuorum} of them.`, focus: { chain: 0 } };
-  const settled = `the newest version is v${entry.version - 1}`;
-  const since = stepsIn('begin', past, { process: who, latest: 1 })[0]?.at;
+  const title = `${who} sends v${entry.version}`;
+  const { highestVersion = 0, myVersion = 0 } = decided(nextVersion)?.facts ?? {};
+  if (highestVersion <= myVersion) {
+    const text = `${who} ${now}, and waits for W = ${stateIn(client, world(), who)?.setup.writeQuorum} of them.`;
+    return { text, title, phrases: { now }, focus: { chain: 0 } };
+  }
+  const settled = `the newest version is v${highestVersion}`;
+  const since = lastStep('begin', past, ({ process }) => process === who)?.at;
   return {
-    ...told,
     text: `Before writing, ${who} asked a quorum: ${settled}, by another writer. So ${who} ${now}.`,
+    title,
     rule: nextVersion,
     weight: 'key',
     phrases: { now, settled },
@@ -141,16 +78,47 @@ function ofVersion(
   };
 }
 
-function ofLateWrite({ id, kind, process: who = '' }: TraceEvent, decided: Decided, past: Trace): Telling | undefined {
-  const entry = kind === 'receive' ? payloadAt('Write', past, past.cause(id))?.entry : undefined;
-  if (entry === undefined) return undefined;
-  const stored = stepsIn('store', past, { process: who, latest: RECENT }).findLast(
-    ({ detail }) => detail.entry.key === entry.key,
-  )?.detail.entry;
-  if (!stored || !isNewer(stored, entry) || decided(replaces)?.result !== false) return undefined;
+function ofStore({ who, detail: { entry, by }, decided }: AtStep<Detail<'store'>>): Telling {
+  const now = entryText(entry);
+  // Anti-entropy decides on several keys in one step.
+  const decision = by === 'anti-entropy' ? undefined : decided(replaces);
+  if (decision?.departs)
+    return {
+      text: `${now} reaches ${who} late. ${who} keeps it instead of its newer value (v${decision.facts.myVersion}).`,
+      title: 'Old replaces new',
+      rule: replaces,
+      weight: 'key',
+      phrases: { now },
+      focus: { chain: 1, effects: false },
+    };
+  const routes: Readonly<Record<Route, readonly [title: string, text: string]>> = {
+    write: ['A replica stores it', `${who} stores ${now} and acknowledges it.`],
+    repair: [
+      'Read repair',
+      `Read repair: ${who} was behind when it answered. So the reader sends it the newer ${now}.`,
+    ],
+    handoff: ['Hinted handoff', `Hinted handoff: ${who} gets ${now}, which a stand-in kept for it.`],
+    'anti-entropy': ['Anti-entropy', `Anti-entropy: ${who} gets ${now} from another replica.`],
+  };
+  const [title, text] = routes[by];
+  const weight = by === 'write' ? 'detail' : 'key';
+  return {
+    text,
+    title,
+    weight,
+    rule: decision && replaces,
+    phrases: { now },
+    focus: { chain: by === 'repair' ? 2 : 1 },
+  };
+}
+
+function ofLateWrite({ who, payload: { entry }, decided }: AtArrival<Detail<'version'>>): Telling | undefined {
+  const { facts, result } = decided(replaces) ?? {};
+  const isCopy = facts?.myVersion === entry.version && facts.myTag?.process === entry.writer;
+  if (result !== false || isCopy) return undefined;
   const now = `ignores ${entryText(entry)}`;
   return {
-    text: `${who} ${now}, because it already has the newer ${entryText(stored)}.`,
+    text: `${who} ${now}, because it already has a newer value (v${facts?.myVersion}).`,
     title: 'An older write is ignored',
     rule: replaces,
     phrases: { now },
@@ -158,24 +126,15 @@ function ofLateWrite({ id, kind, process: who = '' }: TraceEvent, decided: Decid
   };
 }
 
-function ofTimeout(event: TraceEvent, world: () => World): Telling | undefined {
-  const { process: who = '' } = event;
-  if (event.kind === 'step' && event.name === 'give-up')
-    return {
-      text: `${who} gives up: too few answers have arrived.`,
-      title: `${who} gives up`,
-      weight: 'key',
-      focus: { chain: 0, effects: false },
-    };
-  if (event.kind !== 'timer' || event.timer !== 'requestTimeout') return undefined;
-  const wait = waitsFor(who, world());
+function ofTimeout({ who, event, world }: AtEvent<'timer'>): Telling | undefined {
+  const wait = event.timer === 'requestTimeout' ? waitsFor(who, world()) : undefined;
   if (wait === undefined || stateIn(client, world(), who)?.round?.tries === 1) return undefined;
   const text = joined([wait.text, 'It asks again.', tellObstacles(world(), who, wait.needs ?? [])]);
   return { text, title: `${who} has no quorum`, focus: { chain: 0 } };
 }
 
-function ofWrite({ process: who, detail }: Extract<StepsOf<typeof steps>, { name: 'write' }>, past: Trace): Telling {
-  const told: Telling = {
+function ofWrite({ who, detail, past }: AtStep<Detail<'write'>>): Telling {
+  const done: Telling = {
     text: detail.quorum.some(isStandIn)
       ? `${who}’s write is done, but only because a stand-in counts toward W.`
       : `${who}’s write is done: ${listOf(detail.quorum)} acknowledged ${entryText(detail.entry)}.`,
@@ -191,64 +150,15 @@ function ofWrite({ process: who, detail }: Extract<StepsOf<typeof steps>, { name
     },
   };
   const written = newestBefore('write', who, detail.entry.key, past)?.detail.entry ?? null;
-  if (!isNewer(written, detail.entry)) return told;
+  if (!isNewer(written, detail.entry)) return done;
   const fault = `${who}’s write is lost`;
   const text = `${fault}, although it is acknowledged: ${entryText(detail.entry)} counts as older than the earlier write ${entryText(written)}.`;
-  return { ...told, text, rule: undefined, title: 'A write is lost', weight: 'harm', phrases: { fault } };
+  return { ...done, text, rule: undefined, title: 'A write is lost', weight: 'harm', phrases: { fault } };
 }
 
-/** The read or write with the newest entry, among those that had finished when the client began its operation. */
-function newestBefore(name: 'read' | 'write', who: ProcessId, key: string, past: Trace) {
-  const [begin] = stepsIn('begin', past, { process: who, latest: 1 });
-  const finished = stepsIn(name, past, { events: begin?.id ?? 0, latest: RECENT }).filter(
-    ({ detail }) => detail.entry?.key === key,
-  );
-  const newest = newestOf(finished.map(({ detail }) => detail.entry));
-  return finished.find(({ detail }) => detail.entry === newest);
-}
-
-function replyWith({ key, version }: Entry, to: ProcessId): MessageQuery {
-  return {
-    type: 'Value',
-    to,
-    where: ({ entry }: Pick<Answer, 'entry'>) => entry?.key === key && entry.version === version,
-  };
-}
-
-function writeOf({ key, version, writer }: Entry): MessageQuery {
-  return {
-    type: 'Write',
-    from: writer,
-    where: ({ entry }: { readonly entry: Entry }) => entry.key === key && entry.version === version,
-  };
-}
-
-function ofBegin(who: ProcessId, op: string, key: string, world: World): Telling | undefined {
-  const setup = stateIn(client, world, who)?.setup;
-  const focus = { chain: 0 };
-  const now = `asks every replica for ${key}`;
-  if (op === 'read')
-    return {
-      text: `${who} ${now}, and waits for R = ${setup?.readQuorum} of them.`,
-      title: `${who} reads ${key}`,
-      phrases: { now },
-      focus,
-    };
-  if (setup?.options.singleWriter) return undefined;
-  return {
-    text: `Before writing, ${who} asks for the newest version of ${key}.`,
-    title: `${who} reads first`,
-    focus,
-  };
-}
-
-function ofRead(
-  { process: who, detail }: Extract<StepsOf<typeof steps>, { name: 'read' }>,
-  world: World,
-  scenario: Scenario,
-  past: Trace,
-): Telling {
-  const { key, entry: result, answers } = detail;
+function ofRead(at: AtStep<Detail<'read'>>): Telling {
+  const { who, scenario, past, world } = at;
+  const { key, entry: result, answers } = at.detail;
   const quorum = answers.map(({ from }) => from);
   const write = newestBefore('write', who, key, past);
   const written = write?.detail.entry ?? null;
@@ -259,17 +169,20 @@ function ofRead(
   const now = `${who} reads ${entryText(result)}`;
   const isUnanimous = !answers.some(({ entry }) => isNewer(result, entry));
   const got = isUnanimous ? `${now} from ${listOf(quorum)}` : now;
-  if (write && 'quorum' in write.detail && isNewer(written, result)) {
+  if (write && isNewer(written, result)) {
     const settled = `the write of ${entryText(written)} is done`;
+    const [why, rule] = whyStale(write.detail.quorum, at);
+    const text = joined([`${now}, although ${settled}.`, why]);
     return {
-      text: joined([`${now}, although ${settled}.`, whyStale(write.detail.quorum, detail, scenario, past)]),
+      text,
       title: 'A stale read',
       weight: 'harm',
+      rule,
       phrases: { fault: now, settled },
       focus: { ...focus, also, fault: counted },
     };
   }
-  if (read?.detail.entry && 'answers' in read.detail && isNewer(read.detail.entry, result)) {
+  if (read?.detail.entry && isNewer(read.detail.entry, result)) {
     const { entry } = read.detail;
     const settled = `${read.process} has already read ${entryText(entry)}`;
     const reply = {
@@ -290,7 +203,7 @@ function ofRead(
   const abandoned = result && tellAbandoned(result, past);
   if (abandoned) return { text: `${got}. ${abandoned}`, title, weight: 'key', phrases: { now }, focus };
   if (isUnanimous) return { text: `${got}.`, title, phrases: { now }, focus };
-  const { readQuorum = 0, writeQuorum = 0 } = stateIn(client, world, who)?.setup ?? {};
+  const { readQuorum = 0, writeQuorum = 0 } = stateIn(client, world(), who)?.setup ?? {};
   const replicas = replicasOf(scenario.processes).length;
   const mustMeet = readQuorum + writeQuorum > replicas && replicas === scenario.processes.length;
   if (!mustMeet || written === null || isNewer(result, written))
@@ -314,36 +227,62 @@ function ofRead(
 
 /** undefined unless the writer gave up before it began its next operation. */
 function tellAbandoned(entry: Entry, past: Trace): string | undefined {
-  const own = { process: entry.writer, latest: RECENT };
-  const sent = stepsIn('version', past, own).findLast(({ detail }) => entryText(detail.entry) === entryText(entry));
-  if (sent === undefined) return undefined;
-  const next = stepsIn('begin', past, own).find(({ id }) => id > sent.id)?.id ?? Infinity;
-  const gaveUp = past.steps('give-up', sent.id).some((id) => id < next && past.lane(id) === past.lane(sent.id));
-  return gaveUp ? `${entry.writer} gave up on that write, but no replica undoes it.` : undefined;
+  const sent = lastStep(
+    'version',
+    past,
+    (one) => one.process === entry.writer && entryText(one.detail.entry) === entryText(entry),
+  );
+  const gaveUp = sent && past.steps('give-up', sent.id).find((id) => past.lane(id) === past.lane(sent.id));
+  if (sent === undefined || gaveUp === undefined) return undefined;
+  const begun = lastStep('begin', past, ({ id, process }) => id < gaveUp && process === entry.writer);
+  return begun && begun.id < sent.id ? `${entry.writer} gave up on that write, but no replica undoes it.` : undefined;
 }
 
+/** The reason, and the rule whose comparison shows it. */
 function whyStale(
   written: readonly ProcessId[],
-  { key, answers }: { readonly key: string; readonly answers: readonly Answer[] },
-  { processes }: Scenario,
-  past: Trace,
-): string | undefined {
+  { detail: { key, answers }, scenario, past }: AtStep<Detail<'read'>>,
+): readonly [text?: string, rule?: Telling['rule']] {
   const shared = answers.find(({ from }) => written.includes(from));
   if (shared !== undefined) {
     const lost = lostEntry(past, shared.from, key, shared.entry);
-    return lost && `${shared.from} is in both quorums, but ${lossText(lost)}.`;
+    return lost
+      ? [`${shared.from} is in both quorums, but ${lossText(lost)}.`, lost.isOverwritten ? replaces : undefined]
+      : [];
   }
   if ([...written, ...answers.map(({ from }) => from)].some(isStandIn))
-    return 'A stand-in counted in place of a replica, so the two quorums do not overlap.';
-  return `Quorums of ${written.length} and ${answers.length} among ${replicasOf(processes).length} replicas are too small: they need not overlap.`;
+    return ['A stand-in counted in place of a replica, so the two quorums do not overlap.'];
+  const sizes = `${written.length} and ${answers.length} among ${replicasOf(scenario.processes).length} replicas`;
+  return [`Quorums of ${sizes} are too small: they need not overlap.`, hasEnoughAnswers];
 }
 
-function ofDifference(who: ProcessId, peer: ProcessId, nodes: readonly number[]): string {
-  if (nodes.includes(ROOT))
-    return `The root hashes of ${peer} and ${who} differ. ${who} sends those of the two halves.`;
-  if (nodes.every(isLeaf))
-    return `${peer} and ${who} follow the hashes that differ, from the root down to ${nodes.length === 1 ? 'one leaf' : `${nodes.length} leaves`}. They exchange only the keys there, not all their data.`;
-  return nodes.length === 1
-    ? `One half is equal and needs no more work. ${who} sends the leaf hashes of the other half.`
-    : `Both halves differ. ${who} sends all leaf hashes.`;
+function ofDifference({ who, detail: { peer, nodes } }: AtStep<Detail<'differ'>>): Telling {
+  if (nodes.includes(ROOT)) {
+    const text = `The root hashes of ${peer} and ${who} differ. ${who} sends those of the two halves.`;
+    return { text, title: 'The roots differ' };
+  }
+  if (nodes.every(isLeaf)) {
+    const text = `${peer} and ${who} follow the hashes that differ, from the root down to ${nodes.length === 1 ? 'one leaf' : `${nodes.length} leaves`}. They exchange only the keys there, not all their data.`;
+    return { text, title: 'A leaf differs' };
+  }
+  if (nodes.length > 1)
+    return { text: `Both halves differ. ${who} sends all leaf hashes.`, title: 'Both halves differ' };
+  const text = `One half is equal and needs no more work. ${who} sends the leaf hashes of the other half.`;
+  return { text, title: 'A half differs' };
+}
+
+function replyWith({ key, version }: Entry, to: ProcessId): MessageQuery {
+  return {
+    type: 'Value',
+    to,
+    where: ({ entry }: Pick<Answer, 'entry'>) => entry?.key === key && entry.version === version,
+  };
+}
+
+function writeOf({ key, version, writer }: Entry): MessageQuery {
+  return {
+    type: 'Write',
+    from: writer,
+    where: ({ entry }: { readonly entry: Entry }) => entry.key === key && entry.version === version,
+  };
 }

@@ -1,19 +1,44 @@
-/** The answers that a client still needs, and why a quorum survives a fault. */
-
+/** The work of the store, and the answers that a client still needs. */
 import { count, listOf } from '../../../core/base/words.ts';
-import {
-  inReach,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  tellObstacles,
-  type Wait,
-  type World,
-} from '../../../core/sim/define.ts';
-import type { Outage } from '../../common/store-work.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { inReach, operationWork, stateIn, statesIn, tellObstacles } from '../../../core/sim/define.ts';
+import { damageCount } from '../../common/request-words.ts';
+import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
 import { client } from '../algorithm/client.ts';
+import { replicasOf } from '../algorithm/options.ts';
+import { isBehind, replica } from '../algorithm/replica.ts';
 import { quorumsOf } from '../algorithm/sizes.ts';
 import { standIn } from '../algorithm/stand-in.ts';
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), serviceWork(world, outageOf(world) ?? failedAntiEntropy(world, run))];
+}
+
+function failedAntiEntropy(world: World, { scenario }: RunSoFar): Outage | undefined {
+  const running = replicasOf(scenario.processes).filter((id) => isUp(world, id));
+  const [first, ...more] = statesIn(replica, world)[0]?.options.antiEntropy ? behindAmong(running, world) : [];
+  if (first === undefined) return undefined;
+  return {
+    text: `Anti-entropy has not brought ${listOf([first, ...more])} up to date.`,
+    reason: tellObstacles(world, first, running),
+  };
+}
+
+export function measures(world: World, { trace, scenario }: RunSoFar): readonly Measure[] {
+  const behind = behindAmong(replicasOf(scenario.processes), world);
+  return [
+    damageCount('stale reads', countStaleReads(trace)),
+    { name: 'The number of replicas that are behind at the end', text: String(behind.length) },
+  ];
+}
+
+export function behindAmong(ids: readonly ProcessId[], world: World): readonly ProcessId[] {
+  const all = ids.flatMap((id) => stateIn(replica, world, id)?.entries.entries() ?? []);
+  return ids.filter((id) => {
+    const state = stateIn(replica, world, id);
+    return state !== undefined && all.some(([, entry]) => isBehind(state, entry));
+  });
+}
 
 export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const owners = [...new Set(stateIn(standIn, world, process)?.hints.map(({ hint }) => hint))];
@@ -27,7 +52,7 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   return { text: `${process} needs ${needed} and has ${round.heard.length}.`, needs };
 }
 
-export function outageOf(world: World): Outage | undefined {
+function outageOf(world: World): Outage | undefined {
   const clients = statesIn(client, world);
   const [first] = clients;
   if (first === undefined) return undefined;

@@ -1,10 +1,18 @@
-/** Finds a value that a replica has stored and no longer has. */
+/** Finds what an operation should have seen, and values that a replica has stored and no longer has. */
 import { eventsOfKind, type ProcessId, type Trace } from '../../../core/sim/define.ts';
 import { type Entry, isNewer, newestOf } from '../algorithm/entry.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
 
 /** How many operations a sentence or the scene looks back. */
 export const RECENT = 16;
+
+/** The read or write with the newest entry, among those that had finished when the client began its last operation. */
+export function newestBefore<Name extends 'read' | 'write'>(name: Name, who: ProcessId, key: string, trace: Trace) {
+  const events = lastStep('begin', trace, ({ process }) => process === who)?.id ?? 0;
+  const finished = stepsIn(name, trace, { events, latest: RECENT }).filter(({ detail }) => detail.entry?.key === key);
+  const newest = newestOf(finished.map(({ detail }) => detail.entry));
+  return finished.find(({ detail }) => detail.entry === newest);
+}
 
 export interface LostEntry {
   readonly entry: Entry;
