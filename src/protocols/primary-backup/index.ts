@@ -2,16 +2,17 @@
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './algorithm/client.ts';
-import { monitor, monitorStorage } from './algorithm/failover.ts';
+import { keepsEpoch, monitor, monitorStorage } from './algorithm/failover.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, isMonitor, options } from './algorithm/options.ts';
+import { isMonitor, options } from './algorithm/options.ts';
 import { server } from './algorithm/server.ts';
 import { DURABLE } from './algorithm/state.ts';
 import { acknowledgedSurvives, linearizable, onePrimaryAnEpoch, readsInOrder, situations } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
-import { measures, outcome, work } from './story/outcome.ts';
+import { outcome } from './story/outcome.ts';
 import { sceneCaption, tell } from './story/tell.ts';
-import { waitsFor } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const primaryBackup = defineProtocol({
   id: 'primary-backup',
@@ -45,12 +46,12 @@ export const primaryBackup = defineProtocol({
       machine: monitor,
       durable: monitorStorage,
       epoch: { name: 'epoch', of: ({ epoch }) => epoch },
-      describe: ({ epoch, primary, answers, members, flaws }) => ({
+      describe: (state) => ({
         facts: [
-          { name: 'epoch', value: String(epoch), stable: !flaws.includes('forget-epoch') },
-          { name: 'primary', value: primary ?? '–', stable: !flaws.includes('forget-epoch') },
-          { name: 'members', value: members.join(' '), stable: true },
-          { name: 'answers from', value: answers.map((answer) => answer.server).join(' ') || '–' },
+          { name: 'epoch', value: String(state.epoch), stable: keepsEpoch(state) },
+          { name: 'primary', value: state.primary ?? '–', stable: keepsEpoch(state) },
+          { name: 'members', value: state.members.join(' '), stable: true },
+          { name: 'answers from', value: state.answers.map((answer) => answer.server).join(' ') || '–' },
         ],
       }),
     }),
@@ -82,6 +83,7 @@ export const primaryBackup = defineProtocol({
   },
   always: [acknowledgedSurvives, onePrimaryAnEpoch, readsInOrder, linearizable],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

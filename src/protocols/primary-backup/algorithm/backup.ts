@@ -2,8 +2,21 @@
 import type { Effect, Reaction } from '../../../core/sim/define.ts';
 import { appended, entriesAfter, epochAt, lastPossibleMatch } from './log.ts';
 import { type Of, send, step } from './messages.ts';
+import { VIEW_CHANGE } from './options.ts';
 import { releaseReads } from './reads.ts';
-import type { Server } from './state.ts';
+import { rule, type Server } from './state.ts';
+
+export const acceptsLog = rule('accepts-log', {
+  says: 'It knows of no newer epoch than the sender’s.',
+  source: VIEW_CHANGE,
+  facts: ['epoch', 'myEpoch'],
+  is: 'epoch >= myEpoch',
+});
+
+/** A primary gives way only to a newer one. */
+export function rejectsLog(state: Server, { payload }: Of<'Append'>): boolean {
+  return state.primary === state.id ? payload.epoch <= state.epoch : !acceptsLog(state, payload);
+}
 
 export function copy(state: Server, event: Of<'Append'>): Reaction<Server> {
   const { log } = state;

@@ -2,9 +2,9 @@
  * The monitor. When the primary is silent it fences the servers with a new epoch, and promotes the one with the newest
  * log. Logs are compared as in the view change of Viewstamped Replication (Liskov, Cowling 2012, §4.2).
  */
-import { chart, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { chart, fewest, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { type Message, type Of, type Position, send, step } from './messages.ts';
-import { answersNeeded, type Input, type Settings, serversOf } from './options.ts';
+import { type Input, type Settings, serversOf, VIEW_CHANGE } from './options.ts';
 
 type Answer = Position & { readonly server: ProcessId };
 
@@ -20,13 +20,29 @@ export interface Monitor extends Settings {
   readonly answers: readonly Answer[];
 }
 
-function create({ processes, options, flaws }: Input): Monitor {
+function create({ processes, options, rules }: Input): Monitor {
   const servers = serversOf(processes);
-  return { options, flaws, servers, members: servers, version: 0, epoch: 1, primary: servers[0] ?? null, answers: [] };
+  return { options, rules, servers, members: servers, version: 0, epoch: 1, primary: servers[0] ?? null, answers: [] };
 }
 
-export function monitorStorage({ epoch, primary, members, version, flaws }: Monitor): Partial<Monitor> {
-  return flaws.includes('forget-epoch') ? { members } : { epoch, primary, members, version };
+const rule = rulesOver(({ rules }: Monitor) => rules, {
+  logEpoch: ['number', 'the epoch of this log'],
+  length: ['number', 'the length of this log'],
+  bestEpoch: ['number', 'the epoch of the best log'],
+  bestLength: ['number', 'the length of the best log'],
+  logs: ['number', 'the logs seen that are not newer than the best'],
+  servers: ['number', 'the servers that are members', ({ members }) => members.length],
+});
+
+export const keepsEpoch = rule('keeps-epoch', {
+  says: 'The epoch and its primary stay on disk.',
+  source: 'Lightcone',
+  is: 'true',
+});
+
+export function monitorStorage(state: Monitor): Partial<Monitor> {
+  const { epoch, primary, members, version } = state;
+  return keepsEpoch(state) ? { epoch, primary, members, version } : { members };
 }
 
 function suspect(state: Monitor): Reaction<Monitor> {
@@ -47,17 +63,33 @@ function noteAnswer(state: Monitor, { from, payload }: Of<'Position'>): Reaction
   return [{ ...state, answers: state.members.flatMap((id) => all.find(({ server }) => server === id) ?? []) }, []];
 }
 
-/** Positive if the first log is newer. A long log of an old primary loses to a short one of a later primary. */
-function compareLogs(one: Position, other: Position): number {
-  return one.logEpoch - other.logEpoch || one.length - other.length;
+export const isNewerLog = rule('newer-log', {
+  says: 'A log replaces the best one so far if it is newer.',
+  source: VIEW_CHANGE,
+  facts: ['logEpoch', 'length', 'bestEpoch', 'bestLength'],
+  is: 'logEpoch > bestEpoch or logEpoch = bestEpoch and length > bestLength',
+});
+
+export const hasEnoughLogs = rule('enough-logs', {
+  says: 'It promotes the server with the best log once it has seen half of the logs.',
+  source: VIEW_CHANGE,
+  facts: ['logs', 'servers'],
+  is: 'logs >= servers / 2',
+});
+
+export function logsNeeded(state: Monitor): number {
+  return fewest(state.members.length, (logs) => hasEnoughLogs(state, { logs }));
 }
 
 /** A log that is at least as new as half of the members' logs has every write that a majority has stored. */
-function candidateOf({ answers, members, flaws }: Monitor): ProcessId | undefined {
-  const [best] = answers.filter(({ promotable }) => promotable).sort((one, other) => compareLogs(other, one));
-  if (best === undefined || flaws.includes('promote-behind')) return best?.server;
-  const covered = answers.filter((answer) => compareLogs(best, answer) >= 0);
-  return covered.length >= answersNeeded(members.length) ? best.server : undefined;
+function candidateOf(state: Monitor): ProcessId | undefined {
+  const beats = ({ logEpoch, length }: Answer, best: Answer) =>
+    isNewerLog(state, { logEpoch, length, bestEpoch: best.logEpoch, bestLength: best.length });
+  const candidates = state.answers.filter(({ promotable }) => promotable);
+  if (candidates.length === 0) return undefined;
+  const best = candidates.reduce((soFar, answer) => (beats(answer, soFar) ? answer : soFar));
+  const covered = state.answers.filter((answer) => answer.promotable || !beats(answer, best));
+  return hasEnoughLogs(state, { logs: covered.length }) ? best.server : undefined;
 }
 
 /** If the Promote is lost, no heartbeat comes, and the next failover begins. */

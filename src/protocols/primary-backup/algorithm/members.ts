@@ -2,18 +2,32 @@
  * Whose copies the primary counts. With `dropDead` it proposes the servers that answer it, and the monitor decides.
  * During a change a write needs its copies among both the old and the new members, as in Raft's joint consensus (§6).
  */
-import type { ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { fewest, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
 import { type Of, send } from './messages.ts';
 import { copiesNeeded } from './options.ts';
-import type { Server } from './state.ts';
+import { rule, type Server } from './state.ts';
 
 /** How many servers of `group` are known to have the log up to `index`. */
 export function copiesOf({ id, confirmed }: Server, group: readonly ProcessId[], index: number): number {
   return group.filter((server) => server === id || (confirmed[server] ?? 0) >= index).length;
 }
 
+export const mayCommit = rule('may-commit', {
+  says: 'Once enough servers have stored a write, it commits the write and answers ok.',
+  source: 'Lightcone',
+  facts: ['copies', 'needed'],
+  is: 'copies >= needed',
+});
+
 function hasQuorum(state: Server, group: readonly ProcessId[], index: number): boolean {
-  return copiesOf(state, group, index) >= copiesNeeded(state.options.ack, group.length);
+  const needed = copiesNeeded(state.options.ack, group.length);
+  return mayCommit(state, { copies: copiesOf(state, group, index), needed });
+}
+
+/** The fewest copies with which it commits a write. */
+export function quorumOf(state: Server): number {
+  const needed = copiesNeeded(state.options.ack, state.members.length);
+  return fewest(state.members.length, (copies) => mayCommit(state, { copies, needed }));
 }
 
 /** A server that has returned counts at once, or it could never catch up under steady writes. */

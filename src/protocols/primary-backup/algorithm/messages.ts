@@ -3,7 +3,7 @@ import { count, listOf } from '../../../core/base/words.ts';
 import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
 
 type Epoch = { readonly epoch: number };
-type Pair = { readonly key: string; readonly value: string };
+export type Pair = { readonly key: string; readonly value: string };
 type Request = { readonly client: ProcessId; readonly request: number };
 export type Write = Request & Pair;
 /** A write in the log, with the epoch of the primary that took it. */
@@ -11,7 +11,7 @@ export type Entry = Write & Epoch;
 /** `after`: the answer must include the log up to this index. */
 export type Read = Request & { readonly key: string; readonly after: number };
 /** `index`: where the write stands in the log, or how much of the log the read saw. */
-type Answer = {
+export type Answer = {
   readonly request: number;
   readonly op: 'read' | 'write';
   readonly key: string;
@@ -96,19 +96,19 @@ export const messages = {
 };
 
 type Servers = { readonly servers: readonly ProcessId[] };
-type Indexed = { readonly index: number };
+export type Indexed = { readonly index: number };
 /** The entries from `index` on. */
-type Tail = Indexed & { readonly writes: number };
+export type Tail = Indexed & { readonly writes: number };
+
+export type Succession = Epoch & { readonly process: ProcessId };
 
 export const steps = {
   append: (who: ProcessId, write: Pair & Indexed) => `${who} appends ${pairText(write)} at index ${write.index}`,
   copy: (who: ProcessId, { index, writes }: Tail) => `${who} copies ${count(writes, 'write')} from index ${index} on`,
   commit: (who: ProcessId, { index }: Indexed) => `${who} commits its log up to index ${index}`,
   refuse: (who: ProcessId, write: Pair) => `${who} refuses ${pairText(write)}: too few backups are in contact`,
-  suspect: (who: ProcessId, { process, epoch }: Epoch & { readonly process: ProcessId }) =>
-    `${who} suspects ${process} and begins epoch ${epoch}`,
-  promote: (who: ProcessId, { process, epoch }: Epoch & { readonly process: ProcessId }) =>
-    `${who} promotes ${process} in epoch ${epoch}`,
+  suspect: (who: ProcessId, { process, epoch }: Succession) => `${who} suspects ${process} and begins epoch ${epoch}`,
+  promote: (who: ProcessId, { process, epoch }: Succession) => `${who} promotes ${process} in epoch ${epoch}`,
   rollback: (who: ProcessId, { index, writes }: Tail) =>
     `${who} rolls back ${count(writes, 'write')} from index ${index} on`,
   diverge: (who: ProcessId, { writes }: Tail) =>
@@ -122,4 +122,4 @@ export const steps = {
 
 export type Message = EventsOf<typeof messages>;
 export type Of<Type extends Message['type']> = Extract<Message, { type: Type }>;
-export const { send, step, stepOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, lastSent, payloadAt } = vocabularyOf(messages, steps);

@@ -1,6 +1,6 @@
-/** What a scenario can choose: options, rules to leave out, and which process is the monitor. */
+/** What a scenario can choose: options, and which process is the monitor. */
 import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 
 export const options = defineOptions({
   ack: {
@@ -61,41 +61,10 @@ export const options = defineOptions({
 
 export const VIEW_CHANGE = 'Liskov, Cowling: Viewstamped Replication Revisited, 2012, §4.2';
 
-export const flaws = defineFlaws([
-  {
-    id: 'no-fencing',
-    title: 'No fencing',
-    rule: 'A server that knows of a newer epoch rejects the log of an older primary.',
-    source: VIEW_CHANGE,
-    breaks: ['acknowledged-survives'],
-  },
-  {
-    id: 'promote-behind',
-    title: 'Promote a backup that is behind',
-    rule: 'The monitor compares the logs of at least half of the servers, and promotes the one with the newest.',
-    source: VIEW_CHANGE,
-    breaks: ['acknowledged-survives'],
-  },
-  {
-    id: 'forget-epoch',
-    title: 'Epoch in memory only',
-    rule: 'The monitor saves each epoch and its primary on disk.',
-    source: 'Lightcone',
-    breaks: ['one-primary-an-epoch'],
-  },
-  {
-    id: 'read-without-waiting',
-    title: 'Read without waiting',
-    rule: 'With session or sync reads, a backup that is behind holds the read until it has caught up.',
-    source: 'Terry et al. 1994: session guarantees',
-    breaks: ['reads-in-order', 'linearizable'],
-  },
-]);
-
 export type Options = OptionsOf<typeof options>;
 export type Input = ProcessInput<Options>;
 /** What each process keeps of its input. */
-export type Settings = Pick<Input, 'options' | 'flaws'>;
+export type Settings = Pick<Input, 'options' | 'rules'>;
 
 /** The monitor is told by its name: `M1`. */
 export function isMonitor(process: ProcessId): boolean {
@@ -110,9 +79,4 @@ export function serversOf(processes: readonly ProcessId[]): readonly ProcessId[]
 /** How many servers must store a write before it is acknowledged, the primary included. */
 export function copiesNeeded(ack: Options['ack'], servers: number): number {
   return { primary: 1, majority: Math.floor(servers / 2) + 1, all: servers }[ack];
-}
-
-/** How many logs a failover compares: the fewest that overlap with every majority. */
-export function answersNeeded(servers: number): number {
-  return Math.ceil(servers / 2);
 }

@@ -4,7 +4,7 @@ import { appended, entriesAfter, entryAt, epochAt, lastPossibleMatch, latestOf }
 import { hasEnoughCopies } from './members.ts';
 import { type Of, send, step, type Write } from './messages.ts';
 import { releaseReads } from './reads.ts';
-import { inEpoch, type Server } from './state.ts';
+import { inEpoch, rule, type Server } from './state.ts';
 
 /** The timer that runs out when a backup has not confirmed for `maxLag`. */
 export type Lagging = { readonly type: 'maxLag'; readonly backup: ProcessId };
@@ -15,9 +15,12 @@ export function takeOver(state: Server, { payload }: Of<'Promote'>): Reaction<Se
   return [{ ...inEpoch(state, epoch, id), members, logEpoch: epoch, inherited: log.length }, []];
 }
 
-export function refusesWrites({ inContact, options }: Server): boolean {
-  return inContact.length < options.minBackups;
-}
+export const takesWrites = rule('takes-writes', {
+  says: 'Enough backups are in contact.',
+  source: 'Redis, min-replicas-to-write',
+  facts: ['backups', 'minBackups'],
+  is: 'backups >= minBackups',
+});
 
 export function refuse(state: Server, { from, payload: { request, key, value } }: Of<'Write'>): Reaction<Server> {
   return [state, [step('refuse', { key, value }), send(from, 'Refused', { request })]];

@@ -2,7 +2,14 @@
 import type { Effect, Reaction } from '../../../core/sim/define.ts';
 import { valueAt } from './log.ts';
 import { type Of, type Read, send, step } from './messages.ts';
-import type { Server } from './state.ts';
+import { rule, type Server } from './state.ts';
+
+export const mayAnswer = rule('may-answer', {
+  says: 'Its committed log reaches as far as the read must see.',
+  source: 'Terry et al. 1994: session guarantees',
+  facts: ['commit', 'wanted'],
+  is: 'commit >= wanted',
+});
 
 /** The primary does not check that it still is one, so a replaced primary answers with old data. */
 export function readAtPrimary(state: Server, { payload }: Of<'Read'>): Reaction<Server> {
@@ -26,7 +33,7 @@ export function readAfterSync(state: Server, { payload }: Of<'SyncReply'>): Reac
 
 /** Adds the answers to the held reads that `commit` has reached. */
 export function releaseReads(state: Server, effects: readonly Effect[]): Reaction<Server> {
-  const ready = state.held.filter(({ after }) => after <= state.commit);
+  const ready = state.held.filter(({ after }) => mayAnswer(state, { wanted: after }));
   if (ready.length === 0) return [state, effects];
   const held = state.held.filter((read) => !ready.includes(read));
   return [{ ...state, held }, [...effects, ...ready.map((read) => answer(state, read))]];
@@ -37,7 +44,7 @@ function upToDate({ commit, inherited }: Server, read: Read): Read {
 }
 
 function answerOrHold(state: Server, read: Read): Reaction<Server> {
-  if (read.after <= state.commit || state.flaws.includes('read-without-waiting')) return [state, [answer(state, read)]];
+  if (mayAnswer(state, { wanted: read.after })) return [state, [answer(state, read)]];
   if (state.held.some(({ client, request }) => client === read.client && request >= read.request)) return [state, []];
   return [
     { ...state, held: [...state.held.filter(({ client }) => client !== read.client), read] },

@@ -1,6 +1,6 @@
 /** A server is the primary, a backup, or fenced: it knows of a new epoch, but not yet of its primary. */
 import { chart, type Reaction } from '../../../core/sim/define.ts';
-import { copy } from './backup.ts';
+import { acceptsLog, copy, rejectsLog } from './backup.ts';
 import { adoptMembers, noteAlive, reviewMembers } from './members.ts';
 import { type Message, type Of, send } from './messages.ts';
 import * as primary from './primary.ts';
@@ -30,10 +30,11 @@ export const server = chart<Server, Message | primary.Lagging>(createServer)({
     isFenced: (state) => state.primary === null,
     isNewer: (state, { payload }: WithEpoch) => payload.epoch > state.epoch,
     isCurrent: (state, { payload }: WithEpoch) => payload.epoch === state.epoch,
-    skipsFencing: (state) => state.flaws.includes('no-fencing') && state.primary !== state.id,
+    rejectsLog,
+    findsPrimary: (state, { payload }: WithEpoch) => payload.epoch === state.epoch && acceptsLog(state, payload),
     backupsRead: (state) => state.options.reads !== 'primary',
     isRetry: primary.isRetry,
-    refusesWrites: primary.refusesWrites,
+    refusesWrites: (state) => !primary.takesWrites(state),
   },
   actions: {
     fence: (state, { payload }: WithEpoch) => [inEpoch(state, payload.epoch, null), []],
@@ -66,9 +67,9 @@ export const server = chart<Server, Message | primary.Lagging>(createServer)({
       { guard: 'isCurrent', actions: 'report' },
     ],
     Append: [
+      { guard: 'rejectsLog', actions: 'reject' },
       { ...follow, guard: 'isNewer', target: '.backup' },
-      { guard: 'skipsFencing', actions: 'copy' },
-      { actions: 'reject' },
+      { actions: 'copy' },
     ],
     Write: { actions: 'redirect' },
     Read: [{ guard: 'backupsRead', actions: 'readAtBackup' }, { actions: 'redirect' }],
@@ -83,8 +84,8 @@ export const server = chart<Server, Message | primary.Lagging>(createServer)({
         { target: 'backup' },
       ],
     },
-    backup: { on: { Append: { guard: 'isCurrent', actions: 'copy' }, Promote: takeOver } },
-    fenced: { on: { Append: { ...follow, guard: 'isCurrent' }, Promote: takeOver } },
+    backup: { on: { Promote: takeOver } },
+    fenced: { on: { Append: { ...follow, guard: 'findsPrimary' }, Promote: takeOver } },
     primary: {
       after: { heartbeat: { target: 'primary', reenter: true, actions: ['reviewMembers', 'heartbeat', 'commit'] } },
       on: {

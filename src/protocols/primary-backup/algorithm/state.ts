@@ -1,6 +1,6 @@
 /** What a server holds, as primary or as backup. */
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { type ProcessId, rulesOver } from '../../../core/sim/define.ts';
 import type { Log } from './log.ts';
 import type { Entry, Read } from './messages.ts';
 import { type Input, isMonitor, type Settings, serversOf } from './options.ts';
@@ -42,6 +42,17 @@ export interface Server extends Settings {
   readonly unanswered: Readonly<Record<ProcessId, number>>;
 }
 
+export const rule = rulesOver(({ rules }: Server) => rules, {
+  epoch: ['number', 'the epoch in the message'],
+  myEpoch: ['number', 'the newest epoch that this server knows', ({ epoch }) => epoch],
+  copies: ['number', 'the servers that have stored the write'],
+  needed: ['number', 'the copies that the option ack asks for'],
+  backups: ['number', 'the backups in contact', ({ inContact }) => inContact.length],
+  minBackups: ['number', 'the option minBackups', ({ options }) => options.minBackups],
+  commit: ['number', 'the server’s commit index', ({ commit }) => commit],
+  wanted: ['number', 'the index that the read must see'],
+});
+
 export const DURABLE = [
   'epoch',
   'primary',
@@ -55,12 +66,12 @@ export const DURABLE = [
   'proposed',
 ] as const;
 
-export function createServer({ id, processes, options, flaws }: Input): Server {
+export function createServer({ id, processes, options, rules }: Input): Server {
   const servers = serversOf(processes);
   return {
     id,
     options,
-    flaws,
+    rules,
     monitor: processes.find(isMonitor) ?? id,
     peers: servers.filter((server) => server !== id),
     epoch: 1,

@@ -1,4 +1,5 @@
 /** Each server's log, who is the primary, and what a failover has lost. */
+
 import { count } from '../../../core/base/words.ts';
 import {
   type ProcessState,
@@ -17,15 +18,16 @@ import {
   type Row,
   type Scene,
 } from '../../../draw/scene/parts.ts';
-import { type Monitor, monitor } from '../algorithm/failover.ts';
+import { acceptsLog } from '../algorithm/backup.ts';
+import { keepsEpoch, logsNeeded, type Monitor, monitor } from '../algorithm/failover.ts';
 import { contains, entriesAfter, entryAt } from '../algorithm/log.ts';
-import { copiesOf } from '../algorithm/members.ts';
+import { copiesOf, quorumOf } from '../algorithm/members.ts';
 import { pairText, stepsIn } from '../algorithm/messages.ts';
-import { answersNeeded, copiesNeeded, isMonitor, serversOf } from '../algorithm/options.ts';
-import { refusesWrites } from '../algorithm/primary.ts';
+import { isMonitor, serversOf } from '../algorithm/options.ts';
+import { takesWrites } from '../algorithm/primary.ts';
 import { server } from '../algorithm/server.ts';
 import type { Server } from '../algorithm/state.ts';
-import { missedWrite, newestLog, writesText } from '../story/outcome.ts';
+import { missedWrite, newestLog, writesText } from '../story/answers.ts';
 
 /** The latest entries that a row shows. */
 const SHOWN = 20;
@@ -116,42 +118,38 @@ function logCells({ log }: Server, newest: Server, first: number): readonly Cell
   });
 }
 
-function copiesRow({ options, members }: Server): Row {
-  const needed = copiesNeeded(options.ack, members.length);
+function copiesRow(state: Server): Row {
+  const needed = quorumOf(state);
   return { label: 'a write needs', value: needed === 1 ? '1 copy' : `${needed} copies` };
 }
 
 function noteOf(state: Server, isReplaced: boolean, newest: Server | undefined): string | undefined {
   const { id, primary, log, commit, held, divergesAt } = state;
-  if (primary === id && refusesWrites(state)) return 'too few backups: refuses writes';
+  if (primary === id && !takesWrites(state)) return 'too few backups: refuses writes';
   if (isReplaced) return 'replaced, and does not know it';
   if (divergesAt > 0) return 'logs differ: cannot follow';
   if (held[0] !== undefined) return `behind: ${held[0].client} must wait`;
-  if (primary === null) return state.flaws.includes('no-fencing') ? undefined : 'rejects the old primary';
+  if (primary === null) return acceptsLog(state, { epoch: state.epoch - 1 }) ? undefined : 'rejects the old primary';
   const waiting = entryAt(log, commit + 1);
   if (primary === id) return waiting && `${copiesOf(state, state.members, commit + 1)} confirmed`;
   const behind = newest?.logEpoch === state.logEpoch ? newest.log.length - log.length : 0;
   return behind > 0 ? `${count(behind, 'write')} behind` : undefined;
 }
 
-function monitorCard(
-  { epoch, primary, answers, members, options, flaws }: Monitor,
-  { status }: ProcessState,
-  trace: Trace,
-): Card {
-  const stable = !flaws.includes('forget-epoch');
-  const epochRow = { label: 'epoch', value: epoch, stable };
+function monitorCard(state: Monitor, { status }: ProcessState, trace: Trace): Card {
+  const { epoch, primary, answers, members, options } = state;
+  const epochRow = { label: 'epoch', value: epoch, stable: keepsEpoch(state) };
   const memberRows = options.dropDead ? [{ label: 'members', value: members.join(', '), stable: true }] : [];
   const [earlier, latest] = stepsIn('promote', trace, { latest: 2 });
   if (latest?.detail.epoch === epoch && earlier?.detail.epoch === epoch)
     return { role: '', tone: 'fault', rows: memberRows, note: `has used epoch ${epoch} twice` };
   if (primary !== null)
     return options.dropDead ? { role: '', rows: memberRows } : { role: `watches ${primary}`, rows: [epochRow] };
-  const needed = flaws.includes('promote-behind') ? 1 : answersNeeded(members.length);
+  const needed = logsNeeded(state);
   const isStuck = status === 'up' && answers.length >= needed;
   return {
     rows: [epochRow, { label: 'logs seen', count: Math.min(answers.length, needed), of: needed }, ...memberRows],
-    note: isStuck ? 'may promote none of them' : undefined,
+    note: isStuck ? 'promotes none of them' : undefined,
   };
 }
 

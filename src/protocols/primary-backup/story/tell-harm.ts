@@ -1,24 +1,25 @@
-/** The sentences of lost writes, stale reads and two primaries, each with its cause. */
-
+/** The sentences of lost writes, stale reads and two primaries. */
+import { joined } from '../../../core/base/words.ts';
 import {
-  type ProcessId,
-  type Step,
+  type AtStep,
+  type MessageQuery,
+  type Occasion,
   stateIn,
   statesIn,
   type Telling,
-  type Trace,
   type World,
 } from '../../../core/sim/define.ts';
-import type { MessageQuery } from '../../../core/sim/protocol/telling.ts';
 import { isUp } from '../../common/store-work.ts';
-import { contains, entryAt } from '../algorithm/log.ts';
-import { type Of, pairText, type steps, stepsIn } from '../algorithm/messages.ts';
+import { acceptsLog } from '../algorithm/backup.ts';
+import { hasEnoughLogs } from '../algorithm/failover.ts';
+import { contains } from '../algorithm/log.ts';
+import { type Answer, type Entry, lastStep, pairText } from '../algorithm/messages.ts';
+import { mayAnswer } from '../algorithm/reads.ts';
 import { server } from '../algorithm/server.ts';
 import type { Server } from '../algorithm/state.ts';
-import { lostWrites, missedWrite, newestLog, writesText } from './outcome.ts';
+import { lostWrites, missedWrite, newestLog, writesText } from './answers.ts';
 
-type Answer = Of<'Reply'>['payload'];
-type Seen = Pick<Step<typeof steps, 'seen'>, 'id' | 'process' | 'detail'>;
+const LOSS = { title: 'A write is lost', weight: 'harm' } as const;
 
 function okFor(write: Answer): MessageQuery {
   return {
@@ -27,20 +28,17 @@ function okFor(write: Answer): MessageQuery {
   };
 }
 
-export function ofStaleRead(read: Seen, world: () => World, past: Trace): Telling | undefined {
-  const missed = missedWrite(read, past);
+export function ofStaleRead({ who, event, detail, world, past, decided }: AtStep<Answer>): Telling | undefined {
+  const missed = missedWrite({ id: event.id, detail }, past);
   if (missed === undefined) return undefined;
-  const arrival = past.cause(read.id);
+  const arrival = past.cause(event.id);
   const from = past.lanes[past.from(arrival)] ?? '';
   const state = stateIn(server, world(), from);
   const isReplaced = state?.primary === from && state.epoch < (newestLog(world())?.logEpoch ?? 0);
-  const hasSynced = past.word(past.cause(past.cause(arrival))) === 'SyncReply';
-  const cause = isReplaced
-    ? 'was replaced as the primary, but still answers'
-    : hasSynced && state?.flaws.includes('read-without-waiting')
-      ? 'has answered without waiting to catch up'
-      : 'has answered from a log that was behind';
-  const fault = `${read.process} reads the stale ${pairText(read.detail)}`;
+  const isHasty = decided(mayAnswer, past.cause(arrival))?.departs;
+  const how = isHasty ? 'without waiting to catch up' : 'from a log that was behind';
+  const cause = isReplaced ? 'was replaced as the primary, but still answers' : `has answered ${how}`;
+  const fault = `${who} reads the stale ${pairText(detail)}`;
   const settled = `${pairText(missed)} got its ok`;
   const ok = okFor(missed);
   return {
@@ -48,94 +46,68 @@ export function ofStaleRead(read: Seen, world: () => World, past: Trace): Tellin
     title: 'A stale read',
     weight: 'harm',
     phrases: { fault, settled },
-    focus: {
-      chain: hasSynced ? 4 : 2,
-      effects: false,
-      also: [ok],
-      settled: ok,
-      fault: { type: 'Reply', from, to: read.process },
-    },
+    focus: { chain: isHasty ? 4 : 2, effects: false, also: [ok], settled: ok, fault: { type: 'Reply', from, to: who } },
   };
 }
 
 /** An ok that a replaced primary could give only because a backup did not reject it. */
-export function ofUnfencedOk({ id, process, detail }: Seen, world: World, past: Trace): Telling | undefined {
-  const newest = newestLog(world);
-  if (newest === undefined || contains(newest.log, { ...detail, client: process })) return undefined;
-  const ack = past.cause(past.cause(past.cause(id)));
+export function ofUnfencedOk({ who, event, detail, world, past, departed }: AtStep<Answer>): Telling | undefined {
+  const newest = departed(acceptsLog) && newestLog(world());
+  if (newest === undefined || contains(newest.log, { ...detail, client: who })) return undefined;
+  const ack = past.cause(past.cause(past.cause(event.id)));
   const [backup, old] = [past.from(ack), past.to(ack)].map((lane) => past.lanes[lane]);
   if (past.word(ack) !== 'Ack' || old === newest.id) return undefined;
   const now = `${backup} has stored ${pairText(detail)} for ${old}, the old primary`;
-  const fault = `${process} gets an ok`;
-  return {
-    text: `${now}. So ${fault} for a write that ${newest.id}, the new primary, lacks.`,
-    title: 'A write is lost',
-    weight: 'harm',
-    phrases: { now, fault },
-    focus: { chain: 4, effects: false, fault: okFor(detail) },
-  };
+  const fault = `${who} gets an ok`;
+  const text = `${now}. So ${fault} for a write that ${newest.id}, the new primary, lacks.`;
+  return { ...LOSS, text, phrases: { now, fault }, focus: { chain: 4, effects: false, fault: okFor(detail) } };
 }
 
-export function ofLossAtTakeover(state: Server, past: Trace): Telling | undefined {
+export function ofLossAtTakeover({ who, past, departed }: Occasion, state: Server): Telling | undefined {
   const lost = lostWrites(state, past);
   const last = lost.at(-1);
   if (last === undefined) return undefined;
-  const now = `${state.id} is the new primary`;
+  const now = `${who} is the new primary`;
   const fault = `it lacks ${writesText(lost)}`;
-  const isBlind = state.flaws.includes('promote-behind');
-  const cause =
-    state.options.ack === 'primary'
-      ? 'The old primary said ok without waiting for a backup. '
-      : isBlind
-        ? 'The monitor took the first server that answered. '
-        : '';
+  const haste = departed(hasEnoughLogs) && 'The monitor took the first server that answered.';
+  const cause = state.options.ack === 'primary' ? 'The old primary said ok without waiting for a backup.' : haste;
   return {
-    text: `${cause}${now}, but ${fault}: acknowledged data is lost.`,
-    title: 'A write is lost',
-    weight: 'harm',
+    ...LOSS,
+    text: joined([cause, `${now}, but ${fault}: acknowledged data is lost.`]),
     phrases: { now, fault },
-    focus: { chain: isBlind ? 2 : 1, effects: false, also: [okFor(last)], fault: okFor(last) },
+    rule: hasEnoughLogs,
+    focus: { chain: haste ? 2 : 1, effects: false, also: [okFor(last)], fault: okFor(last) },
   };
 }
 
-export function ofReusedEpoch(primary: ProcessId, epoch: number, past: Trace): Telling | undefined {
-  const first = stepsIn('promote', past).find(({ detail }) => detail.epoch === epoch);
-  if (first === undefined || first.detail.process === primary) return undefined;
-  const now = `promoted ${first.detail.process}`;
-  const fault = `promotes ${primary}`;
+export function ofReusedEpoch({ who, past }: Occasion, { epoch }: Server): Telling | undefined {
+  const other = lastStep('promote', past, ({ detail }) => detail.epoch === epoch && detail.process !== who);
+  if (other === undefined) return undefined;
+  const now = `promoted ${other.detail.process}`;
+  const fault = `promotes ${who}`;
+  const also = [{ type: 'Promote', to: other.detail.process }];
   return {
-    text: `${first.process} ${now} in epoch ${epoch}, and forgot that in a crash. Now it ${fault} in epoch ${epoch} too: one epoch has two primaries.`,
+    text: `${other.process} ${now} in epoch ${epoch}, and forgot that in a crash. Now it ${fault} in epoch ${epoch} too: one epoch has two primaries.`,
     title: 'Two primaries in one epoch',
     weight: 'harm',
     phrases: { now, fault },
-    focus: {
-      chain: 1,
-      effects: false,
-      also: [{ type: 'Promote', to: first.detail.process }],
-      fault: { type: 'Promote', to: primary },
-    },
+    focus: { chain: 1, effects: false, also, fault: { type: 'Promote', to: who } },
   };
 }
 
 /** A replaced primary commits a write while its successor is at work. */
-export function ofSplitBrain({ id, epoch, log, primary }: Server, index: number, world: World): Telling | undefined {
-  const entry = entryAt(log, index);
+export function ofSplitBrain({ id, epoch }: Server, entry: Entry, index: number, world: World): Telling | undefined {
   const rival = statesIn(server, world).find(
     (one) => one.primary === one.id && one.epoch > epoch && isUp(world, one.id),
   );
-  if (primary !== id || entry === undefined || rival === undefined || contains(rival.log, { ...entry, index }))
-    return undefined;
+  if (rival === undefined || contains(rival.log, { ...entry, index })) return undefined;
   const fault = `${id} answers ok to ${pairText(entry)}`;
+  const also = [{ type: 'Reply', from: [id, rival.id], since: world.at }];
   return {
     text: `Split brain: ${id} and ${rival.id} both act as the primary. ${fault}, which ${rival.id} does not have.`,
     title: 'Split brain',
     weight: 'harm',
     phrases: { fault },
-    focus: {
-      chain: 0,
-      effects: false,
-      also: [{ type: 'Reply', from: [id, rival.id], since: world.at }],
-      fault: { type: 'Reply', from: id },
-    },
+    focus: { chain: 0, effects: false, also, fault: { type: 'Reply', from: id } },
   };
 }

@@ -1,26 +1,32 @@
-/** What a write or a failover waits for, and why some faults stop neither. */
+/** What a write or a failover waits for. */
 
 import { count, joined } from '../../../core/base/words.ts';
 import {
   inReach,
+  type Measure,
+  operationWork,
   type ProcessId,
   type RunSoFar,
   stateIn,
   statesIn,
   tellObstacles,
   type Wait,
+  type Work,
   type World,
 } from '../../../core/sim/define.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
-import { isUp, type Outage } from '../../common/store-work.ts';
-import { monitor } from '../algorithm/failover.ts';
+import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+import { acceptsLog } from '../algorithm/backup.ts';
+import { logsNeeded, monitor } from '../algorithm/failover.ts';
 import { entryAt } from '../algorithm/log.ts';
-import { copiesOf } from '../algorithm/members.ts';
+import { copiesOf, quorumOf } from '../algorithm/members.ts';
 import { pairText } from '../algorithm/messages.ts';
-import { answersNeeded, copiesNeeded, isMonitor } from '../algorithm/options.ts';
-import { refusesWrites } from '../algorithm/primary.ts';
+import { isMonitor } from '../algorithm/options.ts';
+import { takesWrites } from '../algorithm/primary.ts';
 import { server } from '../algorithm/server.ts';
 import type { Server } from '../algorithm/state.ts';
+import { lostWrites, newestLog } from './answers.ts';
 
 export const { tellClient, clientWait } = storeClients({
   hindrance(call, world) {
@@ -35,6 +41,19 @@ export const { tellClient, clientWait } = storeClients({
   },
 });
 
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), serviceWork(world, outageOf(world))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const newest = newestLog(world);
+  return [
+    damageCount('lost writes', newest ? lostWrites(newest, trace).length : 0),
+    damageCount('stale reads', countStaleReads(trace)),
+    { name: 'The monitor’s choice of primary at the end', text: statesIn(monitor, world)[0]?.primary ?? 'nobody' },
+  ];
+}
+
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
   const state = stateIn(server, world, process);
   if (state === undefined && !isMonitor(process)) return clientWait(process, world, trace);
@@ -43,15 +62,15 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
 }
 
 function tellWrites(state: Server, world: World): string {
-  const { id, primary, epoch, members, log, commit, options, divergesAt } = state;
+  const { id, primary, epoch, members, log, commit, divergesAt } = state;
   if (primary === null) return `${id} does not know who is primary in epoch ${epoch}.`;
   if (primary !== id) return divergesAt > 0 ? `${id} cannot follow: its log differs from the primary’s.` : '';
   const obstacles = tellObstacles(world, id, members);
-  if (refusesWrites(state)) return joined([`${id} hears too few backups to take writes.`, obstacles]);
+  if (!takesWrites(state)) return joined([`${id} hears too few backups to take writes.`, obstacles]);
   const entry = entryAt(log, commit + 1);
   if (entry === undefined) return '';
   const copies = copiesOf(state, members, commit + 1);
-  const needed = copiesNeeded(options.ack, members.length);
+  const needed = quorumOf(state);
   const has = copies < needed ? `knows of ${copies} of the ${needed} copies it needs` : 'needs more copies';
   return joined([`${id} ${has} of ${pairText(entry)}.`, obstacles]);
 }
@@ -65,21 +84,13 @@ function tellHeld({ id, held, primary, members }: Server, world: World): string 
 function tellFailover(process: ProcessId, world: World): string {
   const state = stateIn(monitor, world, process);
   if (state?.primary !== null) return '';
-  const { answers, members, flaws } = state;
-  const needed = flaws.includes('promote-behind') ? 1 : answersNeeded(members.length);
+  const { answers, members } = state;
+  const needed = logsNeeded(state);
   const text =
     answers.length < needed
       ? `${process} needs to see ${count(needed, 'log')} to promote a server, and has seen ${answers.length}.`
       : `${process} may promote none of the servers that answered.`;
   return joined([text, tellObstacles(world, process, members)]);
-}
-
-/** The servers that can store and confirm a write of this primary, itself included. */
-function copiesInReach({ id, members, epoch, flaws }: Server, world: World): number {
-  return inReach(world, id, members).filter((one) => {
-    const other = stateIn(server, world, one);
-    return other?.divergesAt === 0 && (other.epoch <= epoch || flaws.includes('no-fencing'));
-  }).length;
 }
 
 function primariesIn(world: World): readonly Server[] {
@@ -88,13 +99,17 @@ function primariesIn(world: World): readonly Server[] {
     .sort((a, b) => b.epoch - a.epoch);
 }
 
-function takesWrites(state: Server, world: World): boolean {
-  return !refusesWrites(state) && copiesInReach(state, world) >= copiesNeeded(state.options.ack, state.members.length);
+function canCommit(state: Server, world: World): boolean {
+  const copies = inReach(world, state.id, state.members).filter((id) => {
+    const other = stateIn(server, world, id);
+    return other?.divergesAt === 0 && acceptsLog(other, state);
+  });
+  return takesWrites(state) && copies.length >= quorumOf(state);
 }
 
-export function outageOf(world: World): Outage | undefined {
+function outageOf(world: World): Outage | undefined {
   const primaries = primariesIn(world);
-  if (primaries.some((one) => takesWrites(one, world))) return undefined;
+  if (primaries.some((one) => canCommit(one, world))) return undefined;
   const ids = world.processes.filter(({ client }) => !client).map(({ id }) => id);
   const [primary] = primaries;
   if (primary === undefined) {
@@ -102,8 +117,8 @@ export function outageOf(world: World): Outage | undefined {
     const reason = (isUp(world, watcher) && tellFailover(watcher, world)) || tellObstacles(world, undefined, ids);
     return { text: 'No primary is running.', reason };
   }
-  const { id, options, members } = primary;
-  const needs = `${id} needs ${copiesNeeded(options.ack, members.length)} copies of a write.`;
+  const { id, members } = primary;
+  const needs = `${id} needs ${quorumOf(primary)} copies of a write.`;
   const reason = tellWrites(primary, world) || joined([needs, tellObstacles(world, id, members)]);
   return { text: 'Writes are blocked.', reason };
 }
