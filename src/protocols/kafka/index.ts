@@ -4,8 +4,9 @@ import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { broker } from './algorithm/broker.ts';
 import { client } from './algorithm/client.ts';
 import { controller } from './algorithm/controller.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, isController, options } from './algorithm/options.ts';
+import { isController, options } from './algorithm/options.ts';
 import { storedOf } from './algorithm/replica.ts';
 import {
   acknowledgedLost,
@@ -16,9 +17,9 @@ import {
   uncleanElection,
 } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
-import { measures, outcome, work } from './story/outcome.ts';
+import { outcome } from './story/outcome.ts';
 import { sceneCaption, tell } from './story/tell.ts';
-import { waitsFor } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const kafka = defineProtocol({
   id: 'kafka',
@@ -88,6 +89,7 @@ export const kafka = defineProtocol({
   },
   always: [acknowledgedSurvives, logsAgree, consumedSurvives],
   sometimes: [acknowledgedLost, uncleanElection, duplicateRecord],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -2,7 +2,14 @@
  * The controller: it alone decides who leads and who is in sync. It knows nothing of the logs.
  * In Kafka it is a Raft group; here it is one process with stable storage.
  */
-import { type Effect, type ProcessId, type Reaction, reducer, startTimer } from '../../../core/sim/define.ts';
+import {
+  type Effect,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  rulesOver,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { type Election, type Of, type Partition, send, step } from './messages.ts';
 import { type KafkaInput, type Settings, settingsOf } from './options.ts';
 
@@ -38,9 +45,17 @@ function changed(state: Controller, change: Partial<Partition>): Controller {
   return { ...state, partition: { ...state.partition, ...change } };
 }
 
+const rule = rulesOver(({ rules }: Controller) => rules, {});
+
+export const tracksEligible = rule('tracks-eligible', {
+  says: 'If too few stay in sync to commit, that broker remains eligible, unless it has lost records in a crash.',
+  source: 'KIP-966',
+  is: 'true',
+});
+
 function withIsr(state: Controller, isr: readonly ProcessId[]): Controller {
   // Without eligible replicas the last one in sync stays, whatever happens to it.
-  if (state.flaws.includes('last-replica-standing')) return isr.length === 0 ? state : changed(state, { isr });
+  if (!tracksEligible(state)) return isr.length === 0 ? state : changed(state, { isr });
   const complete = isr.length < state.minIsr ? [...state.partition.isr, ...state.elr] : [];
   const elr = state.brokers.filter((broker) => complete.includes(broker) && !isr.includes(broker));
   return { ...changed(state, { isr }), elr };

@@ -3,9 +3,10 @@ import { present } from '../../../core/base/assert.ts';
 import type { Reaction } from '../../../core/sim/define.ts';
 import { type EpochEnd, endOfEpoch, valuesOf } from './log.ts';
 import { type Of, send, step } from './messages.ts';
-import { appended, type Replica } from './replica.ts';
+import { appended, type Replica, rule } from './replica.ts';
 
-function truncate(state: Replica, offset: number): Reaction<Replica> {
+function truncate(state: Replica, end: number): Reaction<Replica> {
+  const offset = Math.max(0, end);
   const { log, flushed, highWatermark } = state;
   if (offset >= log.length) return [state, []];
   return [
@@ -19,16 +20,34 @@ function truncate(state: Replica, offset: number): Reaction<Replica> {
   ];
 }
 
-/** A new follower keeps its whole log until the leader has compared epochs. Before KIP-101 it did not. */
+export const firstCut = rule('first-cut', {
+  says: 'At first it keeps its log up to this offset.',
+  source: 'KIP-101',
+  facts: ['logEnd', 'watermark'],
+  gives: 'number',
+  is: 'logEnd',
+});
+
 export function startFollowing(state: Replica): Reaction<Replica> {
-  return state.settings.flaws.includes('cut-at-high-watermark') ? truncate(state, state.highWatermark) : [state, []];
+  return truncate(state, firstCut(state, { logEnd: state.log.length, watermark: state.highWatermark }));
 }
+
+export const sendsEpoch = rule('sends-epoch', {
+  says: 'Its fetch names the epoch of its last record.',
+  source: 'KIP-101',
+  is: 'true',
+});
+
+export const checksAgain = rule('checks-again', {
+  says: 'After a cut it compares epochs again, until the logs match.',
+  source: 'KIP-279',
+  is: 'true',
+});
 
 /** Asking for an offset also tells the leader that the follower has everything before it. */
 export function sendFetch(state: Replica): Reaction<Replica> {
-  const { partition, brokerEpoch, log, isMatched, settings } = state;
-  const omitsEpoch =
-    settings.flaws.includes('cut-at-high-watermark') || (isMatched && settings.flaws.includes('one-round-of-epochs'));
+  const { partition, brokerEpoch, log, isMatched } = state;
+  const omitsEpoch = !sendsEpoch(state) || (isMatched && !checksAgain(state));
   const request = {
     leaderEpoch: partition.leaderEpoch,
     brokerEpoch,
@@ -47,11 +66,18 @@ export function isCurrentAnswer(state: Replica, { payload }: Of<'FetchResponse'>
   return !state.isMatched || (divergingEpoch === null && (records.length > 0 || highWatermark > state.highWatermark));
 }
 
-/** The logs can agree only up to where the leader's epoch ends in both. The next fetch checks what is left. */
+export const cutOffset = rule('cut-offset', {
+  says: 'The follower cuts its log at this offset: the logs can agree only while both have that epoch.',
+  source: 'KIP-279',
+  facts: ['leaderEnd', 'myEnd'],
+  gives: 'number',
+  is: 'min(leaderEnd, myEnd)',
+});
+
 function diverge(state: Replica, { epoch, endOffset }: EpochEnd): Reaction<Replica> {
-  if (!state.settings.flaws.includes('one-round-of-epochs'))
-    return truncate(state, Math.min(endOffset, endOfEpoch(state.log, epoch).endOffset));
-  const [next, effects] = truncate(state, endOffset);
+  const myEnd = endOfEpoch(state.log, epoch).endOffset;
+  const [next, effects] = truncate(state, cutOffset(state, { leaderEnd: endOffset, myEnd }));
+  if (checksAgain(state)) return [next, effects];
   return [{ ...next, isMatched: true }, [...effects, step('match', { epoch: state.partition.leaderEpoch })]];
 }
 

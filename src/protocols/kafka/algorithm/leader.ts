@@ -2,7 +2,8 @@
 import { cancelTimer, type Effect, type ProcessId, type Reaction, startTimer } from '../../../core/sim/define.ts';
 import { BATCH, type EpochEnd, endOfEpoch, latestOffsetOf, valuesOf } from './log.ts';
 import { type Fetch, type Of, send, step } from './messages.ts';
-import { appended, type PendingAck, type Progress, type Replica } from './replica.ts';
+import { SOURCE } from './options.ts';
+import { appended, type PendingAck, type Progress, type Replica, rule } from './replica.ts';
 
 export type LagTimeout = { readonly type: 'lag'; readonly follower: ProcessId };
 
@@ -32,26 +33,41 @@ export function cancelLagTimers({ followers }: Replica): readonly Effect[] {
 }
 
 /** Whether the controller would let it join: it is not fenced, and has fetched since its last restart. */
-function mayJoin({ partition }: Replica, follower: ProcessId, { fetch }: Progress): boolean {
+function isRegistered({ partition }: Replica, follower: ProcessId, { fetch }: Progress): boolean {
   return !partition.fenced.includes(follower) && fetch?.brokerEpoch === partition.brokerEpochs[follower];
 }
 
+export const hasEnoughInSync = rule('enough-in-sync', {
+  says: 'Enough replicas are in sync. Otherwise it commits nothing, and refuses a record with acks=all.',
+  source: SOURCE,
+  facts: ['inSync', 'needed'],
+  is: 'inSync >= needed',
+});
+
+export const newWatermark = rule('new-watermark', {
+  says: 'The high watermark rises to this offset. The records before it are committed.',
+  source: SOURCE,
+  facts: ['ends'],
+  gives: 'number',
+  is: 'min(ends)',
+});
+
 /**
- * The lowest log end of all whom the controller could elect. That includes a proposed member, since the controller may
+ * It counts every broker that the controller could elect. That includes a proposed member, since the controller may
  * have accepted it already. A follower that keeps up counts too, or it could never reach the watermark and join.
  */
 function committedEnd(state: Replica): number {
   const { partition, proposed, followers, settings, highWatermark } = state;
-  if (partition.isr.length < settings.minIsr) return highWatermark;
-  let end = state.log.length;
+  if (!hasEnoughInSync(state)) return highWatermark;
+  const ends = [state.log.length];
   for (const follower of settings.brokers) {
     const progress = followers[follower];
     if (progress === undefined) continue;
     const isMember = partition.isr.includes(follower) || proposed?.includes(follower);
-    if (isMember || (!progress.isLate && mayJoin(state, follower, progress)))
-      end = Math.min(end, progress.fetch?.fetchOffset ?? 0);
+    if (isMember || (!progress.isLate && isRegistered(state, follower, progress)))
+      ends.push(progress.fetch?.fetchOffset ?? 0);
   }
-  return Math.max(end, highWatermark);
+  return Math.max(highWatermark, Math.min(newWatermark(state, { ends }), state.log.length));
 }
 
 function acknowledge({ log, partition }: Replica, { client, request, offset }: PendingAck): readonly Effect[] {
@@ -138,7 +154,7 @@ export function produce(state: Replica, { from: client, payload }: Of<'Produce'>
   const sequence = log.get(latest)?.sequence ?? 0;
   if (request < sequence) return [state, []];
   const waitsForAll = settings.options.acks === 'all';
-  if (waitsForAll && partition.isr.length < settings.minIsr) {
+  if (waitsForAll && !hasEnoughInSync(state)) {
     const refusal = send(client, 'ErrorResponse', { request, error: 'NOT_ENOUGH_REPLICAS', leader: settings.id });
     return [state, [step('refuse', { value, isr: partition.isr, min: settings.minIsr }), refusal]];
   }
@@ -152,11 +168,19 @@ export function produce(state: Replica, { from: client, payload }: Of<'Produce'>
   return advance({ ...next, pending: [...stillAwaited, ack] }, effects);
 }
 
+export const readLimit = rule('read-limit', {
+  says: 'The leader returns only records before this offset.',
+  source: SOURCE,
+  facts: ['watermark', 'logEnd'],
+  gives: 'number',
+  is: 'watermark',
+});
+
 /** A consumer whose offset is past the log's end goes on at the high watermark, as with `auto.offset.reset=latest`. */
 export function serveConsumer(state: Replica, { from: client, payload }: Of<'ConsumerFetch'>): Reaction<Replica> {
-  const { log, highWatermark, partition, settings } = state;
+  const { log, highWatermark, partition } = state;
   const offset = payload.fetchOffset > log.length ? highWatermark : payload.fetchOffset;
-  const end = settings.flaws.includes('read-past-watermark') ? log.length : highWatermark;
+  const end = Math.max(offset, readLimit(state, { watermark: highWatermark, logEnd: log.length }));
   const values = valuesOf(log.slice(offset, Math.min(end, offset + BATCH)));
   return [
     state,
@@ -182,6 +206,14 @@ export function isCurrentFetch({ partition, followers }: Replica, { from, payloa
     : payload.brokerEpoch > last.brokerEpoch;
 }
 
+/** A new leader's watermark may be too low, but nothing that is committed lies past the start of its epoch. */
+export const mayRejoin = rule('may-rejoin', {
+  says: 'A follower rejoins the in-sync set once it has every committed record.',
+  source: 'Apache Kafka',
+  facts: ['fetched', 'watermark', 'epochStart'],
+  is: 'fetched >= max(watermark, epochStart)',
+});
+
 export function handleFetch(state: Replica, { from, payload: fetch }: Of<'Fetch'>): Reaction<Replica> {
   const before = state.followers[from];
   if (before === undefined) return [state, []];
@@ -189,9 +221,8 @@ export function handleFetch(state: Replica, { from, payload: fetch }: Of<'Fetch'
   if (divergence !== null) return [state, [answer(state, from, fetch, divergence)]];
   const { isr } = state.partition;
   const progress = { fetch, isWaiting: true, target: before.target, isLate: before.isLate };
-  // A new leader's watermark may be too low, but nothing that is committed lies past the start of its epoch.
-  const hasAllCommitted = fetch.fetchOffset >= Math.max(state.highWatermark, state.epochStart);
-  const joins = !isr.includes(from) && state.proposed === null && hasAllCommitted && mayJoin(state, from, progress);
+  const isCandidate = !isr.includes(from) && state.proposed === null && isRegistered(state, from, progress);
+  const joins = isCandidate && mayRejoin(state, { fetched: fetch.fetchOffset, watermark: state.highWatermark });
   const isCaughtUp = joins || fetch.fetchOffset >= (before.target ?? state.log.length);
   const next = withProgress(state, from, isCaughtUp ? { ...progress, isLate: false } : progress);
   const timers = isCaughtUp ? [lagTimer(state, from)] : [];

@@ -93,13 +93,14 @@ export const messages = {
   }),
 };
 
-type Epoch = { readonly epoch: number };
+export type Epoch = { readonly epoch: number };
 /** Records from `offset` on. */
-type Records = { readonly offset: number; readonly values: readonly string[] };
-type Answered = Records & Epoch & { readonly client: ProcessId };
-type Isr = { readonly isr: readonly ProcessId[] };
+export type Records = { readonly offset: number; readonly values: readonly string[] };
+export type Answered = Records & Epoch & { readonly client: ProcessId };
+export type Isr = { readonly isr: readonly ProcessId[] };
 /** Where the leader comes from: the in-sync replicas, the eligible leader replicas, or neither. */
 export type Election = 'isr' | 'elr' | 'unclean';
+export type Elected = Epoch & { readonly leader: ProcessId; readonly from: Election };
 
 export const steps = {
   lead: (who: ProcessId, { epoch }: Epoch) => `${who} starts to lead in epoch ${epoch}`,
@@ -119,10 +120,9 @@ export const steps = {
   propose: (who: ProcessId, { isr }: Isr) => `${who} proposes ${listOf(isr)} as the in-sync replicas`,
   isr: (who: ProcessId, { isr }: Isr) => `${who} records as in sync: ${listOf(isr) || 'nobody'}`,
   fence: (who: ProcessId, { broker }: { readonly broker: ProcessId }) => `${who} fences ${broker}`,
-  elect: (who: ProcessId, { leader, epoch }: Epoch & { readonly leader: ProcessId; readonly from: Election }) =>
-    `${who} elects ${leader} for epoch ${epoch}`,
+  elect: (who: ProcessId, { leader, epoch }: Elected) => `${who} elects ${leader} for epoch ${epoch}`,
 };
 
 export type KafkaEvent = EventsOf<typeof messages>;
 export type Of<Type extends KafkaEvent['type']> = Extract<KafkaEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepAt, stepsIn, lastStep, payloadAt } = vocabularyOf(messages, steps);

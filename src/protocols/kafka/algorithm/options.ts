@@ -1,6 +1,6 @@
 /** What a scenario can choose. The settings have Kafka's names; the durations are far shorter than Kafka's. */
 import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 
 export const options = defineOptions({
   acks: {
@@ -66,36 +66,7 @@ export const options = defineOptions({
   ...CLIENT_OPTIONS,
 });
 
-export const flaws = defineFlaws([
-  {
-    id: 'cut-at-high-watermark',
-    title: 'Cut at the high watermark',
-    rule: 'A follower truncates its log only where leader epochs show that it differs from the leader’s.',
-    source: 'KIP-101',
-    breaks: ['acknowledged-survives', 'consumed-survives', 'logs-agree'],
-  },
-  {
-    id: 'one-round-of-epochs',
-    title: 'One round of epochs',
-    rule: 'A follower goes back epoch by epoch, until it reaches one that the leader has too.',
-    source: 'KIP-279',
-    breaks: ['logs-agree'],
-  },
-  {
-    id: 'last-replica-standing',
-    title: 'Trust the last replica in sync',
-    rule: 'The controller remembers which replicas have all committed records, and drops one that lost power.',
-    source: 'KIP-966',
-    breaks: ['acknowledged-survives', 'consumed-survives'],
-  },
-  {
-    id: 'read-past-watermark',
-    title: 'Read past the high watermark',
-    rule: 'A consumer gets only records below the high watermark.',
-    source: 'Kafka documentation, Replication',
-    breaks: ['consumed-survives'],
-  },
-]);
+export const SOURCE = 'Kafka documentation, Replication';
 
 export type KafkaInput = ProcessInput<OptionsOf<typeof options>>;
 
@@ -109,15 +80,15 @@ export function brokersOf(processes: readonly ProcessId[]): readonly ProcessId[]
 }
 
 /** What each process keeps of its input. */
-export interface Settings extends Pick<KafkaInput, 'id' | 'options' | 'flaws'> {
+export interface Settings extends Pick<KafkaInput, 'id' | 'options' | 'rules'> {
   readonly brokers: readonly ProcessId[];
   readonly minIsr: number;
   readonly isIdempotent: boolean;
 }
 
-export function settingsOf({ id, options, flaws, processes }: KafkaInput): Settings {
+export function settingsOf({ id, options, rules, processes }: KafkaInput): Settings {
   const brokers = brokersOf(processes);
   const minIsr = Math.min(options['min.insync.replicas'], brokers.length);
   const isIdempotent = options.acks === 'all' && options['enable.idempotence'] !== 'false';
-  return { id, options, flaws, brokers, minIsr, isIdempotent };
+  return { id, options, rules, brokers, minIsr, isIdempotent };
 }

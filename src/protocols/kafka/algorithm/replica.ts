@@ -1,7 +1,7 @@
 /** The state of a broker's replica, and what leader and follower both do with it. */
 import { present } from '../../../core/base/assert.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { ProcessId } from '../../../core/sim/define.ts';
+import { type ProcessId, rulesOver } from '../../../core/sim/define.ts';
 import { firstPartition } from './controller.ts';
 import type { Log, LogRecord } from './log.ts';
 import type { Fetch, Partition } from './messages.ts';
@@ -45,6 +45,18 @@ export interface Replica {
   readonly proposed: readonly ProcessId[] | null;
   readonly pending: readonly PendingAck[];
 }
+
+export const rule = rulesOver(({ settings }: Replica) => settings.rules, {
+  inSync: ['number', 'the number of in-sync replicas', ({ partition }) => partition.isr.length],
+  needed: ['number', 'the option min.insync.replicas', ({ settings }) => settings.minIsr],
+  ends: ['list', 'the log ends of the in-sync replicas'],
+  watermark: ['number', 'this broker’s high watermark'],
+  logEnd: ['number', 'the end of this broker’s log'],
+  fetched: ['number', 'the offset that the follower asks for'],
+  epochStart: ['number', 'the offset at which the leader’s epoch starts', ({ epochStart }) => epochStart],
+  leaderEnd: ['number', 'the end of the epoch in the leader’s log'],
+  myEnd: ['number', 'the end of the epoch in the follower’s log'],
+});
 
 /** The fields that last for one leader epoch. */
 export const NEW_EPOCH = { isMatched: false, epochStart: 0, followers: {}, proposed: null, pending: [] };

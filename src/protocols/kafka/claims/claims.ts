@@ -7,8 +7,7 @@ import { broken, situationAt, stateOf, undecided } from '../../../core/sim/defin
 import { broker } from '../algorithm/broker.ts';
 import { isDuplicate, isSameRecord, type Log, type LogRecord } from '../algorithm/log.ts';
 import { steps } from '../algorithm/messages.ts';
-
-const SOURCE = 'Kafka documentation, Replication';
+import { SOURCE } from '../algorithm/options.ts';
 
 function logOf(world: LiveWorld, process: ProcessId): Log {
   return stateOf(broker, world.snapshotOf(process))?.log ?? PersistentVector.empty();

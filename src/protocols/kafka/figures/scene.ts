@@ -21,6 +21,8 @@ import {
 import { broker } from '../algorithm/broker.ts';
 import type { ClientMemory, SeenRecord } from '../algorithm/client.ts';
 import { type Controller, controller } from '../algorithm/controller.ts';
+import { firstCut } from '../algorithm/follower.ts';
+import { hasEnoughInSync, readLimit } from '../algorithm/leader.ts';
 import { isDuplicate, isSameRecord, type LogRecord, valuesOf, valuesText } from '../algorithm/log.ts';
 import { brokersOf, isController } from '../algorithm/options.ts';
 import type { Replica } from '../algorithm/replica.ts';
@@ -28,6 +30,9 @@ import { exposedRecords, howLost, latestLeader, namesOf } from '../story/records
 
 /** The most records that a card is given. */
 const SHOWN = 40;
+
+/** A log with one record past the high watermark, to ask the rules what they do with such a record. */
+const UNCOMMITTED = { watermark: 0, logEnd: 1 };
 
 interface Cluster {
   readonly control: Controller;
@@ -58,10 +63,7 @@ export function scene(world: World, run: RunSoFar): Scene {
         label: 'leader’s high watermark',
         before: leader.highWatermark,
         left: 'committed',
-        right:
-          consumers.length === 0 || leader.settings.flaws.includes('read-past-watermark')
-            ? 'not committed'
-            : 'hidden from consumers',
+        right: consumers.length > 0 && readLimit(leader, UNCOMMITTED) === 0 ? 'hidden from consumers' : 'not committed',
       },
       at: { Fetch: 'fetchOffset', FetchResponse: 'fetchOffset' },
     },
@@ -109,11 +111,8 @@ function controllerCard({ partition, elr, minIsr }: Controller): Card {
 }
 
 /** Green below the leader's high watermark, and rust where a newer leader has something else. */
-function logRow(
-  { log, highWatermark, flushed, settings }: Replica,
-  isDown: boolean,
-  cluster: Cluster,
-): Extract<Row, { readonly cells: unknown }> {
+function logRow(state: Replica, isDown: boolean, cluster: Cluster): Extract<Row, { readonly cells: unknown }> {
+  const { log, highWatermark, flushed, settings } = state;
   const { leader, first, showsEpochs } = cluster;
   const lookOf = (record: LogRecord, offset: number): Cell => {
     const theirs = leader.log.get(offset);
@@ -126,7 +125,7 @@ function logRow(
     subscript: showsEpochs ? record.epoch : undefined,
     ...lookOf(record, first + index),
   }));
-  const cutsThere = settings.flaws.includes('cut-at-high-watermark') && highWatermark >= first;
+  const cutsThere = firstCut(state, UNCOMMITTED) === 0 && highWatermark >= first;
   const marks = cutsThere ? { 'the broker’s own high watermark': highWatermark - first } : undefined;
   const span = settings.id === leader.settings.id ? cluster.missing : undefined;
   return {
@@ -164,11 +163,12 @@ function divergedSpan(
   return from < 0 ? undefined : { from, to: differs.lastIndexOf(true) + 1, label: 'logs differ' };
 }
 
-function noteOf({ partition, settings, log }: Replica, { control, leader }: Cluster): Card {
+function noteOf(state: Replica, { control, leader }: Cluster): Card {
+  const { partition, settings, log } = state;
   const leads = partition.leader === settings.id;
   if (leads && partition.leaderEpoch < control.partition.leaderEpoch)
     return { tone: 'seeking', note: 'replaced, unaware' };
-  if (leads && partition.isr.length < settings.minIsr) return { tone: 'seeking', note: 'too few in sync' };
+  if (leads && !hasEnoughInSync(state)) return { tone: 'seeking', note: 'too few in sync' };
   const newest = leader.log.get(leader.log.length - 1);
   if (newest === undefined || control.partition.leaderEpoch > 0) return {};
   if (!settings.isIdempotent && isDuplicate(leader.log, leader.log.length - 1))

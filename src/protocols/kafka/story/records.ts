@@ -1,9 +1,12 @@
 /** What has become of the records: the figure, the sentences and the outcome agree on it. */
 import { listOf } from '../../../core/base/words.ts';
-import { type ProcessId, statesIn, type Trace, type TrueTime, type World } from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, Trace, TrueTime, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, statesIn, withStatus } from '../../../core/sim/define.ts';
+import { isUp } from '../../common/store-work.ts';
 import { broker } from '../algorithm/broker.ts';
-import { stepsIn } from '../algorithm/messages.ts';
-import type { Replica } from '../algorithm/replica.ts';
+import type { LogRecord } from '../algorithm/log.ts';
+import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { type Replica, storedOf } from '../algorithm/replica.ts';
 
 /** The broker that began to lead last. It may be down by now. */
 export function latestLeader(world: World, trace: Trace): Replica | undefined {
@@ -38,10 +41,9 @@ export function howLost(
   trace: Trace,
 ): 'truncated' | 'crashed' | 'never had' {
   const lastOf = (name: 'append' | 'replicate' | 'truncate') =>
-    stepsIn(name, trace, { process }).findLast(({ detail }) => detail.values[offset - detail.offset] === value)?.id ??
-    -1;
-  const stored = Math.max(lastOf('append'), lastOf('replicate'));
-  return stored < 0 ? 'never had' : lastOf('truncate') > stored ? 'truncated' : 'crashed';
+    lastStep(name, trace, (one) => one.process === process && one.detail.values[offset - one.detail.offset] === value);
+  const stored = Math.max(lastOf('append')?.id ?? -1, lastOf('replicate')?.id ?? -1);
+  return stored < 0 ? 'never had' : (lastOf('truncate')?.id ?? -1) > stored ? 'truncated' : 'crashed';
 }
 
 /** A retry may have put a record at another offset. */
@@ -49,6 +51,36 @@ export function missingFrom({ log }: Replica, records: readonly ExposedRecord[])
   const moved = records.filter(({ offset, value }) => log.get(offset)?.value !== value);
   const newestEpoch = new Map(moved.length === 0 ? [] : log.slice(0).map(({ value, epoch }) => [value, epoch]));
   return moved.filter(({ value, epoch }) => (newestEpoch.get(value) ?? -1) <= epoch);
+}
+
+/** A leader that has restarted without its unflushed records may yet be replaced by a broker that has them. */
+export function lostRecords(leader: Replica, world: World, trace: Trace): readonly ExposedRecord[] {
+  const { id } = leader.settings;
+  const acknowledged = exposedRecords('acknowledge', trace);
+  if (leader.partition.leader === id && isUp(world, id)) return missingFrom(leader, acknowledged);
+  const nowhere = survivingLogs(world).reduce((rest, one) => missingFrom(one, rest), acknowledged);
+  return [...new Set([...(leader.partition.leader === id ? missingFrom(leader, acknowledged) : []), ...nowhere])];
+}
+
+/** A broker that is down has only what it had flushed. */
+export function survivingLogs(world: World): readonly Replica[] {
+  return statesIn(broker, world).map((one) =>
+    withStatus(world, 'crashed', [one.settings.id]).length > 0 ? { ...one, ...storedOf(one) } : one,
+  );
+}
+
+type Produced = Pick<LogRecord, 'producer' | 'sequence' | 'value'>;
+
+export function idOf({ producer, sequence }: Produced): string {
+  return `${producer} ${sequence}`;
+}
+
+export function producedIn(trace: Trace): readonly (Produced & { readonly send: EventId })[] {
+  return eventsOfKind(trace, 'send').flatMap((send) => {
+    const payload = payloadAt('Produce', trace, send);
+    const producer = trace.lanes[trace.lane(send)] ?? '';
+    return payload ? [{ send, producer, sequence: payload.request, value: payload.value }] : [];
+  });
 }
 
 /** `b`, `b and c`, `b, c and 4 more`. */

@@ -1,21 +1,33 @@
-/** The sentences of lost records and of logs that differ, each with its cause. */
+/** The sentences of lost records and of logs that differ. */
+
 import { joined } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type ProcessId,
-  stateIn,
-  type Telling,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type AtEvent, type Occasion, stateIn, type Telling } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
+import { checksAgain, firstCut, sendsEpoch } from '../algorithm/follower.ts';
+import { readLimit } from '../algorithm/leader.ts';
 import { isSameRecord } from '../algorithm/log.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { lastStep, payloadAt } from '../algorithm/messages.ts';
 import type { Replica } from '../algorithm/replica.ts';
 import { type ExposedRecord, exposedRecords, howLost, missingFrom, namesOf } from './records.ts';
 
+export function ofLostMessage({ event, scenario, past }: AtEvent<'lost'>): Telling | undefined {
+  const { options, faults, network } = scenario;
+  const send = past.cause(event.id);
+  const produce = send < 0 ? undefined : payloadAt('Produce', past, send);
+  if (produce === undefined || String(options.acks) !== '0') return undefined;
+  // Another copy may arrive.
+  if (network.duplicate > 0 || faults.some((one) => one.kind === 'duplicate' && one.message === past.address(send)))
+    return undefined;
+  const fault = `Record ${produce.value} is lost on its way.`;
+  const text = `${fault} With acks=0 the producer expects no ack, so it never retries.`;
+  const focus = { chain: 1, effects: false };
+  return { text, title: `${produce.value} is lost`, weight: 'harm', phrases: { fault }, focus };
+}
+
 /** `now`: the words for the takeover. Records from before the epoch `since` were told at an earlier one. */
-export function ofLossAtTakeover(state: Replica, now: string, since: number, past: Trace): Telling | undefined {
+export function ofLossAtTakeover(at: Occasion, state: Replica, now: string, since: number): Telling | undefined {
+  const { past, event } = at;
   const lacked = (how: 'acknowledge' | 'serve') =>
     missingFrom(state, exposedRecords(how, past)).filter((one) => one.epoch >= since);
   const read = lacked('serve');
@@ -24,56 +36,50 @@ export function ofLossAtTakeover(state: Replica, now: string, since: number, pas
   const last = lost.at(-1);
   if (last === undefined) return undefined;
   const fault = `it lacks ${namesOf(lost)}`;
+  const loss = `${now}, but ${fault}: ${isRead ? 'data that was read' : 'acknowledged data'} is lost.`;
   const where = ({ offset, nextOffset }: { offset?: number; nextOffset?: number }) =>
     offset === last.offset || nextOffset === last.offset + 1;
   const told = { type: isRead ? 'ConsumerFetchResponse' : 'ProduceResponse', from: last.broker, where };
   return {
-    text: joined([
-      tellCause(state, last, isRead, past),
-      `${now}, but ${fault}: ${isRead ? 'data that was read' : 'acknowledged data'} is lost.`,
-    ]),
+    text: joined([tellCause(at, last, isRead), loss]),
     title: `Lost: ${namesOf(lost)}`,
     weight: 'harm',
     phrases: { now, fault },
-    focus: { chain: 0, effects: false, sends: [past.cause(past.cause(past.length - 1))], also: [told], fault: told },
+    rule: isRead ? readLimit : firstCut,
+    focus: { chain: 0, effects: false, sends: [past.cause(past.cause(event.id))], also: [told], fault: told },
   };
 }
 
-function tellCause({ settings }: Replica, record: ExposedRecord, isRead: boolean, past: Trace): string | undefined {
-  const { id, options, flaws } = settings;
+function tellCause({ who, scenario, past, departed }: Occasion, record: ExposedRecord, isRead: boolean): string {
   const { value, broker: old } = record;
-  const how = howLost(id, record, past);
+  const how = howLost(who, record, past);
   if (how === 'truncated')
-    return flaws.includes('cut-at-high-watermark')
-      ? `${id} cut its log at its own high watermark, which was behind.`
-      : `${id} dropped ${value} to match another leader.`;
+    return departed(firstCut, who)
+      ? `${who} cut its log at its own high watermark, which was behind.`
+      : `${who} dropped ${value} to match another leader.`;
   if (how === 'crashed')
-    return eventsOfKind(past, 'restart').some((event) => 'wiped' in past.seen(event))
-      ? `${id} lost ${value} in a crash.`
-      : `${id} lost power before it had written record ${value} to disk.`;
-  if (stepsIn('elect', past, { latest: 1 })[0]?.detail.from === 'unclean')
+    return wipedAt({ scenario, trace: past }, who) >= 0
+      ? `${who} lost ${value} in a crash.`
+      : `${who} lost power before it had written record ${value} to disk.`;
+  if (lastStep('elect', past)?.detail.from === 'unclean')
     return 'No in-sync broker was left, so another was elected (an unclean election).';
-  if (isRead) return `${old} gave ${value} to a consumer before ${id} had a copy.`;
-  return options.acks === '1' ? `With acks=1, ${old} acknowledged ${value} without waiting for a copy.` : undefined;
+  if (isRead) return `${old} gave ${value} to a consumer before ${who} had a copy.`;
+  return String(scenario.options.acks) === '1'
+    ? `With acks=1, ${old} acknowledged ${value} without waiting for a copy.`
+    : '';
 }
 
 /** A follower takes its log to match the leader's, although their committed parts differ. */
-export function ofDivergence(follower: ProcessId, world: World): Telling | undefined {
-  const state = stateIn(broker, world, follower);
-  const leader = stateIn(broker, world, state?.partition.leader ?? undefined);
+export function ofDivergence({ who, world, departed }: Occasion): Telling | undefined {
+  const isBlind = departed(sendsEpoch, who) !== undefined;
+  if (!isBlind && !departed(checksAgain, who)) return undefined;
+  const state = stateIn(broker, world(), who);
+  const leader = stateIn(broker, world(), state?.partition.leader ?? undefined);
   if (!state || leader?.partition.leaderEpoch !== state.partition.leaderEpoch) return undefined;
-  const { flaws } = state.settings;
   const offset = state.log.slice(0, state.highWatermark).findIndex((one, at) => !isSameRecord(one, leader.log.get(at)));
-  const cause = flaws.includes('cut-at-high-watermark')
-    ? 'without comparing epochs'
-    : flaws.includes('one-round-of-epochs') && 'after it has compared only its last epoch';
-  if (offset < 0 || !cause) return undefined;
+  if (offset < 0) return undefined;
+  const cause = isBlind ? 'without comparing epochs' : 'after it has compared only its last epoch';
   const fault = `it keeps ${state.log.get(offset)?.value} at offset ${offset}`;
-  return {
-    text: `${follower} follows the leader ${cause}. So ${fault}, where the leader has ${leader.log.get(offset)?.value ?? 'nothing'}: the committed logs differ.`,
-    title: 'The logs differ',
-    weight: 'harm',
-    phrases: { fault },
-    focus: { chain: 0, effects: false },
-  };
+  const text = `${who} follows the leader ${cause}. So ${fault}, where the leader has ${leader.log.get(offset)?.value ?? 'nothing'}: the committed logs differ.`;
+  return { text, title: 'The logs differ', weight: 'harm', phrases: { fault }, focus: { chain: 0, effects: false } };
 }

@@ -1,54 +1,51 @@
 /** The sentence of the moment: what happens to the records, and to the in-sync replicas. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import type {
-  EventId,
-  RunSoFar,
-  Scenario,
-  StepsOf,
-  Telling,
-  Trace,
-  TraceEvent,
-  World,
-} from '../../../core/sim/define.ts';
-import { stateIn } from '../../../core/sim/define.ts';
-import { isForced } from '../../common/store-work.ts';
+import type { AtStep, EventId, Occasion, ProcessId, RunSoFar, Telling } from '../../../core/sim/define.ts';
+import { narration, stateIn } from '../../../core/sim/define.ts';
+import { isForced } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
-import { type Controller, controller } from '../algorithm/controller.ts';
+import { controller } from '../algorithm/controller.ts';
+import { cutOffset, firstCut } from '../algorithm/follower.ts';
+import { hasEnoughInSync, mayRejoin, newWatermark, readLimit } from '../algorithm/leader.ts';
 import { isDuplicate, valuesOf, valuesText } from '../algorithm/log.ts';
-import { type Fetch, type Of, payloadAt, stepOf, type steps, stepsIn } from '../algorithm/messages.ts';
+import type { Answered, Elected, Epoch, Fetch, Isr, messages, Of, Records, steps } from '../algorithm/messages.ts';
+import { lastStep, payloadAt, stepAt } from '../algorithm/messages.ts';
 import type { Replica } from '../algorithm/replica.ts';
 import { listed } from './records.ts';
-import { ofDivergence, ofLossAtTakeover } from './tell-harm.ts';
+import { ofDivergence, ofLossAtTakeover, ofLostMessage } from './tell-harm.ts';
 import { tellClient } from './work.ts';
-
-type Step<Name = string> = Extract<StepsOf<typeof steps>, { readonly name: Name }>;
 
 const ARRIVAL = { chain: 1, effects: false };
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  if (event.kind === 'lost') return ofLoss(past.cause(event.id), scenario, past);
-  const step = stepOf(event);
-  if (step === undefined) return tellClient(event, world, past);
-  if (step.name === 'match' && scenario.flaws.length > 0) return ofDivergence(step.process, world());
-  if (step.name === 'match' || step.name === 'watermark') return undefined;
-  const control = stateIn(controller, world(), step.process);
-  if (control !== undefined) return ofController(step, control, isForced(scenario, step), past);
-  const state = stateIn(broker, world(), step.process);
-  if (state === undefined) return undefined;
-  // The first record shows the way, and the third shows it in a log. With faults, their effects matter more.
-  const isCalm = scenario.faults.length === 0;
-  if (step.name === 'lead') return ofTakeover(step, state, past);
-  if (step.name === 'append') return ofAppend(step, state, isCalm);
-  if (step.name === 'acknowledge') return ofLateAck(step, state, past) ?? ofAck(step, state, isCalm);
-  if (step.name === 'propose') return ofProposal(step, state.partition, scenario);
-  return ofBroker(step, state, isCalm);
-}
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    lead: withReplica(ofTakeover),
+    append: withReplica(ofAppend),
+    replicate: ofCopy,
+    acknowledge: withReplica((at, state) => ofLateAck(at, state) ?? ofAck(at, state)),
+    serve: ofRead,
+    refuse: ({ who, detail: { value, min, isr } }) => ({
+      text: `${who} refuses ${value}: it needs ${min} replicas in sync, and has ${isr.length}. It takes no record that would have too few copies.`,
+      title: `${value} is refused`,
+      weight: 'key',
+      phrases: { fault: `${who} refuses ${value}` },
+      rule: hasEnoughInSync,
+      focus: { chain: 1, key: 'ErrorResponse', fault: { type: 'ErrorResponse' } },
+    }),
+    truncate: ofCut,
+    match: ofDivergence,
+    propose: withReplica(ofProposal),
+    fence: ofFence,
+    elect: ofElection,
+  },
+  events: { lost: ofLostMessage, step: ofClient, timer: ofClient },
+});
 
 /** An ack names its record, and the controller's news names the leader. */
 export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
   if (trace.word(send) === 'ProduceResponse') {
-    const step = stepOf(trace.seen(send - 1));
+    const step = stepAt(trace, send - 1);
     return step?.name === 'acknowledge' ? `ack ${valuesText(step.detail.values)}` : undefined;
   }
   const fetch = payloadAt('Fetch', trace, send);
@@ -64,15 +61,21 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
   return hasStep('isr') && !hasStep('elect') ? 'new ISR' : `${partition.leader} leads`;
 }
 
-function ofLoss(send: EventId, { options, faults, network }: Scenario, past: Trace): Telling | undefined {
-  const produce = send < 0 ? undefined : payloadAt('Produce', past, send);
-  if (produce === undefined || String(options.acks) !== '0') return undefined;
-  // Another copy may arrive.
-  if (network.duplicate > 0 || faults.some((one) => one.kind === 'duplicate' && one.message === past.address(send)))
-    return undefined;
-  const fault = `Record ${produce.value} is lost on its way.`;
-  const text = `${fault} With acks=0 the producer expects no ack, so it never retries.`;
-  return { text, title: `${produce.value} is lost`, weight: 'harm', phrases: { fault }, focus: ARRIVAL };
+/** Gives a sentence the state of its broker. */
+function withReplica<At extends Occasion>(teller: (at: At, state: Replica) => Telling | undefined) {
+  return (at: At): Telling | undefined => {
+    const state = stateIn(broker, at.world(), at.who);
+    return state && teller(at, state);
+  };
+}
+
+/** In a calm run, the first record shows the way, and the third shows it in a log. Faults matter more than either. */
+function isCalm({ scenario }: Occasion): boolean {
+  return scenario.faults.length === 0;
+}
+
+function ofClient({ event, world, past }: Occasion): Telling | undefined {
+  return tellClient(event, world, past);
 }
 
 const ELECTIONS = {
@@ -81,250 +84,171 @@ const ELECTIONS = {
   unclean: 'This is an unclean election: committed records may be missing.',
 };
 
-function ofController(step: Step, { partition }: Controller, isEarly: boolean, past: Trace): Telling | undefined {
-  if (step.name === 'elect') {
-    const { leader, from } = step.detail;
-    const [fence] = stepsIn('fence', past, { latest: 1 });
-    const silence =
-      fence?.at === step.at && !isEarly ? `has no heartbeat from ${fence.detail.broker} in time, and ` : '';
-    const now = `elects ${leader}`;
-    const focus = { chain: 0, effects: false, also: [{ type: 'LeaderAndIsr', to: leader }] };
-    const weight = from === 'elr' ? 'key' : 'turn';
-    return {
-      text: `The controller ${silence}${now}. ${ELECTIONS[from]}`,
-      title: `${leader} is elected`,
-      weight,
-      phrases: { now },
-      focus,
-    };
-  }
-  if (step.name === 'fence') {
-    const { broker: from } = step.detail;
-    const fault = isEarly ? `ends the session of ${from}` : `hears no heartbeat from ${from} in time`;
-    const result =
-      partition.leader === null ? 'It has no broker that it may elect.' : `${from} no longer counts as in sync.`;
-    return {
-      text: `The controller ${fault}. ${result}`,
-      title: partition.leader === null ? 'No leader' : `${from} is out`,
-      phrases: { fault },
-      focus: isEarly
-        ? undefined
-        : { effects: false, missing: { type: 'BrokerHeartbeat', from, since: step.at, words: 'no heartbeat' } },
-    };
-  }
-  if (step.name !== 'isr') return undefined;
-  const text = `The controller records who is in sync now: ${listOf(step.detail.isr) || 'no broker'}.`;
-  return { text, title: `${step.detail.isr.length} in sync`, weight: 'detail', focus: ARRIVAL };
+function ofElection({ event, detail: { leader, from }, past }: AtStep<Elected>): Telling {
+  const fence = lastStep('fence', past);
+  const silence = fence?.at === event.at ? `stops waiting for a heartbeat from ${fence.detail.broker}, and ` : '';
+  const now = `elects ${leader}`;
+  return {
+    text: `The controller ${silence}${now}. ${ELECTIONS[from]}`,
+    title: `${leader} is elected`,
+    weight: from === 'elr' ? 'key' : 'turn',
+    phrases: { now },
+    focus: { chain: 0, effects: false, also: [{ type: 'LeaderAndIsr', to: leader }] },
+  };
 }
 
-function ofTakeover({ process: who, detail: { epoch } }: Step<'lead'>, state: Replica, past: Trace): Telling {
+function ofFence({ who, event, detail, world, past }: AtStep<{ readonly broker: ProcessId }>): Telling {
+  const from = detail.broker;
+  const isOffline = stateIn(controller, world(), who)?.partition.leader === null;
+  const fault = `stops waiting for a heartbeat from ${from}`;
+  const result = isOffline ? 'It has no broker that it may elect.' : `${from} no longer counts as in sync.`;
+  const missing = { type: 'BrokerHeartbeat', from, since: event.at, words: 'no heartbeat' };
+  const focus = isForced(past, event.id) ? undefined : { effects: false, missing };
+  const text = `The controller ${fault}. ${result}`;
+  return { text, title: isOffline ? 'No leader' : `${from} is out`, phrases: { fault }, focus };
+}
+
+function ofTakeover(at: AtStep<Epoch>, state: Replica): Telling | undefined {
+  const { who, event, detail, past } = at;
   const title = `${who} leads`;
-  if (epoch === 0)
+  if (detail.epoch === 0)
     return { text: `${who} is the leader. Producers and consumers talk only to the leader.`, title, weight: 'detail' };
-  if ((stepsIn('elect', past, { latest: 1 })[0]?.detail.epoch ?? 0) > epoch)
-    return {
-      text: `${who} learns of its election too late: epoch ${epoch} is already over.`,
-      title: 'An outdated election',
-    };
-  const [previous] = stepsIn('lead', past, { latest: 2 });
+  if ((lastStep('elect', past)?.detail.epoch ?? 0) > detail.epoch)
+    return { text: `${who} learns of its election after that epoch is over.`, title: 'An outdated election' };
+  const previous = lastStep('lead', past, ({ id }) => id < event.id);
   const now = previous?.process === who ? `${who} leads again` : `${who} is the new leader`;
-  return (
-    ofLossAtTakeover(state, now, previous?.detail.epoch ?? 0, past) ?? {
-      text: `${now}, in epoch ${epoch}. The other logs must now match its log.`,
-      title,
-      phrases: { now },
-      focus: ARRIVAL,
-    }
-  );
+  const text = `${now}, in epoch ${detail.epoch}. The other logs must now match its log.`;
+  const loss = ofLossAtTakeover(at, state, now, previous?.detail.epoch ?? 0);
+  return loss ?? { text, title, phrases: { now }, focus: ARRIVAL };
 }
 
-function ofAppend(
-  { process: who, at, detail: { values, offset } }: Step<'append'>,
-  { settings, log }: Replica,
-  isCalm: boolean,
-): Telling {
+function ofAppend(at: AtStep<Records>, { settings, log }: Replica): Telling {
+  const { offset, values } = at.detail;
   const record = listed(values);
-  const now = `${who} appends ${record}`;
   if (!settings.isIdempotent && isDuplicate(log, offset)) {
-    const fault = `${who} appends record ${record} again.`;
+    const fault = `${at.who} appends record ${record} again.`;
     const { producer, sequence } = log.get(offset) ?? {};
     const where = ({ request }: { request: number }) => request === sequence;
-    const ack = { type: 'ProduceResponse', to: producer, until: at - 1, where };
+    const focus = { ...ARRIVAL, also: [{ type: 'ProduceResponse', to: producer, until: at.event.at - 1, where }] };
     const text = `The same request arrives once more, and ${fault} Without idempotence, it cannot tell a retry from a new record.`;
-    return {
-      text,
-      title: `${record} is doubled`,
-      weight: 'harm',
-      phrases: { fault },
-      focus: { ...ARRIVAL, also: [ack] },
-    };
+    return { text, title: `${record} is doubled`, weight: 'harm', phrases: { fault }, focus };
   }
+  const now = `${at.who} appends ${record}`;
   const waits = settings.options.acks === 'all' ? ' The ack must wait until every in-sync replica has it.' : '';
   return {
     text: `${now} to its log at offset ${offset}.${waits}`,
     title: `${record} is produced`,
-    weight: (isCalm ? offset === 0 || offset === 2 : offset === 1) ? 'turn' : 'detail',
+    weight: (isCalm(at) ? offset === 0 || offset === 2 : offset === 1) ? 'turn' : 'detail',
     phrases: { now },
-    focus: { chain: 1, effects: !isCalm },
+    focus: { chain: 1, effects: !isCalm(at) },
   };
 }
 
+function ofCopy(at: AtStep<Records>): Telling {
+  const { values, offset } = at.detail;
+  const now = `${at.who} copies ${listed(values)}.`;
+  const text = `${now} It fetches offset ${offset + values.length} next, which tells the leader how much it has.`;
+  const weight = (isCalm(at) && offset === 0) || values.length > 1 ? 'turn' : 'detail';
+  return { text, title: `Copy of ${valuesText(values)}`, weight, phrases: { now }, focus: { chain: 1 } };
+}
+
 /** An ack that follows neither the record's arrival nor a fetch of the next one. */
-function ofLateAck(
-  { id, process: who, detail }: Step<'acknowledge'>,
-  state: Replica,
-  past: Trace,
-): Telling | undefined {
+function ofLateAck({ who, event, detail, past }: AtStep<Answered>, state: Replica): Telling | undefined {
   const record = listed(detail.values);
-  const cause = past.cause(id);
+  const cause = past.cause(event.id);
   if (payloadAt('Produce', past, cause) !== undefined) {
     if (past.steps('append', cause).length > 0) return undefined;
     const text = `${who} already has ${record} and knows it by its sequence number. It only sends the ack.`;
     return { text, title: 'No second copy', focus: { chain: 1 } };
   }
-  if (payloadAt('Fetch', past, cause)?.fetchOffset === detail.offset + 1) return undefined;
   const { isr, leader } = state.partition;
-  if (isr.join() === who) return undefined;
+  if (payloadAt('Fetch', past, cause)?.fetchOffset === detail.offset + 1 || isr.join() === who) return undefined;
   const settled = `${who} commits ${record}`;
   const out = state.settings.brokers.filter((one) => !isr.includes(one));
   const set = leader === who && out.length > 0 && `The in-sync set no longer includes ${listOf(out)}.`;
-  const text = joined([set, `Every replica in sync has confirmed ${record}, so ${settled} and sends the ack.`]);
+  const sends = past.kind(cause) === 'receive' ? [past.cause(cause)] : [];
   return {
-    text,
+    text: joined([set, `Every replica in sync has confirmed ${record}, so ${settled} and sends the ack.`]),
     title: `${record} is committed`,
     weight: detail.offset === 1 ? 'key' : 'turn',
     phrases: { settled },
-    focus: {
-      chain: 0,
-      sends: past.kind(cause) === 'receive' ? [past.cause(cause)] : [],
-      settled: { type: 'ProduceResponse' },
-    },
+    rule: newWatermark,
+    focus: { chain: 0, sends, settled: { type: 'ProduceResponse' } },
   };
 }
 
-function ofAck(
-  { process: who, detail: { values, offset, client } }: Step<'acknowledge'>,
-  state: Replica,
-  isCalm: boolean,
-): Telling {
-  const { settings, partition } = state;
-  const record = listed(values);
+function ofAck(at: AtStep<Answered>, { settings, partition }: Replica): Telling {
+  const { who, detail } = at;
+  const { offset, client } = detail;
+  const record = listed(detail.values);
   const ack = { type: 'ProduceResponse', from: who, to: client };
   const request = { type: 'Produce', from: client, to: who };
   const focus = { chain: 0, effects: false, also: [request, ack] };
   const followers = partition.isr.filter((one) => one !== who);
-  if (settings.options.acks === '1' || followers.length === 0) {
+  const isAtOnce = settings.options.acks === '1';
+  if (isAtOnce || followers.length === 0) {
     const now = `${who} acknowledges ${record}`;
-    const reason =
-      followers.length > 0 || partition.leader !== who
-        ? 'at once: acks=1 waits for no follower'
-        : 'alone: it is the only replica in sync';
-    return {
-      text: `${now} ${reason}. The ack promises no second copy.`,
-      title: `${record} is acked`,
-      weight: offset === 1 ? 'key' : 'turn',
-      phrases: { now },
-      focus,
-    };
+    const reason = isAtOnce ? 'at once: acks=1 waits for no follower' : 'alone: it is the only replica in sync';
+    const text = `${now} ${reason}. The ack promises no second copy.`;
+    return { text, title: `${record} is acked`, weight: offset === 1 ? 'key' : 'turn', phrases: { now }, focus };
   }
-  const copies = {
-    type: 'FetchResponse',
-    from: who,
-    to: followers,
-    where: ({ fetchOffset, records }: Of<'FetchResponse'>['payload']) =>
-      fetchOffset <= offset && offset < fetchOffset + records.length,
-  };
+  const where = ({ fetchOffset, records }: Of<'FetchResponse'>['payload']) =>
+    fetchOffset <= offset && offset < fetchOffset + records.length;
+  const copies = { type: 'FetchResponse', from: who, to: followers, where };
   const fetches = { type: 'Fetch', from: followers, where: ({ fetchOffset }: Fetch) => fetchOffset > offset };
-  const now =
-    followers.length === 1
-      ? `${followers[0]} asks for the record after ${record}`
-      : `The followers ask for the record after ${record}`;
+  const now = `${followers.length === 1 ? `${followers[0]} asks` : 'The followers ask'} for the record after ${record}`;
   const settled = `The leader commits ${record}`;
-  const isKey = offset === (isCalm ? 2 : 1);
+  const isKey = offset === (isCalm(at) ? 2 : 1);
   return {
     text: `${now}, so every in-sync replica has ${record}. ${settled} and sends the ack.`,
     title: `${record} is committed`,
-    weight: isKey ? 'key' : offset === 0 || !isCalm ? 'turn' : 'detail',
+    weight: isKey ? 'key' : offset === 0 || !isCalm(at) ? 'turn' : 'detail',
     phrases: { now, settled },
+    rule: newWatermark,
     focus: { ...focus, also: [request, fetches, ack], counted: copies, settled: ack, key: 'Fetch' },
   };
 }
 
-function ofBroker(step: Step, { settings, highWatermark }: Replica, isCalm: boolean): Telling | undefined {
-  const who = step.process;
-  switch (step.name) {
-    case 'replicate': {
-      const { values, offset } = step.detail;
-      const now = `${who} copies ${listed(values)}.`;
-      const text = `${now} It fetches offset ${offset + values.length} next, which tells the leader how much it has.`;
-      const weight = (isCalm && offset === 0) || values.length > 1 ? 'turn' : 'detail';
-      return { text, title: `Copy of ${valuesText(values)}`, weight, phrases: { now }, focus: { chain: 1 } };
-    }
-    case 'serve': {
-      const { values, offset, client } = step.detail;
-      const now = `${who} sends ${listed(values)} to ${client}`;
-      const isEarly = offset + values.length > highWatermark;
-      const rest = isEarly
-        ? ', past the high watermark.'
-        : '. A read returns committed records, and does not remove them from the log.';
-      return {
-        text: now + rest,
-        title: `Read of ${valuesText(values)}`,
-        weight: isEarly ? 'key' : 'turn',
-        phrases: { now },
-        focus: { chain: 1, key: 'ConsumerFetchResponse' },
-      };
-    }
-    case 'refuse': {
-      const { value, min, isr } = step.detail;
-      const fault = `${who} refuses ${value}`;
-      const focus = { chain: 1, key: 'ErrorResponse', fault: { type: 'ErrorResponse' } };
-      return {
-        text: `${fault}: it needs ${min} replicas in sync, and has ${isr.length}. It takes no record that would have too few copies.`,
-        title: `${value} is refused`,
-        weight: 'key',
-        phrases: { fault },
-        focus,
-      };
-    }
-    case 'truncate': {
-      const { values, offset } = step.detail;
-      const fault = `${who} drops ${listed(values)}`;
-      const reason = settings.flaws.includes('cut-at-high-watermark')
-        ? 'it cuts its log at its own high watermark, without asking the leader'
-        : `its copy is from an earlier leader’s epoch. From offset ${offset} on, it must take the log of the new leader`;
-      return {
-        text: `${fault}: ${reason}.`,
-        title: `${who} drops ${valuesText(values)}`,
-        weight: 'key',
-        phrases: { fault },
-        focus: ARRIVAL,
-      };
-    }
-    default:
-      return undefined;
-  }
+function ofRead({ who, detail: { values, offset, client }, decided }: AtStep<Answered>): Telling {
+  const now = `${who} sends ${listed(values)} to ${client}`;
+  const isEarly = offset + values.length > (decided(readLimit)?.facts.watermark ?? Infinity);
+  return {
+    text: isEarly
+      ? `${now}, past the high watermark.`
+      : `${now}. A read returns committed records, and does not remove them from the log.`,
+    title: `Read of ${valuesText(values)}`,
+    weight: isEarly ? 'key' : 'turn',
+    phrases: { now },
+    rule: readLimit,
+    focus: { chain: 1, key: 'ConsumerFetchResponse' },
+  };
 }
 
-function ofProposal(step: Step<'propose'>, partition: Replica['partition'], { faults }: Scenario): Telling | undefined {
-  const who = step.process;
+function ofCut({ who, detail: { values, offset }, decided }: AtStep<Records>): Telling {
+  const fault = `${who} drops ${listed(values)}`;
+  const isBlind = decided(firstCut)?.departs;
+  const text = isBlind
+    ? `${fault}: it cuts its log at its own high watermark, without asking the leader.`
+    : `${fault}: its copy is from an earlier leader’s epoch. From offset ${offset} on, it must take the log of the new leader.`;
+  const rule = isBlind ? firstCut : cutOffset;
+  return { text, title: `${who} drops ${valuesText(values)}`, weight: 'key', phrases: { fault }, rule, focus: ARRIVAL };
+}
+
+function ofProposal({ who, event, detail: { isr } }: AtStep<Isr>, { partition }: Replica): Telling | undefined {
   // After a pause, it may learn in the same instant that it was replaced.
-  if (partition.leader !== who || partition.isr.join() === step.detail.isr.join()) return undefined;
-  const gone = partition.isr.filter((one) => !step.detail.isr.includes(one));
-  const added = listOf(step.detail.isr.filter((one) => !partition.isr.includes(one)));
-  if (gone.length === 0)
-    return {
-      text: `${added} has caught up. ${who} asks the controller to count it as in sync again.`,
-      title: `${added} is back`,
-      focus: { chain: 1 },
-    };
-  const isEarly = faults.some((one) => one.kind === 'trigger' && one.timer === 'lag' && one.at <= step.at);
-  const fault = `${isEarly ? 'stopped waiting' : 'waited too long'} for ${listOf(gone)}`;
+  if (partition.leader !== who || partition.isr.join() === isr.join()) return undefined;
+  const gone = partition.isr.filter((one) => !isr.includes(one));
+  if (gone.length === 0) {
+    const added = listOf(isr.filter((one) => !partition.isr.includes(one)));
+    const text = `${added} has caught up. ${who} asks the controller to count it as in sync again.`;
+    return { text, title: `${added} is back`, rule: mayRejoin, focus: { chain: 1 } };
+  }
+  const fault = `stops waiting for ${listOf(gone)}`;
   return {
-    text: `${who} has ${fault}. It asks the controller to shrink the in-sync set (ISR).`,
+    text: `${who} ${fault} to catch up. It asks the controller to shrink the in-sync set (ISR).`,
     title: 'The ISR shrinks',
     weight: 'key',
     phrases: { fault },
-    focus: { chain: 0, missing: { type: 'Fetch', from: gone, since: step.at, words: 'not caught up' } },
+    focus: { chain: 0, missing: { type: 'Fetch', from: gone, since: event.at, words: 'not caught up' } },
   };
 }

@@ -1,22 +1,16 @@
-/** What a record waits for, and why some faults do not stop it. */
+/** The work of a partition, and what a record waits for. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  inReach,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  tellObstacles,
-  type Wait,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { inReach, operationWork, stateIn, statesIn, tellObstacles } from '../../../core/sim/define.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
-import { isUp, type Outage } from '../../common/store-work.ts';
+import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller } from '../algorithm/controller.ts';
 import { isController } from '../algorithm/options.ts';
 import type { Replica } from '../algorithm/replica.ts';
+import { idOf, latestLeader, lostRecords, producedIn } from './records.ts';
 
 export const { tellClient, clientWait } = storeClients({
   name: ({ op, value }) => (op === 'read' ? 'its read' : `record ${value}`),
@@ -32,6 +26,25 @@ export const { tellClient, clientWait } = storeClients({
     return waitsForCommit || leadersIn(world).length === 0 ? outageOf(world)?.reason : undefined;
   },
 });
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), serviceWork(world, outageOf(world))];
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const leader = latestLeader(world, trace);
+  const partition = statesIn(controller, world)[0]?.partition;
+  if (leader === undefined || partition === undefined) return [];
+  const kept = new Set(leader.log.slice(0).map(idOf));
+  const absent = leader.settings.options.acks === '0' ? producedIn(trace).filter((one) => !kept.has(idOf(one))) : [];
+  const lost = new Set([...lostRecords(leader, world, trace), ...absent].map(({ value }) => value));
+  return [
+    damageCount('missing records', lost.size),
+    damageCount('duplicates in the log', leader.log.length - kept.size),
+    { name: 'The elected leader at the end', text: partition.leader ?? 'nobody' },
+    { name: 'The in-sync set at the end', text: listOf(partition.isr) || 'empty' },
+  ];
+}
 
 export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
   const state = stateIn(broker, world, process);
@@ -81,7 +94,7 @@ function canCommit({ settings: { id, minIsr }, partition, controller: control }:
   return length >= minIsr && (length === partition.isr.length || canShrink);
 }
 
-export function outageOf(world: World): Outage | undefined {
+function outageOf(world: World): Outage | undefined {
   const leaders = leadersIn(world);
   if (leaders.some((one) => canCommit(one, world))) return undefined;
   const [leader] = leaders;
