@@ -1,14 +1,17 @@
 /** ZooKeeper: sessions, ephemeral nodes and watches, and the lock that clients build from them. */
+
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
 import { client } from './algorithm/client.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, options, ownOperations, PAPER } from './algorithm/options.ts';
+import { options, ownOperations, PAPER } from './algorithm/options.ts';
+import { server } from './algorithm/server.ts';
 import { lockGranted, oneHolder, readsInOrder, twoBelievers } from './claims/claims.ts';
-import { server } from './claims/server.ts';
 import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { measures, outcome, waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const zookeeper = defineProtocol({
   id: 'zookeeper',
@@ -66,6 +69,7 @@ export const zookeeper = defineProtocol({
   always: [oneHolder, readsInOrder],
   atEnd: [lockGranted],
   sometimes: [twoBelievers],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -2,7 +2,7 @@
 import { present } from '../../../core/base/assert.ts';
 import { Queue } from '../../../core/base/queue.ts';
 import { andThen, chart, invoke, type OperationInput, respond } from '../../../core/sim/define.ts';
-import { acquire, createNode, learnNode, listNodes, placeIn, release, watchNode } from './lock.ts';
+import { acquire, createNode, isLowest, learnNode, listNodes, looksAgain, release, watchNode } from './lock.ts';
 import { type Of, step } from './messages.ts';
 import type { Input } from './options.ts';
 import {
@@ -27,10 +27,10 @@ type ClientEvent =
   | { readonly type: 'ping' }
   | { readonly type: 'silence' };
 
-function create({ id, options, flaws, processes: servers }: Input): Client {
+function create({ id, options, rules, processes: servers }: Input): Client {
   const server = present(servers[Math.min(options.server, servers.length) - 1], 'server');
   const unconnected = { connection: null, session: null, zxid: 0, xid: 0, pending: null };
-  return { id, options, flaws, servers, server, ...unconnected, backlog: Queue.empty(), operation: null, ...NO_LOCK };
+  return { id, options, rules, servers, server, ...unconnected, backlog: Queue.empty(), operation: null, ...NO_LOCK };
 }
 
 function begin(state: Client): Next {
@@ -89,11 +89,11 @@ export const client = chart<Client, ClientEvent>(create)({
     hasNode: (state) => state.node !== null,
     wasReleasing: (state) => state.pending?.type === 'delete',
     wantsLock: (state) => isLock(state.operation ?? state.backlog.first ?? null),
-    isLowest: (state, reply: Of<'Reply'>) => isAnswer(state, reply) && placeIn(state, reply) === 0,
-    isQueued: (state, reply: Of<'Reply'>) => isAnswer(state, reply) && placeIn(state, reply) > 0,
+    isLowest: (state, reply: Of<'Reply'>) => isAnswer(state, reply) && isLowest(state, reply) === true,
+    isQueued: (state, reply: Of<'Reply'>) => isAnswer(state, reply) && isLowest(state, reply) === false,
     createFailed: (state, reply: Of<'Reply'>) => isAnswer(state, reply) && state.node === null,
     isGone: (state, reply: Of<'Reply'>) => isAnswer(state, reply) && reply.payload.answer.type === 'missing',
-    skipsCheck: (state, event: Of<'Notify'>) => isWatched(state, event) && state.flaws.includes('no-second-look'),
+    skipsCheck: (state, event: Of<'Notify'>) => isWatched(state, event) && !looksAgain(state),
     hasExpired: (state, event: Of<'Close'>) => isCurrent(state, event) && event.payload.reason === 'session expired',
   },
   actions: {
@@ -170,7 +170,6 @@ export const client = chart<Client, ClientEvent>(create)({
         ],
         Notify: [
           { guard: 'skipsCheck', target: 'holding', actions: ['hear', 'wake'] },
-          // Line 6 of the recipe: the deleted node may have been a waiter's.
           { guard: 'isWatched', target: 'listing', actions: ['hear', 'wake'] },
         ],
       },

@@ -2,12 +2,19 @@
 import { assert, present } from '../../../core/base/assert.ts';
 import { andThen, respond } from '../../../core/sim/define.ts';
 import { type Of, step } from './messages.ts';
-import { type Client, isLock, type Next, request } from './session.ts';
+import { PAPER } from './options.ts';
+import { type Client, isLock, type Next, request, rule } from './session.ts';
 import type { LockNode } from './tree.ts';
+
+export const seeksGuid = rule('seeks-guid', {
+  says: 'If its create got no reply, it first looks for a node with its unique id (GUID).',
+  source: 'ZooKeeper Recipes and Solutions, Locks',
+  is: 'true',
+});
 
 /** Line 1. If an earlier create got no reply, a sync makes sure that the next list shows what became of it. */
 export function createNode(state: Client): Next {
-  if (state.guid !== null && !state.flaws.includes('no-guid')) return request(state, { type: 'sync' });
+  if (state.guid !== null && seeksGuid(state)) return request(state, { type: 'sync' });
   const guid = state.xid + 1;
   return request({ ...state, guid }, { type: 'create', guid });
 }
@@ -26,8 +33,27 @@ export function listNodes(state: Client): Next {
   return request(state, { type: 'getChildren' });
 }
 
-/** Line 3: the client in place 0 has the lock. -1 if its node is not listed. */
-export function placeIn({ session, guid }: Client, reply: Of<'Reply'>): number {
+export const hasLock = rule('has-lock', {
+  says: 'It has the lock if its node is the lowest.',
+  source: `${PAPER}, §2.4`,
+  facts: ['mine', 'lowest'],
+  is: 'mine = lowest',
+});
+
+export const looksAgain = rule('looks-again', {
+  says: 'The client lists the nodes again, because the deleted node may have been a waiter’s.',
+  source: `${PAPER}, §2.4`,
+  is: 'true',
+});
+
+/** Line 3. Undefined if its node is not listed. */
+export function isLowest(state: Client, reply: Of<'Reply'>): boolean | undefined {
+  const nodes = nodesIn(reply);
+  const own = nodes[placeIn(state, reply)];
+  return own && hasLock(state, { mine: own.name, lowest: nodes[0]?.name ?? null });
+}
+
+function placeIn({ session, guid }: Client, reply: Of<'Reply'>): number {
   return nodesIn(reply).findIndex((node) => node.session === session && node.guid === guid);
 }
 

@@ -8,7 +8,7 @@ import type { Data, LockNode, Transaction, Update } from './tree.ts';
 type OnConnection = { readonly connection: number };
 /** A server sends its latest zxid with every answer (§4.4). */
 export type Stamp = OnConnection & { readonly zxid: number };
-type Node = { readonly node: string };
+export type Node = { readonly node: string };
 type Entry = Data & { readonly key: string };
 export type SessionRef = { readonly client: ProcessId; readonly session: number };
 
@@ -66,12 +66,14 @@ export const messages = {
   ...ensembleMessages,
 };
 
-type Committed = SessionRef & { readonly zxid: number };
+export type Committed = SessionRef & { readonly zxid: number };
 export type Expiry = Committed & { readonly nodes: readonly string[] };
 export type Grant = Node & { readonly session: number | null; readonly isAgain: boolean };
 /** `orphan`: an earlier node of the same session, which the client does not know to be its own. */
 export type Watch = Node & { readonly own: string | null; readonly owner: ProcessId; readonly orphan: string | null };
 export type Access = Entry & { readonly session: number | null; readonly server: ProcessId };
+/** `lag`: how many updates the client has seen that the server lacks. */
+export type Reconnection = { readonly server: ProcessId; readonly lag: number };
 export type Disconnection = {
   readonly server: ProcessId;
   readonly reason: CloseReason | 'silence' | 'no answer';
@@ -84,7 +86,7 @@ export const steps = {
   delete: (who: ProcessId, { node }: Committed & Node) => `${who} deletes ${node}`,
   'time-out': (who: ProcessId, { client }: SessionRef) => `${who} proposes to end the session of ${client}`,
   expire: (who: ProcessId, { client }: Expiry) => `${who} ends the session of ${client}`,
-  reconnect: (who: ProcessId, { server, lag }: { readonly server: ProcessId; readonly lag: number }) =>
+  reconnect: (who: ProcessId, { server, lag }: Reconnection) =>
     `${who} continues its session at ${server}${lag > 0 ? ', which is behind' : ''}`,
   disconnect: (who: ProcessId, { server, reason }: Disconnection) => `${who} leaves ${server}: ${reason}`,
   recover: (who: ProcessId, { node }: Node) => `${who} recognizes ${node} by its GUID`,
@@ -100,4 +102,4 @@ export const steps = {
 
 export type Message = EventsOf<typeof messages>;
 export type Of<Type extends Message['type']> = Extract<Message, { type: Type }> & WithReading;
-export const { send, step, stepOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepAt, stepsIn, lastStep, payloadAt } = vocabularyOf(messages, steps);

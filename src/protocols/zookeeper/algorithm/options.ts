@@ -1,5 +1,5 @@
-/** What a scenario can choose: options, operations, and rules to leave out. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+/** What a scenario can choose: options and operations. */
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 
 export const PAPER = 'Hunt, Konar, Junqueira, Reed 2010';
@@ -53,30 +53,6 @@ export const ownOperations: readonly OwnOperation[] = [
   { op: 'sync', takes: {}, example: 'sync', hint: 'Waits until the client’s server has caught up with the leader.' },
 ];
 
-export const flaws = defineFlaws([
-  {
-    id: 'no-second-look',
-    title: 'No check after waking',
-    rule: 'After a notification, a client lists the nodes again to see whether its own is the lowest.',
-    source: `${PAPER}, §2.4`,
-    breaks: ['one-holder'],
-  },
-  {
-    id: 'no-guid',
-    title: 'Repeat a create blindly',
-    rule: 'If a create gets no reply, the client looks for a node with its unique id (GUID) before it creates another.',
-    source: 'ZooKeeper Recipes and Solutions, Locks',
-    breaks: ['lock-granted'],
-  },
-  {
-    id: 'no-zxid-check',
-    title: 'No zxid check',
-    rule: 'A server refuses a client that has seen more updates (a higher zxid) than the server has.',
-    source: `${PAPER}, §4.4`,
-    breaks: ['reads-in-order'],
-  },
-]);
-
 export type Input<Stable = unknown> = ProcessInput<OptionsOf<typeof options>, Stable>;
 /** What each process keeps of its input. */
-export type Settings = Pick<Input, 'id' | 'options' | 'flaws'>;
+export type Settings = Pick<Input, 'id' | 'options' | 'rules'>;

@@ -4,14 +4,16 @@ import {
   cancelTimer,
   type Effect,
   type Micros,
+  MS,
   nextServer,
   type OperationInput,
   type ProcessId,
   type Reaction,
+  rulesOver,
   startTimer,
 } from '../../../core/sim/define.ts';
 import { type Call, type Disconnection, type Of, type Stamp, send, step } from './messages.ts';
-import type { Settings } from './options.ts';
+import { PAPER, type Settings } from './options.ts';
 
 export interface Client extends Settings {
   readonly servers: readonly ProcessId[];
@@ -38,6 +40,23 @@ export type Next = Reaction<Client>;
 export type Stamped = { readonly payload: Stamp };
 
 export const NO_LOCK = { guid: null, node: null, watched: null, owed: null } as const;
+
+/** Keeps a changed rule from flooding the network. */
+const MIN_PING_INTERVAL = 10 * MS;
+
+export const rule = rulesOver(({ rules }: Client) => rules, {
+  timeout: ['time', 'the session timeout', ({ options }) => options.sessionTimeout],
+  mine: ['text', 'the client’s own node'],
+  lowest: ['text', 'the node with the lowest number'],
+});
+
+export const pingInterval = rule('ping-interval', {
+  says: 'A client that has sent nothing for this long sends a heartbeat.',
+  source: `${PAPER}, §4.4`,
+  facts: ['timeout'],
+  gives: 'time',
+  is: 'timeout / 3',
+});
 
 export function thirdOfTimeout({ options }: Client): Micros {
   return Math.floor(options.sessionTimeout / 3);
@@ -80,7 +99,7 @@ export function transmit(state: Client): Next {
 }
 
 function pingLater(state: Client): Effect {
-  return startTimer('ping', thirdOfTimeout(state));
+  return startTimer('ping', Math.max(MIN_PING_INTERVAL, pingInterval(state)));
 }
 
 /** A client learns only from a server that its session has expired. */

@@ -21,8 +21,8 @@ import { client } from '../algorithm/client.ts';
 import { HEARTBEAT } from '../algorithm/ensemble.ts';
 import { type Access, entryText, steps } from '../algorithm/messages.ts';
 import { PAPER } from '../algorithm/options.ts';
+import { server } from '../algorithm/server.ts';
 import { isLock } from '../algorithm/session.ts';
-import { server } from './server.ts';
 
 interface Holders {
   readonly holder: { readonly process: ProcessId; readonly session: number | null; readonly id: EventId } | null;
@@ -42,13 +42,8 @@ export const oneHolder: Claim<Holders, Step<typeof steps, 'acquire' | 'release' 
     if (expired.get(String(session))) return [{ holder, expired }, undefined];
     const next = { holder: { process, session, id }, expired };
     if (holder === null || holder.process === process || expired.get(String(holder.session))) return [next, undefined];
-    return [
-      next,
-      broken(
-        [holder.id, id],
-        `${process} takes the lock although ${holder.process} has neither released it nor lost the session.`,
-      ),
-    ];
+    const message = `${process} takes the lock although ${holder.process} has neither released it nor lost the session.`;
+    return [next, broken([holder.id, id], message)];
   },
 };
 
@@ -67,13 +62,8 @@ export const readsInOrder: Claim<
     const before = seen.get(key);
     if (name === 'written' || before === undefined || before.version <= detail.version)
       return [seen.set(key, { ...detail, id }), undefined];
-    return [
-      seen,
-      broken(
-        [before.id, id],
-        `${process} has seen ${entryText(before)}, and then reads the older ${entryText(detail)}.`,
-      ),
-    ];
+    const message = `${process} has seen ${entryText(before)}, and then reads the older ${entryText(detail)}.`;
+    return [seen, broken([before.id, id], message)];
   },
 };
 

@@ -13,12 +13,12 @@ import {
   type Scene,
 } from '../../../draw/scene/parts.ts';
 import { isLeader } from '../../raft/algorithm/embedded.ts';
+import type { Server } from '../algorithm/connections.ts';
 import { isServing } from '../algorithm/ensemble.ts';
 import { stepsIn } from '../algorithm/messages.ts';
+import { server } from '../algorithm/server.ts';
 import { isLock } from '../algorithm/session.ts';
 import { dataOf, hasExpired, hasNode, type Tree } from '../algorithm/tree.ts';
-import type { Server } from '../claims/connections.ts';
-import { server } from '../claims/server.ts';
 import { believesItHolds, clientsIn, isOrphan, newestTree, type SeenClient } from '../story/overview.ts';
 
 interface View extends RunSoFar {
@@ -113,10 +113,8 @@ function clientCard(client: SeenClient, view: View): Card {
 }
 
 function lockRows(client: SeenClient, view: View): readonly Row[] {
-  const {
-    tree,
-    scenario: { faults, clients },
-  } = view;
+  const { tree } = view;
+  const { faults, clients } = view.scenario;
   const node = client.node ?? lastReleased(client, view);
   const owned = tree.queue.filter((one) => one.client === client.id).map(({ name }) => name);
   const cells = (owned.length > 0 || node === undefined ? owned : [node]).map((name) => nodeCell(name, tree, view));

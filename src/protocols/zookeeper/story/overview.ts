@@ -1,9 +1,9 @@
 /** The whole system as an observer sees it, for the picture and the sentences. */
 import { type ProcessId, type ProcessState, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { client } from '../algorithm/client.ts';
+import { server } from '../algorithm/server.ts';
 import type { Client } from '../algorithm/session.ts';
 import { EMPTY_TREE, type LockNode, type Tree } from '../algorithm/tree.ts';
-import { server } from '../claims/server.ts';
 
 export interface SeenClient extends Client, Pick<ProcessState, 'status'> {
   /** The state of its chart. */

@@ -9,25 +9,13 @@ import {
   cancelTimer,
   type Effect,
   type Reaction,
+  rulesOver,
   startTimer,
   type WithReading,
 } from '../../../core/sim/define.ts';
 import type { Reducer } from '../../../core/sim/statechart/machine.ts';
 import { isInCharge, isLeader, type Member, type MemberStorage, raftOf } from '../../raft/algorithm/embedded.ts';
 import { appendRecord, committedBetween, replicate } from '../../raft/algorithm/record-log.ts';
-import { type EnsembleEvent, isServing, joinEnsemble, onEnsembleEvents } from '../algorithm/ensemble.ts';
-import { type Of, type SessionRef, send, step } from '../algorithm/messages.ts';
-import type { Input } from '../algorithm/options.ts';
-import {
-  apply,
-  EMPTY_TREE,
-  hasExpired,
-  hasNode,
-  nodeName,
-  sessionOf,
-  type Transaction,
-  type Tree,
-} from '../algorithm/tree.ts';
 import {
   accept,
   answerQuery,
@@ -40,6 +28,10 @@ import {
   stamp,
   withConnection,
 } from './connections.ts';
+import { type EnsembleEvent, isServing, joinEnsemble, onEnsembleEvents } from './ensemble.ts';
+import { type Of, type SessionRef, send, step } from './messages.ts';
+import { type Input, PAPER } from './options.ts';
+import { apply, EMPTY_TREE, hasExpired, hasNode, nodeName, sessionOf, type Transaction, type Tree } from './tree.ts';
 
 type Next = Reaction<Server>;
 type Timeout = { readonly type: 'sessionTimeout' } & SessionRef & WithReading;
@@ -48,9 +40,9 @@ type ServerEvent = Of<'Connect' | 'Request' | 'Ping' | 'Forward' | 'Touch'> | Ti
 export const server: Reducer<Server, ServerEvent> = {
   id: 'server',
   start(input: Input<MemberStorage>) {
-    const { id, options, flaws } = input;
+    const { id, options, rules } = input;
     const [member, effects] = joinEnsemble(input);
-    return [{ id, options, flaws, member, tree: EMPTY_TREE, connections: [] }, effects];
+    return [{ id, options, rules, member, tree: EMPTY_TREE, connections: [] }, effects];
   },
   on: {
     Connect: connect,
@@ -63,6 +55,19 @@ export const server: Reducer<Server, ServerEvent> = {
   },
 };
 
+const rule = rulesOver(({ rules }: Server) => rules, {
+  zxid: ['number', 'the server’s latest update (zxid)', ({ tree }) => tree.zxid],
+  seen: ['number', 'the latest zxid that the client saw'],
+  session: ['number', 'the zxid that opened the session'],
+});
+
+export const isUpToDate = rule('up-to-date', {
+  says: 'The new server accepts the client only if it has every update that the client has seen.',
+  source: `${PAPER}, §4.4`,
+  facts: ['zxid', 'seen', 'session'],
+  is: 'zxid >= seen',
+});
+
 function connect(state: Server, event: Of<'Connect'>): Next {
   const { from: client, payload } = event;
   const { connection: id, session, zxid } = payload;
@@ -71,9 +76,7 @@ function connect(state: Server, event: Of<'Connect'>): Next {
   if (!isServing(state.member)) return close(state, connection, 'no leader');
   if (session === null)
     return submit(withConnection(state, connection), { type: 'createSession', client, xid: id }, event);
-  // The client must not go back in time (§4.4). With the flaw, it is enough that the server knows the session.
-  const needed = state.flaws.includes('no-zxid-check') ? session : zxid;
-  if (state.tree.zxid < needed) return close(state, connection, 'server is behind');
+  if (!isUpToDate(state, { seen: zxid, session })) return close(state, connection, 'server is behind');
   if (hasExpired(state.tree, client, session)) return close(state, connection, 'session expired');
   return andThen([state, touch(state, { client, session })], (next) => accept(next, connection, session));
 }
@@ -139,14 +142,11 @@ function propose(state: Server, txn: Transaction, now: WithReading): Next {
 
 function afterRaft(before: Server, [member, effects]: Reaction<Member>): Next {
   const committed = committedBetween<Transaction>(before.member, member);
+  const commits = committed.map((entry) => (state: Server) => commit(state, entry.record));
   return andThen<Server>(
     [{ ...before, member }, effects],
     [
-      ...committed.map(
-        ({ record }) =>
-          (state: Server) =>
-            commit(state, record),
-      ),
+      ...commits,
       (state) => [state, isInCharge(member) === isInCharge(before.member) ? [] : resetTimers(state)],
       (state) => (isServing(member) ? [state, []] : closeAll(state)),
     ],

@@ -1,9 +1,9 @@
 /** A server's side of its connections: replies, watches and notifications. None of this is replicated (§4.4). */
 import { andThen, type Effect, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
 import type { Member } from '../../raft/algorithm/embedded.ts';
-import { type Answer, type CloseReason, type Query, type Reply, type Stamp, send } from '../algorithm/messages.ts';
-import type { Settings } from '../algorithm/options.ts';
-import { dataOf, hasExpired, hasNode, nodeName, type Transaction, type Tree, type Update } from '../algorithm/tree.ts';
+import { type Answer, type CloseReason, type Query, type Reply, type Stamp, send } from './messages.ts';
+import type { Settings } from './options.ts';
+import { dataOf, hasExpired, hasNode, nodeName, type Transaction, type Tree, type Update } from './tree.ts';
 
 export interface Server extends Settings {
   readonly member: Member;
