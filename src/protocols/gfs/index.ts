@@ -1,15 +1,18 @@
 /** Record append on one chunk of the Google File System. */
+
 import { defineProtocol, kind, operationText, readRuns } from '../../core/sim/define.ts';
 import { NO_REPLICA } from './algorithm/chunk.ts';
 import { chunkserver } from './algorithm/chunkserver.ts';
 import { client } from './algorithm/client.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { available, master } from './algorithm/master.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, isMaster, options, ownOperations, PAPER } from './algorithm/options.ts';
+import { isMaster, options, ownOperations, PAPER } from './algorithm/options.ts';
 import { acknowledgedEverywhere, noStaleLocation, onePrimary, situations } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { measures, outcome, waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const gfs = defineProtocol({
   id: 'gfs',
@@ -93,6 +96,7 @@ export const gfs = defineProtocol({
   },
   always: [acknowledgedEverywhere, onePrimary, noStaleLocation],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

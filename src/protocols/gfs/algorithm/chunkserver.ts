@@ -6,12 +6,13 @@ import {
   chart,
   type ProcessId,
   type Reaction,
+  rulesOver,
   startTimer,
   type WithReading,
 } from '../../../core/sim/define.ts';
 import { type Chunk, type FileRecord, isSame, NO_REPLICA, slotsOf } from './chunk.ts';
 import { type GfsEvent, type Lease, type Mutation, type Of, type Refusal, send, step } from './messages.ts';
-import { type GfsInput, masterOf, type Settings } from './options.ts';
+import { type GfsInput, masterOf, PAPER, type Settings } from './options.ts';
 
 /** An append that the secondaries in `missing` have not confirmed yet. */
 interface Pending {
@@ -37,11 +38,11 @@ type Next = Reaction<Chunkserver>;
 type WriteTimeout = { readonly type: 'writeTimeout'; readonly offset: number };
 type Timer = (WriteTimeout | { readonly type: 'heartbeat' }) & WithReading;
 
-function create({ id, processes, options, flaws, incarnation }: GfsInput): Chunkserver {
+function create({ id, processes, options, rules, incarnation }: GfsInput): Chunkserver {
   return {
     id,
     options,
-    flaws,
+    rules,
     master: masterOf(processes),
     chunk: PersistentVector.empty(),
     // After a restart the stored version replaces this, unless the disk is lost.
@@ -52,6 +53,13 @@ function create({ id, processes, options, flaws, incarnation }: GfsInput): Chunk
     pending: [],
   };
 }
+
+const rule = rulesOver(({ rules }: Chunkserver) => rules, {
+  confirmed: ['number', 'the secondaries that have written it'],
+  secondaries: ['number', 'the number of secondaries'],
+  version: ['number', 'the replica’s version of the chunk', ({ version }) => version],
+  cached: ['number', 'the version that the client knows'],
+});
 
 /** While the chunk is being changed, the primary asks for an extension with its heartbeat (§3.1). */
 function report(state: Chunkserver, { reading }: WithReading): Next {
@@ -130,8 +138,9 @@ function append(state: Chunkserver, event: Of<'Append'>): Next {
     ...secondaries.map((to) => send(to, 'Write', mutation)),
     startTimer('writeTimeout', state.options.writeTimeout, { offset }, String(offset)),
   ];
-  const missing = state.flaws.includes('reply-before-secondaries') ? [] : secondaries;
-  return andThen([next, effects], (one) => awaitSecondaries(one, { mutation, attempt, replicas, missing }));
+  return andThen([next, effects], (one) =>
+    awaitSecondaries(one, { mutation, attempt, replicas, missing: secondaries }),
+  );
 }
 
 /** Step 6. */
@@ -149,11 +158,20 @@ function countWritten(state: Chunkserver, { from, payload: { offset, version, ok
     : fail(state, { ...open, missing: [from] }, true);
 }
 
-/** Step 7: success needs every replica. */
+export const allWritten = rule('all-written', {
+  says: 'It reports success once every secondary has written the record.',
+  source: `${PAPER}, §3.1, §3.3`,
+  facts: ['confirmed', 'secondaries'],
+  is: 'confirmed = secondaries',
+});
+
+/** Step 7. */
 function awaitSecondaries(state: Chunkserver, open: Pending): Next {
   const { record, offset } = open.mutation;
   const others = state.pending.filter(({ mutation }) => mutation.offset !== offset);
-  if (open.missing.length > 0) return [{ ...state, pending: [...others, open] }, []];
+  const secondaries = open.replicas.length - 1;
+  const confirmed = secondaries - open.missing.length;
+  if (!allWritten(state, { confirmed, secondaries })) return [{ ...state, pending: [...others, open] }, []];
   return [
     { ...state, pending: others },
     [
@@ -182,9 +200,15 @@ function timeOut(state: Chunkserver, { offset }: WriteTimeout): Next {
   return open === undefined ? [state, []] : fail(state, open, false);
 }
 
-/** Any replica answers a read, unless the client knows of a newer version (§4.5). */
+export const mayRead = rule('may-read', {
+  says: 'It answers, unless the client knows of a newer version.',
+  source: `${PAPER}, §4.5`,
+  facts: ['version', 'cached'],
+  is: 'version >= cached',
+});
+
 function read(state: Chunkserver, { from, payload: { request, attempt, version } }: Of<'Read'>): Next {
-  if (state.version < version) return refuse(state, from, { request, attempt, reason: 'wrong version' });
+  if (!mayRead(state, { cached: version })) return refuse(state, from, { request, attempt, reason: 'wrong version' });
   const slots = slotsOf(state.chunk);
   return [state, [send(from, 'Records', { request, first: state.chunk.length - slots.length, slots })]];
 }

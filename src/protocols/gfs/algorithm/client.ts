@@ -36,11 +36,11 @@ export interface Client extends Settings {
 type Next = Reaction<Client>;
 type Ask = { readonly type: 'ask'; readonly operation: OperationInput };
 
-function create({ id, processes, options, flaws }: GfsInput): Client {
+function create({ id, processes, options, rules }: GfsInput): Client {
   return {
     id,
     options,
-    flaws,
+    rules,
     master: masterOf(processes),
     queue: Queue.empty(),
     current: null,

@@ -5,11 +5,12 @@ import {
   type Micros,
   type ProcessId,
   type Reaction,
+  rulesOver,
   startTimer,
   type WithReading,
 } from '../../../core/sim/define.ts';
 import { type GfsEvent, type Lease, type Locations, type Of, type Report, send, step } from './messages.ts';
-import { type GfsInput, type Settings, serversOf } from './options.ts';
+import { type GfsInput, PAPER, type Settings, serversOf } from './options.ts';
 
 /** The heartbeat intervals for which the master waits for a silent chunkserver. */
 const PATIENCE = 3;
@@ -31,13 +32,13 @@ export interface Master extends Settings {
   readonly waiting: Readonly<Record<ProcessId, number>>;
 }
 
-function create({ id, processes, options, flaws, incarnation, reading }: GfsInput): Master {
+function create({ id, processes, options, rules, incarnation, reading }: GfsInput): Master {
   const servers = serversOf(processes);
   const known = incarnation === 0 ? servers : [];
   return {
     id,
     options,
-    flaws,
+    rules,
     servers,
     version: 0,
     proposed: 0,
@@ -50,11 +51,24 @@ function create({ id, processes, options, flaws, incarnation, reading }: GfsInpu
   };
 }
 
+const rule = rulesOver(({ rules }: Master) => rules, {
+  version: ['number', 'the replica’s version of the chunk'],
+  current: ['number', 'the master’s version of the chunk', ({ version }) => version],
+  highest: ['number', 'the highest version that the master has sent out', ({ proposed }) => proposed],
+});
+
+export const isCurrent = rule('is-current', {
+  says: 'The master lists the replica to clients only if it has the current version.',
+  source: `${PAPER}, §4.5`,
+  facts: ['version', 'current'],
+  is: 'version >= current',
+});
+
 /** The replicas that are neither silent nor stale. Clients hear of no others (§4.5). */
-export function available({ servers, reports, version }: Master): readonly ProcessId[] {
-  return servers.filter((id) => {
-    const report = reports[id];
-    return report !== undefined && report.missed <= PATIENCE && report.version >= version;
+export function available(state: Master): readonly ProcessId[] {
+  return state.servers.filter((id) => {
+    const report = state.reports[id];
+    return report !== undefined && report.missed <= PATIENCE && isCurrent(state, report);
   });
 }
 
@@ -79,7 +93,7 @@ function noteReport(
   if (version > state.proposed) return [{ ...next, version, proposed: version }, []];
   if (version > state.version && state.invited.length === 0) return adopt(next, from, version);
   const wasSilent = before !== undefined && before.missed > PATIENCE;
-  if (version >= state.version) return [next, wasSilent ? [step('relist', { server: from })] : []];
+  if (isCurrent(state, { version })) return [next, wasSilent ? [step('relist', { server: from })] : []];
   const isNews = wasSilent || before?.version !== version;
   return [next, isNews ? [step('stale', { server: from, version, current: state.version })] : []];
 }
@@ -127,14 +141,28 @@ function needsLease(state: Master): boolean {
   return Object.keys(state.waiting).length > 0 && available(state).length > 0;
 }
 
+export const waitsForExpiry = rule('waits-for-expiry', {
+  says: 'The master replaces a silent primary only after its lease has expired.',
+  source: `${PAPER}, §3.1`,
+  is: 'true',
+});
+
 function ignoresLease(state: Master): boolean {
-  return state.flaws.includes('grant-before-expiry') && absent(state).some((id) => id === state.lease?.primary);
+  return absent(state).some((id) => id === state.lease?.primary) && !waitsForExpiry(state);
 }
 
-/** §4.5. No number is used twice: a replica that is left out may have stored the last one without the master's knowledge. */
+export const nextVersion = rule('next-version', {
+  says: 'Before each new lease, the current replicas store this version.',
+  source: `${PAPER}, §4.5`,
+  facts: ['highest'],
+  gives: 'number',
+  is: 'highest + 1',
+});
+
+/** No number is used twice: a replica that is left out may have stored the last one without the master's knowledge. */
 function raiseVersion(state: Master, invited: readonly ProcessId[]): Reaction<Master> {
-  if (state.flaws.includes('no-version')) return [{ ...state, invited }, []];
-  return announce({ ...state, invited, proposed: state.proposed + 1 });
+  const proposed = nextVersion(state);
+  return proposed > state.proposed ? announce({ ...state, invited, proposed }) : [{ ...state, invited }, []];
 }
 
 /** A replica that returns before the grant has missed no append. */
@@ -184,7 +212,7 @@ export const master = chart<Master, GfsEvent | ({ readonly type: 'check' } & Wit
   },
   guards: {
     needsLease,
-    skipsExpiry: (state) => ignoresLease(state) && needsLease(state),
+    skipsExpiry: (state) => needsLease(state) && ignoresLease(state),
     canExtend,
     hasRestarted: (state) => state.leasedUntil !== null,
     hasExpired: (state, { reading }: WithReading) => reading.monotonic >= (state.leasedUntil ?? 0),

@@ -1,6 +1,7 @@
 /** The messages and steps of GFS. "Step 1" to "step 7" are those of the paper's figure 2 (§3.1). */
 import { abridged, count, listOf, roundedLength } from '../../../core/base/words.ts';
 import {
+  type AtStep,
   type EventsOf,
   type Micros,
   message,
@@ -133,4 +134,5 @@ export const steps = {
 export type GfsEvent = EventsOf<typeof messages> & WithReading;
 export type Of<Type extends GfsEvent['type']> = Extract<GfsEvent, { type: Type }>;
 export type StepNamed<Name extends keyof typeof steps> = Omit<Extract<StepsOf<typeof steps>, { name: Name }>, 'name'>;
-export const { send, step, stepAt, stepOf, stepsIn, messageAt, payloadAt } = vocabularyOf(messages, steps);
+export type At<Name extends keyof typeof steps> = AtStep<Parameters<(typeof steps)[Name]>[1]>;
+export const { send, step, stepAt, stepOf, stepsIn, lastStep } = vocabularyOf(messages, steps);

@@ -1,6 +1,6 @@
-/** What a scenario can choose: options, operations, and rules to leave out. */
+/** What a scenario can choose: options and operations. */
 import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 
 export const PAPER = 'Ghemawat, Gobioff, Leung 2003';
@@ -58,32 +58,8 @@ function checkRecord(record: string): string | undefined {
     : undefined;
 }
 
-export const flaws = defineFlaws([
-  {
-    id: 'reply-before-secondaries',
-    title: 'Reply before the secondaries',
-    rule: 'The primary reports success only after every secondary has written the record.',
-    source: `${PAPER}, §3.1, §3.3`,
-    breaks: ['acknowledged-everywhere', 'no-stale-location'],
-  },
-  {
-    id: 'grant-before-expiry',
-    title: 'New lease before the old one ends',
-    rule: 'The master replaces a silent primary only after its lease has expired.',
-    source: `${PAPER}, §3.1`,
-    breaks: ['one-primary'],
-  },
-  {
-    id: 'no-version',
-    title: 'No version numbers',
-    rule: 'Each new lease raises the chunk’s version number, so the master can recognize a stale replica.',
-    source: `${PAPER}, §4.5`,
-    breaks: ['no-stale-location', 'acknowledged-everywhere'],
-  },
-]);
-
 export type GfsInput = ProcessInput<OptionsOf<typeof options>>;
-export type Settings = Pick<GfsInput, 'id' | 'options' | 'flaws'>;
+export type Settings = Pick<GfsInput, 'id' | 'options' | 'rules'>;
 
 export function isMaster(process: ProcessId): boolean {
   return process.startsWith('M');

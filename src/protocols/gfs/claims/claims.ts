@@ -58,26 +58,16 @@ export const acknowledgedEverywhere = whileMasterKeepsLog<Acknowledged>({
       const { record, offset, replicas } = step.detail;
       const without = replicas.filter((id) => lacks(world, id, step.detail));
       if (without.length === 0) return [acknowledged.set(String(offset), step), undefined];
-      return [
-        acknowledged,
-        broken(
-          [step.id],
-          `${step.process} reports success, but ${quoted(record)} is not at offset ${offset} on ${listOf(without)}.`,
-        ),
-      ];
+      const message = `${step.process} reports success, but ${quoted(record)} is not at offset ${offset} on ${listOf(without)}.`;
+      return [acknowledged, broken([step.id], message)];
     }
     if (step?.name !== 'write') return [acknowledged, undefined];
     const { offset, replaced, version } = step.detail;
     const earlier = acknowledged.get(String(offset));
     if (!earlier || version < earlier.detail.version || !isSame(replaced, earlier.detail.record))
       return [acknowledged, undefined];
-    return [
-      acknowledged,
-      broken(
-        [earlier.id, step.id],
-        `${step.process} overwrites ${quoted(earlier.detail.record)}, whose append had succeeded.`,
-      ),
-    ];
+    const message = `${step.process} overwrites ${quoted(earlier.detail.record)}, whose append had succeeded.`;
+    return [acknowledged, broken([earlier.id, step.id], message)];
   },
 });
 
@@ -100,10 +90,8 @@ export const noStaleLocation = whileMasterKeepsLog<Acknowledged>({
     const listed = step?.name === 'locate' && stale.find(([id]) => step.detail.replicas.includes(id));
     if (!listed) return [missed, undefined];
     const [server, { id, detail }] = listed;
-    return [
-      missed,
-      broken([id, event.id], `${event.process} lists ${server}, which has missed ${quoted(detail.record)}.`),
-    ];
+    const message = `${event.process} lists ${server}, which has missed ${quoted(detail.record)}.`;
+    return [missed, broken([id, event.id], message)];
   },
 });
 
@@ -127,14 +115,10 @@ export const onePrimary = whileClocksAgree<PersistentMap<{ readonly event: Event
             world.statusOf(id) !== 'crashed' &&
             stateOf(chunkserver, world.snapshotOf(id))?.lease,
         );
-      return [
-        leases.set(step.process, { event: step.id, until: world.now + step.detail.left }),
-        rival &&
-          broken(
-            [rival[1].event, step.id],
-            `${step.process} became primary while the lease of ${rival[0]} was still valid.`,
-          ),
-      ];
+      const next = leases.set(step.process, { event: step.id, until: world.now + step.detail.left });
+      if (rival === undefined) return [next, undefined];
+      const message = `${step.process} became primary while the lease of ${rival[0]} was still valid.`;
+      return [next, broken([rival[1].event, step.id], message)];
     },
   },
   (world) => world.processes.some((id) => world.driftOf(id) !== 0),

@@ -1,4 +1,5 @@
 /** The replicas of the chunk under one ruler, beside the master and the clients. */
+
 import { count, roundedLength } from '../../../core/base/words.ts';
 import {
   type ProcessId,
@@ -10,12 +11,13 @@ import {
   withStatus,
 } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, firstInMiddle, type Row, type Scene } from '../../../draw/scene/parts.ts';
+import { isDownAtEnd } from '../../common/past-events.ts';
 import { isSame, NO_REPLICA, type Placed, type Slot, sift, slotsOf, TAIL } from '../algorithm/chunk.ts';
 import { type Chunkserver, chunkserver } from '../algorithm/chunkserver.ts';
 import { type Client, client } from '../algorithm/client.ts';
 import { absent, available, type Master, master } from '../algorithm/master.ts';
 import { numbersOf, stepsIn } from '../algorithm/messages.ts';
-import { leaseLeft, missedBy, recentSuccesses, wasDownFor } from '../story/history.ts';
+import { leaseLeft, missedBy, recentSuccesses, successOf } from '../story/history.ts';
 
 /** The most records on a client's card. */
 const SHOWN_READ = 2;
@@ -119,7 +121,8 @@ function replicaCard(state: Chunkserver, isDown: boolean, cluster: Cluster): Car
       tone: primaries.length > 1 ? 'fault' : 'leading',
       note: `lease: ${roundedLength(leaseLeft(cluster.world, id))} left`,
     };
-  const note = missed && wasDownFor(id, missed, cluster.trace) ? 'was down' : undefined;
+  const success = missed && successOf(missed, cluster.trace);
+  const note = success && isDownAtEnd(cluster.trace.prefix(success.id), id) ? 'was down' : undefined;
   if (!state.lease && (note || version < control.version)) return { rows, role: 'stale', tone: 'fault', note };
   return state.lease || (control.lease?.replicas.includes(id) && control.lease.primary !== id)
     ? { rows }
@@ -131,27 +134,18 @@ function duplicateSpan(slots: readonly Slot[]) {
   const last = slots.findLastIndex((slot, index) => slot && slots.findIndex((other) => isSame(other, slot)) < index);
   const record = slots[last];
   if (!record) return undefined;
-  return {
-    from: slots.slice(0, last).findLastIndex((slot) => !isSame(slot, record)) + 1,
-    to: last + 1,
-    label: 'duplicate',
-  };
+  const from = slots.slice(0, last).findLastIndex((slot) => !isSame(slot, record)) + 1;
+  return { from, to: last + 1, label: 'duplicate' };
 }
 
-function clientCard(
-  { id, current, record, request, cache, isCacheValid }: Client,
-  trace: Trace,
-  control: Master,
-): Card {
+function clientCard(state: Client, trace: Trace, control: Master): Card {
+  const { id, current, record, request, cache, isCacheValid } = state;
   const plain = { role: '', tone: 'neutral' } as const;
   if (request === 0) return { ...plain, rows: [] };
   if (record !== null) {
     const isDone = !current && isSame(stepsIn('appended', trace, { process: id, latest: 1 })[0]?.detail.record, record);
-    return {
-      ...plain,
-      role: current ? 'appends' : isDone ? 'appended' : 'gave up',
-      rows: [{ label: '', value: record.text }],
-    };
+    const role = current ? 'appends' : isDone ? 'appended' : 'gave up';
+    return { ...plain, role, rows: [{ label: '', value: record.text }] };
   }
   const isOld = cache && isCacheValid && cache.version < control.version;
   const cached = isOld

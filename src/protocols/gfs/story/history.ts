@@ -1,23 +1,15 @@
 /** What an observer knows and no process does: which successful appends a replica or a read has missed. */
 import { countWhile } from '../../../core/base/count-while.ts';
-import { eventsOfKind, type Micros, type ProcessId, type Trace, type World } from '../../../core/sim/define.ts';
+import type { Micros, ProcessId, Trace, World } from '../../../core/sim/define.ts';
 import { type Chunk, holds, isSame, isSamePlace, type Placed, TAIL } from '../algorithm/chunk.ts';
-import { type StepNamed, stepsIn } from '../algorithm/messages.ts';
+import { lastStep, type StepNamed, stepsIn } from '../algorithm/messages.ts';
 
 export function recentSuccesses(trace: Trace): readonly Placed[] {
   return stepsIn('acknowledge', trace, { latest: 2 * TAIL }).map(({ detail }) => detail);
 }
 
 export function successOf(placed: Placed, trace: Trace): StepNamed<'acknowledge'> | undefined {
-  return stepsIn('acknowledge', trace, { latest: 2 * TAIL }).findLast(({ detail }) => isSamePlace(detail, placed));
-}
-
-/** Whether the server was down when this append succeeded. */
-export function wasDownFor(server: ProcessId, placed: Placed, trace: Trace): boolean {
-  const success = successOf(placed, trace)?.id ?? 0;
-  const last = (kind: 'crash' | 'restart') =>
-    eventsOfKind(trace, kind).findLast((id) => id < success && trace.lanes[trace.lane(id)] === server) ?? -1;
-  return last('crash') > last('restart');
+  return lastStep('acknowledge', trace, ({ detail }) => isSamePlace(detail, placed));
 }
 
 export function missedBy(chunk: Chunk, successes: readonly Placed[]): Placed | undefined {

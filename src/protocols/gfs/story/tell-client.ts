@@ -1,0 +1,130 @@
+/** Sentences on what a client gets: records, a timeout, or no answer at all. */
+
+import { count, joined, listOf } from '../../../core/base/words.ts';
+import {
+  type AtEvent,
+  type MessageQuery,
+  type Occasion,
+  statesIn,
+  type Telling,
+  type Trace,
+} from '../../../core/sim/define.ts';
+import { isDownAtEnd } from '../../common/past-events.ts';
+import { isSame, type Placed, quoted, sift, slotsOf, TAIL } from '../algorithm/chunk.ts';
+import { allWritten, chunkserver } from '../algorithm/chunkserver.ts';
+import { nextVersion } from '../algorithm/master.ts';
+import { type At, lastStep, type StepNamed, stepAt, stepsIn } from '../algorithm/messages.ts';
+import { masterOf } from '../algorithm/options.ts';
+import { missedByRead, recentSuccesses, successOf } from './history.ts';
+import { atOffset, replyFor } from './tell-append.ts';
+
+/** A sentence names at most so many records. */
+const MAX_NAMED = 4;
+const ROUND_TRIP = { chain: 2, effects: false };
+
+export function ofGiveUp({ who, event: { name, detail }, world }: AtEvent<'step'>): Telling | undefined {
+  if (name !== 'give-up') return undefined;
+  const copies = statesIn(chunkserver, world()).map(({ id, chunk }) => ({
+    id,
+    times: slotsOf(chunk, 0).filter((slot) => slot?.client === who && slot.request === detail.request).length,
+  }));
+  const most = Math.max(0, ...copies.map(({ times }) => times));
+  const holders = copies.filter(({ times }) => times === most).map(({ id }) => id);
+  const left = `Yet the record is stored ${most > 1 ? `${most} times ` : ''}on ${holders.length > 1 ? 'each of ' : ''}${listOf(holders)}.`;
+  return { text: joined([`${who} has no attempt left, and gives up.`, most > 0 && left]), title: `${who} gives up` };
+}
+
+export function ofRetry({ who, detail: { silent } }: At<'retry'>): Telling | undefined {
+  if (silent.length === 0) return undefined;
+  const text = `${who} times out with no answer from ${listOf(silent)}, and asks for the list of replicas again.`;
+  return { text, title: `${who} times out`, focus: { chain: 0 } };
+}
+
+/** A client records the step `read` or `appended` just before it returns. */
+export function ofResult(at: Occasion): Telling | undefined {
+  const step = stepAt(at.past, at.event.id - 1);
+  if (step?.name === 'read') {
+    const missed = missedByRead(step, at.past);
+    return missed ? ofStaleRead(at, step, missed) : ofRead(step, at.past);
+  }
+  if (step?.name !== 'appended') return undefined;
+  const text = `${at.who} learns that ${quoted(step.detail.record)} was appended at offset ${step.detail.offset}.`;
+  return { text, title: `${at.who} gets the offset`, weight: 'detail', focus: { chain: 1, effects: false } };
+}
+
+function ofStaleRead(
+  { who, scenario, past, decided, departed }: Occasion,
+  read: StepNamed<'read'>,
+  missed: Placed,
+): Telling {
+  const { server, isCached } = read.detail;
+  const fault = `misses ${quoted(missed.record)}`;
+  const because = (cause: string, also: MessageQuery[] = []): Telling => ({
+    text: `${cause} ${who} reads there, and ${fault}.`,
+    title: `${who} misses a record`,
+    weight: 'harm',
+    phrases: { fault },
+    rule: allWritten,
+    focus: { ...ROUND_TRIP, also, fault: { type: 'Records' } },
+  });
+  const success = successOf(missed, past);
+  if (success?.detail.replicas.includes(server) === false) {
+    const wasDown = isDownAtEnd(past.prefix(success.id), server);
+    const absence = `${server} was ${wasDown ? 'down' : 'left out'} when ${quoted(missed.record)} was appended`;
+    if (isCached) return because(`${absence}, but it stayed in ${who}’s cached list of replicas.`);
+    const unable = departed(nextVersion) ? 'Without version numbers, ' : '';
+    return because(`${absence}. ${unable}${masterOf(scenario.processes)} still lists it.`, [
+      { type: 'Locations', to: who },
+    ]);
+  }
+  if (!success || !decided(allWritten, success.id)?.departs)
+    return because(`${server} lacks a record whose append had succeeded.`);
+  const also = [{ ...atOffset('Write', success.detail), to: server }, replyFor(missed)];
+  return because(`${success.process} reported success to ${missed.record.client} without waiting for ${server}.`, also);
+}
+
+/** Why this read may differ from one at another replica, although it misses no finished append. */
+function remarkOnRead({ id, detail: { slots, first } }: StepNamed<'read'>, trace: Trace): string | undefined {
+  const { records } = sift(slots);
+  const before = lastStep('read', trace, (one) => one.id < id);
+  if (before?.detail.first === first) {
+    const places = sift(before.detail.slots)
+      .records.map((record) => records.findIndex((one) => isSame(one, record)))
+      .filter((place) => place >= 0);
+    if (places.some((place, index) => place < (places[index - 1] ?? 0)))
+      return `${before.process} got records in another order from ${before.detail.server}.`;
+  }
+  const successes = recentSuccesses(trace);
+  const unfinished = stepsIn('order', trace, { latest: TAIL }).find(
+    ({ detail: { record, offset } }) =>
+      isSame(slots[offset - first], record) && !successes.some((one) => isSame(one.record, record)),
+  )?.detail;
+  if (unfinished) return `The append at offset ${unfinished.offset} has not succeeded, but readers can see it.`;
+  const unseen = successes
+    .slice(-TAIL)
+    .findLast(({ record, offset }) => offset >= first && !records.some((one) => isSame(one, record)))?.record;
+  return (
+    unseen && `${quoted(unseen)} is missing, but ${unseen.client} had not heard of its success when this read began.`
+  );
+}
+
+function ofRead(read: StepNamed<'read'>, trace: Trace): Telling {
+  const { server, slots, first, isCached } = read.detail;
+  const { records, holes, duplicates } = sift(slots);
+  const remark = remarkOnRead(read, trace);
+  const found =
+    records.length > MAX_NAMED || first > 0
+      ? `${first > 0 ? 'the last ' : ''}${count(records.length, 'record')}`
+      : listOf(records.map(quoted)) || 'no record';
+  return {
+    text: joined([
+      `${read.process} reads ${found} from ${server}${isCached ? ', using a cached list of replicas' : ''}.`,
+      holes > 0 && `The reader skips ${count(holes, 'hole')}.`,
+      duplicates > 0 && `Each record has a unique id, so the reader drops ${count(duplicates, 'duplicate')}.`,
+      remark,
+    ]),
+    title: `${read.process} reads ${count(records.length, 'record')}`,
+    weight: remark || isCached || holes + duplicates > 0 ? 'key' : 'turn',
+    focus: ROUND_TRIP,
+  };
+}
