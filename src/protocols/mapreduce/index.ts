@@ -1,16 +1,19 @@
 /** MapReduce: a job of many small tasks, each of which can simply run again. */
+
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { contentOf, fileSystem } from './algorithm/file-system.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { master, runnersOf } from './algorithm/master.ts';
 import { fileOf, messages, steps, tasksOf } from './algorithm/messages.ts';
-import { cast, flaws, options, PAPER } from './algorithm/options.ts';
+import { cast, options, PAPER } from './algorithm/options.ts';
 import { MOST, pairsText } from './algorithm/word-count.ts';
 import { worker } from './algorithm/worker.ts';
 import { jobEnds, oneExecution, sameAsSequential, situations } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
 import { taskBars } from './figures/task-bars.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { measures, outcome, waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const mapreduce = defineProtocol({
   id: 'mapreduce',
@@ -86,6 +89,7 @@ export const mapreduce = defineProtocol({
   always: [sameAsSequential, oneExecution],
   atEnd: [jobEnds],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

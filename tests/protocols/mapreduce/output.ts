@@ -1,5 +1,5 @@
 import { type Simulation, worldAt } from '../../../src/core/sim/engine/simulation.ts';
-import { outputIn } from '../../../src/protocols/mapreduce/story/work.ts';
+import { outputIn } from '../../../src/protocols/mapreduce/story/outcome.ts';
 
 /** The lines of all output files at the end of the run, sorted. */
 export function linesOf(run: Simulation): readonly string[] {

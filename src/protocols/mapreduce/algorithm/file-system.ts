@@ -1,7 +1,7 @@
 /** The global file system, which holds one output file for each reduce task (Dean and Ghemawat 2004, §3.3). */
-import { type Reaction, reducer } from '../../../core/sim/define.ts';
+import { type Reaction, reducer, rulesOver } from '../../../core/sim/define.ts';
 import { executionOf, isSame, type Of, type Output, send, step, type Task } from './messages.ts';
-import type { JobInput, Settings } from './options.ts';
+import { type JobInput, PAPER, type Settings } from './options.ts';
 import { miscounts, type Pairs } from './word-count.ts';
 
 export interface FileSystem extends Settings {
@@ -29,10 +29,18 @@ export function outputOf({ published, options }: FileSystem) {
   };
 }
 
+const rule = rulesOver(({ rules }: Settings) => rules, {});
+
+export const usesTemporary = rule('uses-temporary', {
+  says: 'It writes a temporary file, and renames it atomically to the output file.',
+  source: `${PAPER}, §3.3`,
+  is: 'true',
+});
+
 function write(state: FileSystem, { from, payload }: Of<'Write'>): Reaction<FileSystem> {
   const answer = send(from, 'Written', executionOf(payload));
   if (state.published.some((one) => isSame(one, payload))) return [state, [answer]];
-  if (state.flaws.includes('write-in-place')) {
+  if (!usesTemporary(state)) {
     const [next, effects] = publish(state, payload, state.published);
     return [next, [...effects, answer]];
   }
@@ -44,11 +52,8 @@ function rename(state: FileSystem, { from, payload }: Of<'Rename'>): Reaction<Fi
   const answer = send(from, 'Renamed', payload);
   const file = state.temporary.find((one) => isSame(one, payload));
   if (file === undefined) return [state, state.published.some((one) => isSame(one, payload)) ? [answer] : []];
-  const [next, effects] = publish(
-    state,
-    file,
-    state.published.filter(({ task }) => task !== file.task),
-  );
+  const others = state.published.filter(({ task }) => task !== file.task);
+  const [next, effects] = publish(state, file, others);
   return [{ ...next, temporary: state.temporary.filter((one) => one !== file) }, [...effects, answer]];
 }
 
@@ -60,6 +65,6 @@ function publish(state: FileSystem, output: Output, kept: readonly Output[]): Re
 
 export const fileSystem = reducer<FileSystem, Of<'Write' | 'Rename'>>({
   id: 'storing',
-  create: ({ options, flaws }: JobInput) => ({ options, flaws, temporary: [], published: [] }),
+  create: ({ options, rules }: JobInput) => ({ options, rules, temporary: [], published: [] }),
   on: { Write: write, Rename: rename },
 });

@@ -1,5 +1,5 @@
 /** The master gives tasks to idle workers, and repeats the tasks of those that fail (Dean and Ghemawat 2004, §3). */
-import { andThen, chart, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { andThen, chart, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import {
   type Assignment,
   type Execution,
@@ -13,7 +13,7 @@ import {
   type Task,
   tasksOf,
 } from './messages.ts';
-import { isWorker, type JobInput, MISSED_PINGS, type Settings } from './options.ts';
+import { isWorker, type JobInput, MISSED_PINGS, PAPER, type Settings } from './options.ts';
 import { splitsOf } from './word-count.ts';
 
 interface WorkerRecord {
@@ -37,13 +37,19 @@ export interface Master extends Settings {
   readonly job: 'new' | 'begun' | 'done';
 }
 
-function create({ processes, options, flaws }: JobInput): Master {
+function create({ processes, options, rules }: JobInput): Master {
   const tasks = [...tasksOf('map', splitsOf(options.input).length), ...tasksOf('reduce', options.reduces)];
   const workers = processes
     .filter(isWorker)
     .map((id): WorkerRecord => ({ id, latest: null, status: 'idle', silence: 0, age: 0 }));
-  return { options, flaws, tasks, started: [], completed: [], workers, assignments: 0, job: 'new' };
+  return { options, rules, tasks, started: [], completed: [], workers, assignments: 0, job: 'new' };
 }
+
+const rule = rulesOver(({ rules }: Master) => rules, {
+  waited: ['time', 'how long the task has been running, counted in pings'],
+  usual: ['time', 'the usual time for a task', ({ options }) => options.taskTime],
+  missed: ['number', 'the pings that the worker has missed in a row'],
+});
 
 export function isCompleted({ completed }: Master, task: Task): boolean {
   return completed.some((one) => one.task === task);
@@ -97,11 +103,18 @@ function schedule(state: Master): Reaction<Master> {
   return andThen([next, [send(free.id, 'Assign', { assignment, maps: completedMaps(state) })]], schedule);
 }
 
-/** §3.6. The paper gives no threshold. Here a task is late after about twice the usual time. */
+export const isLate = rule('is-late', {
+  says: 'With backup tasks, a worker that has nothing else to do runs a second copy of a late task.',
+  source: `${PAPER}, §3.6; the threshold is ours`,
+  facts: ['waited', 'usual'],
+  is: 'waited >= 2 * usual',
+});
+
 function needsBackup(state: Master, task: Task): boolean {
-  const { backupTasks, pingInterval, taskTime } = state.options;
-  const runners = runnersOf(state, task);
-  return backupTasks && runners.length === 1 && runners.every(({ age }) => (age - 1) * pingInterval >= 2 * taskTime);
+  const { backupTasks, pingInterval } = state.options;
+  const [only, ...others] = runnersOf(state, task);
+  if (!backupTasks || only === undefined || others.length > 0) return false;
+  return isLate(state, { waited: Math.max(0, only.age - 1) * pingInterval });
 }
 
 /** §3.3: the first report of a task counts, and reducers are told where a repeated map's output is. */
@@ -130,9 +143,22 @@ function ping(state: Master): Reaction<Master> {
   return [{ ...state, workers }, workers.map(({ id, latest }) => send(id, 'Ping', { assigned: latest, maps }))];
 }
 
-/** §3.3: a silent worker's running task and completed maps become idle. Its completed reduces stay. */
+export const hasFailed = rule('has-failed', {
+  says: 'The worker counts as failed, and its running task is handed out again.',
+  source: `${PAPER}, §3.3; the number is ours`,
+  facts: ['missed'],
+  is: `missed >= ${MISSED_PINGS}`,
+});
+
+export const repeatsMaps = rule('repeats-maps', {
+  says: 'Its finished maps run again, because their output is on its disk. Its finished reduces stay.',
+  source: `${PAPER}, §3.3`,
+  is: 'true',
+});
+
 function detectFailures(state: Master): Reaction<Master> {
-  const worker = state.workers.find(({ status, silence }) => status !== 'failed' && silence >= MISSED_PINGS)?.id;
+  const silent = state.workers.filter(({ status, silence }) => status !== 'failed' && silence > 0);
+  const worker = silent.find(({ silence }) => hasFailed(state, { missed: silence }))?.id;
   if (worker === undefined) return [state, []];
   const next = withWorker(state, worker, { status: 'failed' });
   const maps = completedMaps(state).filter((one) => one.worker === worker);
@@ -144,7 +170,7 @@ function detectFailures(state: Master): Reaction<Master> {
 
 function resetMaps(state: Master, maps: readonly Execution[]): Reaction<Master> {
   const lost = state.completed.filter((one) => maps.some((map) => isSame(one, map)));
-  if (lost.length === 0 || state.flaws.includes('keep-lost-maps')) return [state, []];
+  if (lost.length === 0 || !repeatsMaps(state)) return [state, []];
   return [
     { ...state, completed: state.completed.filter((one) => !lost.includes(one)) },
     lost.map((one) => step('reset', one)),

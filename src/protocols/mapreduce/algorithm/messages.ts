@@ -9,7 +9,7 @@ export type Task = string;
 export type Execution = { readonly task: Task; readonly worker: ProcessId; readonly number: number };
 export type Assignment = Execution & { readonly reason: 'first' | 'again' | 'backup' };
 /** The completed maps, and so the places of their output. */
-type Locations = { readonly maps: readonly Execution[] };
+export type Locations = { readonly maps: readonly Execution[] };
 export type Output = Execution & { readonly pairs: Pairs };
 /** The part of a map's output that is for one reduce task. */
 export type Region = Output & { readonly reduce: Task };
@@ -71,7 +71,7 @@ export const steps = {
 
 export type JobEvent = EventsOf<typeof messages>;
 export type Of<Type extends JobEvent['type']> = Extract<JobEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, messageOf, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepsIn, lastStep, lastSent, lastReceived } = vocabularyOf(messages, steps);
 
 export function tasksOf(kind: 'map' | 'reduce', length: number): readonly Task[] {
   return Array.from({ length }, (_, index) => `${kind} ${index + 1}`);

@@ -1,7 +1,6 @@
-/** What a scenario can choose: options, rules to leave out, and who takes part. */
+/** What a scenario can choose: options, and who takes part. */
 import {
   type Cast,
-  defineFlaws,
   defineOptions,
   MS,
   type OptionsOf,
@@ -62,25 +61,8 @@ export const options = defineOptions({
   },
 });
 
-export const flaws = defineFlaws([
-  {
-    id: 'keep-lost-maps',
-    title: 'Finished maps are never repeated',
-    rule: 'The finished map tasks of a failed worker run again, because their output is on its local disk.',
-    source: `${PAPER}, §3.3`,
-    breaks: ['job-ends'],
-  },
-  {
-    id: 'write-in-place',
-    title: 'No temporary file',
-    rule: 'A reduce task writes a temporary file of its own, and renames it atomically to the output file.',
-    source: `${PAPER}, §3.3`,
-    breaks: ['same-as-sequential', 'one-execution'],
-  },
-]);
-
 export type JobInput = ProcessInput<OptionsOf<typeof options>>;
-export type Settings = Pick<JobInput, 'options' | 'flaws'>;
+export type Settings = Pick<JobInput, 'options' | 'rules'>;
 
 export function isWorker(process: ProcessId): boolean {
   return process !== MASTER && process !== FILE_SYSTEM;

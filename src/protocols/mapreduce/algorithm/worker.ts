@@ -1,6 +1,8 @@
 /** A worker runs one task at a time, and serves its maps' output from its local disk (Dean and Ghemawat 2004, §3.1). */
+
 import { present } from '../../../core/base/assert.ts';
-import { chart, drawWithin, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { chart, drawWithin, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
+import { usesTemporary } from './file-system.ts';
 import {
   type Assignment,
   type Execution,
@@ -16,7 +18,7 @@ import {
   type Task,
   tasksOf,
 } from './messages.ts';
-import { FILE_SYSTEM, type JobInput, MASTER, type Settings } from './options.ts';
+import { FILE_SYSTEM, type JobInput, MASTER, PAPER, type Settings } from './options.ts';
 import { map, type Pairs, partitionOf, reduce, splitsOf } from './word-count.ts';
 
 export interface Worker extends Settings {
@@ -37,21 +39,10 @@ export interface Worker extends Settings {
 
 const NO_PROGRESS = { fetched: [], sums: null, isOverdue: false };
 
-function create({ id, seed, options, flaws }: JobInput): Worker {
+function create({ id, seed, options, rules }: JobInput): Worker {
   const splits = splitsOf(options.input);
-  return {
-    id,
-    seed,
-    options,
-    flaws,
-    splits,
-    disk: [],
-    current: null,
-    isRunning: false,
-    expected: 0,
-    maps: [],
-    ...NO_PROGRESS,
-  };
+  const idle = { current: null, isRunning: false, expected: 0, maps: [], ...NO_PROGRESS };
+  return { id, seed, options, rules, splits, disk: [], ...idle };
 }
 
 /** The maps that its reduce task has not read yet. */
@@ -128,6 +119,18 @@ function noteWait(state: Worker): Reaction<Worker> {
   return [state, [step('wait', { ...currentOf(state), lacks: lackedMaps(state), maps: unreadMaps(state) })]];
 }
 
+const rule = rulesOver(({ rules }: Worker) => rules, {
+  fetched: ['number', 'the maps whose output it has', ({ fetched }) => fetched.length],
+  maps: ['number', 'the number of map tasks', ({ splits }) => splits.length],
+});
+
+export const hasAllInput = rule('has-all-input', {
+  says: 'It adds up its pairs once it has fetched the output of every map.',
+  source: `${PAPER}, §3.1`,
+  facts: ['fetched', 'maps'],
+  is: 'fetched = maps',
+});
+
 function endShuffle(state: Worker): Reaction<Worker> {
   return [state, [step('shuffle', { ...currentOf(state), maps: state.fetched.map(executionOf) })]];
 }
@@ -170,11 +173,10 @@ export const worker = chart<Worker, JobEvent>(create)({
     isNew,
     isNewMap: (state, event: Of<'Assign'>) => isNew(state, event) && isMap(event.payload.assignment.task),
     isFinished: (state, { payload }: Of<'Assign'>) => !state.isRunning && isSame(payload.assignment, state.current),
-    hasAllInput: (state) => lackedMaps(state).length === 0,
+    hasAllInput: (state) => hasAllInput(state),
     isOverdue: (state) => state.isOverdue,
     isCurrent: (state, { payload }: Of<'Written' | 'Renamed'>) => isSame(payload, state.current),
-    skipsRename: (state, { payload }: Of<'Written'>) =>
-      isSame(payload, state.current) && state.flaws.includes('write-in-place'),
+    skipsRename: (state, { payload }: Of<'Written'>) => isSame(payload, state.current) && !usesTemporary(state),
   },
   actions: {
     start,

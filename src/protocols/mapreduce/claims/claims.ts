@@ -36,13 +36,8 @@ export const sameAsSequential: Claim<null, Step<typeof steps, 'publish'>> = {
       .filter((word) => partitionOf(word, Number(world.option('reduces'))) === indexOf(task));
     const expected = [...new Set(words)].sort().map((word): Pair => [word, words.filter((one) => one === word).length]);
     if (JSON.stringify(pairs) === JSON.stringify(expected)) return [null, undefined];
-    return [
-      null,
-      broken(
-        [id],
-        `Output ${fileOf(task)} has ${pairs.length} lines (${pairsText(pairs)}), but one machine writes ${expected.length} (${pairsText(expected)}).`,
-      ),
-    ];
+    const message = `Output ${fileOf(task)} has ${pairs.length} lines (${pairsText(pairs)}), but one machine writes ${expected.length} (${pairsText(expected)}).`;
+    return [null, broken([id], message)];
   },
   inapplicable: (_, { scenario }) =>
     scenario.options.randomMap === true ? 'this map is not deterministic.' : undefined,
@@ -58,12 +53,8 @@ export const oneExecution: Claim<PersistentMap<true>, Step<typeof steps, 'reduce
   observe(results, _, { id, name, detail: { task, pairs } }) {
     const result = JSON.stringify([task, pairs]);
     if (name === 'reduce') return [results.set(result, true), undefined];
-    return [
-      results,
-      results.get(result)
-        ? undefined
-        : broken([id], `No single execution of ${task} computed the content of ${fileOf(task)}.`),
-    ];
+    if (results.get(result)) return [results, undefined];
+    return [results, broken([id], `No single execution of ${task} computed the content of ${fileOf(task)}.`)];
   },
 };
 

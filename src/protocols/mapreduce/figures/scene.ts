@@ -6,11 +6,11 @@ import { MAX_ROWS } from '../../../draw/scene/limits.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { type FileSystem, fileSystem } from '../algorithm/file-system.ts';
 import { isCompleted, type Master, master } from '../algorithm/master.ts';
-import { fileOf, indexOf, isMap, type Output, type Task, tasksOf } from '../algorithm/messages.ts';
+import { fileOf, indexOf, isMap, type Output, type Region, type Task, tasksOf } from '../algorithm/messages.ts';
 import { FILE_SYSTEM, isWorker, MASTER } from '../algorithm/options.ts';
 import { type Miscount, type Pairs, pairText } from '../algorithm/word-count.ts';
 import { lackedMaps, type Worker, worker } from '../algorithm/worker.ts';
-import { outputIn } from '../story/work.ts';
+import { outputIn } from '../story/outcome.ts';
 
 const REDUCE_COLORS = ['green', 'blue', 'yellow', 'pink'];
 /** In characters. A cell's padding takes about two more. */
@@ -59,10 +59,7 @@ function masterCard(state: Master, { snapshot }: ProcessState): Card {
     role: snapshot.value === 'running' ? '' : undefined,
     rows: [
       row('maps done', state.tasks.filter(isMap)),
-      row(
-        'reduces done',
-        state.tasks.filter((task) => !isMap(task)),
-      ),
+      row('reduces done', tasksOf('reduce', state.options.reduces)),
       ...(failed.length > 0 ? [{ label: 'failed', cells: failed.map((text) => ({ text, color: 'fault' })) }] : []),
     ],
     idle: state.completed.length > 0 && snapshot.value !== 'aborted',
@@ -73,34 +70,19 @@ function workerCard(state: Worker, published: readonly Output[]): Card {
   const { current, disk, splits, fetched, sums, options } = state;
   const maps = [...new Set([...disk, ...(current ? [current] : [])].map(({ task }) => task).filter(isMap))];
   const rows: WordRow[] = [];
-  if (maps.length > 0)
-    rows.push(
-      {
-        label: maps.length > 1 ? `${maps.length} inputs` : `${maps[0]} input`,
-        cells: maps
-          .flatMap((task) => splits[indexOf(task)] ?? [])
-          .map((word) => ({ text: abridged(word, LONGEST_WORD) })),
-      },
-      ...tasksOf('reduce', options.reduces).map((task) => ({
-        label: `for ${task}`,
-        cells: cellsOf(
-          disk.flatMap((one) => (one.reduce === task ? one.pairs : [])),
-          task,
-        ),
-        stable: true,
-      })),
-    );
-  if (current !== null && !isMap(current.task))
-    rows.push(
-      {
-        label: 'fetched',
-        cells: cellsOf(
-          fetched.flatMap(({ pairs }) => pairs),
-          current.task,
-        ),
-      },
-      { label: 'sums', cells: cellsOf(sums ?? [], current.task, 'solid') },
-    );
+  const pairsFor = (task: Task, regions: readonly Region[]) =>
+    regions.flatMap((one) => (one.reduce === task ? cellsOf(one.pairs, task) : []));
+  if (maps.length > 0) {
+    const words = maps.flatMap((task) => splits[indexOf(task)] ?? []);
+    const label = maps.length > 1 ? `${maps.length} inputs` : `${maps[0]} input`;
+    rows.push({ label, cells: words.map((word) => ({ text: abridged(word, LONGEST_WORD) })) });
+    for (const task of tasksOf('reduce', options.reduces))
+      rows.push({ label: `for ${task}`, cells: pairsFor(task, disk), stable: true });
+  }
+  if (current !== null && !isMap(current.task)) {
+    rows.push({ label: 'fetched', cells: pairsFor(current.task, fetched) });
+    rows.push({ label: 'sums', cells: cellsOf(sums ?? [], current.task, 'solid') });
+  }
   const earlier = published.filter((one) => one.worker === state.id && one.task !== current?.task);
   if (earlier.length > 0)
     rows.unshift({
@@ -131,12 +113,7 @@ function filesCard({ options, published, temporary }: FileSystem, wrong: readonl
   const note =
     worst &&
     (worst.actual === 0 ? `“${worst.word}” is missing` : `should be ${pairText([worst.word, worst.expected])}`);
-  return {
-    role: 'output',
-    rows: wrapped(rows),
-    note,
-    tone: worst && 'fault',
-  };
+  return { role: 'output', rows: wrapped(rows), note, tone: worst && 'fault' };
 }
 
 /** Continues long rows on further lines, which get wider if the card would have too many. */

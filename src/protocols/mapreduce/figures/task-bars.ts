@@ -1,7 +1,8 @@
 /** Each execution of a task as a bar in the lane of its worker. */
-import { listOf } from '../../../core/base/words.ts';
+import { count, listOf } from '../../../core/base/words.ts';
 import {
   eventsOfKind,
+  fewest,
   type ProcessId,
   type RunSoFar,
   stateIn,
@@ -10,13 +11,15 @@ import {
   type World,
 } from '../../../core/sim/define.ts';
 import { type PlotMark, type Scene, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
-import { master } from '../algorithm/master.ts';
-import { type Assignment, isMap, isSame, stepsIn } from '../algorithm/messages.ts';
-import { FILE_SYSTEM, isWorker, MASTER, MISSED_PINGS } from '../algorithm/options.ts';
+import { hasFailed, master } from '../algorithm/master.ts';
+import { type Assignment, isMap, isSame, lastStep, stepsIn } from '../algorithm/messages.ts';
+import { FILE_SYSTEM, isWorker, MASTER } from '../algorithm/options.ts';
 import { lackedMaps, worker } from '../algorithm/worker.ts';
 
 /** Only so many executions are drawn. */
 const RECENT = { latest: 40 };
+/** A changed rule may wait for more pings than are worth drawing. */
+const MAX_PINGS = 20;
 
 interface Bar extends Assignment {
   readonly assignedAt: TrueTime;
@@ -45,7 +48,7 @@ export function taskBars(world: World, { scenario, trace }: RunSoFar): Scene {
       {
         x: timeAxis(bars.length < RECENT.latest ? 0 : (bars[0]?.from ?? 0)),
         lanes,
-        marks: [...marks, ...missedPings(trace, lanes), ...masterMarks(trace, scenario.flaws)],
+        marks: [...marks, ...missedPings(world, trace, lanes), ...masterMarks(trace)],
       },
     ],
   };
@@ -92,10 +95,10 @@ function barMarks(bar: Bar, y: number, world: World): readonly PlotMark[] {
       label: `${task} waits for ${lacks.length === 1 ? `the output of ${lacks[0]}` : 'map output'}`,
     });
   if (computesFrom === undefined) return marks;
-  const hasFailed = stateIn(master, world, MASTER)?.workers.some(
+  const isFailed = stateIn(master, world, MASTER)?.workers.some(
     (one) => one.id === bar.worker && one.status === 'failed',
   );
-  const isWasted = isLost || (isMap(task) && isAccepted && hasFailed) || status === 'stopped';
+  const isWasted = isLost || (isMap(task) && isAccepted && isFailed) || status === 'stopped';
   const isRescue = !isWasted && isAccepted && reason !== 'first';
   marks.push({
     bar: [computesFrom, to],
@@ -105,27 +108,11 @@ function barMarks(bar: Bar, y: number, world: World): readonly PlotMark[] {
     label: task,
     side: 'above',
   });
-  if (isWasted)
-    marks.push({
-      point: [(computesFrom + to) / 2, y + 0.22],
-      color: 'fault',
-      label:
-        status === 'stopped'
-          ? 'unfinished'
-          : `done, but ${process?.status === 'crashed' ? 'output lost' : isLost ? 'given up' : 'worker silent'}`,
-      side: 'below',
-    });
+  const waste = `done, but ${process?.status === 'crashed' ? 'output lost' : isLost ? 'given up' : 'worker silent'}`;
+  const label = status === 'stopped' ? 'unfinished' : waste;
+  if (isWasted) marks.push({ point: [(computesFrom + to) / 2, y + 0.22], color: 'fault', label, side: 'below' });
   if (isAccepted && reason === 'backup')
-    marks.push({
-      arrow: [
-        [to, y - 0.18],
-        [acceptedAt, 0.05],
-      ],
-      color: 'green',
-      label: 'done',
-      side: 'right',
-    });
-
+    marks.push({ ...greenArrow([to, y - 0.18], [acceptedAt, 0.05]), label: 'done', side: 'right' });
   const due = process?.timers.find(({ name }) => name === 'compute')?.dueAt ?? 0;
   if (status === 'running' && due > to)
     marks.push({ bar: [to, due], y, dashed: true, color: isMap(task) ? 'blue' : 'purple', label: 'still to do' });
@@ -135,46 +122,45 @@ function barMarks(bar: Bar, y: number, world: World): readonly PlotMark[] {
 /** The master's order to run a task once more. */
 function repeatArrow({ task, reason, assignedAt, from }: Bar, y: number): readonly PlotMark[] {
   const label = reason === 'backup' ? `start a backup of ${task}` : `run ${task} again`;
-  return reason === 'first'
-    ? []
-    : [
-        {
-          arrow: [
-            [assignedAt, 0],
-            [from, y - 0.18],
-          ],
-          color: 'green',
-        },
-        { point: [assignedAt, y - 0.5], color: 'green', label, side: 'left' },
-      ];
+  if (reason === 'first') return [];
+  const order = greenArrow([assignedAt, 0], [from, y - 0.18]);
+  return [order, { point: [assignedAt, y - 0.5], color: 'green', label, side: 'left' }];
+}
+
+function greenArrow(from: readonly [TrueTime, number], to: readonly [TrueTime, number]) {
+  return { arrow: [from, to], color: 'green' } as const;
 }
 
 /** The pings that led to the latest failure. */
-function missedPings(trace: Trace, lanes: readonly ProcessId[]): readonly PlotMark[] {
+function missedPings(world: World, trace: Trace, lanes: readonly ProcessId[]): readonly PlotMark[] {
+  const state = stateIn(master, world, MASTER);
+  const limit = fewest(MAX_PINGS, (missed) => state !== undefined && hasFailed(state, { missed }));
   return stepsIn('fail', trace, { latest: 1 }).flatMap(({ id: failure, detail }): PlotMark[] => {
     const y = lanes.indexOf(detail.worker);
     const dots: [TrueTime, number][] = [];
-    for (let id = failure; id >= 0 && dots.length < MISSED_PINGS; id--)
+    for (let id = failure; id >= 0 && dots.length < limit; id--)
       if (trace.kind(id) === 'send' && trace.word(id) === 'Ping' && trace.lanes[trace.to(id)] === detail.worker)
         dots.push([trace.at(id), y]);
     return [
       { dots, crosses: true, color: 'fault' },
-      { point: [dots[1]?.[0] ?? 0, y - 0.2], color: 'fault', label: `${MISSED_PINGS} pings missed`, side: 'above' },
+      {
+        point: [dots[1]?.[0] ?? 0, y - 0.2],
+        color: 'fault',
+        label: `${count(dots.length, 'ping')} missed`,
+        side: 'above',
+      },
     ];
   });
 }
 
-function masterMarks(trace: Trace, flaws: readonly string[]): readonly PlotMark[] {
+function masterMarks(trace: Trace): readonly PlotMark[] {
   const dot = (at: TrueTime, color: string, label: string): PlotMark => ({ dots: [[at, 0]], color, label });
   const few = { latest: 4 };
   return [
-    ...stepsIn('fail', trace, few).map(({ at, detail }) =>
-      dot(
-        at,
-        'fault',
-        `marks ${detail.worker} as failed${flaws.includes('keep-lost-maps') && detail.maps.length > 0 ? `, but does not repeat ${listOf(detail.maps)}` : ''}`,
-      ),
-    ),
+    ...stepsIn('fail', trace, few).map(({ at, detail: { worker, maps } }) => {
+      const keepsMaps = maps.length > 0 && !lastStep('reset', trace, (one) => one.at === at);
+      return dot(at, 'fault', `marks ${worker} as failed${keepsMaps ? `, but does not repeat ${listOf(maps)}` : ''}`);
+    }),
     ...stepsIn('complete', trace, RECENT)
       .filter(({ detail }) => detail.reason === 'backup')
       .map(({ at }) => dot(at, 'green', 'accepts the backup')),
