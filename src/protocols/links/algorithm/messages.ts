@@ -11,11 +11,11 @@ export const messages = {
 };
 
 type Received = { readonly number: number; readonly from: ProcessId };
+/** `previous`: the item accepted before it, 0 where it is the first. */
+export type Accepted = Received & { readonly previous: number };
 
 export const steps = {
-  /** `previous`: the item accepted before it, 0 where it is the first. */
-  accept: (who: ProcessId, { number, from }: Received & { readonly previous: number }) =>
-    strings.accepts(who, number, from),
+  accept: (who: ProcessId, { number, from }: Accepted) => strings.accepts(who, number, from),
   ignore: (who: ProcessId, { number, from }: Received) => strings.ignores(who, number, from),
 };
 
@@ -24,3 +24,7 @@ export const { send, step, stepOf, stepsIn, payloadAt } = vocabularyOf(messages,
 
 /** Items of a forger have numbers from here on, so that they are told at a glance. */
 export const FORGED_FROM = 900_000;
+
+export function isForged({ number }: { readonly number: number }): boolean {
+  return number >= FORGED_FROM;
+}

@@ -1,19 +1,9 @@
 /** A sender counts items to a receiver, which accepts whatever comes from the sender. Others send items nobody asked for. */
 
-import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
-import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../../core/sim/define.ts';
+import { kind, type ProcessId, type Reaction, reducer, startTimer, wholeNumber } from '../../../core/sim/define.ts';
 import * as strings from '../strings.ts';
 import { FORGED_FROM, type ItemEvent, send, step } from './messages.ts';
-
-export const options = defineOptions({
-  interval: {
-    title: 'Interval',
-    hint: 'The time between two items of a sender.',
-    fallback: 30 * MS,
-    perProcess: true,
-    usedBy: ({ processes }) => processes.toSpliced(1, 1),
-  },
-});
+import type { LinkInput } from './options.ts';
 
 interface LinkProcess {
   readonly sender: ProcessId;
@@ -27,9 +17,7 @@ interface LinkProcess {
   readonly accepted: number;
 }
 
-type Input = ProcessInput<OptionsOf<typeof options>>;
-
-function create({ id, processes, options: { interval } }: Input): LinkProcess {
+function create({ id, processes, options: { interval } }: LinkInput): LinkProcess {
   const [sender = id, receiver = id] = processes;
   return { sender, receiver, receives: id === receiver, interval, sent: 0, last: 0, accepted: 0 };
 }

@@ -1,7 +1,6 @@
 /** What links promise, read off the messages themselves and not off what the processes believe. */
 
 import { bilingual } from '#language';
-import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent } from '../../../core/sim/define.ts';
 import { broken, undecided, upheld } from '../../../core/sim/define.ts';
@@ -14,44 +13,35 @@ const ON_RELIABLE_LINKS: Pick<Claim, 'inapplicable'> = {
   inapplicable: (_, { scenario }) => (scenario.network.transport === 'datagram' ? strings.notReliable : undefined),
 };
 
-interface Arrival {
-  readonly number: number;
-  readonly event: EventId;
-}
-
-/** The items that the receiver got over the link from the sender, in order. */
-type Seen = { readonly events: ReadonlyMap<number, EventId>; readonly last: Arrival | undefined };
-const NOTHING_SEEN: Seen = { events: new Map(), last: undefined };
-
-export const atMostOnce: Claim<Seen> = {
+/** Memory: the arrival of each item, by its number. */
+export const atMostOnce: Claim<PersistentMap<EventId>> = {
   id: 'at-most-once',
   claim: 'On reliable links no message is received twice.',
   source: SOURCE,
   on: ['receive'],
-  start: NOTHING_SEEN,
+  start: PersistentMap.empty(),
   observe(memory, world, event) {
     const number = itemIn(world, event);
     if (number === undefined) return [memory, undefined];
-    const earlier = memory.events.get(number);
-    if (earlier === undefined) return [withItem(memory, number, event.id), undefined];
+    const earlier = memory.get(String(number));
+    if (earlier === undefined) return [memory.set(String(number), event.id), undefined];
     return [memory, broken([earlier, event.id], bilingual(strings.receivedTwice, number))];
   },
   ...ON_RELIABLE_LINKS,
 };
 
-export const inOrder: Claim<Seen> = {
+/** Memory: the last arrival. */
+export const inOrder: Claim<{ readonly number: number; readonly event: EventId }> = {
   id: 'fifo',
   claim: 'On reliable links messages are received in the order in which they were sent.',
   source: SOURCE,
   on: ['receive'],
-  start: NOTHING_SEEN,
-  observe(memory, world, event) {
+  start: { number: 0, event: -1 },
+  observe(last, world, event) {
     const number = itemIn(world, event);
-    if (number === undefined) return [memory, undefined];
-    const { last } = memory;
-    if (last === undefined || last.number <= number) return [withItem(memory, number, event.id), undefined];
-    const message = bilingual(strings.receivedLate, number, last.number);
-    return [memory, broken([last.event, event.id], message)];
+    if (number === undefined) return [last, undefined];
+    if (last.number <= number) return [{ number, event: event.id }, undefined];
+    return [last, broken([last.event, event.id], bilingual(strings.receivedLate, number, last.number))];
   },
   ...ON_RELIABLE_LINKS,
 };
@@ -75,12 +65,8 @@ export const noForgery: Claim<Receipt> = {
     if (event.kind === 'receive') return [{ from: event.from, event: event.id }, undefined];
     const from = world.transport === 'authenticated' ? forger(receipt, event) : undefined;
     if (from === undefined || receipt === undefined) return [receipt, undefined];
-    const message = bilingual(
-      strings.forgeryAccepted,
-      present(event.process, 'process of the event'),
-      from,
-      present(world.processes[0], 'sender'),
-    );
+    const [sender = '', receiver = ''] = world.processes;
+    const message = bilingual(strings.forgeryAccepted, receiver, from, sender);
     return [receipt, broken([receipt.event, event.id], message)];
   },
   inapplicable: (_, { scenario }) =>
@@ -144,10 +130,7 @@ export const refused: Situation<null> = {
   title: 'A forged message is refused',
   on: ['lost'],
   start: null,
-  observe: (memory, _world, event) => [
-    memory,
-    event.kind === 'lost' && event.reason === 'refused' ? [event.id] : undefined,
-  ],
+  observe: (_, __, event) => [null, event.kind === 'lost' && event.reason === 'refused' ? [event.id] : undefined],
 };
 
 /** The number of the message received, where it is one of the sender's on a link that promises something. */
@@ -162,8 +145,4 @@ function isItem({ processes: [sender, receiver] }: LiveWorld, message: string): 
 
 function numberOf(message: string): number {
   return Number(message.slice(message.indexOf('.') + 1));
-}
-
-function withItem({ events }: Seen, number: number, event: EventId): Seen {
-  return { events: new Map([...events, [number, event]]), last: { number, event } };
 }

@@ -3,7 +3,7 @@
 import { type EventId, eventsOfKind, type RunSoFar, type Trace, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
 import { type Delivery, deliveries } from '../../common/deliveries.ts';
-import { FORGED_FROM, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { FORGED_FROM, isForged, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 
 const SHOWN = 8;
@@ -31,16 +31,8 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
     note: forgeryNote(forged, sender) ?? streamNote(items, awaited),
   };
   const outsiderCard: Card = others.some(isForged)
-    ? {
-        role: strings.forges,
-        tone: 'fault',
-        rows: [{ label: strings.asSender(sender), value: strings.forgedItem }],
-      }
-    : {
-        role: strings.isIgnored,
-        idle: true,
-        tone: 'neutral',
-      };
+    ? { role: strings.forges, tone: 'fault', rows: [{ label: strings.asSender(sender), value: strings.forgedItem }] }
+    : { role: strings.isIgnored, idle: true, tone: 'neutral' };
   const senderCard: Card = {
     role: '',
     tone: 'following',
@@ -84,10 +76,6 @@ export function itemsInView(trace: Trace): readonly Delivery[] {
 export function sceneCaption(send: EventId, { scenario, trace }: RunSoFar): string | undefined {
   const isOwn = (payloadAt('Item', trace, send)?.number ?? 0) < FORGED_FROM;
   return isOwn && trace.lanes[trace.lane(send)] === scenario.processes[2] ? strings.strayItem : undefined;
-}
-
-function isForged({ number }: Delivery): boolean {
-  return number >= FORGED_FROM;
 }
 
 function isWrong(item: Delivery): boolean {

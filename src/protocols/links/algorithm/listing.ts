@@ -1,4 +1,4 @@
-/** Rules of the transport that can be left out. */
+/** There is no listing: the rules of a link run in the kernel’s transport, and a flaw switches one of them off. */
 import { defineFlaws } from '../../../core/sim/define.ts';
 
 const SOURCE = 'Cachin, Guerraoui, Rodrigues 2011, §2.4';

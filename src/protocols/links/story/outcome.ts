@@ -1,0 +1,42 @@
+/** What the link has done to all items of the run. */
+import { joined } from '../../../core/base/words.ts';
+import { type EndedRun, eventsOfKind, type OutcomeTelling, type World } from '../../../core/sim/define.ts';
+import { itemsInView } from '../figures/scene.ts';
+import * as strings from '../strings.ts';
+import { countOf, fakesIn, itemsOf } from './work.ts';
+
+/** With an item missing for longer, µs, the run has not shown that the link catches up. */
+const OVERDUE = 1_000_000;
+
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  const { trace, scenario, verdicts } = run;
+  const broken = verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
+  if (broken.length > 0) return broken.includes('delivered') ? blockedStream(run) : undefined;
+  const [sender = '', receiver = ''] = scenario.processes;
+  if (fakesIn(trace) > 0) return { result: 'harm', text: strings.wasDeceived(receiver) };
+  const items = itemsOf(world, run);
+  const lost = countOf(items, 'lost');
+  if (trace.streams && lost > 0) return { result: 'harm', text: strings.forgottenEnd(sender, lost) };
+  if (lost + countOf(items, 'doubled', 'late') > 0) {
+    const isOutage = eventsOfKind(trace, 'lost').some(
+      (id) => trace.from(id) === 0 && ['crashed', 'cut'].includes(trace.word(id)),
+    );
+    const tell = isOutage ? strings.outageEnd : strings.fairLossEnd;
+    const text = tell(items.length, lost, countOf(items, 'doubled'), countOf(items, 'late'));
+    return trace.streams ? undefined : { result: 'harm', text };
+  }
+  const received = countOf(items, 'delivered');
+  if (received === 0) return { result: 'open', text: strings.gotNothing(receiver) };
+  const text = strings.inOrderEnd(receiver, received, items.length);
+  const isBehind = items.some(({ fate, send }) => fate === 'missing' && world.at - trace.at(send) > OVERDUE);
+  return { result: isBehind ? 'open' : 'fine', text, safe: text };
+}
+
+function blockedStream({ trace, scenario }: EndedRun): OutcomeTelling | undefined {
+  const items = itemsInView(trace);
+  const hole = items.find(({ fate }) => fate === 'missing');
+  if (!hole || countOf(items, 'held') === 0) return undefined;
+  const fault = strings.lostForGood(hole.number);
+  const text = joined([fault, strings.staysBlocked(scenario.processes[1] ?? '')]);
+  return { result: 'harm', text, phrases: { fault }, focus: { sends: [hole.send] }, isKey: true };
+}
