@@ -26,7 +26,6 @@ export const neverBack = 'never comes back';
 export const lostInCrash = (count: number) => `lost ${counted(count, 'acknowledged addition')} in the crash`;
 export const wouldLose = (count: number) => `a crash now would lose ${counted(count, 'addition')}`;
 export const restarted = (count: number) => `restarted with ${count} from its disk: nothing is lost`;
-export const wouldLoseNothing = 'a crash now would lose nothing';
 
 export const writesThenAnswers = (process: string, count: number) =>
   `${process} counts ${count}, writes it to disk, then answers.`;
@@ -90,3 +89,8 @@ export const trueCount = 'true count';
 export const lastAnswer = (time: string) => `last answer: ${time}`;
 export const asksInVain = (server: string, client: string) =>
   `${server} has crashed, and in the crash-stop model it never comes back. ${client} cannot know that, and asks again in vain.`;
+
+export const countTitle = 'Counting a request';
+export const asksCount = (server: string) => `Does ${server} add 1 for this request?`;
+export const whyCount =
+  'A client without a reply sends its request again. The server must count each request only once.';

@@ -1,16 +1,9 @@
 /** A counter that one process keeps for another: what is acknowledged must be there after a crash. */
-import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
-import { defineOptions, kind, MS, reducer, startTimer, wholeNumber } from '../../../core/sim/define.ts';
+import type { Effect, OptionsOf, ProcessId, ProcessInput, Reaction, RuleChanges } from '../../../core/sim/define.ts';
+import { kind, reducer, rulesOver, startTimer, wholeNumber } from '../../../core/sim/define.ts';
 import * as strings from '../strings.ts';
 import { type CounterEvent, type Of, send, step } from './messages.ts';
-
-export const options = defineOptions({
-  interval: {
-    title: 'Interval',
-    hint: 'The time between two requests to add one.',
-    fallback: 50 * MS,
-  },
-});
+import type { options } from './options.ts';
 
 interface Stored {
   readonly count: number;
@@ -22,8 +15,7 @@ export interface Counter {
   readonly serves: boolean;
   readonly server: ProcessId;
   readonly interval: number;
-  /** The flaw: it answers first, and writes to disk now and then. */
-  readonly repliesFirst: boolean;
+  readonly rules: RuleChanges;
   readonly memory: Stored;
   readonly disk: Stored;
   /** Of the client: the addition that it asks for, and the highest count that it was told. */
@@ -34,38 +26,57 @@ export interface Counter {
 type Stable = Partial<Stored & Pick<Counter, 'asked'>>;
 
 function create(input: ProcessInput<OptionsOf<typeof options>, Stable>): Counter {
-  const { id, processes, options, flaws, stable = {} } = input;
+  const { id, processes, options, rules, stable = {} } = input;
   const [server = id] = processes;
   const { count = 0, done = 0 } = stable;
   const disk = { count, done };
-  const serves = id === server;
-  const repliesFirst = flaws.includes('reply-before-writing');
-  const { interval } = options;
-  return { serves, server, interval, repliesFirst, memory: disk, disk, asked: 1, told: 0 };
+  return { serves: id === server, server, interval: options.interval, rules, memory: disk, disk, asked: 1, told: 0 };
 }
 
 function start(counter: Counter): Reaction<Counter> {
-  const { serves, interval, repliesFirst, disk } = counter;
-  if (!serves) return [counter, [startTimer('interval', interval)]];
-  return [counter, [step('load', disk), ...(repliesFirst ? [startTimer('flush', 5 * interval)] : [])]];
+  const { serves, interval, disk } = counter;
+  return [counter, serves ? [step('load', disk), ...startFlush(counter)] : [startTimer('interval', interval)]];
 }
 
-/** The addition is on disk before anybody hears that it is done. */
+const rule = rulesOver(({ rules }: Counter) => rules, {
+  request: ['number', 'the number of this request'],
+  done: ['number', 'the number of the last counted request', ({ memory }) => memory.done],
+});
+
+export const isNew = rule('is-new', {
+  says: 'It has not counted this request yet.',
+  source: 'Lightcone',
+  facts: ['request', 'done'],
+  is: 'request > done',
+});
+
+export const writesFirst = rule('writes-first', {
+  says: 'It writes the count and the request’s number to disk before it replies.',
+  source: 'Cachin, Guerraoui, Rodrigues 2011, §2.2',
+  is: 'true',
+});
+
 function handleAdd(counter: Counter, { from, payload: { number } }: Of<'Add'>): Reaction<Counter> {
-  const { memory, repliesFirst } = counter;
-  if (number <= memory.done) return [counter, [send(from, 'Added', { number, count: memory.count })]];
-  const next = { count: memory.count + 1, done: number };
-  const { count } = next;
+  const { memory, disk } = counter;
+  if (!isNew(counter, { request: number })) return [counter, [send(from, 'Added', { number, count: memory.count })]];
+  const count = memory.count + 1;
+  const next = { count, done: Math.max(number, memory.done) };
+  const written = writesFirst(counter);
   return [
-    { ...counter, memory: next, disk: repliesFirst ? counter.disk : next },
-    [step('add', { number, count, written: !repliesFirst }), send(from, 'Added', { number, count })],
+    { ...counter, memory: next, disk: written ? next : disk },
+    [step('add', { number, count, written }), send(from, 'Added', { number, count })],
   ];
 }
 
+/** A server that replies first writes to disk only now and then. */
+function startFlush(counter: Counter): readonly Effect[] {
+  return writesFirst(counter) ? [] : [startTimer('flush', 5 * counter.interval)];
+}
+
 function flush(counter: Counter): Reaction<Counter> {
-  const { memory, disk, interval } = counter;
+  const { memory, disk } = counter;
   const written = disk === memory ? [] : [step('flush', { count: memory.count })];
-  return [{ ...counter, disk: memory }, [...written, startTimer('flush', 5 * interval)]];
+  return [{ ...counter, disk: memory }, [...written, ...startFlush(counter)]];
 }
 
 /** The next addition, or the same once more while nobody has acknowledged it. */

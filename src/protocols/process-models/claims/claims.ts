@@ -5,7 +5,7 @@ import { broken, type Claim, type EventId, type Situation, type Step } from '../
 import { stepOf, type steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 
-interface Told {
+interface Acknowledged {
   /** Number of the last acknowledged addition, and the event that told it. */
   readonly number: number;
   readonly event: EventId;
@@ -13,7 +13,7 @@ interface Told {
   readonly lied: boolean;
 }
 
-export const nothingLost: Claim<Told> = {
+export const nothingLost: Claim<Acknowledged> = {
   id: 'nothing-lost',
   claim: 'No acknowledged addition is lost in a crash, unless the server lies.',
   source: 'Cachin, Guerraoui, Rodrigues 2011, §2.2',

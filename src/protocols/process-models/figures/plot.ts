@@ -11,8 +11,8 @@ import {
   tiles,
   timeAxis,
 } from '../../../draw/scene/plot/parts.ts';
-import { stepAt, stepsIn } from '../algorithm/messages.ts';
-import { lostAt } from '../story/tell.ts';
+import { lastStep, stepAt, stepsIn } from '../algorithm/messages.ts';
+import { lostAt } from '../story/counts.ts';
 import * as strings from '../strings.ts';
 
 /** So much of a longer run is in view, µs. */
@@ -47,12 +47,11 @@ export function countsPlot(world: World, { scenario, trace }: RunSoFar): Scene {
     if (step.name === 'load' || step.name === 'flush' || (step.name === 'add' && step.detail.written)) disk.push(point);
     if (step.name === 'acknowledged' && step.detail.count > highest && step.at >= from) lies.push(point);
   }
-  const restarts = stepsIn('load', trace, { latest: 1 }).filter(({ at }) => at > from);
   const inMemory = stairs(memory, from, world.at);
   // Memory and disk differ only through a crash or a late write.
   const isAboutLies =
-    scenario.flaws.length === 0 &&
     lies.length > 0 &&
+    lastStep('flush', trace) === undefined &&
     outagesOf(trace, server, world.at).every(({ kind }) => kind !== 'crash');
   const counts: PlotMark[] = isAboutLies
     ? [{ curve: inMemory, color: 'now', label: strings.trueCount, side: 'above' }]
@@ -60,30 +59,24 @@ export function countsPlot(world: World, { scenario, trace }: RunSoFar): Scene {
         { curve: stairs(disk, from, world.at), filled: true, color: 'green', label: strings.onDisk, side: 'below' },
         { curve: inMemory, strong: true, color: 'now', label: strings.inMemory, side: 'above' },
       ];
-  const marks: PlotMark[] = [
-    ...counts,
-    { dots: lies, color: 'fault', strong: true, label: strings.toldTo(client) },
-    ...stepsIn('acknowledged', trace, { latest: 1 })
-      .filter(({ at }) => world.at - at > SILENCE)
-      .map(
-        ({ at, detail }): PlotMark => ({
-          dots: [[at, detail.count]],
-          color: 'fault',
-          label: strings.lastAnswer(timeText(at)),
-          side: 'left',
-        }),
-      ),
-    ...restarts.flatMap((load) => lossMarks(load.at, load.detail.count, lostAt(load, trace), memory)),
-    ...restarts.map(
-      (load): PlotMark => ({
-        dots: [[load.at, load.detail.count]],
-        strong: true,
-        color: 'green',
-        label: strings.readsDisk(load.detail.count),
-        side: 'right',
-      }),
-    ),
-  ];
+  const marks: PlotMark[] = [...counts, { dots: lies, color: 'fault', strong: true, label: strings.toldTo(client) }];
+  const answer = lastStep('acknowledged', trace);
+  if (answer && world.at - answer.at > SILENCE) {
+    const label = strings.lastAnswer(timeText(answer.at));
+    marks.push({ dots: [[answer.at, answer.detail.count]], color: 'fault', label, side: 'left' });
+  }
+  const load = lastStep('load', trace);
+  if (load && load.at > from) {
+    const { count } = load.detail;
+    marks.push(...lossMarks(load.at, count, lostAt(load, trace), memory));
+    marks.push({
+      dots: [[load.at, count]],
+      strong: true,
+      color: 'green',
+      label: strings.readsDisk(count),
+      side: 'right',
+    });
+  }
   return {
     cards: tiles([client, server], (id) => (id === server ? strings.keepsTheCount : '')),
     plots: [{ x: timeAxis(from, to), y: { title: strings.countOf(server, client), unit: 'count', from: 0 }, marks }],

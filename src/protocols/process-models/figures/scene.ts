@@ -3,16 +3,15 @@
 import { timeText } from '../../../core/base/words.ts';
 import type { EventId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
 import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
-import type { Counter } from '../algorithm/process.ts';
-import { counters, truthBehind } from '../story/tell.ts';
-import { lostAdditions } from '../story/work.ts';
+import { lastStep, payloadAt } from '../algorithm/messages.ts';
+import { type Counter, writesFirst } from '../algorithm/process.ts';
+import { counters, lostAdditions, truthBehind } from '../story/counts.ts';
 import * as strings from '../strings.ts';
 
 export function scene(world: World, run: RunSoFar): Scene {
   const { server, client } = counters(world);
   if (server === undefined || client === undefined) return {};
-  const told = stepsIn('acknowledged', run.trace, { latest: 1 })[0];
+  const told = lastStep('acknowledged', run.trace);
   const truth = told && truthBehind(told, run.trace);
   const isLie = truth !== undefined;
   const isDown = world.processes.some(({ id, status }) => id === server.server && status === 'crashed');
@@ -41,12 +40,8 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
   return request ? `#${request.number} ${strings.addOne}` : reply && `#${reply.number} ${strings.countIs(reply.count)}`;
 }
 
-function serverCard(
-  { memory, disk, repliesFirst }: Counter,
-  { status }: ProcessState,
-  world: World,
-  { scenario, trace }: RunSoFar,
-): Card {
+function serverCard(server: Counter, { status }: ProcessState, world: World, { scenario, trace }: RunSoFar): Card {
+  const { memory, disk } = server;
   const isCrashed = status === 'crashed';
   const rows: Row[] = [
     {
@@ -59,13 +54,11 @@ function serverCard(
   ];
   const card = (tone: Card['tone'], note?: string): Card => ({ role: '', tone, rows, note });
   if (isCrashed && scenario.model.process === 'crash-stop') return card('fault', strings.neverBack);
-  if (isCrashed) {
-    return card('fault', repliesFirst ? strings.repliedFirst(disk.count) : strings.wroteFirst(disk.count));
-  }
-  const [load] = stepsIn('load', trace, { latest: 1 });
+  if (isCrashed) return card('fault', (writesFirst(server) ? strings.wroteFirst : strings.repliedFirst)(disk.count));
+  const load = lastStep('load', trace);
   const lost = load?.at ? lostAdditions(world, trace) : 0;
   if (lost > 0) return card('fault', strings.lostInCrash(lost));
   if (disk.count < memory.count) return card('seeking', strings.wouldLose(memory.count - disk.count));
   if (load?.at) return card('leading', strings.restarted(load.detail.count));
-  return card('leading', repliesFirst ? strings.wouldLoseNothing : undefined);
+  return card('leading');
 }

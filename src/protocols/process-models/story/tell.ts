@@ -1,93 +1,64 @@
 /** The moments of the counter: what the server has in memory and on disk, and what the client was told. */
-import type { EventId, Fault, Scenario, Telling, Trace, TraceEvent, World } from '../../../core/sim/define.ts';
-import { stateOf } from '../../../core/sim/define.ts';
-import { payloadAt, stepOf, stepsIn } from '../algorithm/messages.ts';
-import { counterProcess } from '../algorithm/process.ts';
+import type { AtArrival, AtEvent, AtStep, Fault, Occasion, Telling } from '../../../core/sim/define.ts';
+import { narration } from '../../../core/sim/define.ts';
+import { type Counted, type Loaded, lastSent, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
+import { isNew } from '../algorithm/process.ts';
 import * as strings from '../strings.ts';
+import { counters, lostAt, truthBehind } from './counts.ts';
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  const [server = '', client = ''] = scenario.processes;
-  const disk = () => counters(world()).server?.disk.count ?? 0;
-  const isWiped = () => scenario.faults.some(({ kind, at }) => kind === 'wipe' && at === event.at);
-  if (event.kind === 'crash' && event.process === server && !isWiped())
-    return { text: strings.crashes(server, disk()), weight: 'key' };
-  const isGone = () => scenario.model.process === 'crash-stop' && world().processes[0]?.status === 'crashed';
-  if (event.kind === 'send') return ofRepetition(event, past, isGone);
-  const step = stepOf(event);
-  if (step === undefined) return undefined;
-  const { count } = step.detail;
-  switch (step.name) {
-    case 'load': {
-      if (event.at === 0) return { text: strings.keepsCount(server, client), title: strings.aCounter };
-      const [text, title] = [strings.startsAgain(server, count), strings.restarts(server)];
-      const lost = lostAt(step, past);
-      const covers = (one: Fault) => (one.kind === 'crash' || one.kind === 'restart') && one.process === server;
-      if (lost <= 0) return { text, title, covers, weight: 'key' };
-      const fault = strings.additionsLost(lost);
-      return { text: `${text} ${fault}`, title, covers, weight: 'harm', phrases: { fault } };
-    }
-    case 'add':
-      return step.detail.written
-        ? { text: strings.writesThenAnswers(server, count), title: strings.writeThenReply }
-        : { text: strings.answersFirst(server, count, disk()), title: strings.replyFirst };
-    case 'flush':
-      return { text: strings.writes(server, count), title: strings.lateWrite };
-    case 'acknowledged': {
-      const truth = truthBehind(step, past);
-      if (truth === undefined) return undefined;
-      return {
-        text: strings.lies(server, truth, client, count),
-        title: strings.falseCount,
-        weight: 'harm',
-        focus: { fault: { type: 'Added' } },
-      };
-    }
-    default:
-      return undefined;
-  }
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    load: ofLoad,
+    add: (at) =>
+      at.detail.written
+        ? { text: strings.writesThenAnswers(at.who, at.detail.count), title: strings.writeThenReply }
+        : { text: strings.answersFirst(at.who, at.detail.count, onDisk(at)), title: strings.replyFirst },
+    flush: ({ who, detail }) => ({ text: strings.writes(who, detail.count), title: strings.lateWrite }),
+    acknowledged: ofAnswer,
+  },
+  arrivals: { Add: ofKnownRequest },
+  events: { crash: ofCrash, send: ofRetry },
+});
+
+function onDisk({ world }: Occasion): number {
+  return counters(world()).server?.disk.count ?? 0;
 }
 
-/** The state of the server, and that of its client. */
-export function counters({ processes }: World) {
-  const [server, client] = processes.map(({ snapshot }) => stateOf(counterProcess, snapshot));
-  return { server, client };
+function ofCrash(at: Occasion): Telling | undefined {
+  const { who, event, scenario } = at;
+  const isWiped = scenario.faults.some((fault) => fault.kind === 'wipe' && fault.at === event.at);
+  return who !== scenario.processes[0] || isWiped
+    ? undefined
+    : { text: strings.crashes(who, onDisk(at)), weight: 'key' };
 }
 
-/** How many acknowledged additions a restart does not find on the disk. */
-export function lostAt(
-  load: { readonly id: number; readonly detail: { readonly done: number } },
-  trace: Trace,
-): number {
-  return (stepsIn('acknowledged', trace, { latest: 1, events: load.id })[0]?.detail.number ?? 0) - load.detail.done;
+function ofLoad({ who, event, scenario, past, detail }: AtStep<Loaded>): Telling {
+  if (event.at === 0) return { text: strings.keepsCount(who, scenario.processes[1] ?? ''), title: strings.aCounter };
+  const text = strings.startsAgain(who, detail.count);
+  const title = strings.restarts(who);
+  const lost = lostAt({ id: event.id, detail }, past);
+  const covers = (one: Fault) => (one.kind === 'crash' || one.kind === 'restart') && one.process === who;
+  if (lost <= 0) return { text, title, covers, weight: 'key' };
+  const fault = strings.additionsLost(lost);
+  return { text: `${text} ${fault}`, title, covers, weight: 'harm', phrases: { fault } };
 }
 
-/** The server's true count, if the reply that the client has accepted names a higher one. */
-export function truthBehind(
-  answer: { readonly id: EventId; readonly detail: { readonly count: number } },
-  trace: Trace,
-): number | undefined {
-  const send = trace.cause(trace.cause(answer.id));
-  const truth = stepsIn('add', trace, { latest: 1, events: send })[0]?.detail.count;
-  return truth !== undefined && answer.detail.count > truth ? truth : undefined;
+function ofAnswer({ who, event, scenario, past, detail }: AtStep<Counted>): Telling | undefined {
+  const truth = truthBehind({ id: event.id, detail }, past);
+  if (truth === undefined) return undefined;
+  const text = strings.lies(scenario.processes[0] ?? '', truth, who, detail.count);
+  return { text, title: strings.falseCount, weight: 'harm', focus: { fault: { type: 'Added' } } };
 }
 
-/** The number of the last request that the client sent before the event `end`. */
-export function lastRequest(trace: Trace, end: EventId = trace.length): number | undefined {
-  for (let tick = trace.tickCount(1); tick > 0; tick -= 1) {
-    const id = trace.tick(1, tick);
-    if (id < end && trace.kind(id) === 'send') return payloadAt('Add', trace, id)?.number;
-  }
-  return undefined;
+function ofKnownRequest({ who, payload, decided }: AtArrival<Pick<Counted, 'number'>>): Telling | undefined {
+  if (decided(isNew)?.result !== false) return undefined;
+  return { text: strings.countsOnce(who, payload.number), title: strings.knownNumber, rule: isNew };
 }
 
-/** A request that is sent again, or a reply that counts nothing. */
-function ofRepetition({ id, process = '' }: TraceEvent, past: Trace, isServerGone: () => boolean): Telling | undefined {
-  const request = payloadAt('Add', past, id)?.number;
-  if (request !== undefined && request === lastRequest(past, id))
-    return isServerGone()
-      ? { text: strings.asksInVain(past.lanes[0] ?? '', process), title: strings.aRetry }
-      : { text: strings.asksAgain(process, request), title: strings.aRetry };
-  const reply = payloadAt('Added', past, id)?.number;
-  if (reply === undefined || past.steps('add', past.cause(id), id).length > 0) return undefined;
-  return { text: strings.countsOnce(process, reply), title: strings.knownNumber };
+function ofRetry({ who, event, scenario, past, world }: AtEvent<'send'>): Telling | undefined {
+  const request = payloadAt('Add', past, event.id)?.number;
+  if (request === undefined || request !== lastSent('Add', past, ({ send }) => send < event.id)?.payload.number)
+    return undefined;
+  const isGone = scenario.model.process === 'crash-stop' && world().processes[0]?.status === 'crashed';
+  return { text: isGone ? strings.asksInVain(event.to, who) : strings.asksAgain(who, request), title: strings.aRetry };
 }

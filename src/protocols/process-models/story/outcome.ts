@@ -1,0 +1,24 @@
+import { type OutcomeTelling, type RunSoFar, tellObstacles, type World } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import * as strings from '../strings.ts';
+import { keptIn, liesIn, lostAdditions, uncountedIn } from './counts.ts';
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const { scenario, trace } = run;
+  const [server = '', client = ''] = scenario.processes;
+  const end = { safe: strings.nothingLost, isKey: true };
+  const isWiped = wipedAt(run, server) >= 0;
+  if (lostAdditions(world, trace) > 0)
+    return { ...end, result: 'harm', text: (isWiped ? strings.endWiped : strings.endLost)(server) };
+  const uncounted = uncountedIn(trace);
+  if (uncounted > 0) return { ...end, result: 'harm', text: strings.endReused(client, server, uncounted) };
+  if (liesIn(run) > 0) return { ...end, result: 'harm', text: strings.endLied(server, client) };
+  if (world.processes[0]?.status === 'crashed')
+    return { ...end, result: 'open', text: tellObstacles(world, undefined, [server]) };
+  if (isWiped) return { ...end, result: 'fine', text: strings.nothingLost };
+  const restart = stepsIn('load', trace).slice(1).at(-1);
+  if (restart === undefined) return { ...end, result: 'fine', text: strings.endCalm(server, keptIn(world).count) };
+  const phrases = { fault: strings.erasedMemory, settled: strings.diskKept(restart.detail.count) };
+  return { ...end, result: 'fine', text: strings.endRecovered(phrases.fault, phrases.settled, server), phrases };
+}
