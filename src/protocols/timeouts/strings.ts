@@ -70,11 +70,6 @@ export const noRequest = 'No request has been made.';
 export const unanswered = (count: number, all: number) => `${count} of ${all} requests got no answer.`;
 export const moreUnanswered = (count: number) => `${count} more got no answer.`;
 export const timeoutTellsNothing = 'A timeout does not tell what happened.';
-export const whyDown = (request: number, client: string, server: string) =>
-  `Request ${request} of ${client} found ${server} down.`;
-export const whyRequestLost = (request: number, client: string) => `Request ${request} of ${client} was lost.`;
-export const whyReplyLost = (request: number, client: string) =>
-  `The reply to request ${request} of ${client} was lost.`;
 export const whyReplyLate = (request: number, client: string) =>
   `${client} read the reply to request ${request} too late.`;
 export const waitForOne = 'The wait for one reply';
@@ -93,3 +88,8 @@ export const tellFalseFailure = (time: string, process: string) =>
   `No reply for ${time}, so ${process} reports a failure. That is wrong: the request was executed.`;
 export const endFalseFailures = (wrong: number, all: number) =>
   `${wrong} of the ${all} requests that were reported as failed took effect anyway.`;
+
+export const replyTitle = 'Matching a reply';
+export const asksReply = (client: string) => `${client} waits for a reply. May it return the result in this one?`;
+export const whyReply =
+  'A request that has timed out can still be answered. That reply says nothing about a later request.';

@@ -5,11 +5,11 @@
 import { present } from '../../../core/base/assert.ts';
 import { Queue } from '../../../core/base/queue.ts';
 import type { Micros, OperationInput, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, chart, invoke, respond, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, chart, invoke, respond, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
 
-interface Client {
+export interface Client extends Pick<TimeoutInput, 'rules'> {
   readonly server: ProcessId;
   readonly timeout: Micros;
   /** Operations that wait while another is under way. */
@@ -18,12 +18,11 @@ interface Client {
   readonly request: number;
   readonly answered: number;
   readonly givenUp: number;
-  readonly flaws: readonly string[];
 }
 
 type Next = Reaction<Client>;
 
-function create({ processes, clients, id, options, flaws }: TimeoutInput): Client {
+function create({ processes, clients, id, options, rules }: TimeoutInput): Client {
   return {
     server: present(processes[clients.indexOf(id) % processes.length], 'server'),
     timeout: options.timeout,
@@ -31,7 +30,7 @@ function create({ processes, clients, id, options, flaws }: TimeoutInput): Clien
     request: 0,
     answered: 0,
     givenUp: 0,
-    flaws,
+    rules,
   };
 }
 
@@ -51,7 +50,18 @@ function begin(state: Client): Next {
   ];
 }
 
-/** The reply to the request under way. */
+const rule = rulesOver(({ rules }: Client) => rules, {
+  reply: ['number', 'the request number in the reply'],
+  request: ['number', 'the number of the client’s last request', ({ request }) => request],
+});
+
+export const replyCounts = rule('reply-counts', {
+  says: 'The reply belongs to the request that it waits for.',
+  source: 'Lightcone',
+  facts: ['reply', 'request'],
+  is: 'reply = request',
+});
+
 function finish(state: Client, { payload }: Of<'Reply'>): Next {
   return [{ ...state, answered: state.answered + 1 }, [cancelTimer('timeout'), respond(payload.result)]];
 }
@@ -61,13 +71,25 @@ function trust(state: Client): Next {
   return [state, [step('trust', { process: state.server })]];
 }
 
-/** Whether the request took effect is not known: to say that it failed would be a guess. */
+export const givesUp = rule('gives-up', {
+  says: 'The client stops waiting, and suspects the server.',
+  source: 'Kleppmann 2017, ch. 8, “Timeouts and Unbounded Delays”',
+  is: 'true',
+});
+
+export const reportedOutcome = rule('report', {
+  says: 'It reports that the outcome of the request is unknown.',
+  source: 'Kleppmann 2017, ch. 8, “Unreliable Networks”',
+  gives: 'text',
+  choices: ['unknown', 'failed'],
+  is: "'unknown'",
+});
+
 function giveUp(state: Client): Next {
-  const { request, flaws } = state;
-  const guesses = flaws.includes('timeout-means-failure');
+  const outcome = reportedOutcome(state) === 'failed' ? 'failed' : 'unknown';
   return [
     { ...state, givenUp: state.givenUp + 1 },
-    [step('report', { request, outcome: guesses ? 'failed' : 'unknown' }), ...(guesses ? [respond(null, 'fail')] : [])],
+    [step('report', { request: state.request, outcome }), ...(outcome === 'failed' ? [respond(null, 'fail')] : [])],
   ];
 }
 
@@ -77,9 +99,9 @@ type Asked = { readonly type: 'ask'; readonly operation: OperationInput };
 export const client = chart<Client, Of<'Reply'> | Asked | { readonly type: 'timeout' }>(create)({
   id: 'client',
   guards: {
-    givesUp: (state) => !state.flaws.includes('wait-for-ever'),
+    givesUp: (state) => givesUp(state),
     hasNext: (state) => state.queue.length > 0,
-    isAnswer: (state, event: Of<'Reply'>) => event.payload.request === state.request,
+    isAnswer: (state, { payload }: Of<'Reply'>) => replyCounts(state, { reply: payload.request }),
   },
   actions: {
     enqueue: (state, { operation }: Asked) => [{ ...state, queue: state.queue.push(operation) }, []],

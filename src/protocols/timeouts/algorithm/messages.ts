@@ -23,18 +23,22 @@ export const messages = {
 };
 
 type About = { readonly process: ProcessId };
-type Applied = { readonly client: ProcessId; readonly request: number; readonly op: string; readonly key: string };
+export type Report = { readonly request: number; readonly outcome: 'failed' | 'unknown' };
+export type Applied = {
+  readonly client: ProcessId;
+  readonly request: number;
+  readonly op: string;
+  readonly key: string;
+};
 
 export const steps = {
   suspect: (who: ProcessId, { process }: About) => strings.suspects(who, process),
   trust: (who: ProcessId, { process }: About) => strings.trustsAgain(who, process),
   apply: (who: ProcessId, { client, request, op, key }: Applied) => strings.executes(who, request, client, op, key),
-  report: (
-    who: ProcessId,
-    { request, outcome }: { readonly request: number; readonly outcome: 'failed' | 'unknown' },
-  ) => (outcome === 'failed' ? strings.reportsFailure(who, request) : strings.givesUp(who, request)),
+  report: (who: ProcessId, { request, outcome }: Report) =>
+    outcome === 'failed' ? strings.reportsFailure(who, request) : strings.givesUp(who, request),
 };
 
 export type TimeoutEvent = EventsOf<typeof messages>;
 export type Of<Type extends TimeoutEvent['type']> = Extract<TimeoutEvent, { type: Type }>;
-export const { send, step, payloadAt, stepsIn, stepOf } = vocabularyOf(messages, steps);
+export const { send, step, payloadAt, stepsIn, lastStep, lastSent } = vocabularyOf(messages, steps);

@@ -2,7 +2,7 @@
 import { bilingual } from '#language';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { inMs } from '../../../core/base/words.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, TrueTime } from '../../../core/sim/define.ts';
+import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step, TrueTime } from '../../../core/sim/define.ts';
 import { broken, situationAt, stateOf, upheld } from '../../../core/sim/define.ts';
 import { client as machine } from '../algorithm/client.ts';
 import { steps } from '../algorithm/messages.ts';
@@ -14,33 +14,22 @@ interface Outcomes {
   readonly failed: PersistentMap<EventId>;
 }
 
-export const failedMeansNotDone: Monitor<Outcomes> = {
+export const failedMeansNotDone: Monitor<Outcomes, Step<typeof steps, 'apply' | 'report'>> = {
   id: 'failed-means-not-done',
   claim: 'An operation that is reported as failed was not executed, and never will be.',
   type: 'safety',
   source: 'Kleppmann 2017, ch. 8, “Unreliable Networks”',
   on: ['apply', 'report'],
   start: { applied: PersistentMap.empty(), failed: PersistentMap.empty() },
-  observe(memory, _world, event) {
-    if (event.kind !== 'step') return [memory, undefined];
-    const { request, client, outcome } = event.detail;
-    const key = `${event.name === 'apply' ? client : event.process} ${request}`;
-    if (event.name === 'report' && outcome !== 'failed') return [memory, undefined];
-    const now: Outcomes =
-      event.name === 'apply'
-        ? { ...memory, applied: memory.applied.set(key, event.id) }
-        : { ...memory, failed: memory.failed.set(key, event.id) };
-    const [applied, failed] = [now.applied.get(key), now.failed.get(key)];
-    if (applied === undefined || failed === undefined) return [now, undefined];
-    const [who = '', number = ''] = key.split(' ');
-    const message = bilingual(strings.failedButExecuted, who, number);
-    return [
-      now,
-      broken(
-        [applied, failed].sort((a, b) => a - b),
-        message,
-      ),
-    ];
+  observe(memory, _world, step) {
+    if (step.name === 'report' && step.detail.outcome !== 'failed') return [memory, undefined];
+    const client = step.name === 'apply' ? step.detail.client : step.process;
+    const key = `${client} ${step.detail.request}`;
+    const [own, other] = step.name === 'apply' ? (['applied', 'failed'] as const) : (['failed', 'applied'] as const);
+    const now = { ...memory, [own]: memory[own].set(key, step.id) };
+    const earlier = memory[other].get(key);
+    if (earlier === undefined) return [now, undefined];
+    return [now, broken([earlier, step.id], bilingual(strings.failedButExecuted, client, String(step.detail.request)))];
   },
 };
 

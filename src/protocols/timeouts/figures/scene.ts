@@ -1,36 +1,29 @@
 /** Each client above its server: all that the client knows, and what really happened to its request. */
 import { msText } from '../../../core/base/words.ts';
-import {
-  type EventId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import { stateOf } from '../../../core/sim/define.ts';
 import { type Card, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
-import { client } from '../algorithm/client.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { fateOf } from '../../../story/find-messages.ts';
+import { type Client, client, givesUp } from '../algorithm/client.ts';
+import { lastSent, type Report, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import * as strings from '../strings.ts';
 
-export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
-  const { clients, processes, workload } = scenario;
-  const silences = world.processes.flatMap((process) => silenceOf(process, trace) ?? []);
+export function scene(world: World, { scenario: { clients, processes, workload }, trace }: RunSoFar): Scene {
   const key = workload[0]?.key ?? 'x';
+  const notes = world.processes.flatMap(({ id, snapshot }) => {
+    const state = stateOf(client, snapshot);
+    const note = state && noteOf(id, state, trace);
+    return note ? { server: state.server, note } : [];
+  });
   return {
     layout: processes.length > 2 ? { rows: [clients, processes] } : { columns: [clients, processes] },
     cards: cardsOf(world, (process) => {
-      const state = stateOf(server, process.snapshot);
-      const silence = silences.find((one) => one.client === process.id || one.server === process.id);
-      if (state === undefined) return waitingCard(process, silence, trace, scenario.flaws.includes('wait-for-ever'));
-      const rows = [{ label: key, value: Object.hasOwn(state.values, key) ? state.values[key] : null, stable: true }];
-      return {
-        role: '',
-        tone: 'neutral',
-        rows,
-        note: silence ? noteOf(silence, trace, clients.length) : stuckNote(process, world, { scenario, trace }),
-      };
+      const caller = stateOf(client, process.snapshot);
+      if (caller !== undefined) return callerCard(caller, process, trace);
+      const { values = {} } = stateOf(server, process.snapshot) ?? {};
+      const rows = [{ label: key, value: Object.hasOwn(values, key) ? values[key] : null, stable: true }];
+      return { role: '', tone: 'neutral', rows, note: notes.find((one) => one.server === process.id)?.note };
     }),
   };
 }
@@ -42,72 +35,34 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
   return isWrite ? strings.replyToWrite : undefined;
 }
 
-type Silence = NonNullable<ReturnType<typeof silenceOf>>;
-
-/** A client's latest request, if it has timed out. */
-function silenceOf({ id, lane, snapshot }: ProcessState, trace: Trace) {
-  const state = stateOf(client, snapshot);
-  if (state === undefined) return undefined;
-  const report = stepsIn('report', trace, { process: id, latest: 1 })[0]?.detail;
-  return report?.request === state.request
-    ? { ...report, client: id, lane, server: state.server, timeout: state.timeout }
-    : undefined;
+/** About the client's latest request, if that has timed out. */
+function reportOf(id: ProcessId, { request }: Client, trace: Trace): Report | undefined {
+  return stepsIn('report', trace, { process: id, latest: 1 }).find(({ detail }) => detail.request === request)?.detail;
 }
 
-function waitingCard(process: ProcessState, silence: Silence | undefined, trace: Trace, hasNoTimeout: boolean): Card {
+function callerCard(state: Client, process: ProcessState, trace: Trace): Card {
   const card = clientCard(process, trace);
-  if (silence === undefined) {
-    // It may wait without a timer.
-    const isWaiting = card.tone === 'seeking' || card.tone === 'fault';
-    return isWaiting
-      ? {
-          ...card,
-          role: strings.waits,
-          tone: 'seeking',
-          note: process.status === 'up' && hasNoTimeout ? strings.hasNoTimeout : undefined,
-        }
-      : card;
+  const report = reportOf(process.id, state, trace);
+  if (report !== undefined) {
+    const note = (report.outcome === 'failed' ? strings.noteFailure : strings.noteUnknown)(msText(state.timeout));
+    return { ...card, role: strings.timedOut, tone: 'seeking', note };
   }
-  const isGuess = silence.outcome === 'failed';
-  const note = (isGuess ? strings.noteFailure : strings.noteUnknown)(msText(silence.timeout));
-  return { ...card, role: strings.timedOut, tone: 'seeking', note };
+  if (card.tone !== 'seeking' && card.tone !== 'fault') return card;
+  const note = process.status === 'up' && !givesUp(state) ? strings.hasNoTimeout : undefined;
+  return { ...card, role: strings.waits, tone: 'seeking', note };
 }
 
-/** What the client cannot know. */
-function noteOf(silence: Silence, trace: Trace, clients: number): string {
-  const applied = stepsIn('apply', trace, { process: silence.server, latest: 2 * clients });
-  const done = applied.find(({ detail }) => detail.client === silence.client && detail.request === silence.request);
-  if (done !== undefined) return lossOf(trace.next('send', done.id), trace) ? strings.replyLost : strings.replyLate;
-  const loss = lossOf(lastSend(silence.lane, trace), trace);
-  if (loss === undefined) return strings.notExecuted;
-  return loss === 'crashed' ? strings.foundDown : strings.requestLost;
-}
-
-/** A client without a timeout never reports its request. */
-function stuckNote({ id }: ProcessState, { processes }: World, { scenario, trace }: RunSoFar): string | undefined {
-  if (!scenario.flaws.includes('wait-for-ever')) return undefined;
-  const isLost = processes.some(
-    ({ lane, snapshot }) =>
-      stateOf(client, snapshot)?.server === id &&
-      trace.tickCount(lane) > 0 &&
-      lossOf(lastSend(lane, trace), trace) === 'crashed',
+/** What the client cannot know about its latest request. A client without a timeout never reports it. */
+function noteOf(id: ProcessId, state: Client, trace: Trace): string | undefined {
+  const isReported = reportOf(id, state, trace) !== undefined;
+  if (!isReported && givesUp(state)) return undefined;
+  const applied = stepsIn('apply', trace, { process: state.server, latest: 2 * trace.lanes.length }).find(
+    ({ detail }) => detail.client === id && detail.request === state.request,
   );
-  return isLost ? strings.foundDown : undefined;
-}
-
-function lastSend(lane: number, trace: Trace): EventId {
-  let tick = trace.tickCount(lane);
-  while (tick > 1 && trace.kind(trace.tick(lane, tick)) !== 'send') tick -= 1;
-  return trace.tick(lane, tick);
-}
-
-/** Why the message was lost, if no copy of it has arrived. */
-function lossOf(send: EventId, trace: Trace): string | undefined {
-  const first = (kind: 'lost' | 'receive') => {
-    for (let id = trace.next(kind, send); id < trace.length; id = trace.next(kind, id + 1))
-      if (trace.cause(id) === send) return id;
-    return undefined;
-  };
-  const lost = first('receive') === undefined ? first('lost') : undefined;
-  return lost === undefined ? undefined : trace.word(lost);
+  const send = applied ? trace.next('send', applied.id) : lastSent('Request', trace, ({ from }) => from === id)?.send;
+  const fate = send === undefined ? undefined : fateOf(trace, send);
+  if (fate === undefined || trace.kind(fate) !== 'lost')
+    return isReported ? (applied ? strings.replyLate : strings.notExecuted) : undefined;
+  if (applied) return strings.replyLost;
+  return trace.word(fate) === 'crashed' ? strings.foundDown : strings.requestLost;
 }

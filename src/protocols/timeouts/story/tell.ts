@@ -1,95 +1,58 @@
 /** Tells what a client knows after its timeout, and what the server has done. */
-
 import { msText } from '../../../core/base/words.ts';
-import {
-  type FocusSpec,
-  type Scenario,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type AtEvent, type AtStep, narration, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
 import { client } from '../algorithm/client.ts';
-import { stepOf, stepsIn } from '../algorithm/messages.ts';
+import { type Applied, type messages, payloadAt, type Report, type steps, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
+
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    report: ofTimeout,
+    apply: ofExecution,
+    trust: ({ who, detail }) => ({ title: strings.titleReply, text: strings.tellTrust(detail.process, who) }),
+  },
+  events: { send: ofRequest },
+});
+
+function ofRequest({ who, event, past }: AtEvent<'send'>): Telling | undefined {
+  const payload = payloadAt('Request', past, event.id);
+  const focus = { context: [{ type: 'Request', since: event.at }] };
+  return payload && { title: strings.titleRequest, text: strings.tellRequest(who, payload.request, event.to), focus };
+}
+
+function ofTimeout({ who, event, detail, scenario, past, world }: AtStep<Report>): Telling {
+  const timeout = stateIn(client, world(), who)?.timeout ?? 0;
+  const time = msText(timeout);
+  const since = event.at - timeout;
+  const clients = stepsIn('report', past, { since }).flatMap(({ at, process }) => (at === event.at ? process : []));
+  const also = [
+    { type: 'Request', from: clients, since },
+    { type: 'Reply', to: clients, since },
+  ];
+  const focus = { chain: 0, effects: false, also, key: 'Request' };
+  const moment = { title: strings.titleTimeout, weight: 'key', focus } as const;
+  const isFailed = detail.outcome === 'failed';
+  const odd = tellOddTimeout(event, world(), { scenario, trace: past });
+  if (odd !== undefined) return { ...moment, text: (isFailed ? strings.tellOddFailure : strings.tellOddUnknown)(odd) };
+  if (!isFailed && clients.length > 1) return { ...moment, text: strings.tellAlike(clients.length, time) };
+  if (!isFailed) return { ...moment, text: strings.tellUnknown(time, who, detail.request) };
+  if (
+    !stepsIn('apply', past, { since }).some((one) => one.detail.client === who && one.detail.request === detail.request)
+  )
+    return { ...moment, text: strings.tellFailure(time, who) };
+  return { ...moment, text: strings.tellFalseFailure(time, who), weight: 'harm', focus: { ...focus, key: 'Reply' } };
+}
 
 /** Executions that are searched for an earlier one of the same request. */
 const RECENT = 20;
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  const { process = '', at } = event;
-  if (event.kind === 'send' && event.type === 'Request')
-    return {
-      title: strings.titleRequest,
-      text: strings.tellRequest(process, Object(event.payload).request, event.to),
-      focus: { context: [{ type: 'Request', since: at }] },
-    };
-  const step = stepOf(event);
-  switch (step?.name) {
-    case 'report': {
-      const timeout = stateIn(client, world(), process)?.timeout ?? 0;
-      const time = msText(timeout);
-      const since = at - timeout;
-      const { clients, executed } = timeoutsOf(past, at, since);
-      const focus: FocusSpec = {
-        chain: 0,
-        effects: false,
-        also: [
-          { type: 'Request', from: clients, since },
-          { type: 'Reply', to: clients, since },
-        ],
-        key: 'Request',
-      };
-      const told = { title: strings.titleTimeout, weight: 'key', focus } as const;
-      const odd = tellOddTimeout(event, world(), { scenario, trace: past });
-      if (odd !== undefined)
-        return {
-          ...told,
-          text: (step.detail.outcome === 'failed' ? strings.tellOddFailure : strings.tellOddUnknown)(odd),
-        };
-      if (step.detail.outcome === 'failed' && executed === clients.length)
-        return {
-          ...told,
-          text: strings.tellFalseFailure(time, process),
-          weight: 'harm',
-          focus: { ...focus, key: 'Reply' },
-        };
-      if (step.detail.outcome === 'failed') return { ...told, text: strings.tellFailure(time, process) };
-      return {
-        ...told,
-        text:
-          clients.length > 1
-            ? strings.tellAlike(clients.length, time)
-            : strings.tellUnknown(time, process, step.detail.request),
-      };
-    }
-    case 'apply': {
-      const { client: sender, request } = step.detail;
-      const earlier = stepsIn('apply', past, { process, events: event.id, latest: RECENT }).findLast(
-        ({ detail }) => detail.client === sender && detail.request === request,
-      );
-      // A client that has lost its disk uses its numbers again.
-      const isCopy = earlier !== undefined && past.next('restart', earlier.id) === past.length;
-      return isCopy
-        ? { title: strings.titleTwice, text: strings.tellTwice(process, sender) }
-        : { title: strings.titleExecuted, text: strings.tellExecuted(process, request, sender) };
-    }
-    case 'trust':
-      return { title: strings.titleReply, text: strings.tellTrust(step.detail.process, process) };
-    default:
-      return undefined;
-  }
-}
-
-/** The client of each timeout from `from` on, and how many of those requests were executed after `since`. */
-function timeoutsOf(trace: Trace, from: TrueTime, since: TrueTime) {
-  const reports = stepsIn('report', trace, { since: from }).filter(({ at }) => at >= from);
-  const applied = new Set(stepsIn('apply', trace, { since }).map(({ detail }) => `${detail.client} ${detail.request}`));
-  return {
-    clients: reports.map(({ process }) => process),
-    executed: reports.filter(({ process, detail }) => applied.has(`${process} ${detail.request}`)).length,
-  };
+function ofExecution({ who, event, detail, past }: AtStep<Applied>): Telling {
+  const earlier = stepsIn('apply', past, { process: who, events: event.id, latest: RECENT }).findLast(
+    (one) => one.detail.client === detail.client && one.detail.request === detail.request,
+  );
+  // A client that has lost its disk uses its numbers again.
+  return earlier !== undefined && past.next('restart', earlier.id) === past.length
+    ? { title: strings.titleTwice, text: strings.tellTwice(who, detail.client) }
+    : { title: strings.titleExecuted, text: strings.tellExecuted(who, detail.request, detail.client) };
 }
