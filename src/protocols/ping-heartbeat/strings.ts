@@ -57,7 +57,6 @@ export const mistakes = (count: number) =>
 export const noMistake = 'There was no false suspicion.';
 export const neverHeard = (observer: string, subject: string) =>
   `${subject} is down, but ${observer} does not suspect it: it starts a timeout only after a first message, and none came.`;
-export const mistakeCount = (count: number) => `False suspicions: ${count}.`;
 export const tellOddTimeout = (cause: string, subject: string, verdict: string) =>
   `${cause} It suspects ${subject}. ${verdict}`;
 export const neverWithdrawn = 'These nodes never withdraw a suspicion, even when they hear from the suspect again.';
@@ -71,3 +70,8 @@ export const tellSplit =
 export const stillSuspected = 'Still suspected';
 export const tellIgnored = (observer: string, subject: string) =>
   `${observer} hears from ${subject} again, but still suspects it: it never withdraws a suspicion.`;
+
+export const pongTitle = 'Answering a ping';
+export const asksPong = (node: string) => `${node} gets a pong. Does that end the timeout of the unanswered ping?`;
+export const whyPong =
+  'A pong shows that the peer was up after that ping and all earlier ones. It says nothing about later pings.';

@@ -3,7 +3,7 @@
  * (Chandra & Toueg 1996, §1 and figure 10). Heartbeats are pushed, pings pull an answer.
  */
 import type { Effect, Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, drawWithin, reducer, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, drawWithin, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { type DetectorEvent, type Of, send, step } from './messages.ts';
 import type { DetectorInput } from './options.ts';
 
@@ -15,7 +15,7 @@ interface Peer {
   readonly unanswered: readonly number[];
 }
 
-export interface Detector {
+export interface Detector extends Pick<DetectorInput, 'rules'> {
   readonly peers: Readonly<Record<ProcessId, Peer>>;
   readonly style: 'heartbeat' | 'ping';
   /** Local µs. */
@@ -25,26 +25,41 @@ export interface Detector {
   readonly life: number;
   /** Rounds of pings or heartbeats sent since the start. */
   readonly round: number;
-  readonly flaws: readonly string[];
 }
 
 type Next = Reaction<Detector>;
 
 /** Suspicions are memory: after a restart everybody is trusted until silence says otherwise. */
-function create({ id, processes, options, flaws, incarnation }: DetectorInput): Detector {
+function create({ id, processes, options, rules, incarnation }: DetectorInput): Detector {
   const { style, period, timeout } = options;
   const names = processes.filter((process) => process !== id);
   const unknown = { suspected: false, arrivals: 0, unanswered: [] };
   const peers = Object.fromEntries(names.map((name) => [name, unknown]));
-  return { peers, style, period, timeout, life: incarnation, round: 0, flaws };
+  return { peers, style, period, timeout, life: incarnation, round: 0, rules };
+}
+
+const SOURCE = 'Chandra & Toueg 1996, figure 10';
+
+const rule = rulesOver(({ rules }: Detector) => rules, {
+  ping: ['number', 'the round of the unanswered ping'],
+  pong: ['number', 'the round in the pong'],
+});
+
+export const timesUnheard = rule('times-unheard', {
+  says: 'A timeout also runs for a peer that it has never heard from.',
+  source: SOURCE,
+  is: 'true',
+});
+
+function timedPeers(state: Detector): readonly ProcessId[] {
+  return Object.keys(state.peers).filter((name) => hasHeard(state, name) || timesUnheard(state));
 }
 
 function start(state: Detector, { id, seed, incarnation }: DetectorInput): Next {
-  const { peers, style, period, flaws } = state;
   // Not all speak at the same moment.
-  const phase = drawWithin(seed, `${id}/phase/${incarnation}`, [0, period]);
+  const phase = drawWithin(seed, `${id}/phase/${incarnation}`, [0, state.period]);
   // Where heartbeats are awaited, silence counts from the start on; a ping starts its own timeout.
-  const awaited = style === 'heartbeat' && !flaws.includes('wait-for-first') ? Object.keys(peers) : [];
+  const awaited = state.style === 'heartbeat' ? timedPeers(state) : [];
   return [state, [startTimer('period', phase), ...awaited.map((name) => startTimeout(state, name))]];
 }
 
@@ -54,45 +69,55 @@ function speak(state: Detector): Next {
   const round = state.round + 1;
   const names = Object.keys(state.peers);
   const next = startTimer('period', period);
+  // Asked in both styles, because the decision at the first start is not recorded.
+  const timed = timedPeers(state);
   if (style === 'heartbeat')
     return [{ ...state, round }, [...names.map((to) => send(to, 'Heartbeat', { number: round })), next]];
   const peers = Object.fromEntries(
     Object.entries(state.peers).map(([name, peer]) => [name, { ...peer, unanswered: [...peer.unanswered, round] }]),
   );
-  const isAwaited = (name: ProcessId) => !state.flaws.includes('wait-for-first') || hasHeard(state, name);
   const pings = names.flatMap((to) => [
     send(to, 'Ping', { life, round }),
-    ...(isAwaited(to) ? [startTimeout(state, to, round)] : []),
+    ...(timed.includes(to) ? [startTimeout(state, to, round)] : []),
   ]);
   return [{ ...state, round, peers }, [...pings, next]];
 }
 
-/** The sender was alive when it left, so the timeout begins anew. */
+export const restartsTimeout = rule('restarts-timeout', {
+  says: 'The running timeout for its sender begins anew.',
+  source: SOURCE,
+  is: 'true',
+});
+
 function handleHeartbeat(state: Detector, { from }: Of<'Heartbeat'>): Next {
-  const keepsDeadline =
-    state.flaws.includes('old-deadline') && hasHeard(state, from) && state.peers[from]?.suspected === false;
-  return handleSignOfLife(state, from, keepsDeadline ? [] : [startTimeout(state, from)]);
+  const isRunning = hasHeard(state, from) && state.peers[from]?.suspected === false;
+  return handleSignOfLife(state, from, isRunning && !restartsTimeout(state) ? [] : [startTimeout(state, from)]);
 }
 
-/**
- * The answer to a ping settles that ping and those before it: the peer was alive after them. One to a ping from before a
- * crash is a sign of life and settles nothing.
- */
+export const pongSettles = rule('pong-settles', {
+  says: 'The pong ends the timeouts of its own ping and of earlier ones.',
+  source: 'Lightcone',
+  facts: ['ping', 'pong'],
+  is: 'ping <= pong',
+});
+
+/** The answer to a ping from before a crash is a sign of life and settles nothing. */
 function handlePong(state: Detector, { from, payload }: Of<'Pong'>): Next {
-  const peer = state.peers[from];
-  if (peer === undefined || state.flaws.includes('old-deadline')) return handleSignOfLife(state, from, []);
-  const upTo = payload.life === state.life ? payload.round : 0;
-  const settled = peer.unanswered.filter((round) => round <= upTo);
-  const unanswered = peer.unanswered.filter((round) => round > upTo);
+  const open = state.peers[from]?.unanswered ?? [];
+  const settled = open.filter(
+    (ping) => payload.life === state.life && pongSettles(state, { ping, pong: payload.round }),
+  );
+  const unanswered = open.filter((ping) => !settled.includes(ping));
   const cancels = settled.map((round) => cancelTimer('timeout', timerKey(from, round)));
   return handleSignOfLife(withPeer(state, from, { unanswered }), from, cancels);
 }
 
-/** A suspicion was wrong, or is wrong by now, and is withdrawn. */
+export const trustsAgain = rule('trusts-again', { says: 'It withdraws the suspicion.', source: SOURCE, is: 'true' });
+
 function handleSignOfLife(state: Detector, from: ProcessId, effects: readonly Effect[]): Next {
   const peer = state.peers[from];
   if (peer === undefined) return [state, []];
-  const suspected = peer.suspected && state.flaws.includes('never-trust-again');
+  const suspected = peer.suspected && !trustsAgain(state);
   const next = withPeer(state, from, { suspected, arrivals: peer.arrivals + 1 });
   return [next, peer.suspected && !suspected ? [...effects, step('trust', { process: from })] : effects];
 }

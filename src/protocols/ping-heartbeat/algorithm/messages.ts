@@ -13,14 +13,10 @@ export const messages = {
   }),
   Ping: message<Ping>({ tone: 'seeking', caption: ({ round }) => strings.ping(round) }),
   /** Answers the ping of the same life and round. */
-  Pong: message<Ping>({
-    reply: true,
-    tone: 'leading',
-    caption: ({ round }) => strings.pong(round),
-  }),
+  Pong: message<Ping>({ reply: true, tone: 'leading', caption: ({ round }) => strings.pong(round) }),
 };
 
-type About = { readonly process: ProcessId };
+export type About = { readonly process: ProcessId };
 
 export const steps = {
   suspect: (who: ProcessId, { process }: About) => strings.suspects(who, process),
@@ -33,4 +29,4 @@ export type DetectorEvent =
   | { readonly type: 'period' }
   | { readonly type: 'timeout'; readonly peer: ProcessId; readonly round: number };
 export type Of<Type extends DetectorEvent['type']> = Extract<DetectorEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepsIn, lastSent, lastReceived } = vocabularyOf(messages, steps);

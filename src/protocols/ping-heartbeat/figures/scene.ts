@@ -1,16 +1,10 @@
 /** Everybody watches everybody: how long each peer has been silent, and who is suspected for it. */
 import { lengthText } from '../../../core/base/words.ts';
-import {
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, stateOf } from '../../../core/sim/define.ts';
 import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
-import { type Detector, detector, suspectsOf } from '../algorithm/detector.ts';
-import { payloadAt } from '../algorithm/messages.ts';
+import { type Detector, detector, suspectsOf, timesUnheard, trustsAgain } from '../algorithm/detector.ts';
+import { lastReceived, lastSent } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 
 /** More peers have no row each. */
@@ -34,9 +28,9 @@ function cardOf(state: Detector, process: ProcessState, world: World, trace: Tra
   const peerRow = (peer: ProcessId): Row => {
     const label = strings.silenceOf(peer);
     if (!isUp) return { label, value: null };
-    if (state.flaws.includes('wait-for-first') && state.peers[peer]?.arrivals === 0)
+    if (state.peers[peer]?.arrivals === 0 && !timesUnheard(state))
       return { label, cells: [{ text: strings.notTimed, color: 'fault' }] };
-    const level = silenceOf(state, peer, process.lane, world, trace);
+    const level = world.at - (silentSince(state, peer, process, trace) ?? world.at);
     return level < state.timeout
       ? { label, level, of: state.timeout }
       : { label, cells: [{ text: strings.over(lengthText(state.timeout)), color: 'fault' }] };
@@ -68,27 +62,15 @@ function noteOf(suspects: readonly ProcessId[], wrongly: readonly ProcessId[]): 
   return suspects.length > 0 ? strings.suspectsCrash(named(suspects)) : undefined;
 }
 
-/** Since the peer's last heartbeat, or since the oldest ping that it has not answered; at most one timeout. */
-function silenceOf(state: Detector, peer: ProcessId, lane: number, { at }: World, trace: Trace): number {
-  const { style, timeout } = state;
+/** The peer's last heartbeat, or the oldest ping that it has not answered; undefined if no pong is awaited. */
+function silentSince(state: Detector, peer: ProcessId, { id, lane }: ProcessState, trace: Trace): number | undefined {
   const { suspected = false, arrivals = 0, unanswered = [] } = state.peers[peer] ?? {};
   const [round] = unanswered;
-  if (style === 'ping' && suspected && !state.flaws.includes('never-trust-again')) return timeout;
-  if (style === 'ping' && round === undefined) return 0;
-  let since = at;
-  for (let tick = trace.tickCount(lane); tick > 0 && at - since < timeout; tick -= 1) {
-    const id = trace.tick(lane, tick);
-    const isPing = style === 'ping' && trace.kind(id) === 'send' && payloadAt('Ping', trace, id)?.round === round;
-    const isHeartbeat = style === 'heartbeat' && trace.kind(id) === 'receive' && trace.lanes[trace.from(id)] === peer;
-    since = trace.at(id);
-    if (isPing || isHeartbeat) break;
+  if (state.style === 'ping') {
+    if (suspected && trustsAgain(state)) return -Infinity;
+    return round && lastSent('Ping', trace, ({ from, payload }) => from === id && payload.round === round)?.at;
   }
-  return at - (style === 'heartbeat' && arrivals === 0 ? Math.max(since, startOf(lane, since, trace)) : since);
-}
-
-/** When the process started again, if that was after `since`. */
-function startOf(lane: number, since: number, trace: Trace): number {
-  const isRestart = (id: number) => trace.kind(id) === 'restart' && trace.lane(id) === lane;
-  const restart = trace.landmarks(trace.countAt(since)).findLast(isRestart);
+  if (arrivals > 0) return lastReceived('Heartbeat', trace, ({ from, to }) => from === peer && to === id)?.at ?? 0;
+  const restart = eventsOfKind(trace, 'restart').findLast((one) => trace.lane(one) === lane);
   return restart === undefined ? 0 : trace.at(restart);
 }

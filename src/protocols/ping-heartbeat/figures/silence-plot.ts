@@ -2,7 +2,7 @@
 import * as common from '#strings/scene.ts';
 import { lengthText, msText } from '../../../core/base/words.ts';
 import { type ProcessId, type RunSoFar, stateIn, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
-import type { PlotMark } from '../../../core/sim/protocol/scene-plot.ts';
+import type { Pair, PlotMark } from '../../../core/sim/protocol/scene-plot.ts';
 import { cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { type Journey, journeyMarks, journeysSince } from '../../common/message-marks.ts';
 import { detector } from '../algorithm/detector.ts';
@@ -101,37 +101,20 @@ function suspicion(
   const y = lanes.indexOf(observer);
   const color = isMain ? 'fault' : 'neutral';
   const label = `${strings.suspected} ${subject}`;
-  const suspects: readonly PlotMark[] = [
-    {
-      curve: [
-        [step.at, y],
-        [end, y],
-      ],
-      color,
-    },
+  const start: Pair = [step.at, y];
+  const marks: PlotMark[] = [
+    { curve: [start, [end, y]], color },
     { dots: [[Math.max(step.at, since), y]], color, label, side: 'right', strong: isMain && !trust },
-    ...(trust
-      ? [{ dots: [[trust.at, y]], color: 'leading', label: `${strings.trusted} ${subject}`, side: 'right' } as const]
-      : []),
   ];
+  if (trust)
+    marks.push({ dots: [[trust.at, y]], color: 'leading', label: `${strings.trusted} ${subject}`, side: 'right' });
   const setBy = trace.cause(trace.cause(step.id));
-  const start = setBy < 0 ? 0 : trace.at(setBy);
-  if (!isMain || start === step.at) return suspects;
+  const setAt = setBy < 0 ? 0 : trace.at(setBy);
+  if (!isMain || setAt === step.at) return marks;
   const { timeout = 0 } = stateIn(detector, world, observer) ?? {};
-  const isBelow = y > lanes.indexOf(subject);
-  const level = y + (isBelow ? ASIDE : -ASIDE);
-  const length = step.at - start === timeout ? strings.timeout(msText(timeout)) : lengthText(step.at - start);
-  return [
-    ...suspects,
-    {
-      arrow: [
-        [start, level],
-        [step.at, level],
-      ],
-      both: true,
-      color,
-      label: length,
-      side: isBelow ? 'below' : 'above',
-    },
-  ];
+  const side = y > lanes.indexOf(subject) ? 'below' : 'above';
+  const level = y + (side === 'below' ? ASIDE : -ASIDE);
+  const tail: Pair = [setAt, level];
+  const length = step.at - setAt === timeout ? strings.timeout(msText(timeout)) : lengthText(step.at - setAt);
+  return [...marks, { arrow: [tail, [step.at, level]], both: true, color, label: length, side }];
 }

@@ -1,96 +1,106 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
-
-import { joined, msText } from '../../../core/base/words.ts';
-import {
-  type Scenario,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  tellObstacles,
-  type World,
-} from '../../../core/sim/define.ts';
+import { msText } from '../../../core/base/words.ts';
+import type { AtArrival, AtStep, Occasion, ProcessId, Scenario, Telling, World } from '../../../core/sim/define.ts';
+import { narration, stateIn } from '../../../core/sim/define.ts';
 import { partitionedLinks } from '../../../draw/scene/partitions.ts';
-import { fateOf, findMessages, hasArrived } from '../../../story/find-messages.ts';
+import { fateOf, findMessages } from '../../../story/find-messages.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';
-import { type Detector, detector, suspectsOf } from '../algorithm/detector.ts';
-import { stepOf } from '../algorithm/messages.ts';
+import {
+  type Detector,
+  detector,
+  pongSettles,
+  restartsTimeout,
+  suspectsOf,
+  trustsAgain,
+} from '../algorithm/detector.ts';
+import type { About, messages, steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, trace: Trace): Telling | undefined {
-  if (event.kind === 'receive' && event.type !== 'Ping' && scenario.flaws.includes('never-trust-again'))
-    return ofIgnored(event.process ?? '', event.from, world());
-  if (event.kind !== 'step' || event.process === undefined) return undefined;
-  const { process: observer, name } = event;
-  const subject = stepOf(event)?.detail.process ?? '';
-  if (name === 'trust') {
-    const text = joined([strings.tellTrust(observer, subject), tellObstacles(world(), undefined, [subject])]);
-    return { text, title: strings.isTrusted(subject) };
-  }
-  if (name === 'role') return event.at === 0 ? { text: opening(world()), title: strings.allWatch } : undefined;
-  if (name !== 'suspect') return undefined;
-  const now = world();
-  const state = stateIn(detector, now, observer);
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    suspect: ofSuspicion,
+    trust: ({ who, detail }) => ({
+      text: strings.tellTrust(who, detail.process),
+      title: strings.isTrusted(detail.process),
+    }),
+  },
+  roles: { trusting: ofStart },
+  arrivals: { Heartbeat: ofIgnored, Pong: ofIgnored },
+});
+
+function ofStart({ event, scenario }: Occasion): Telling | undefined {
+  return event.at === 0 ? { text: strings.opening(scenario.processes.length), title: strings.allWatch } : undefined;
+}
+
+function ofIgnored({ who, from, decided }: AtArrival<unknown>): Telling | undefined {
+  if (!decided(trustsAgain)?.departs) return undefined;
+  return { text: strings.tellIgnored(who, from), title: strings.stillSuspected, weight: 'harm', focus: { chain: 1 } };
+}
+
+function ofSuspicion(at: AtStep<About>): Telling | undefined {
+  const { who, event, scenario, past, world, departed } = at;
+  const subject = at.detail.process;
+  const state = stateIn(detector, world(), who);
   if (state === undefined) return undefined;
-  const status = now.processes.find(({ id }) => id === subject)?.status;
-  const verdict = verdictOn(subject, status);
+  const status = world().processes.find(({ id }) => id === subject)?.status;
+  const verdict = { crashed: strings.rightCrashed, paused: strings.wrongPaused, up: strings.wrongUp }[status ?? 'up'](
+    subject,
+  );
   // Each node notices a crash on its own, so each has a moment.
-  const told: Omit<Telling, 'text'> =
+  const moment: Omit<Telling, 'text'> =
     status === 'crashed'
-      ? { title: strings.suspects(observer, subject), weight: 'key' }
+      ? { title: strings.suspects(who, subject), weight: 'key' }
       : { title: strings.isSuspected(subject), weight: 'harm' };
-  const odd = tellOddTimeout(event, now, { scenario, trace });
-  if (odd !== undefined) return { ...told, text: strings.tellOddTimeout(odd, subject, verdict) };
-  if (state.flaws.includes('old-deadline') && state.peers[subject]?.arrivals !== 0)
-    return { ...told, text: strings.tellOldDeadline(observer, subject, verdict) };
-  if (isSplit(now, scenario)) {
-    const missing = { type: ['Heartbeat', 'Ping'], to: [observer, subject], from: [observer, subject] };
+  const odd = tellOddTimeout(event, world(), { scenario, trace: past });
+  if (odd !== undefined) return { ...moment, text: strings.tellOddTimeout(odd, subject, verdict) };
+  if (state.peers[subject]?.arrivals !== 0 && (departed(restartsTimeout, who) ?? departed(pongSettles, who)))
+    return { ...moment, text: strings.tellOldDeadline(who, subject, verdict) };
+  if (isSplit(world(), scenario)) {
+    const missing = { type: ['Heartbeat', 'Ping'], to: [who, subject], from: [who, subject] };
     return { text: strings.tellSplit, title: strings.split, weight: 'harm', focus: { missing } };
   }
+  const isProven = status === 'crashed' && isProof(state, scenario);
+  const reason = isProven ? strings.proof(msText(scenario.network.delay[1])) : status === 'up' && whyWrong(at, state);
+  return { ...moment, ...ofSilence(at, state, reason || verdict) };
+}
+
+function ofSilence(
+  { who, event, detail: { process: subject } }: AtStep<About>,
+  state: Detector,
+  verdict: string,
+): Telling {
   const isPing = state.style === 'ping';
   const time = msText(state.timeout);
   const since = event.at - state.timeout;
   const type = isPing ? 'Pong' : 'Heartbeat';
   const trusted = Object.keys(state.peers).filter((peer) => !suspectsOf(state).includes(peer));
-  const heard = { type, from: trusted, to: observer, since };
-  const [last] = findMessages(trace, { type, from: subject, to: observer, since });
-  const isMissing = status === 'up' && last !== undefined && !hasArrived(trace, last);
-  const reason = isMissing
-    ? (fateOf(trace, last) === undefined ? strings.wrongLate : strings.wrongLost)(subject)
-    : status === 'crashed' && isProof(state, scenario)
-      ? strings.proof(msText(scenario.network.delay[1]))
-      : undefined;
+  const heard = { type, from: trusted, to: who, since };
   return {
-    ...told,
-    text: (isPing ? strings.tellNoPong : strings.tellNoHeartbeat)(subject, time, observer, reason ?? verdict),
+    text: (isPing ? strings.tellNoPong : strings.tellNoHeartbeat)(subject, time, who, verdict),
     phrases: { fault: time },
     focus: {
       missing: { type, from: subject, since, words: (isPing ? strings.noPong : strings.noHeartbeat)(time) },
-      also: isPing ? [{ type: 'Ping', from: observer, to: subject }] : [heard],
+      also: isPing ? [{ type: 'Ping', from: who, to: subject }] : [heard],
       context: isPing ? [heard] : [],
       settled: heard,
     },
   };
 }
 
-function suspects(observer: string, subject: string, world: World): boolean {
-  return stateIn(detector, world, observer)?.peers[subject]?.suspected === true;
-}
-
-function ofIgnored(observer: string, subject: string, world: World): Telling | undefined {
-  if (!suspects(observer, subject, world)) return undefined;
-  return {
-    text: strings.tellIgnored(observer, subject),
-    title: strings.stillSuspected,
-    weight: 'harm',
-    focus: { chain: 1 },
-  };
+/** What became of the last sign of life that the subject sent during the timeout. */
+function whyWrong({ who, event, past, detail: { process } }: AtStep<About>, { timeout }: Detector): string | undefined {
+  const [last] = findMessages(past, { type: ['Heartbeat', 'Pong'], from: process, to: who, since: event.at - timeout });
+  if (last === undefined) return undefined;
+  const fate = fateOf(past, last);
+  if (fate === undefined) return strings.wrongLate(process);
+  return past.kind(fate) === 'lost' ? strings.wrongLost(process) : undefined;
 }
 
 /** All are up, and every node suspects all that a partition hides from it. */
 function isSplit(world: World, scenario: Scenario): boolean {
+  const suspects = (a: ProcessId, b: ProcessId) => stateIn(detector, world, a)?.peers[b]?.suspected;
   const links = [...partitionedLinks(scenario, world.at)].map((link) => link.split('-'));
-  const isMutual = links.every(([a = '', b = '']) => suspects(a, b, world) && suspects(b, a, world));
+  const isMutual = links.every(([a = '', b = '']) => suspects(a, b) && suspects(b, a));
   return links.length > 0 && isMutual && world.processes.every(({ status }) => status === 'up');
 }
 
@@ -98,13 +108,4 @@ function isSplit(world: World, scenario: Scenario): boolean {
 function isProof({ style, timeout, period }: Detector, { model, network, faults }: Scenario): boolean {
   const isTimely = model.timing === 'synchronous' && network.loss === 0 && faults.every(({ kind }) => kind === 'crash');
   return isTimely && timeout > network.delay[1] + (style === 'ping' ? network.delay[1] : period);
-}
-
-function verdictOn(subject: string, status: string | undefined): string {
-  if (status === 'crashed') return strings.rightCrashed(subject);
-  return status === 'paused' ? strings.wrongPaused(subject) : strings.wrongUp(subject);
-}
-
-function opening({ processes }: World): string {
-  return strings.opening(processes.filter(({ client }) => !client).length);
 }

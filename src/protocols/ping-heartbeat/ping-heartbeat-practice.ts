@@ -1,0 +1,14 @@
+import { decision, type QuestionKind } from '../../core/sim/protocol/practice.ts';
+import { pongSettles } from './algorithm/detector.ts';
+import * as strings from './strings.ts';
+
+export const kinds: readonly QuestionKind[] = [
+  decision({
+    id: 'pong',
+    title: strings.pongTitle,
+    settings: [{ text: 'ping-heartbeat processes=2 duration=2s\nnetwork delay=10..90ms\nset style=ping timeout=90ms' }],
+    rules: [pongSettles],
+    asks: strings.asksPong,
+    why: strings.whyPong,
+  }),
+];
