@@ -110,17 +110,13 @@ export const eachOnce = 'Every payment is answered, and booked exactly once.';
 
 export const receiptFor = (receipt: number) => `receipt ${receipt}`;
 
-export const tellRedelivery = (process: string, server: string) =>
-  `${process} has no ack from ${server}, so it delivers the message again.`;
 export const withoutReply = (count: number, all: number) => `Payments without a reply: ${count} of ${all}.`;
 export const allBooked = 'Every confirmed payment is booked.';
 export const noneTwice = (count: number) => `Payments booked: ${count}, and none of them twice.`;
 export const waitForReply = 'The wait for one reply';
 export const waitForBooking = 'The time from one confirmation to its booking';
 export const extraEntries = 'The number of surplus entries in the ledger at the end';
-export const ledgerEntries = 'The number of entries in the ledger';
 export const clientRetries = 'The number of retries by clients';
-export const knownCopies = 'The number of copies that the server recognises';
 export const waitsForAck = (process: string, server: string, number: number) =>
   `${process} keeps message ${number} until ${server} acknowledges it.`;
 export const waitsForReply = (process: string, request: number) =>
@@ -136,3 +132,10 @@ export const tellAtOnce = (process: string, total: string) =>
 export const tellNoRetry = (loss: string, process: string) =>
   `${loss}. ${process} never retries, so it keeps waiting for a reply.`;
 export const deliversAgain = 'got no ack: delivers again';
+
+export const copyTitle = 'Recognising a copy';
+export const asksCopy = (server: string) => `Should ${server} treat this payment as a copy?`;
+export const whyCopy = 'Only the key tells a copy from a new payment. A client may really pay the same amount twice.';
+export const ackTitle = 'Removing a message';
+export const asksAck = (broker: string) => `${broker} gets an ack. Does it remove a message from its queue?`;
+export const whyAck = 'A message that is delivered twice gets two acks. The second must not remove the next message.';

@@ -6,7 +6,7 @@
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
 import type { Effect, Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, reducer, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';
@@ -24,29 +24,40 @@ interface Stable {
   readonly keys: PersistentMap<true>;
 }
 
-export interface Broker extends Stable {
+export interface Broker extends Stable, Pick<RpcInput, 'rules'> {
   readonly consumer: ProcessId;
   /** Until a message is delivered again. */
   readonly timeout: Micros;
-  readonly inMemory: boolean;
 }
 
 type Next = Reaction<Broker>;
 
-function create({ processes, options, flaws }: RpcInput): Broker {
+function create({ processes, options, rules }: RpcInput): Broker {
   return {
     consumer: serverOf(processes),
     timeout: options.timeout,
-    inMemory: flaws.includes('broker-in-memory'),
+    rules,
     messages: PersistentVector.empty(),
     taken: 0,
     keys: PersistentMap.empty(),
   };
 }
 
+const rule = rulesOver(({ rules }: Broker) => rules, {
+  ack: ['number', 'the message number in the ack'],
+  oldest: ['number', 'the number of the oldest queued message', ({ taken }) => taken + 1],
+});
+
+export const keepsMessages = rule('keeps-messages', {
+  says: 'The broker’s messages stay on disk.',
+  source: 'Vitillo 2022, ch. 23',
+  is: 'true',
+});
+
 /** Numbers go on in any case: a message is never taken for another one. */
-export function brokerStorage({ messages, taken, keys, inMemory }: Broker): Stable {
-  return { messages, taken: inMemory ? messages.length : taken, keys };
+export function brokerStorage(state: Broker): Stable {
+  const { messages, taken, keys } = state;
+  return { messages, taken: keepsMessages(state) ? taken : messages.length, keys };
 }
 
 function handlePublish(state: Broker, { from, payload }: Of<'Publish'>): Next {
@@ -59,8 +70,16 @@ function handlePublish(state: Broker, { from, payload }: Of<'Publish'>): Next {
   return [next, [stored, confirm, ...(heldBy(state) > 0 ? [] : delivery(next))]];
 }
 
-function handleAck(state: Broker, { payload: { number } }: Of<'Ack'>): Next {
-  if (number !== state.taken + 1) return [state, []];
+export const ackCounts = rule('ack-counts', {
+  says: 'The ack is for its oldest message.',
+  source: 'Lightcone',
+  facts: ['ack', 'oldest'],
+  is: 'ack = oldest',
+});
+
+function handleAck(state: Broker, { payload }: Of<'Ack'>): Next {
+  if (!ackCounts(state, { ack: payload.number })) return [state, []];
+  const number = state.taken + 1;
   const next = { ...state, taken: number };
   return [next, [cancelTimer('redeliver'), step('taken', { number }), ...delivery(next)]];
 }
@@ -77,7 +96,7 @@ function delivery({ messages, taken, consumer, timeout }: Broker): readonly Effe
 }
 
 export function heldBy({ messages, taken }: Broker): number {
-  return messages.length - taken;
+  return Math.max(0, messages.length - taken);
 }
 
 export const broker = reducer<Broker, Of<'Publish'> | Of<'Ack'> | { readonly type: 'redeliver' }>({

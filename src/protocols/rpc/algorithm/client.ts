@@ -5,12 +5,12 @@
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { Queue } from '../../../core/base/queue.ts';
 import type { Effect, Micros, OperationInput, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, invoke, reducer, startTimer } from '../../../core/sim/define.ts';
+import { cancelTimer, invoke, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';
 
-export interface Client extends Pick<RpcInput, 'id' | 'flaws'> {
+export interface Client extends Pick<RpcInput, 'id' | 'rules'> {
   readonly to: ProcessId;
   /** Straight to a server, or published to a broker. */
   readonly verb: 'Request' | 'Publish';
@@ -29,7 +29,7 @@ type Next = Reaction<Client>;
 type Ask = { readonly type: 'ask'; readonly operation: OperationInput };
 type Retry = { readonly type: 'retry'; readonly request: number };
 
-function create({ id, processes, options, flaws }: RpcInput): Client {
+function create({ id, processes, options, rules }: RpcInput): Client {
   const broker = brokerOf(processes);
   return {
     id,
@@ -41,9 +41,23 @@ function create({ id, processes, options, flaws }: RpcInput): Client {
     open: PersistentMap.empty(),
     request: 0,
     answered: 0,
-    flaws,
+    rules,
   };
 }
+
+const rule = rulesOver(({ rules }: Client) => rules, {});
+
+export const sendsKey = rule('sends-key', {
+  says: 'The payment gets a unique key, which every try carries.',
+  source: 'Vitillo 2022, §5.7',
+  is: 'true',
+});
+
+export const retries = rule('retries', {
+  says: 'It sends the payment again after each timeout, until it has a reply.',
+  source: 'Vitillo 2022, §5.7',
+  is: 'true',
+});
 
 /** Begins what can begin: one payment where the client waits for each reply, otherwise all of them. */
 function beginNext(state: Client): Next {
@@ -52,7 +66,7 @@ function beginNext(state: Client): Next {
   const request = state.request + 1;
   const payment: Payment = {
     request,
-    key: state.flaws.includes('no-key') ? null : keyOf(state.id, request),
+    key: sendsKey(state) ? keyOf(state.id, request) : null,
     account: operation.key,
     amount: operation.value ?? '',
   };
@@ -61,10 +75,10 @@ function beginNext(state: Client): Next {
   return [next, [invoke(operation), ...sendPayment(begun, payment), ...effects]];
 }
 
-function sendPayment({ to, verb, flaws, timeout }: Client, payment: Payment): readonly Effect[] {
+function sendPayment(state: Client, payment: Payment): readonly Effect[] {
   const { request } = payment;
-  const retry = flaws.includes('no-retry') ? [] : [startTimer('retry', timeout, { request }, String(request))];
-  return [send(to, verb, payment), ...retry];
+  const retry = retries(state) ? [startTimer('retry', state.timeout, { request }, String(request))] : [];
+  return [send(state.to, state.verb, payment), ...retry];
 }
 
 /** Nobody knows whether the payment was made: to send it again is safe only because of the key. */

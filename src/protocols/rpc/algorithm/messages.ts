@@ -19,7 +19,7 @@ const pay = ({ account, amount, key }: Payment) =>
 export const messages = {
   Request: message<Payment>({ tone: 'seeking', caption: pay }),
   /** `receipt`: the number of the ledger's entry, from 1; null: not known yet. */
-  Reply: message<{ readonly request: number; readonly receipt: number | null }>({
+  Reply: message<Answer>({
     reply: true,
     tone: 'leading',
     caption: ({ receipt }) => (receipt === null ? strings.accepted : strings.booked(receipt)),
@@ -34,13 +34,14 @@ export const messages = {
   Ack: message<{ readonly number: number }>({ reply: true, caption: ({ number }) => strings.ack(number) }),
 };
 
-type Paid = { readonly client: ProcessId; readonly request: number; readonly receipt: number };
+export type Paid = { readonly client: ProcessId; readonly request: number; readonly receipt: number };
+export type Booked = Paid & Pick<Payment, 'account' | 'amount'>;
+export type Answer = { readonly request: number; readonly receipt: number | null };
 
 export const steps = {
   retry: (who: ProcessId, { request }: { readonly request: number }) => strings.retries(who, request),
-  answered: (who: ProcessId, { request }: { readonly request: number; readonly receipt: number | null }) =>
-    strings.getsReply(who, request),
-  book: (who: ProcessId, detail: Paid & { readonly account: string; readonly amount: string }) =>
+  answered: (who: ProcessId, { request }: Answer) => strings.getsReply(who, request),
+  book: (who: ProcessId, detail: Booked) =>
     strings.books(who, detail.request, detail.client, detail.receipt, detail.account, detail.amount),
   repeat: (who: ProcessId, { client, request, receipt }: Paid) => strings.repeats(who, request, client, receipt),
   keep: (who: ProcessId, { client, request, number }: Omit<Paid, 'receipt'> & { readonly number: number }) =>
@@ -50,4 +51,4 @@ export const steps = {
 
 export type RpcEvent = EventsOf<typeof messages>;
 export type Of<Type extends RpcEvent['type']> = Extract<RpcEvent, { type: Type }>;
-export const { send, step, messageAt, stepAt, stepOf, messageOf, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, messageAt, stepAt, messageOf, stepsIn, lastStep, lastSent } = vocabularyOf(messages, steps);

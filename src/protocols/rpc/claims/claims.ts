@@ -25,13 +25,8 @@ export const oneEffect: Claim<Events, Step<typeof steps, 'book'>> = {
     const payment = paymentOf(step);
     const before = booked.get(payment);
     if (before === undefined) return [booked.set(payment, step.id), undefined];
-    const message = bilingual(
-      strings.bookedAgain,
-      payment,
-      step.detail.account,
-      step.detail.amount,
-      step.detail.receipt,
-    );
+    const { account, amount, receipt } = step.detail;
+    const message = bilingual(strings.bookedAgain, payment, account, amount, receipt);
     return [booked, broken([before, step.id], message)];
   },
 };

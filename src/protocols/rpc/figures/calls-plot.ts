@@ -2,7 +2,7 @@
 import * as common from '#strings/scene.ts';
 import { roundedLength } from '../../../core/base/words.ts';
 import type { RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import type { Bar, PlotMark } from '../../../core/sim/protocol/scene-plot.ts';
+import type { Bar, Pair, PlotMark } from '../../../core/sim/protocol/scene-plot.ts';
 import { cardsOf, type Scene } from '../../../draw/scene/parts.ts';
 import { type Journey, journeyMarks, journeysSince, recentTimes } from '../../common/message-marks.ts';
 import { isBroker, serverOf } from '../algorithm/cast.ts';
@@ -36,25 +36,15 @@ export function callsPlot(world: World, { scenario: { processes, clients, option
       side: isReply ? 'right' : 'left',
     });
   });
+  const marks = [...works.map(({ key, ...work }) => ({ ...work, color: key })), ...arrows, ...totalMarks(trace)];
+  return { cards: cardsOf(world, () => ({ role: '', tone: 'neutral' })), plots: [{ x, lanes, marks }] };
+}
+
+function totalMarks(trace: Trace): readonly PlotMark[] {
   const total = totalOf(trace);
-  const brace: readonly PlotMark[] = total
-    ? [
-        {
-          arrow: [
-            [total.from, -0.15],
-            [total.to, -0.15],
-          ],
-          both: true,
-          color: 'now',
-          strong: true,
-          label: total.text,
-        },
-      ]
-    : [];
-  return {
-    cards: cardsOf(world, () => ({ role: '', tone: 'neutral' })),
-    plots: [{ x, lanes, marks: [...works.map(({ key, ...work }) => ({ ...work, color: key })), ...arrows, ...brace] }],
-  };
+  if (total === undefined) return [];
+  const above = (at: number): Pair => [at, -0.15];
+  return [{ arrow: [above(total.from), above(total.to)], both: true, color: 'now', strong: true, label: total.text }];
 }
 
 function keyIn({ send, from, to }: Journey, trace: Trace): string | undefined {

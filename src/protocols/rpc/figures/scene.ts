@@ -1,21 +1,13 @@
 /** Clients with their payment and its key, the server with its ledger and the keys that it knows, and a broker between. */
 
-import {
-  type EventId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EventId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import { stateOf, statesIn } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, colored, type Scene } from '../../../draw/scene/parts.ts';
-import { findMessages } from '../../../story/find-messages.ts';
-import { type Broker, broker, brokerStorage } from '../algorithm/broker.ts';
+import { type Broker, broker, brokerStorage, keepsMessages } from '../algorithm/broker.ts';
 import { isBroker, serverOf } from '../algorithm/cast.ts';
-import { type Client, client, keyOf, openPayments } from '../algorithm/client.ts';
-import { messageAt, type Payment, stepsIn } from '../algorithm/messages.ts';
-import { type Entry, type Server, server, serverStorage } from '../algorithm/server.ts';
+import { type Client, client, keyOf, openPayments, retries, sendsKey } from '../algorithm/client.ts';
+import { lastSent, lastStep, messageAt, type Payment, stepsIn } from '../algorithm/messages.ts';
+import { type Entry, keepsKeys, type Server, server, serverStorage } from '../algorithm/server.ts';
 import * as strings from '../strings.ts';
 
 /** Entries of the ledger, and messages of the broker, that are looked at. */
@@ -31,7 +23,14 @@ export function scene(world: World, { scenario: { processes, clients }, trace }:
       const [payer, keeper, books] = [stateOf(client, snapshot), stateOf(broker, snapshot), stateOf(server, snapshot)];
       if (payer !== undefined) return payerCard(payer, process, world, trace);
       if (keeper !== undefined) return brokerCard(keeper, process, world, trace);
-      return books === undefined ? {} : serverCard(books, process, trace);
+      return books === undefined
+        ? {}
+        : serverCard(
+            books,
+            process,
+            trace,
+            statesIn(client, world).every((one) => sendsKey(one)),
+          );
     }),
   };
 }
@@ -49,15 +48,17 @@ function paymentCell(key: string, { account, amount }: Pick<Payment, 'account' |
   return { text: `${account} ${amount}`, color: key };
 }
 
-function payerCard(state: Client, { id, lane, status }: ProcessState, world: World, trace: Trace): Card {
+function payerCard(state: Client, { id, status }: ProcessState, world: World, trace: Trace): Card {
   const open = status === 'crashed' ? [] : openPayments(state.open).slice(-LATEST);
-  const [answer] = open.length > 0 ? [] : stepsIn('answered', trace, { process: id, latest: 1 });
-  const payments = answer === undefined ? open : sentPayment(answer.detail.request, lane, trace);
+  const answer = open.length > 0 ? undefined : lastStep('answered', trace, ({ process }) => process === id);
+  const sent =
+    answer && lastSent(state.verb, trace, (one) => one.from === id && one.payload.request === answer.detail.request);
+  const payments = sent ? [sent.payload] : open;
   const rows = [
     { label: strings.pays, cells: payments.map((one) => paymentCell(keyOf(id, one.request), one)) },
-    state.flaws.includes('no-key')
-      ? { label: strings.uniqueKey, value: strings.none }
-      : { label: strings.uniqueKey, cells: payments.flatMap(({ key }) => colored(key)) },
+    sendsKey(state)
+      ? { label: strings.uniqueKey, cells: payments.flatMap(({ key }) => colored(key)) }
+      : { label: strings.uniqueKey, value: strings.none },
     {
       label: strings.reply,
       value: open.length > 0 ? strings.noneYet : answer && (state.verb === 'Publish' ? strings.stored : strings.paid),
@@ -72,22 +73,14 @@ function payerCard(state: Client, { id, lane, status }: ProcessState, world: Wor
   return { role: '', tone: 'following', rows };
 }
 
-function sentPayment(request: number, lane: number, trace: Trace): readonly Payment[] {
-  for (let tick = trace.tickCount(lane); tick > 0; tick -= 1) {
-    const message = messageAt(trace, trace.tick(lane, tick));
-    if ((message?.type === 'Request' || message?.type === 'Publish') && message.payload.request === request)
-      return [message.payload];
-  }
-  return [];
-}
-
-function waitingNote({ id, open, queue, flaws }: Client, world: World, trace: Trace): string | undefined {
+function waitingNote(state: Client, world: World, trace: Trace): string | undefined {
+  const { id, open, queue } = state;
   const [retry] = stepsIn('retry', trace, { process: id, latest: 1 });
-  if (retry !== undefined && open.get(String(retry.detail.request)) !== undefined)
-    return flaws.includes('no-key') ? strings.retriesWithoutKey : strings.retriesWithKey;
+  const retried = retry && open.get(String(retry.detail.request));
+  if (retried) return retried.key === null ? strings.retriesWithoutKey : strings.retriesWithKey;
   const isQuiet =
     [...world.flights, ...world.undelivered, ...world.processes.flatMap(({ timers }) => timers)].length === 0;
-  if (flaws.includes('no-retry') && isQuiet && world.processes.every(({ status }) => status !== 'paused'))
+  if (isQuiet && world.processes.every(({ status }) => status !== 'paused') && !retries(state))
     return strings.waitsForEver;
   return queue.length > 0 ? strings.mustWait(queue.length) : undefined;
 }
@@ -96,7 +89,7 @@ function latestEntries({ ledger }: Server): readonly Entry[] {
   return ledger.slice(Math.max(0, ledger.length - LATEST));
 }
 
-function serverCard(state: Server, { id, status }: ProcessState, trace: Trace): Card {
+function serverCard(state: Server, { status }: ProcessState, trace: Trace, hasKeys: boolean): Card {
   const entries = latestEntries(state);
   const keys = entries.map(({ client: payer, request }) => keyOf(payer, request));
   const known = (status === 'crashed' ? serverStorage(state) : state).keys;
@@ -105,49 +98,34 @@ function serverCard(state: Server, { id, status }: ProcessState, trace: Trace): 
     known.get(key) === undefined || keys.lastIndexOf(key) > index
       ? { text: key, style: 'struck' }
       : { text: key, color: key };
+  const cells = entries.map((entry, index) => paymentCell(keys[index] ?? '', entry));
   const rows = [
-    {
-      label: strings.ledger,
-      cells: entries.map((entry, index) => paymentCell(keys[index] ?? '', entry)),
-      stable: true,
-    },
-    {
-      label: strings.keysSeen,
-      cells: state.flaws.includes('no-key') ? [] : keys.map(keyCell),
-      stable: !state.flaws.includes('key-in-memory'),
-    },
+    { label: strings.ledger, cells, stable: true },
+    { label: strings.keysSeen, cells: hasKeys ? keys.map(keyCell) : [], stable: keepsKeys(state) },
   ];
   const role = state.jobs.size > 0 ? strings.works : '';
   const twice = entries.findLast((_, index) => keys.indexOf(keys[index] ?? '') < index);
   if (twice !== undefined) return { role, tone: 'fault', rows, note: strings.bookedTwice(twice.account, twice.amount) };
-  const [repeat, book] = (['repeat', 'book'] as const).map(
-    (name) => stepsIn(name, trace, { process: id, latest: 1 })[0],
-  );
-  if (repeat === undefined || repeat.id < (book?.id ?? 0)) return { role, rows };
-  return {
-    role,
-    tone: 'leading',
-    rows,
-    note: strings.knowsKey(keyOf(repeat.detail.client, repeat.detail.request)),
-  };
+  const repeat = lastStep('repeat', trace);
+  const key = repeat && keyOf(repeat.detail.client, repeat.detail.request);
+  if (!key || known.get(key) === undefined || repeat.id < (lastStep('book', trace)?.id ?? 0)) return { role, rows };
+  return { role, tone: 'leading', rows, note: strings.knowsKey(key) };
 }
 
-function brokerCard(state: Broker, { id, status }: ProcessState, world: World, trace: Trace): Card {
+function brokerCard(state: Broker, { status }: ProcessState, world: World, trace: Trace): Card {
   const { messages, taken } = status === 'crashed' ? brokerStorage(state) : state;
-  const consumed = stepsIn('taken', trace, { process: id, latest: 1 })[0]?.detail.number ?? 0;
+  const consumed = lastStep('taken', trace)?.detail.number ?? 0;
   const first = Math.max(consumed, messages.length - LATEST);
   const cells = messages.slice(first).map(({ client: payer, payment }, index): Cell => {
     const cell = paymentCell(keyOf(payer, payment.request), payment);
     return first + index < taken ? { text: cell.text, style: 'struck' } : cell;
   });
-  const rows = [{ label: strings.queue, cells, stable: !state.inMemory }];
+  const rows = [{ label: strings.queue, cells, stable: keepsMessages(state) }];
   if (taken > consumed) return { role: '', tone: 'fault', rows, note: strings.lostInCrash(taken - consumed) };
   const isDown = world.processes.some((one) => one.id === state.consumer && one.status !== 'up');
   if (cells.length === 0) return { role: '', rows };
-  const delivery = { type: 'Deliver', where: ({ number }: { readonly number: number }) => number === taken + 1 };
-  const isRepeated = findMessages(trace, delivery).some(
-    (send) => findMessages(trace.prefix(send), delivery).length > 0,
-  );
+  const delivery = lastSent('Deliver', trace);
+  const isRepeated = lastSent('Deliver', trace.prefix(delivery?.send ?? 0))?.payload.number === taken + 1;
   const again = isRepeated ? strings.deliversAgain : undefined;
   return { role: '', rows, note: isDown ? strings.keepsUntil(state.consumer) : again };
 }

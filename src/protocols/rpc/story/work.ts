@@ -1,22 +1,9 @@
 /** Every payment should be answered, and be in the ledger exactly once. */
 
-import {
-  type EndedRun,
-  type Job,
-  type Measure,
-  type OutcomeTelling,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type TrueTime,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { Job, Measure, ProcessId, RunSoFar, TrueTime, Wait, Work, World } from '../../../core/sim/define.ts';
+import { operationJobs, stateIn } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
-
-import { broker, heldBy } from '../algorithm/broker.ts';
+import { broker, brokerStorage, heldBy } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import { client, keyOf, openPayments } from '../algorithm/client.ts';
 import { stepsIn } from '../algorithm/messages.ts';
@@ -50,18 +37,16 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
 function isLostIn(world: World): (job: Job) => boolean {
   const held = world.processes.flatMap(({ id, status }) => {
     const keeper = stateIn(broker, world, id);
-    if (status === 'crashed' && (keeper === undefined || keeper.inMemory)) return [];
-    return (
-      keeper?.messages.slice(keeper.taken) ??
-      [...(stateIn(server, world, id)?.jobs.entries() ?? [])].map(([, job]) => job)
-    );
+    if (keeper) return keeper.messages.slice((status === 'crashed' ? brokerStorage(keeper) : keeper).taken);
+    const jobs = status === 'crashed' ? undefined : stateIn(server, world, id)?.jobs;
+    return jobs?.entries().map(([, job]) => job) ?? [];
   });
   const keys = new Set(held.map((one) => keyOf(one.client, one.payment.request)));
   return ({ id = '', status }) => status !== 'done' && !keys.has(id);
 }
 
 /** The entries that are still in the ledger. */
-function ledgerOf(run: RunSoFar) {
+export function ledgerOf(run: RunSoFar) {
   const wipe = wipedAt(run, serverOf(run.scenario.processes));
   return stepsIn('book', run.trace)
     .filter(({ at }) => at >= wipe)
@@ -69,7 +54,7 @@ function ledgerOf(run: RunSoFar) {
 }
 
 /** One for each confirmed payment. A client that has lost its disk uses a number again, so an entry counts only once. */
-function bookingJobs(run: RunSoFar): readonly Job[] {
+export function bookingJobs(run: RunSoFar): readonly Job[] {
   const { processes } = run.scenario;
   const entries = new Map<string, TrueTime[]>();
   for (const { key, at } of ledgerOf(run)) entries.set(key, [...(entries.get(key) ?? []), at]);
@@ -82,7 +67,7 @@ function bookingJobs(run: RunSoFar): readonly Job[] {
   });
 }
 
-function extraEntries(run: RunSoFar): number {
+export function extraEntries(run: RunSoFar): number {
   const keys = ledgerOf(run).map(({ key }) => key);
   const confirmed = bookingJobs(run)
     .filter(({ status }) => status === 'done')
@@ -91,35 +76,13 @@ function extraEntries(run: RunSoFar): number {
   return keys.length - new Set(keys).size - reused;
 }
 
-export function outcome(_: World, run: EndedRun): OutcomeTelling | undefined {
-  const { trace, verdicts } = run;
-  const extra = extraEntries(run);
-  if (extra > 0) return { result: 'harm', text: strings.paidTwice(extra) };
-  const sent = trace.operations.length;
-  if (sent === 0) return undefined;
-  if (verdicts.some(({ holds }) => holds === false)) {
-    const confirmed = bookingJobs(run);
-    const unbooked = confirmed.filter(({ status }) => status !== 'done').length;
-    if (unbooked > 0) return { result: 'harm', text: strings.confirmedNotBooked(unbooked, confirmed.length) };
-    if (confirmed.length < sent) return { result: 'harm', text: strings.unanswered(sent - confirmed.length, sent) };
-  }
-  const hasRepeats = stepsIn('repeat', trace, { latest: 1 }).length > 0;
-  return {
-    result: 'fine',
-    text: hasRepeats ? strings.onceDespiteRetry : strings.eachOnce,
-    safe: strings.noneTwice(ledgerOf(run).length),
-  };
-}
-
 export function measures(world: World, run: RunSoFar): readonly Measure[] {
   const lost = bookingJobs(run).filter(isLostIn(world)).length;
   const extra = extraEntries(run);
   return [
     { name: strings.extraEntries, text: String(extra), cost: { value: extra, kind: 'harm' } },
     { name: strings.lostPayments, text: String(lost), cost: { value: lost, kind: 'harm' } },
-    { name: strings.ledgerEntries, text: String(ledgerOf(run).length) },
     { name: strings.clientRetries, text: String(stepsIn('retry', run.trace).length) },
-    { name: strings.knownCopies, text: String(stepsIn('repeat', run.trace).length) },
   ];
 }
 
