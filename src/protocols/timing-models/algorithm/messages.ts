@@ -5,6 +5,8 @@ import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../c
 
 type Numbered = { readonly request: number };
 type About = Numbered & { readonly process: ProcessId };
+/** `timeout`: µs of its own clock. */
+export type Suspicion = About & { readonly timeout: number };
 
 export const messages = {
   Request: message<Numbered>({ tone: 'seeking', caption: ({ request }) => `request ${request}` }),
@@ -13,11 +15,10 @@ export const messages = {
 
 export const steps = {
   ask: (who: ProcessId, { process, request }: About) => `${who} sends request ${request} to ${process}`,
-  /** `timeout`: µs of its own clock. */
-  suspect: (who: ProcessId, { process, timeout }: About & { readonly timeout: number }) =>
+  suspect: (who: ProcessId, { process, timeout }: Suspicion) =>
     `${who} suspects ${process}: no reply within ${inMs(timeout, 0)}`,
   trust: (who: ProcessId, { process }: About) => `${who} trusts ${process} again`,
 };
 
 export type TimingEvent = EventsOf<typeof messages>;
-export const { send, step, payloadAt, stepOf, stepAt } = vocabularyOf(messages, steps);
+export const { send, step, payloadAt, stepOf, stepAt, lastStep, lastSent } = vocabularyOf(messages, steps);

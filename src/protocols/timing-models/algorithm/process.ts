@@ -1,26 +1,18 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
 import { msText } from '../../../core/base/words.ts';
-import type { OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
-import { chart, defineOptions, kind, MS } from '../../../core/sim/define.ts';
+import type { OptionsOf, ProcessId, ProcessInput, Reaction, RuleChanges } from '../../../core/sim/define.ts';
+import { chart, kind, rulesOver } from '../../../core/sim/define.ts';
 import { send, step, type TimingEvent } from './messages.ts';
-
-export const options = defineOptions({
-  interval: {
-    title: 'Interval',
-    hint: 'How long S1 waits after a reply before it sends the next request.',
-    fallback: 50 * MS,
-  },
-});
+import type { options } from './options.ts';
 
 interface Exchange {
   readonly asks: boolean;
   readonly answerer: ProcessId;
   /** Local µs between the end of one exchange and the next request. */
   readonly interval: number;
-  /** 2d + r, µs: where delays have a bound no reply takes longer. */
-  readonly bound: number;
-  /** Local µs after which no reply is taken for a crash. */
-  readonly timeout: number;
+  /** The longest delay that the model allows, µs. */
+  readonly delayBound: number;
+  readonly rules: RuleChanges;
   /** Number of the last request; on stable storage, so that no number is used twice. */
   readonly request: number;
   readonly suspects: boolean;
@@ -31,24 +23,32 @@ type Input = ProcessInput<OptionsOf<typeof options>>;
 /** Parts per million that a clock of a synchronous system may run fast: the timeout is longer by as much. */
 const DRIFT_PPM = 200;
 const MILLION = 1_000_000;
+/** Longer than any run, µs. */
+const MAX_TIMEOUT = 1e12;
 
-function create({ id, processes, options, flaws, delayBound }: Input): Exchange {
+function create({ id, processes, options: { interval }, rules, delayBound }: Input): Exchange {
   const [asker = id, answerer = id] = processes;
-  const work = delayBound; // a process stands still no longer than a message may take
-  const bound = 2 * delayBound + work;
-  return {
-    asks: id === asker,
-    answerer,
-    interval: options.interval,
-    bound,
-    timeout: lengthened(flaws.includes('forget-the-way-back') ? delayBound + work : bound),
-    request: 0,
-    suspects: false,
-  };
+  return { asks: id === asker, answerer, interval, delayBound, rules, request: 0, suspects: false };
 }
 
-/** As long on a clock that runs fast as the given time truly is, and 1 µs for what is rounded. */
-function lengthened(micros: number): number {
+const rule = rulesOver(({ rules }: Exchange) => rules, {
+  d: ['time', 'the longest delay of a message', ({ delayBound }) => delayBound],
+  r: ['time', 'the longest time to answer', ({ delayBound }) => delayBound],
+  reply: ['number', 'the request number in the reply'],
+  request: ['number', 'the number of the last request', ({ request }) => request],
+});
+
+export const timeoutLength = rule('timeout', {
+  says: 'It waits for the way there, the work, and the way back.',
+  source: 'Dwork, Lynch, Stockmeyer 1988, §1',
+  facts: ['d', 'r'],
+  gives: 'time',
+  is: '2 * d + r',
+});
+
+/** In local µs: as long on a clock that runs fast as the rule's time truly is, and 1 µs for what is rounded. */
+export function timeoutOf(exchange: Exchange): number {
+  const micros = Math.min(Math.max(timeoutLength(exchange), 0), MAX_TIMEOUT);
   return micros + Math.ceil((micros * DRIFT_PPM) / MILLION) + 1;
 }
 
@@ -63,22 +63,29 @@ function answer(exchange: Exchange, { from, payload }: TimingEvent): Reaction<Ex
 }
 
 function suspect(exchange: Exchange): Reaction<Exchange> {
-  const { answerer: process, request, timeout } = exchange;
-  return [{ ...exchange, suspects: true }, [step('suspect', { process, request, timeout })]];
+  const { answerer: process, request } = exchange;
+  return [{ ...exchange, suspects: true }, [step('suspect', { process, request, timeout: timeoutOf(exchange) })]];
 }
+
+export const replyCounts = rule('reply-counts', {
+  says: 'The reply belongs to its last request.',
+  source: 'Lightcone',
+  facts: ['reply', 'request'],
+  is: 'reply = request',
+});
 
 /** Any reply to the last request, however late, shows that the process is up. */
 function trust(exchange: Exchange, { payload }: TimingEvent): Reaction<Exchange> {
-  if (!exchange.suspects || payload.request !== exchange.request) return [exchange, []];
+  if (!exchange.suspects || !replyCounts(exchange, { reply: payload.request })) return [exchange, []];
   return [{ ...exchange, suspects: false }, [step('trust', { process: exchange.answerer, ...payload })]];
 }
 
 export const timingProcess = chart<Exchange, TimingEvent>(create)({
   id: 'timing',
-  delays: { interval: (state) => state.interval, timeout: (state) => state.timeout },
+  delays: { interval: (state) => state.interval, timeout: timeoutOf },
   guards: {
     asks: (state) => state.asks,
-    isAwaited: (state, event: TimingEvent) => event.payload.request === state.request,
+    isAwaited: (state, { payload }: TimingEvent) => replyCounts(state, { reply: payload.request }),
   },
   actions: { ask, answer, trust, suspect },
   initial: 'starting',
@@ -103,14 +110,15 @@ export const timingProcess = chart<Exchange, TimingEvent>(create)({
 export const timingKind = kind({
   machine: timingProcess,
   durable: ['request'],
-  describe: ({ asks, answerer, timeout, request, suspects }) => ({
-    badge: !asks ? 'answers' : suspects ? `${answerer} down?` : `request ${request}`,
-    facts: asks
-      ? [
-          { name: 'timeout 2d + r', value: `${msText(timeout)}` },
-          { name: 'last request', value: String(request), stable: true },
-          { name: `suspects ${answerer}`, value: suspects ? 'yes' : 'no' },
-        ]
-      : [],
-  }),
+  describe: (state) => {
+    const { asks, answerer, request, suspects } = state;
+    const facts = [
+      { name: 'timeout', value: msText(timeoutOf(state)) },
+      { name: 'last request', value: String(request), stable: true },
+      { name: `suspects ${answerer}`, value: suspects ? 'yes' : 'no' },
+    ];
+    return asks
+      ? { badge: suspects ? `${answerer} down?` : `request ${request}`, facts }
+      : { badge: 'answers', facts: [] };
+  },
 });

@@ -1,5 +1,5 @@
 /** Each request as a stem that grows until its reply comes, against the timeout 2d + r. */
-import { inMs, lengthText } from '../../../core/base/words.ts';
+import { inMs, joined, lengthText } from '../../../core/base/words.ts';
 import { type RunSoFar, type Scenario, stateIn, type World } from '../../../core/sim/define.ts';
 import {
   type Pair,
@@ -11,7 +11,7 @@ import {
   timeAxis,
 } from '../../../draw/scene/plot/parts.ts';
 import { timingProcess } from '../algorithm/process.ts';
-import { type RoundTrip, scanRoundTrips } from './round-trips.ts';
+import { limitsIn, type RoundTrip, scanRoundTrips } from './round-trips.ts';
 
 /** So much of a longer run is in view, µs: stems keep apart. */
 export const SPAN = 6_000_000;
@@ -20,7 +20,8 @@ const HIGHEST = { synchronous: 1.45, other: 2.4 };
 
 export function roundTripsPlot(world: World, { scenario, trace }: RunSoFar): Scene {
   const [client = '', server = ''] = scenario.processes;
-  const { timeout = 1, bound = 1, suspects = false } = stateIn(timingProcess, world, client) ?? {};
+  const { timeout, bound, isUsual } = limitsIn(world);
+  const suspects = stateIn(timingProcess, world, client)?.suspects;
   const { from, to } = pageAt(world.at, scenario.duration, SPAN);
   const trips = scanSince(scanRoundTrips(), trace, from).filter(
     (trip) => world.at < scenario.duration || fateOf(trip) !== 'waiting',
@@ -31,7 +32,6 @@ export function roundTripsPlot(world: World, { scenario, trace }: RunSoFar): Sce
       .map(({ at, took }): Pair => [at, took ?? Math.min(fate === 'late' ? Infinity : timeout, world.at - at)]);
   const { timing, gst } = scenario.model;
   const late = stemsOf('late');
-  const isShort = timeout < bound;
   const marks: PlotMark[] = [
     { rule: 'y', at: timeout, label: `timeout: ${inMs(timeout, 0)}`, side: 'right' },
     { dots: stemsOf('waiting'), stems: true, dashed: true, label: 'waiting' },
@@ -40,10 +40,9 @@ export function roundTripsPlot(world: World, { scenario, trace }: RunSoFar): Sce
     { dots: late, stems: true, color: 'fault', strong: true },
     // The label goes to the first, so that it stays before GST.
     { dots: late.slice(0, 1), color: 'fault', strong: true, label: 'suspected wrongly' },
-    { dots: late.filter(([, took]) => took < 0.9 * timeout), color: 'fault', label: 'timer fired early' },
   ];
   if (gst !== undefined) marks.push({ rule: 'x', at: gst, color: 'now', label: 'GST: delays are bounded from here' });
-  if (isShort) marks.push({ rule: 'y', at: bound, label: `2d + r = ${inMs(bound, 0)}` });
+  if (timeout < bound) marks.push({ rule: 'y', at: bound, label: `2d + r = ${inMs(bound, 0)}` });
   return {
     cards: tiles([client, server], (id) =>
       id === server ? 'replies' : suspects ? 'reports a crash' : 'times each request',
@@ -58,14 +57,13 @@ export function roundTripsPlot(world: World, { scenario, trace }: RunSoFar): Sce
           to: bound * (timing === 'synchronous' ? HIGHEST.synchronous : HIGHEST.other),
         },
         marks,
-        note: `Timeout = ${isShort ? 'd' : '2d'} + r. ${boundsNote(scenario, bound)}`,
+        note: joined([isUsual && 'Timeout = 2d + r.', boundsNote(scenario, bound)]),
       },
     ],
   };
 }
 
 export function boundsNote({ model, processes }: Scenario, bound: number): string {
-  // The bound is 2d + r, and r equals d.
   const d = lengthText(bound / 3);
   return `${model.timing === 'synchronous' ? 'Guaranteed' : 'Assumed'}: a message takes at most d = ${d} each way, and ${processes[1]} pauses for at most r = ${d}.`;
 }

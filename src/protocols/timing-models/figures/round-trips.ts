@@ -1,8 +1,9 @@
 /** Each request with what became of it: its round trip, and whether S1 suspected a process that was up. */
 
-import type { EventId, Scan, Trace, TrueTime } from '../../../core/sim/define.ts';
+import { type EventId, type Scan, statesIn, type Trace, type TrueTime, type World } from '../../../core/sim/define.ts';
 import { isDown } from '../../../draw/scene/plot/parts.ts';
 import { payloadAt, stepAt } from '../algorithm/messages.ts';
+import { timeoutLength, timeoutOf, timingProcess } from '../algorithm/process.ts';
 
 export interface RoundTrip {
   readonly event: EventId;
@@ -18,6 +19,14 @@ export interface RoundTrip {
         readonly isFalse: boolean;
       }
     | undefined;
+}
+
+/** The client's timeout and 2d + r, in µs, and whether its rule gives that time. Here r equals d. */
+export function limitsIn(world: World) {
+  const [client] = statesIn(timingProcess, world);
+  if (client === undefined) return { timeout: 1, bound: 1, isUsual: true };
+  const bound = 3 * client.delayBound;
+  return { timeout: timeoutOf(client), bound, isUsual: timeoutLength(client) === bound };
 }
 
 /** In the order of the requests. */

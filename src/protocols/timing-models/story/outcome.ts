@@ -1,0 +1,47 @@
+/** What the timeouts of the run have proved. */
+import { count, inMs } from '../../../core/base/words.ts';
+import { type OutcomeTelling, type RunSoFar, type TrueTime, type World, withStatus } from '../../../core/sim/define.ts';
+import { outagesOf } from '../../../draw/scene/plot/parts.ts';
+import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
+import { lastStep } from '../algorithm/messages.ts';
+import { limitsIn } from '../figures/round-trips.ts';
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  const { scenario, trace } = run;
+  const [client = '', server = ''] = scenario.processes;
+  const wrong = falseSuspicions(trace).map((id) => trace.at(id));
+  if (wrong.length > 0) {
+    const fault = `suspected ${server} wrongly ${count(wrong.length, 'time')}`;
+    const text = `${client} ${fault}. ${lessonOf(wrong, world, run)}`;
+    return { result: 'harm', title: count(wrong.length, 'false suspicion'), text, phrases: { fault }, isKey: true };
+  }
+  const end = { safe: 'There was no false suspicion.', isKey: true };
+  const unnoticed = unnoticedOutcome(opinionsOf(run, [client]));
+  if (unnoticed) return { ...unnoticed, ...end };
+  if (lastStep('suspect', trace) === undefined) {
+    const result = withStatus(world, 'paused', [server]).length > 0 ? 'open' : 'fine';
+    const text = `No request has timed out, so ${client} has not suspected ${server}.`;
+    return { ...end, result, title: 'No suspicion', text };
+  }
+  const noticed = { ...end, result: 'fine', title: 'The crash is noticed' } as const;
+  const { timeout, bound } = limitsIn(world);
+  if (scenario.model.timing !== 'synchronous' || timeout < bound)
+    return { ...noticed, text: `Requests of ${client} timed out only while ${server} was down.` };
+  const settled = `replies within ${inMs(bound, 0)}`;
+  const text = `This system is synchronous: a live server always ${settled}. So unless a message is lost, a missing reply proves a crash.`;
+  return { ...noticed, text, phrases: { settled, now: 'a missing reply' } };
+}
+
+function lessonOf(mistakes: readonly TrueTime[], world: World, { scenario, trace }: RunSoFar): string {
+  const { timing, gst = Infinity } = scenario.model;
+  const [, server = ''] = scenario.processes;
+  const { timeout } = limitsIn(world);
+  if (gst < world.at && scenario.faults.length === 0 && mistakes.every((at) => at - timeout < gst))
+    return 'That stopped at the global stabilization time (GST), when delays became bounded.';
+  const pauses = outagesOf(trace, server, Infinity);
+  if (mistakes.every((at) => pauses.some(({ span }) => span[0] <= at && at <= span[1])))
+    return `${server} was only paused, but a timeout cannot tell a pause from a crash.`;
+  return timing === 'asynchronous'
+    ? 'In an asynchronous system delays have no bound, so a timeout proves nothing.'
+    : 'When a reply can miss the timeout, a timeout proves nothing.';
+}
