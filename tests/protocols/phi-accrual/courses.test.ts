@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { scanned } from '../../../src/core/sim/trace/scan.ts';
 import { heightAt } from '../../../src/draw/scene/plot/curves.ts';
-import { scanCourses } from '../../../src/protocols/phi-accrual/story/courses.ts';
+import { scanCourses } from '../../../src/protocols/phi-accrual/figures/courses.ts';
 import { galleryOf } from '../../support/gallery-run.ts';
 
 it('draws φ between two checks as it was computed last', () => {

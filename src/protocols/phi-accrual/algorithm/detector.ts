@@ -3,14 +3,8 @@
  * between heartbeats, for each peer by itself (Hayashibara et al. 2004, §4).
  */
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  drawWithin,
-  type Micros,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { drawWithin, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { type Distribution, distributionOf, firstGuess, phi } from './formula.ts';
 import { type AccrualEvent, type Heartbeat, isNewer, send, step } from './messages.ts';
 import type { AccrualInput } from './options.ts';
@@ -25,7 +19,7 @@ interface Peer {
   readonly intervals: PersistentVector<Micros>;
 }
 
-export interface Accrual extends Pick<AccrualInput, 'options' | 'flaws'> {
+export interface Accrual extends Pick<AccrualInput, 'options' | 'rules'> {
   readonly peers: Readonly<Record<ProcessId, Peer>>;
   readonly life: number;
   readonly sent: number;
@@ -33,11 +27,11 @@ export interface Accrual extends Pick<AccrualInput, 'options' | 'flaws'> {
 
 type Next = Reaction<Accrual>;
 
-function create({ id, processes, options, flaws, incarnation, reading }: AccrualInput): Accrual {
+function create({ id, processes, options, rules, incarnation, reading }: AccrualInput): Accrual {
   const intervals = PersistentVector.of(firstGuess(options.firstEstimate));
   const peer: Peer = { suspected: false, newest: null, lastAt: reading.monotonic, intervals };
   const peers = Object.fromEntries(processes.filter((process) => process !== id).map((process) => [process, peer]));
-  return { peers, options, life: incarnation, sent: 0, flaws };
+  return { peers, options, life: incarnation, sent: 0, rules };
 }
 
 function start(state: Accrual, { id, seed, options, incarnation }: AccrualInput): Next {
@@ -76,21 +70,40 @@ function check(state: Accrual, { reading: { monotonic: now } }: Pick<AccrualEven
   return [next, [...effects, startTimer('check', state.options.check)]];
 }
 
-/** With its flaw a detector takes silence itself for an interval, and finds it more and more usual. */
+const rule = rulesOver(({ rules }: Accrual) => rules, {
+  phi: ['number', 'the level of suspicion φ'],
+  threshold: ['number', 'the threshold', ({ options }) => options.threshold],
+  silence: ['time', 'the time since the last heartbeat'],
+  mean: ['time', 'the usual gap between heartbeats'],
+  samples: ['number', 'the option Samples', ({ options }) => options.samples],
+});
+
+export const ignoresSilence = rule('ignores-silence', {
+  says: 'The silence so far is not stored as a gap.',
+  source: 'Hayashibara et al. 2004, §4.2',
+  is: 'true',
+});
+
+/** A detector that takes silence itself for an interval finds it more and more usual. */
 function learnSilence(state: Accrual, name: ProcessId, now: Micros): Accrual {
   const peer = state.peers[name];
-  if (peer === undefined || !state.flaws.includes('learn-silence')) return state;
+  if (peer === undefined || ignoresSilence(state)) return state;
   return withPeer(state, name, { ...peer, intervals: peer.intervals.push(now - peer.lastAt) });
 }
 
-/** Suspected is who has a φ of the threshold or above. */
+export const suspects = rule('suspects', {
+  says: 'It suspects the peer while φ is at the threshold or above.',
+  source: 'Hayashibara et al. 2004, §4',
+  facts: ['phi', 'threshold', 'silence', 'mean'],
+  is: 'phi >= threshold',
+});
+
 function updateSuspicion(state: Accrual, name: ProcessId, now: Micros): Next {
   const peer = state.peers[name];
   if (peer === undefined) return [state, []];
-  const { model, threshold } = state.options;
   const elapsed = now - peer.lastAt;
   const { mean, deviation } = learntOf(state, name);
-  const level = phi(model, elapsed, { mean, deviation });
+  const level = phi(state.options.model, elapsed, { mean, deviation });
   const told = step('phi', {
     process: name,
     elapsed,
@@ -98,7 +111,8 @@ function updateSuspicion(state: Accrual, name: ProcessId, now: Micros): Next {
     std: Math.round(deviation),
     phi: Math.round(level * 1000) / 1000,
   });
-  const suspected = level >= threshold;
+  // Rounded down, so that rounding never lifts φ to the threshold.
+  const suspected = suspects(state, { phi: Math.floor(level * 1000) / 1000, silence: elapsed, mean: Math.round(mean) });
   if (suspected === peer.suspected) return [state, [told]];
   return [
     withPeer(state, name, { ...peer, suspected }),
@@ -106,10 +120,19 @@ function updateSuspicion(state: Accrual, name: ProcessId, now: Micros): Next {
   ];
 }
 
+export const windowSize = rule('window', {
+  says: 'It takes the mean and the deviation of so many recent gaps.',
+  source: 'Hayashibara et al. 2004, §4.2',
+  facts: ['samples'],
+  gives: 'number',
+  is: 'samples',
+});
+
 /** How the heartbeats of a peer come, by the intervals that count; an acceptable pause is added to the mean (Akka). */
-export function learntOf({ peers, options, flaws }: Accrual, name: ProcessId): Distribution {
+export function learntOf(state: Accrual, name: ProcessId): Distribution {
+  const { peers, options } = state;
   const intervals = peers[name]?.intervals ?? PersistentVector.of(firstGuess(options.firstEstimate));
-  const samples = flaws.includes('forget-intervals') ? 1 : options.samples;
+  const samples = Math.max(1, windowSize(state));
   const last = intervals.slice(Math.max(0, intervals.length - samples));
   const { mean, deviation } = distributionOf(last, options.minDeviation);
   return { mean: mean + options.acceptablePause, deviation };

@@ -14,7 +14,7 @@ export const messages = {
   }),
 };
 
-type About = { readonly process: ProcessId };
+export type About = { readonly process: ProcessId };
 /** Rounded to what can be read: whole µs, thousandths of φ. */
 type Level = About & {
   readonly elapsed: Micros;
@@ -32,7 +32,7 @@ export const steps = {
 
 /** A message or a timer, with what the clock reads. */
 export type AccrualEvent = (EventsOf<typeof messages> | { readonly type: 'period' | 'check' }) & WithReading;
-export const { send, step, messageOf, stepAt, stepOf, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, messageOf, stepAt, stepsIn, lastStep } = vocabularyOf(messages, steps);
 
 /** Whether `next` was sent after `last`. */
 export function isNewer(next: Heartbeat, last: Heartbeat | null): boolean {

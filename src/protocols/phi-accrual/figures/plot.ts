@@ -2,23 +2,12 @@
 import { present } from '../../../core/base/assert.ts';
 import { inMs } from '../../../core/base/words.ts';
 import { type Micros, type ProcessId, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
-import {
-  heightAt,
-  isDown,
-  type Pair,
-  type Plot,
-  type PlotMark,
-  pageAt,
-  type Scene,
-  scanSince,
-  seriesColor,
-  tiles,
-  timeAxis,
-} from '../../../draw/scene/plot/parts.ts';
-import { type Accrual, detector, learntOf } from '../algorithm/detector.ts';
+import type { Pair, Plot, PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
+import { heightAt, isDown, pageAt, scanSince, seriesColor, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import { type Accrual, detector, learntOf, windowSize } from '../algorithm/detector.ts';
 import { chanceOf, phi } from '../algorithm/formula.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { type Course, levelText, scanCourses, subjectAt } from '../story/courses.ts';
+import { type Course, levelText, scanCourses, subjectAt } from './courses.ts';
 import { detectionTime, peakOf, summaryOf } from './summary.ts';
 
 /** The height of the plot, in thresholds. */
@@ -51,13 +40,7 @@ export function phiPlot(world: World, { scenario, trace }: RunSoFar, isWhole = f
   const isSummary = isWhole && at >= scenario.duration;
   const top = Math.max(HEADROOM * threshold, threshold + LEAST_HEADROOM);
   const marks: PlotMark[] = [
-    {
-      rule: 'y',
-      at: threshold,
-      color: 'fault',
-      label: `threshold: ${isWhole ? '' : 'suspect above '}${threshold}`,
-      side: isWhole ? 'right' : 'above',
-    },
+    { rule: 'y', at: threshold, color: 'fault', label: `threshold: ${threshold}`, side: isWhole ? 'right' : 'above' },
     ...courses.flatMap((one, index) =>
       courseMarks(one, seriesColor(index), at, courses.length > 1).slice(0, isSummary && courses.length === 1 ? 1 : 2),
     ),
@@ -92,7 +75,7 @@ export function phiPlot(world: World, { scenario, trace }: RunSoFar, isWhole = f
     ),
     caption: isSummary ? summaryOf(course, state, subject, trace, at) : undefined,
     plots: isWhole
-      ? [main, ...(state.flaws.includes('forget-intervals') ? [arrivalsPlot(course, main.x)] : [])]
+      ? [main, ...(windowSize(state) <= 1 ? [arrivalsPlot(course, main.x)] : [])]
       : [main, gapsPlot(state, observer, subject, silence)],
   };
 }
@@ -144,27 +127,10 @@ function noticedMarks(point: Pair, delay: Micros | undefined): readonly PlotMark
 }
 
 function silenceMarks(heard: number, now: number, height: number): readonly PlotMark[] {
+  const corner: Pair = [heard, height];
   return [
-    {
-      curve: [
-        [heard, 0],
-        [heard, height],
-      ],
-      color: 'green',
-      dashed: true,
-      label: 'last heartbeat',
-      side: 'left',
-    },
-    {
-      arrow: [
-        [heard, height],
-        [now, height],
-      ],
-      both: true,
-      color: 'now',
-      label: 'silence',
-      side: 'below',
-    },
+    { curve: [[heard, 0], corner], color: 'green', dashed: true, label: 'last heartbeat', side: 'left' },
+    { arrow: [corner, [now, height]], both: true, color: 'now', label: 'silence', side: 'below' },
   ];
 }
 
@@ -181,22 +147,12 @@ function courseMarks(
 ): readonly PlotMark[] {
   const head: Pair = [at, points.at(-1)?.[1] ?? 0];
   const crossing = suspicions.at(-1);
+  const curve: PlotMark = { curve: [...points, head], color };
   // Of several curves, one that has left the plot is named where it passed the threshold.
   if (isNamed && crossing && head[1] > HEADROOM * crossing[1])
-    return [
-      { curve: [...points, head], color },
-      { dots: [crossing], color, strong: true, label: `${observer} suspects` },
-    ];
-  return [
-    { curve: [...points, head], color },
-    {
-      dots: [head],
-      color,
-      strong: true,
-      label: `${isNamed ? `${observer}: ` : ''}${levelText(head[1])}`,
-      side: 'right',
-    },
-  ];
+    return [curve, { dots: [crossing], color, strong: true, label: `${observer} suspects` }];
+  const label = `${isNamed ? `${observer}: ` : ''}${levelText(head[1])}`;
+  return [curve, { dots: [head], color, strong: true, label, side: 'right' }];
 }
 
 /** The gaps between heartbeats that an observer expects, by the formula that gives φ. */

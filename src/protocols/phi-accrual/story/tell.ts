@@ -1,111 +1,73 @@
 /** Tells how long the silence is, how long it usually is, and what φ makes of it. */
-
-import { count, inMs, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type OutcomeTelling,
-  type Scenario,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../../core/sim/define.ts';
+import { inMs } from '../../../core/base/words.ts';
+import { type AtArrival, type AtStep, narration, type ProcessId, type Telling } from '../../../core/sim/define.ts';
 import { isDown } from '../../../draw/scene/plot/parts.ts';
-import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
 import { hasDrifted } from '../../common/odd-timeout.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
-import { detector } from '../algorithm/detector.ts';
-import { messageOf, stepOf, stepsIn } from '../algorithm/messages.ts';
-import { levelText, subjectAt } from './courses.ts';
+import { suspects, windowSize } from '../algorithm/detector.ts';
+import { type About, type Heartbeat, lastStep, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
+import { levelText, subjectAt } from '../figures/courses.ts';
 
 /** By this heartbeat the plot shows a rhythm. */
 const SETTLED = 7;
 
-export function tell(event: TraceEvent, world: () => World, scenario: Scenario, past: Trace): Telling | undefined {
-  const plotted = subjectAt(scenario, event.at);
-  if (event.kind === 'receive' && event.from === plotted && messageOf(event)?.payload.number === SETTLED)
-    return {
-      title: 'Heartbeats arrive',
-      text: `${event.process} ${scenario.flaws.includes('forget-intervals') ? 'does not learn' : 'learns'} how regularly the heartbeats of ${plotted} arrive. Each one resets its suspicion φ to 0.`,
-      phrases: { settled: 'heartbeats', now: 'suspicion φ' },
-    };
-  const step = stepOf(event);
-  if (step?.name !== 'trust' && step?.name !== 'suspect') return undefined;
-  const subject = step.detail.process;
-  const { process: observer } = step;
-  if (step.name === 'trust' && past.kind(past.cause(event.id)) !== 'receive')
-    return {
-      title: `${observer} trusts again`,
-      text: `φ falls without a heartbeat, so ${observer} trusts ${subject} again.`,
-    };
-  if (step.name === 'trust')
-    return {
-      title: `${observer} trusts again`,
-      text: `A heartbeat arrives and φ falls, so ${observer} trusts ${subject} again.`,
-      phrases: { settled: 'A heartbeat arrives' },
-      weight: subject === plotted || !hasJustResumed(past, event.process) ? 'turn' : 'detail',
-    };
-  const level = stepsIn('phi', past, { process: observer, latest: scenario.processes.length }).findLast(
-    ({ detail }) => detail.process === subject,
-  )?.detail;
-  if (level === undefined) return undefined;
-  const isRight = isDown(past, subject, event.at);
-  const time = `${inMs(level.elapsed, 0)}${hasDrifted(observer, world()) ? ` by the clock of ${observer}` : ''}`;
-  const silent = `silent for ${time}`;
-  const sooner =
-    isRight && soonerObserver(past, subject, event.at - level.elapsed, level.std, scenario.processes.length);
-  if (sooner)
-    return {
-      title: `${observer} suspects`,
-      text: `${sooner} got regular heartbeats, so it noticed the crash first. ${observer} got irregular ones, and suspects only when ${subject} is ${silent}.`,
-      phrases: { now: silent },
-      weight: 'key',
-    };
-  const isResumed = hasJustResumed(past, event.process);
-  const usual = `usual ${inMs(level.mean, 0)}`;
-  const lead = isResumed
-    ? `After the pause, ${subject} seems ${silent}.`
-    : `${subject} ${isRight ? 'is' : 'seems'} ${silent}, not the ${usual}.`;
-  const limit = stateIn(detector, world(), observer)?.options.threshold ?? 0;
-  const threshold = `threshold of ${limit}`;
+export const tell = narration<typeof messages, typeof steps>({
+  steps: { trust: ofTrust, suspect: ofSuspicion },
+  arrivals: { Heartbeat: ofRhythm },
+});
+
+function ofRhythm({ who, from, payload, event, scenario, departed }: AtArrival<Heartbeat>): Telling | undefined {
+  if (payload.number !== SETTLED || from !== subjectAt(scenario, event.at)) return undefined;
   return {
-    title: isRight ? `${observer} suspects` : `${observer} suspects wrongly`,
-    text: `${lead} ${levelText(level.phi)} ${level.phi - limit < 0.05 ? 'reaches' : 'passes'} the ${threshold}, so ${observer} ${isRight ? '' : 'wrongly '}suspects a crash.`,
-    phrases: { now: silent, fault: threshold, ...(!isResumed && { settled: usual }) },
-    weight: subject === plotted ? 'key' : 'turn',
-    focus: { missing: { type: 'Heartbeat', from: subject, words: 'no heartbeat' } },
+    title: 'Heartbeats arrive',
+    text: `${who} ${departed(windowSize, who) ? 'does not learn' : 'learns'} how regularly the heartbeats of ${from} arrive. Each one resets its suspicion φ to 0.`,
+    phrases: { settled: 'heartbeats', now: 'suspicion φ' },
   };
 }
 
-/** An observer that has begun to suspect `subject` since `since`, with less than half this deviation. */
+function ofTrust({ who, event, detail, scenario, past }: AtStep<About>): Telling {
+  const isAside = detail.process !== subjectAt(scenario, event.at) && hasJustResumed(past, who);
+  const cause = past.kind(past.cause(event.id)) === 'receive' ? 'A heartbeat arrives and φ falls' : 'φ falls';
+  const text = `${cause}, so ${who} trusts ${detail.process} again.`;
+  return { title: `${who} trusts again`, text, weight: isAside ? 'detail' : 'turn' };
+}
+
+function ofSuspicion(at: AtStep<About>): Telling | undefined {
+  const { who, event, scenario, past, world, decided } = at;
+  const subject = at.detail.process;
+  // One check decides about all peers, so the level comes from the step before this one.
+  const level = lastStep('phi', past)?.detail;
+  const limit = decided(suspects)?.facts.threshold;
+  if (level === undefined || limit === undefined) return undefined;
+  const isRight = isDown(past, subject, event.at);
+  const now = `silent for ${inMs(level.elapsed, 0)}${hasDrifted(who, world()) ? ` by the clock of ${who}` : ''}`;
+  const sooner = isRight && soonerObserver(at, event.at - level.elapsed, level.std);
+  if (sooner) {
+    const text = `${sooner} got regular heartbeats, so it noticed the crash first. ${who} got irregular ones, and suspects only when ${subject} is ${now}.`;
+    return { title: `${who} suspects`, text, phrases: { now }, weight: 'key' };
+  }
+  const settled = `usual ${inMs(level.mean, 0)}`;
+  const fault = `threshold of ${limit}`;
+  return {
+    title: isRight ? `${who} suspects` : `${who} suspects wrongly`,
+    text: `${subject} ${isRight ? 'is' : 'seems'} ${now}, not the ${settled}. ${levelText(level.phi)} ${level.phi - limit < 0.05 ? 'reaches' : 'passes'} the ${fault}, so ${who} ${isRight ? '' : 'wrongly '}suspects a crash.`,
+    // After a pause, waiting heartbeats change the usual gap in the same instant.
+    phrases: hasJustResumed(past, who) ? { now, fault } : { now, fault, settled },
+    weight: subject === subjectAt(scenario, event.at) ? 'key' : 'turn',
+    focus: { missing: { type: 'Heartbeat', from: subject, words: 'no heartbeat' } },
+    // With more peers, the check's last decision may be about another one.
+    rule: scenario.processes.length === 2 ? suspects : undefined,
+  };
+}
+
+/** An observer that has begun to suspect the same process since `since`, with less than half this deviation. */
 function soonerObserver(
-  past: Trace,
-  subject: string,
+  { event, detail, past }: AtStep<About>,
   since: number,
   deviation: number,
-  latest: number,
-): string | undefined {
-  return stepsIn('suspect', past, { latest }).find(({ id, at, detail }) => {
-    if (detail.process !== subject || at <= since || at === past.at(past.length - 1) || !isDown(past, subject, at))
-      return false;
+): ProcessId | undefined {
+  return stepsIn('suspect', past, { since }).find(({ id, at, detail: { process } }) => {
+    if (process !== detail.process || at <= since || at === event.at || !isDown(past, process, at)) return false;
     return 2 * (stepsIn('phi', past, { events: id, latest: 1 })[0]?.detail.std ?? Infinity) < deviation;
   })?.process;
-}
-
-export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
-  if (run.verdicts.some(({ holds }) => holds === false)) return undefined;
-  const wrong = falseSuspicions(run.trace).length;
-  const down = world.processes.filter(({ status }) => status === 'crashed').map(({ id }) => id);
-  const unnoticed = unnoticedOutcome(opinionsOf(run));
-  const isNoticed = down.length > 0 && down.length < world.processes.length && unnoticed === undefined;
-  const crashes = down.length === 1 ? `The crash of ${down[0]} is` : `The crashes of ${listOf(down)} are`;
-  const noticed = isNoticed ? `${crashes} noticed. ` : '';
-  const safe = 'There was no false suspicion.';
-  if (wrong === 0) return unnoticed ?? { result: 'fine', title: 'No false suspicion', text: noticed + safe, safe };
-  return {
-    result: 'harm',
-    title: count(wrong, 'false suspicion'),
-    text: `${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}. A threshold allows that: a long silence looks like a crash.`,
-  };
 }

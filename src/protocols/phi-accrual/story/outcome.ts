@@ -1,0 +1,20 @@
+import { count, listOf } from '../../../core/base/words.ts';
+import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { falseSuspicions, opinionsOf, unnoticedOutcome } from '../../common/detection.ts';
+
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  if (run.verdicts.some(({ holds }) => holds === false)) return undefined;
+  const wrong = falseSuspicions(run.trace).length;
+  const down = world.processes.filter(({ status }) => status === 'crashed').map(({ id }) => id);
+  const unnoticed = unnoticedOutcome(opinionsOf(run));
+  const isNoticed = down.length > 0 && down.length < world.processes.length && unnoticed === undefined;
+  const crashes = down.length === 1 ? `The crash of ${down[0]} is` : `The crashes of ${listOf(down)} are`;
+  const noticed = isNoticed ? `${crashes} noticed. ` : '';
+  const safe = 'There was no false suspicion.';
+  if (wrong === 0) return unnoticed ?? { result: 'fine', title: 'No false suspicion', text: noticed + safe, safe };
+  return {
+    result: 'harm',
+    title: count(wrong, 'false suspicion'),
+    text: `${noticed}There ${wrong === 1 ? 'was' : 'were'} ${count(wrong, 'false suspicion')}. A threshold allows that: a long silence looks like a crash.`,
+  };
+}
