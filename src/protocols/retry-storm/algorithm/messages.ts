@@ -33,4 +33,4 @@ export const steps = {
 
 export type StormEvent = EventsOf<typeof messages>;
 export type Of<Type extends StormEvent['type']> = Extract<StormEvent, { type: Type }>;
-export const { send, step, detailOf, stepAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, stepAt, stepsIn, lastStep } = vocabularyOf(messages, steps);

@@ -2,36 +2,48 @@
  * The port: one queue of bounded length for all senders, served in order, one request at a time.
  * What comes while the queue is full is dropped without a word, as a switch does (Kleppmann 2017, ch. 8, figure 8-2).
  */
-import { chart, type Micros, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { chart, type Micros, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { type Of, type Request, send, step } from './messages.ts';
 import type { StormInput } from './options.ts';
 
-export interface Port {
+export interface Port extends Pick<StormInput, 'rules'> {
   /** The one that is served first; bounded by the capacity. */
   readonly queue: readonly (Request & { readonly from: ProcessId })[];
   readonly capacity: number;
   readonly service: Micros;
   readonly served: number;
   readonly dropped: number;
-  readonly flaws: readonly string[];
 }
 
 type Next = Reaction<Port>;
 
+const SOURCE = 'Kleppmann 2017, ch. 8, “Network congestion and queueing”';
+
+const rule = rulesOver(({ rules }: Port) => rules, {
+  queued: ['number', 'the requests in the queue', ({ queue }) => queue.length],
+  capacity: ['number', 'the capacity of the queue', ({ capacity }) => capacity],
+});
+
+export const hasRoom = rule('has-room', {
+  says: 'The queue has room.',
+  source: SOURCE,
+  facts: ['queued', 'capacity'],
+  is: 'queued < capacity',
+});
+
+export const dropsNewest = rule('drops-newest', {
+  says: 'Otherwise it drops the new request, instead of overwriting the last one.',
+  source: SOURCE,
+  is: 'true',
+});
+
 function accept(state: Port, { from, payload }: Of<'Request'>): Next {
-  const { queue, capacity, flaws } = state;
   const waiting = { from, ...payload };
-  const full = queue.length >= capacity && !flaws.includes('no-limit');
-  if (!full) {
-    const longer = [...queue, waiting];
-    return [{ ...state, queue: longer }, [step('enqueue', { ...waiting, length: longer.length })]];
-  }
-  // With its flaw the newest takes the place of the last in the queue, and nobody counts the one that is gone.
-  if (flaws.includes('overwrite')) {
-    const replaced = [...queue.slice(0, -1), waiting];
-    return [{ ...state, queue: replaced }, [step('enqueue', { ...waiting, length: replaced.length })]];
-  }
-  return [{ ...state, dropped: state.dropped + 1 }, [step('drop', { ...waiting, length: queue.length })]];
+  const isFull = !hasRoom(state);
+  if (isFull && dropsNewest(state))
+    return [{ ...state, dropped: state.dropped + 1 }, [step('drop', { ...waiting, length: state.queue.length })]];
+  const queue = [...(isFull ? state.queue.slice(0, -1) : state.queue), waiting];
+  return [{ ...state, queue }, [step('enqueue', { ...waiting, length: queue.length })]];
 }
 
 function serve(state: Port): Next {
@@ -47,8 +59,8 @@ function serve(state: Port): Next {
   ];
 }
 
-function create({ options: { capacity, service }, flaws }: StormInput): Port {
-  return { queue: [], capacity, service, served: 0, dropped: 0, flaws };
+function create({ options: { capacity, service }, rules }: StormInput): Port {
+  return { queue: [], capacity, service, served: 0, dropped: 0, rules };
 }
 
 export const port = chart<Port, Of<'Request'>>(create)({

@@ -4,7 +4,15 @@
  */
 
 import type { ClockReading, Effect, Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, drawWithin, reducer, startTimer, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  cancelTimer,
+  drawWithin,
+  reducer,
+  rulesOver,
+  startTimer,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import { isPort, type StormInput } from './options.ts';
 
@@ -13,9 +21,11 @@ interface Open {
   readonly attempt: number;
   /** Between two tries: no reply is waited for, and none would be read. */
   readonly resting: boolean;
+  /** Its last back-off before jitter; 0 before the first. */
+  readonly backOff: Micros;
 }
 
-export interface Sender extends Pick<StormInput, 'id' | 'seed' | 'options'> {
+export interface Sender extends Pick<StormInput, 'id' | 'seed' | 'options' | 'rules'> {
   /** undefined: this run has no port. */
   readonly port: ProcessId | undefined;
   readonly life: number;
@@ -36,13 +46,14 @@ type Timeout = { readonly type: 'requestTimeout'; readonly request: number; read
 type BackOff = { readonly type: 'backOff'; readonly request: number };
 type Interval = { readonly type: 'interval'; readonly reading: ClockReading };
 
-function create({ id, processes, seed, options, flaws, incarnation }: StormInput): Sender {
+function create({ id, processes, seed, options, rules, incarnation }: StormInput): Sender {
   return {
     id,
     port: processes.find(isPort),
     seed,
     life: incarnation,
-    options: flaws.includes('no-back-off') ? { ...options, retry: 'at-once' } : options,
+    options,
+    rules,
     arrivals: 0,
     held: 0,
     // Requests of different lives are different requests.
@@ -73,7 +84,7 @@ function arrive(state: Sender, { reading }: Interval): Next {
 function beginHeld(state: Sender): Next {
   if (state.held === 0 || state.open.length >= state.options.limit) return [state, []];
   const request = state.request + 1;
-  const open = state.open.concat({ request, attempt: 1, resting: false });
+  const open = state.open.concat({ request, attempt: 1, resting: false, backOff: 0 });
   const next = { ...state, held: state.held - 1, request, open };
   return [next, [step('begin', { request }), ...sendTry(next, request, 1)]];
 }
@@ -98,38 +109,56 @@ function changed({ open }: Sender, one: Open, change: Partial<Open>): readonly O
   return open.with(open.indexOf(one), { ...one, ...change });
 }
 
+const rule = rulesOver(({ rules }: Sender) => rules, {
+  tries: ['number', 'the tries of this request so far'],
+  maxTries: ['number', 'the most tries allowed', ({ options }) => options.maxTries],
+  last: ['time', 'the last back-off; 0 if none'],
+  first: ['time', 'the first back-off', ({ options }) => options.backOff[0]],
+  cap: ['time', 'the longest back-off', ({ options }) => options.backOff[1]],
+});
+
+export const givesUp = rule('gives-up', {
+  says: 'After its last try, the sender gives the request up.',
+  source: 'Lightcone',
+  facts: ['tries', 'maxTries'],
+  is: 'tries >= maxTries',
+});
+
+export const backsOff = rule('backs-off', { says: 'The sender waits first.', source: 'Brooker 2015', is: 'true' });
+
+export const nextBackOff = rule('back-off', {
+  says: 'The wait doubles with each retry, up to a cap.',
+  source: 'Jacobson 1988; Brooker 2015',
+  facts: ['last', 'first', 'cap'],
+  gives: 'time',
+  is: 'min(max(2 * last, first), cap)',
+});
+
+/** Longer than any run, µs. */
+const MAX_BACK_OFF = 1e12;
+
 /** No answer in time: this try is given up, and what the port still does for it is done for nothing. */
 function handleTimeout(state: Sender, { request, attempt }: Timeout): Next {
   const open = openOf(state, request);
   if (open === undefined || open.attempt !== attempt) return [state, []];
-  if (attempt >= state.options.maxTries) {
+  if (givesUp(state, { tries: attempt })) {
     const [next, effects] = beginHeld({ ...state, open: without(state, open), givenUp: state.givenUp + 1 });
     return [next, [step('give-up', { request }), ...effects]];
   }
-  if (state.options.retry === 'at-once') return retry(state, { type: 'backOff', request });
-  const wait = backOffOf(state, request, attempt);
-  const waiting = { ...state, open: changed(state, open, { resting: true }) };
+  const { id, seed, options } = state;
+  if (options.retry === 'at-once' || !backsOff(state)) return retry(state, { type: 'backOff', request });
+  const backOff = Math.min(Math.max(nextBackOff(state, { last: open.backOff }), 0), MAX_BACK_OFF);
+  // With jitter, senders that failed at one moment come back at many.
+  const wait = options.jitter ? drawWithin(seed, `${id}/back-off/${request}/${attempt}`, [0, backOff]) : backOff;
+  const waiting = { ...state, open: changed(state, open, { resting: true, backOff }) };
   return [waiting, [step('wait', { request, wait }), startTimer('backOff', wait, { request }, String(request))]];
-}
-
-/** Doubled with each try up to the cap; with jitter any time up to that, so that those who failed at one moment come back at many. */
-function backOffOf({ id, seed, options }: Sender, request: number, attempt: number): Micros {
-  const [first, cap] = options.backOff;
-  let longest = first;
-  for (let n = 1; n < attempt && longest < cap; n += 1) longest *= 2;
-  longest = Math.min(longest, cap);
-  return options.jitter ? drawWithin(seed, `${id}/back-off/${request}/${attempt}`, [0, longest]) : longest;
 }
 
 function retry(state: Sender, { request }: BackOff): Next {
   const open = openOf(state, request);
   if (open === undefined) return [state, []];
   const attempt = open.attempt + 1;
-  const next = {
-    ...state,
-    retries: state.retries + 1,
-    open: changed(state, open, { attempt, resting: false }),
-  };
+  const next = { ...state, retries: state.retries + 1, open: changed(state, open, { attempt, resting: false }) };
   return [next, [step('retry', { request, attempt }), ...sendTry(next, request, attempt)]];
 }
 
@@ -143,7 +172,7 @@ function handleReply(state: Sender, { payload: { request, attempt } }: Of<'Reply
 }
 
 export function isRetrying({ open }: Sender): boolean {
-  return Object.values(open).some(({ attempt }) => attempt > 1);
+  return open.some(({ attempt }) => attempt > 1);
 }
 
 export const sender = reducer<Sender, Of<'Reply'> | Interval | Timeout | BackOff>({

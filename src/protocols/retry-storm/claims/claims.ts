@@ -121,10 +121,10 @@ function judge(flow: Flow, world: LiveWorld): Finding | undefined {
 }
 
 /** The queue is full and refuses the next one. */
-export const tailDrop: Situation<{ readonly seen: boolean }> = {
+export const tailDrop: Situation<boolean> = {
   id: 'first-drop',
   title: 'The queue overflows for the first time',
   on: ['drop'],
-  start: { seen: false },
-  observe: (memory, _world, event) => [{ seen: true }, memory.seen ? undefined : [event.id]],
+  start: false,
+  observe: (isSeen, _world, event) => [true, isSeen ? undefined : [event.id]],
 };

@@ -1,86 +1,57 @@
 /** Load against useful replies, and below it the cause: a wait in the queue that is longer than the timeout. */
 import { lengthText } from '../../../core/base/words.ts';
 import { type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
-import {
-  type Pair,
-  type PlotMark,
-  pageAt,
-  type Scene,
-  scanSince,
-  tiles,
-  timeAxis,
-} from '../../../draw/scene/plot/parts.ts';
+import type { Pair, PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
+import { pageAt, scanSince, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
 import { isPort } from '../algorithm/options.ts';
 import { port } from '../algorithm/port.ts';
 import { sender, surgeOf } from '../algorithm/sender.ts';
-import { overwrites, type Slice, scanSlices } from '../story/flow.ts';
+import { type Slice, scanSlices } from '../story/flow.ts';
 
 /** µs */
 const SLICE = 250_000;
 
-export function loadPlot(world: World, { scenario: { duration, processes, flaws }, trace }: RunSoFar): Scene {
+export function loadPlot(world: World, { scenario: { duration, processes }, trace }: RunSoFar): Scene {
   const { from, to } = pageAt(world.at, duration);
   const slices = scanSince(scanSlices(to, SLICE, from), trace, from).filter((slice) => slice.from + SLICE <= world.at);
   const { capacity = 0, service = 1, queue = [] } = statesIn(port, world)[0] ?? {};
-  const curveOf = (value: (slice: Slice) => number) => slices.map((slice): Pair => [slice.from + SLICE, value(slice)]);
-  const rateOf = (count: (slice: Slice) => number) => curveOf((slice) => (count(slice) * 1e6) / SLICE);
   const senders = processes.filter((id) => !isPort(id));
   const [start, end] = surgeOf(world);
   const surge: PlotMark[] =
     start < Math.min(end, world.at) ? [{ span: [start, Math.min(end, world.at)], color: 'now' }] : [];
-  const hasRetries = slices.some(({ retries }) => retries > 0);
-  const vanished = flaws.includes('overwrite') ? overwrites(trace, from) : [];
-  const vanishedIn = (slice: Slice) => vanished.filter((at) => at >= slice.from && at < slice.from + SLICE).length;
   const load: PlotMark[] = [
     ...surge.map((mark) => ({ ...mark, label: 'surge' })),
-    {
-      curve: hasRetries ? rateOf(({ begun, retries }) => begun + retries) : [],
-      color: 'fault',
-      label: 'sent, with retries',
-      side: 'right',
-      strong: vanished.length === 0 && (slices.at(-1)?.late ?? 0) > 0,
-    },
-    {
-      curve: vanished.length > 0 ? rateOf(vanishedIn) : [],
-      color: 'pink',
-      strong: true,
-      label: 'overwritten',
-      side: 'right',
-    },
-    { curve: rateOf(({ done }) => done), color: 'green', filled: true, label: 'replies in time', side: 'right' },
-    {
-      curve: vanished.length > 0 ? [] : rateOf(({ fresh }) => fresh),
-      color: 'now',
-      label: 'new requests',
-      side: 'right',
-    },
+    ...rateMarks(slices),
     { rule: 'y', at: 1e6 / service, label: 'server’s capacity', side: 'right' },
   ];
-  const pastWaits = curveOf(({ queued }) => queued * service);
+  const isHolding = world.at < duration && slices.slice(-1).some(({ fresh, begun }) => fresh > begun);
+  const note = isHolding ? 'A sender with too many open requests holds new ones back.' : undefined;
+  const pastWaits = slices.map((slice): Pair => [slice.from + SLICE, slice.queued * service]);
+  const waits = [...surge, ...waitMarks(pastWaits, queue.length * service, world)];
+  const title = `Wait in the server’s queue${queue.length > capacity ? '' : ` (${capacity} places)`}`;
+  const x = timeAxis(from, to);
   return {
     cards: tiles([...senders, 'port'], (id) => (isPort(id) ? `queue: ${queue.length} of ${capacity}` : '')),
     plots: [
-      {
-        x: timeAxis(from, to),
-        y: { title: 'Requests per second' },
-        marks: load,
-        note:
-          world.at < duration && slices.slice(-1).some(({ fresh, begun }) => fresh > begun)
-            ? 'A sender with too many open requests holds new ones back.'
-            : undefined,
-      },
-      {
-        x: timeAxis(from, to),
-        y: {
-          title: `Wait in the server’s queue (${flaws.includes('no-limit') ? 'no limit' : `${capacity} places`})`,
-          unit: 'duration',
-        },
-        marks: [...surge, ...waitMarks(pastWaits, queue.length * service, world)],
-        below: true,
-        minor: true,
-      },
+      { x, y: { title: 'Requests per second' }, marks: load, note },
+      { x, y: { title, unit: 'duration' }, marks: waits, below: true, minor: true },
     ],
   };
+}
+
+function rateMarks(slices: readonly Slice[]): readonly PlotMark[] {
+  const rateOf = (count: (slice: Slice) => number) =>
+    slices.map((slice): Pair => [slice.from + SLICE, (count(slice) * 1e6) / SLICE]);
+  const sent = slices.some(({ retries }) => retries > 0) ? rateOf(({ begun, retries }) => begun + retries) : [];
+  const overwrites = slices.some(({ overwritten }) => overwritten > 0);
+  const isLate = !overwrites && (slices.at(-1)?.late ?? 0) > 0;
+  return [
+    { curve: sent, color: 'fault', label: 'sent, with retries', side: 'right', strong: isLate },
+    { curve: rateOf(({ done }) => done), color: 'green', filled: true, label: 'replies in time', side: 'right' },
+    overwrites
+      ? { curve: rateOf((one) => one.overwritten), color: 'pink', strong: true, label: 'overwritten', side: 'right' }
+      : { curve: rateOf(({ fresh }) => fresh), color: 'now', label: 'new requests', side: 'right' },
+  ];
 }
 
 function waitMarks(past: readonly Pair[], wait: number, world: World): readonly PlotMark[] {

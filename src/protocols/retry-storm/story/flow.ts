@@ -16,6 +16,8 @@ export interface Slice {
   readonly done: number;
   /** Served for nothing. */
   readonly late: number;
+  /** Requests whose place in the full queue a new one took. */
+  readonly overwritten: number;
   /** The length of the queue at its end. */
   readonly queued: number;
 }
@@ -25,23 +27,27 @@ const FIELD = { arrive: 'fresh', begin: 'begun', retry: 'retries', drop: 'drops'
 /** Slices of `length` µs from `start` to `end`. */
 export function scanSlices(end: TrueTime, length: Micros, start: TrueTime = 0): Scan<readonly Slice[]> {
   const found = Array.from({ length: Math.ceil((end - start) / length) }, (_, index) => {
-    return { from: start + index * length, fresh: 0, begun: 0, retries: 0, drops: 0, done: 0, late: 0 };
+    return { from: start + index * length, fresh: 0, begun: 0, retries: 0, drops: 0, done: 0, late: 0, overwritten: 0 };
   });
-  const lastChange = new Map<unknown, EventId>();
+  const lastLength = new Map<unknown, number>();
+  let queued = 0;
   const read = (trace: Trace, id: EventId) => {
+    if (trace.kind(id) === 'crash' && isPort(trace.lanes[trace.lane(id)] ?? '')) queued = 0;
     if (trace.kind(id) !== 'step') return;
     const word = trace.word(id);
     const slice = found[Math.floor((trace.at(id) - start) / length)];
     if (slice !== undefined && isCounted(word)) slice[FIELD[word]] += 1;
-    if (word === 'enqueue' || word === 'serve') lastChange.set(slice, id);
+    const step = isCounted(word) ? undefined : stepAt(trace, id);
+    if (step?.name !== 'enqueue' && step?.name !== 'serve') return;
+    if (slice !== undefined && step.name === 'enqueue' && step.detail.length === queued) slice.overwritten += 1;
+    queued = step.detail.length;
+    lastLength.set(slice, queued);
   };
-  const result = (trace: Trace) => {
-    let queued = 0;
+  const result = () => {
+    let last = 0;
     return found.map((slice) => {
-      const id = lastChange.get(slice);
-      const step = id === undefined ? undefined : stepAt(trace, id);
-      if (step?.name === 'enqueue' || step?.name === 'serve') queued = step.detail.length;
-      return { ...slice, queued };
+      last = lastLength.get(slice) ?? last;
+      return { ...slice, queued: last };
     });
   };
   return { read, result };
@@ -49,18 +55,4 @@ export function scanSlices(end: TrueTime, length: Micros, start: TrueTime = 0): 
 
 function isCounted(word: string): word is keyof typeof FIELD {
   return Object.hasOwn(FIELD, word);
-}
-
-/** When a request took the place of another one: the queue was full, and has not grown. */
-export function overwrites(trace: Trace, since: TrueTime): readonly TrueTime[] {
-  const times: TrueTime[] = [];
-  let length = 0;
-  for (let id = trace.countAt(since); id < trace.length; id += 1) {
-    if (trace.kind(id) === 'crash' && isPort(trace.lanes[trace.lane(id)] ?? '')) length = 0;
-    const step = stepAt(trace, id);
-    if (step?.name !== 'enqueue' && step?.name !== 'serve') continue;
-    if (step.name === 'enqueue' && step.detail.length === length) times.push(step.at);
-    length = step.detail.length;
-  }
-  return times;
 }

@@ -1,0 +1,69 @@
+/** Whether the overload has passed, judged by the last second of the run. */
+import { count, lengthText } from '../../../core/base/words.ts';
+import type { EndedRun, OutcomeTelling, Telling, World } from '../../../core/sim/define.ts';
+import { statesIn, withStatus } from '../../../core/sim/define.ts';
+import { outagesOf } from '../../../draw/scene/plot/parts.ts';
+import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import { port } from '../algorithm/port.ts';
+import { sender } from '../algorithm/sender.ts';
+import { capacityOf, flowBefore, isQueueLong, surgePhase } from './load.ts';
+
+const HARM = { result: 'harm', isKey: true } as const;
+
+export function outcome(world: World, run: EndedRun): OutcomeTelling | undefined {
+  const { trace, verdicts } = run;
+  const isBroken = verdicts.some(({ holds }) => holds === false);
+  const flawed = isBroken && ofBrokenQueue(world, run);
+  if (flawed) return { ...flawed, ...HARM };
+  const { done = 0, late = 0, retries = 0, drops = 0, begun = 0 } = flowBefore(trace, world.at, 1e6);
+  const isOverloaded = withStatus(world, 'up', ['port']).length > 0 && isQueueLong(world);
+  if (isOverloaded && done === 0 && retries > 0 && begun + retries > capacityOf(world)) {
+    const trigger = surgePhase(world, 0) === 'over' ? 'surge' : outagesOf(trace, 'port', world.at).at(-1)?.kind;
+    const fault = 'retries keep the server overloaded';
+    const text = `${trigger ? `The ${trigger} is over, but` : 'Now'} ${fault}. Requests wait longer than the timeout, so no reply is in time.`;
+    return { ...HARM, title: 'Still overloaded', text, phrases: { fault } };
+  }
+  if (isBroken) return undefined;
+  if (done + late > 0 && late + drops > 0) {
+    const dropped = drops > 0 ? `, and the queue dropped ${count(drops, 'request')}` : '';
+    const text = `In the last second, ${done} ${done === 1 ? 'reply' : 'replies'} came in time and ${late} too late${dropped}.`;
+    return { ...HARM, title: 'Requests still fail', text };
+  }
+  const givenUp = stepsIn('give-up', trace).length;
+  if (givenUp > 0)
+    return { ...HARM, title: 'Requests were given up', text: `The senders gave up ${count(givenUp, 'request')}.` };
+  if (done === 0) return { result: 'open', text: 'No reply has arrived in the last second of the run.' };
+  const settled = 'every reply comes in time';
+  const fine = { result: 'fine', phrases: { settled }, isKey: true } as const;
+  return lastStep('retry', trace)
+    ? { ...fine, title: 'Recovered', text: `${reliefOf(world, run)} At the end, ${settled}.` }
+    : { ...fine, title: 'No retries', text: `No request was retried, and ${settled}.` };
+}
+
+function ofBrokenQueue(world: World, { trace }: EndedRun): Telling | undefined {
+  const { queue = [], capacity = 0, service = 0 } = statesIn(port, world)[0] ?? {};
+  const wait = queue.length * service;
+  const isLate = statesIn(sender, world).every(({ options }) => wait > options.timeout);
+  if (queue.length > capacity && isLate && withStatus(world, 'up', ['port']).length > 0) {
+    const fault = `must wait ${lengthText(wait)}`;
+    const text = `The queue has no limit, so it drops nothing and grows. A request now ${fault}, which is longer than its timeout.`;
+    return { title: 'The queue has no limit', text, phrases: { fault } };
+  }
+  const { overwritten = 0 } = flowBefore(trace, world.at, world.at);
+  const text = `When the queue is full, a new request overwrites the last one. So ${count(overwritten, 'request')} disappeared, neither answered nor counted as dropped.`;
+  return overwritten > 0 ? { title: 'Requests disappear', text } : undefined;
+}
+
+function reliefOf(world: World, { scenario, trace }: EndedRun): string {
+  const senders = statesIn(sender, world).map(({ options }) => options);
+  const { capacity = 0 } = statesIn(port, world)[0] ?? {};
+  const allBackOff = senders.every(({ retry }) => retry === 'exponential') && lastStep('wait', trace) !== undefined;
+  // A fault of more than one message may be what has emptied the queue.
+  if (allBackOff && scenario.faults.every((fault) => 'message' in fault))
+    return senders.some(({ jitter }) => jitter)
+      ? 'The senders wait longer before each retry, each for a random time, so the queue drains.'
+      : 'Back-off without jitter (a random wait) sends the retries in waves, but the queue still drains.';
+  if (senders.every(({ timeout }) => (capacity * 1e6) / capacityOf(world) < timeout))
+    return `The queue has only ${capacity} places, so even a full queue is served within the timeout.`;
+  return 'The retries did not keep the server overloaded.';
+}
