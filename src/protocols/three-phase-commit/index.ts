@@ -12,14 +12,16 @@ import {
   names,
 } from '../two-phase-commit/shared.ts';
 import { coordinator } from './algorithm/coordinator.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { BOOK, flaws, options } from './algorithm/options.ts';
+import { BOOK, options } from './algorithm/options.ts';
 import { participant } from './algorithm/participant.ts';
 import { atomicity, nonBlocking, splitDecision, takesOver, wrongSuspicion } from './claims/claims.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { outcome, waitsFor, work } from './story/work.ts';
+import { waitsFor, work } from './story/work.ts';
 
 export const threePhaseCommit = defineProtocol({
   id: 'three-phase-commit',
@@ -86,6 +88,7 @@ export const threePhaseCommit = defineProtocol({
   always: [atomicity, commitNeedsAll],
   atEnd: [nonBlocking],
   sometimes: [takesOver, wrongSuspicion, splitDecision],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

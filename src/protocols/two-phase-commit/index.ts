@@ -4,17 +4,17 @@ import { defineProtocol, fewest, kind, readRuns } from '../../core/sim/define.ts
 import { cast, client, names } from './algorithm/cast.ts';
 import { coordinator, coordinatorStorage, keepsCommit } from './algorithm/coordinator.ts';
 import { impliedStorage, initialCoordinator, initialDatabase, whyImpossibleStart } from './algorithm/initial.ts';
-import { listing } from './algorithm/listing.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, options } from './algorithm/options.ts';
+import { options } from './algorithm/options.ts';
 import { keepsVote, participant, participantStorage } from './algorithm/participant.ts';
 import { hasEnoughVotes } from './algorithm/voting.ts';
 import { atomicity, blocked, commitNeedsAll, nobodyLeftInDoubt } from './claims/claims.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
-import { measures } from './story/commit-work.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { outcome, waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const twoPhaseCommit = defineProtocol({
   id: 'two-phase-commit',

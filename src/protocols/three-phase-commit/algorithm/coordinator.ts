@@ -1,12 +1,12 @@
 /** The coordinator: it collects the votes, tells everybody that all were yes, and commits only after their acks. */
 
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { chart, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { chart, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { NO_REQUESTS } from '../../common/request-queue.ts';
-import type { Resolution } from '../../two-phase-commit/shared.ts';
-import { allYes, countVote, enqueue, isCounted, isNo, prepare, type Voting } from '../../two-phase-commit/shared.ts';
+import type { Resolution, Voting } from '../../two-phase-commit/shared.ts';
+import { allYes, countVote, enqueue, isCounted, isNo, prepare } from '../../two-phase-commit/shared.ts';
 import { type CommitEvent, type Of, send, step } from './messages.ts';
-import type { CommitInput, Settings } from './options.ts';
+import { BOOK, type CommitInput, type Settings } from './options.ts';
 import { allRestarted, askAll, noteRecovering, type Recovery, sayRecovering } from './recovery.ts';
 
 export interface Coordinator extends Voting, Recovery, Pick<Settings, 'options'> {
@@ -38,6 +38,22 @@ function precommit(state: Coordinator): Reaction<Coordinator> {
     [step('precommit', { txn }), ...participants.map((to) => send(to, 'PreCommit', { txn }))],
   ];
 }
+
+const rule = rulesOver(({ rules }: Coordinator) => rules, {
+  acks: [
+    'number',
+    'the databases that have acknowledged the precommit',
+    (state) => state.participants.length - state.awaited.length,
+  ],
+  databases: ['number', 'all databases', ({ participants }) => participants.length],
+});
+
+export const hasEnoughAcks = rule('enough-acks', {
+  says: 'It commits once every database has precommitted.',
+  source: `${BOOK}, §7.5`,
+  facts: ['acks', 'databases'],
+  is: 'acks = databases',
+});
 
 function countAck(state: Coordinator, { from }: Of<'Ack'>): Reaction<Coordinator> {
   return [{ ...state, awaited: state.awaited.filter((id) => id !== from) }, []];
@@ -79,7 +95,7 @@ export const coordinator = chart<Coordinator, CommitEvent>(create)({
     isNo,
     allYes,
     isCurrent: (state, event: Of<'Ack' | 'Decision' | 'AskOutcome' | 'Recovering'>) => event.payload.txn === state.txn,
-    allAcked: (state) => state.awaited.length === 0,
+    hasEnoughAcks,
     allRestarted,
   },
   actions: {
@@ -118,7 +134,7 @@ export const coordinator = chart<Coordinator, CommitEvent>(create)({
       },
     },
     precommitting: {
-      always: { guard: 'allAcked', target: 'idle', actions: 'commit' },
+      always: { guard: 'hasEnoughAcks', target: 'idle', actions: 'commit' },
       after: { replyTimeout: { target: 'idle', actions: ['suspectAwaited', 'commit'] } },
       on: { Ack: { guard: 'isCurrent', actions: 'countAck' } },
     },

@@ -2,7 +2,8 @@
 import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
 import { messages as twoPhaseMessages, steps as twoPhaseSteps } from '../../two-phase-commit/shared.ts';
 
-type Transaction = { readonly txn: number };
+export type Transaction = { readonly txn: number };
+export type Suspicion = Transaction & { readonly process: ProcessId };
 /** How far a participant has come that has voted yes and knows no decision. */
 export type Progress = 'in doubt' | 'precommitted';
 
@@ -35,11 +36,10 @@ export const steps = {
   vote,
   precommit: (who: ProcessId, { txn }: Transaction) => `${who} precommits transaction ${txn}`,
   decide,
-  suspect: (who: ProcessId, { process }: Transaction & { readonly process: ProcessId }) =>
-    `${who} times out and assumes that ${process} has crashed`,
+  suspect: (who: ProcessId, { process }: Suspicion) => `${who} times out and assumes that ${process} has crashed`,
   'take-over': (who: ProcessId, { txn }: Transaction) => `${who} becomes the coordinator of transaction ${txn}`,
 };
 
 export type CommitEvent = EventsOf<typeof messages>;
 export type Of<Type extends CommitEvent['type']> = Extract<CommitEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, messageOf } = vocabularyOf(messages, steps);

@@ -6,6 +6,7 @@ import {
   canPrepare,
   end,
   isCoordinator,
+  isResolution,
   voteAgain,
   voteNo,
   voteYes,
@@ -19,13 +20,13 @@ export interface Participant extends termination.Termination, Recovery, Settings
 
 type AboutTransaction = Exclude<CommitEvent, Of<'Request' | 'Reply'>>;
 
-function create({ id, processes, options, flaws, rules }: CommitInput): Participant {
+function create({ id, processes, options, rules }: CommitInput): Participant {
   const leader = processes.find(isCoordinator) ?? id;
   const line = [leader, ...processes.filter((process) => process !== leader)];
   const others = line.filter((process) => process !== id);
   const database = { values: {}, prepared: null, decided: PersistentMap.empty<never>() };
   const transaction = { txn: 0, leader, progress: 'in doubt', awaited: [], reports: {} } as const;
-  return { id, options, flaws, rules, line, others, restarted: [], ...database, ...transaction };
+  return { id, options, rules, line, others, restarted: [], ...database, ...transaction };
 }
 
 function join(state: Participant, { from, payload: { txn } }: Of<'Prepare'>): Reaction<Participant> {
@@ -65,7 +66,8 @@ function following(self: 'in doubt' | 'precommitted') {
   } as const;
 }
 
-const { isFromLeader, isNextInLine, allAnswered, allInDoubt, announce, ...terminationActions } = termination;
+const { isFromLeader, isNextInLine, allAnswered, announce, ...rest } = termination;
+const { decidesAlone, elects, mayCommit, repeatsPrecommit, ...terminationActions } = rest;
 
 export const participant = chart<Participant, CommitEvent>(create)({
   id: 'participant',
@@ -80,11 +82,11 @@ export const participant = chart<Participant, CommitEvent>(create)({
     isFromLeader,
     isNextInLine,
     allAnswered,
-    allInDoubt,
+    mustAbort: (state) => allAnswered(state) && !mayCommit(state),
     allRestarted,
-    decidesAlone: (state) => state.flaws.includes('decide-alone'),
-    onlyWaits: (state) => state.flaws.includes('no-termination'),
-    skipsPrecommit: (state) => allAnswered(state) && state.flaws.includes('skip-precommit'),
+    decidesAlone: (state) => isResolution(decidesAlone(state)),
+    onlyWaits: (state) => !elects(state),
+    skipsPrecommit: (state) => allAnswered(state) && !repeatsPrecommit(state),
   },
   actions: {
     ...terminationActions,
@@ -98,7 +100,6 @@ export const participant = chart<Participant, CommitEvent>(create)({
     commit: (state) => announce(state, 'commit'),
     abort: (state) => announce(state, 'abort'),
     passOn: (state, { payload }: Of<'Decision'>) => announce(state, payload.outcome),
-    decideAlone: (state) => end(state, state.txn, state.progress === 'precommitted' ? 'commit' : 'abort'),
     resume: (state) => [{ ...state, txn: state.prepared?.txn ?? 0 }, []],
     inquire: (state) => askAll(state, state.txn),
     sayRecovering,
@@ -124,7 +125,7 @@ export const participant = chart<Participant, CommitEvent>(create)({
     precommitted: following('precommitted'),
     asking: {
       always: [
-        { guard: 'allInDoubt', target: 'working', actions: 'abort' },
+        { guard: 'mustAbort', target: 'working', actions: 'abort' },
         { guard: 'skipsPrecommit', target: 'working', actions: 'commit' },
         { guard: 'allAnswered', target: 'precommitting', actions: ['precommit', 'precommitOthers'] },
       ],

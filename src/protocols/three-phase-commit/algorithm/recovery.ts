@@ -3,10 +3,12 @@
  * asks them for the outcome. If every process, the coordinator too, is in that state, nobody has committed or ever will,
  * so it aborts. That is why a precommit need not be on stable storage.
  */
-import type { ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
 import { type Of, send } from './messages.ts';
+import { BOOK } from './options.ts';
 
 export interface Recovery {
+  readonly rules: RuleChanges;
   /** All other processes. */
   readonly others: readonly ProcessId[];
   /** Those of them that have also restarted without a decision. */
@@ -25,6 +27,14 @@ export function noteRecovering<State extends Recovery>(state: State, { from }: O
   return [{ ...state, restarted: state.others.filter((id) => id === from || state.restarted.includes(id)) }, []];
 }
 
-export function allRestarted({ others, restarted }: Recovery): boolean {
-  return restarted.length === others.length;
-}
+const rule = rulesOver(({ rules }: Recovery) => rules, {
+  restarted: ['number', 'the others that restarted without a decision', ({ restarted }) => restarted.length],
+  others: ['number', 'all other processes', ({ others }) => others.length],
+});
+
+export const allRestarted = rule('all-restarted', {
+  says: 'It aborts only if all others have also restarted without a decision.',
+  source: BOOK,
+  facts: ['restarted', 'others'],
+  is: 'restarted = others',
+});

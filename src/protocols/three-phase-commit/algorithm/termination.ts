@@ -2,13 +2,14 @@
  * The termination protocol (Bernstein, Hadzilacos, Goodman 1987, §7.5). All processes stand in one line, the coordinator
  * first. When a coordinator is silent, the next in line collects the states of those behind it and finishes for them.
  */
-import type { ProcessId, Reaction } from '../../../core/sim/define.ts';
-import type { Resolution } from '../../two-phase-commit/shared.ts';
-import { type Database, end } from '../../two-phase-commit/shared.ts';
+import { type ProcessId, type Reaction, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
+import { type Database, end, type Resolution } from '../../two-phase-commit/shared.ts';
 import { type Of, type Progress, send, step } from './messages.ts';
+import { BOOK } from './options.ts';
 
 export interface Termination extends Database {
   readonly id: ProcessId;
+  readonly rules: RuleChanges;
   readonly line: readonly ProcessId[];
   /** The transaction of its latest yes. The fields below are about it. */
   readonly txn: number;
@@ -20,6 +21,20 @@ export interface Termination extends Database {
   readonly reports: Readonly<Record<ProcessId, Progress>>;
 }
 
+const rule = rulesOver(({ rules }: Termination) => rules, {
+  precommitted: ['condition', 'this database has precommitted', ({ progress }) => progress === 'precommitted'],
+  precommits: [
+    'number',
+    'the known states that are “precommitted”',
+    (state) => statesOf(state).filter((one) => one === 'precommitted').length,
+  ],
+  states: ['number', 'the known states, with its own', (state) => statesOf(state).length],
+});
+
+function statesOf({ progress, reports }: Termination): readonly Progress[] {
+  return [progress, ...Object.values(reports)];
+}
+
 function behind({ line }: Termination, process: ProcessId): readonly ProcessId[] {
   return line.slice(line.indexOf(process) + 1);
 }
@@ -27,6 +42,25 @@ function behind({ line }: Termination, process: ProcessId): readonly ProcessId[]
 export function isFromLeader(state: Termination, { from, payload }: Of<'PreCommit' | 'StateRequest'>): boolean {
   return payload.txn === state.txn && (from === state.leader || behind(state, state.leader).includes(from));
 }
+
+export const decidesAlone = rule('decides-alone', {
+  says: 'It makes no decision alone.',
+  source: `${BOOK}, §7.5`,
+  facts: ['precommitted'],
+  gives: 'text',
+  choices: ['commit', 'abort'],
+  is: 'none',
+});
+
+export function decideAlone<State extends Termination>(state: State): Reaction<State> {
+  return end(state, state.txn, decidesAlone(state) === 'commit' ? 'commit' : 'abort');
+}
+
+export const elects = rule('elects', {
+  says: 'It turns to the next database in line.',
+  source: `${BOOK}, §7.5`,
+  is: 'true',
+});
 
 export function isNextInLine(state: Termination): boolean {
   return behind(state, state.leader)[0] === state.id;
@@ -71,17 +105,26 @@ export function allAnswered({ awaited }: Termination): boolean {
   return awaited.length === 0;
 }
 
-/** Then nobody can have committed: a commit waits until all that are up have precommitted. */
-export function allInDoubt(state: Termination): boolean {
-  return allAnswered(state) && ![state.progress, ...Object.values(state.reports)].includes('precommitted');
-}
+/** If all are in doubt, nobody can have committed: a commit waits until all that are up have precommitted. */
+export const mayCommit = rule('may-commit', {
+  says: 'It goes on to commit if any database has precommitted. Otherwise it aborts.',
+  source: `${BOOK}, §7.5`,
+  facts: ['precommits', 'states'],
+  is: 'precommits >= 1',
+});
 
 export function precommit<State extends Termination>(state: State): Reaction<State> {
   if (state.progress === 'precommitted') return [state, []];
   return [{ ...state, progress: 'precommitted' }, [step('precommit', { txn: state.txn })]];
 }
 
-/** It repeats phase 2, so that its own successor cannot find everybody in doubt after it has committed. */
+/** Otherwise its own successor could find everybody in doubt after it has committed. */
+export const repeatsPrecommit = rule('repeats-precommit', {
+  says: 'Before it commits, it sends Precommit and waits for the acks.',
+  source: `${BOOK}, §7.5, TR4`,
+  is: 'true',
+});
+
 export function precommitOthers<State extends Termination>(state: State): Reaction<State> {
   const awaited = state.line.filter((id) => Object.hasOwn(state.reports, id));
   return [{ ...state, awaited }, awaited.map((to) => send(to, 'PreCommit', { txn: state.txn }))];

@@ -2,8 +2,8 @@
 
 import { type ProcessState, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
-import type { Resolution } from '../../two-phase-commit/shared.ts';
-import { isCoordinator, latestTransaction, outcomeCells, type Transaction } from '../../two-phase-commit/shared.ts';
+import type { Resolution, Transaction } from '../../two-phase-commit/shared.ts';
+import { isCoordinator, latestTransaction, outcomeCells } from '../../two-phase-commit/shared.ts';
 import { type Coordinator, coordinator } from '../algorithm/coordinator.ts';
 import { type Participant, participant } from '../algorithm/participant.ts';
 
@@ -27,17 +27,17 @@ function coordinatorCard({ snapshot, status }: ProcessState, state: Coordinator,
   const { write } = latest;
   const of = participants.length;
   const outcome = decided.get(String(txn));
-  const needsAll = !('vote-aborts' in rules);
+  const countsYes = !('vote-aborts' in rules);
   const rows = [
-    { label: needsAll ? 'yes votes' : 'votes', count: yes.length, of },
+    { label: countsYes ? 'yes votes' : 'votes', count: yes.length, of },
     { label: 'precommit acks', count: yes.length === of ? of - awaited.length : 0, of },
     { label: 'decision', cells: outcomeCells(outcome), stable: true },
   ];
   if (outcome !== undefined || write === undefined) return { ...decidedLook(outcome, latest), rows };
   if (status !== 'up') return { rows };
   if (snapshot.value === 'recovering') return { rows, note: 'asks how it ended' };
-  if (snapshot.value === 'precommitting') return { rows, note: 'commits after the acks' };
-  return { rows, note: needsAll ? 'needs a yes from all' : undefined };
+  if (snapshot.value === 'precommitting') return { rows, note: 'waits for acks' };
+  return { rows, note: countsYes ? 'needs a yes from all' : undefined };
 }
 
 function databaseCard(process: ProcessState, state: Participant, latest: Transaction): Card {
@@ -69,7 +69,7 @@ function waitingNote({ snapshot, status }: ProcessState, { leader, progress }: P
   if (status !== 'up') return undefined;
   if (snapshot.value === 'recovering') return 'asks how it ended';
   if (snapshot.value === 'asking') return 'has anybody precommitted?';
-  if (snapshot.value === 'precommitting') return 'commits after the acks';
+  if (snapshot.value === 'precommitting') return 'waits for acks';
   if (!isCoordinator(leader)) return `now follows ${leader}`;
   return progress === 'precommitted' ? 'is told that all voted yes' : undefined;
 }

@@ -1,33 +1,13 @@
 /** What three-phase commit is for, and what each process waits for. */
-
-import {
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-
-import {
-  databasesText,
-  isCoordinator,
-  outcomeWith,
-  waitForVotes,
-  waitOfClient,
-  workWith,
-} from '../../two-phase-commit/shared.ts';
+import type { ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { stateIn, statesIn } from '../../../core/sim/define.ts';
+import { databasesText, isCoordinator, waitForVotes, waitOfClient, workWith } from '../../two-phase-commit/shared.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { participant } from '../algorithm/participant.ts';
+import { elects } from '../algorithm/termination.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
   return workWith(statesIn(participant, world), world, run);
-}
-
-export function outcome(world: World, run: RunSoFar): OutcomeTelling {
-  return outcomeWith(statesIn(participant, world), run);
 }
 
 export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | undefined {
@@ -35,7 +15,7 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   if (state === undefined) return waitOfClient(who, world, run);
   const { txn, awaited, others } = state;
   const role = world.processes.find(({ id }) => id === who)?.snapshot.value;
-  if ('prepared' in state && state.prepared && run.scenario.flaws.includes('no-termination'))
+  if ('prepared' in state && state.prepared && !elects(state))
     return {
       text: `${who} voted yes and needs a decision. In this run no database may take over.`,
       needs: others.filter(isCoordinator),
@@ -50,10 +30,6 @@ export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | un
   if (role === 'precommitting')
     return { text: `${who} waits for ${databasesText(awaited)} to acknowledge the precommit.`, needs: awaited };
   if ('current' in state) return waitForVotes(who, state);
-  return state.prepared === null
-    ? undefined
-    : {
-        text: `${who} voted yes on transaction ${txn}, and waits to hear from ${state.leader}.`,
-        needs: [state.leader],
-      };
+  if (state.prepared === null) return undefined;
+  return { text: `${who} voted yes on transaction ${txn}, and waits for ${state.leader}.`, needs: [state.leader] };
 }

@@ -16,7 +16,7 @@ interface Voter extends Database {
   readonly rules: RuleChanges;
 }
 
-export interface NamedDatabase extends Voter {
+export interface NamedDatabase extends Database {
   readonly id: ProcessId;
 }
 

@@ -1,7 +1,8 @@
-/** The algorithm as the page lists it, with the usual mistakes in each rule. */
-import { offer, section } from '../../../core/sim/define.ts';
+/** The algorithm as the page lists it, its usual mistakes, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
 import { atTimeout, coordinatorAnswer, keepsCommit, mayForget } from './coordinator.ts';
 import { peerAnswer, votesYes } from './database.ts';
+import { BOOK, PRESUMED_ABORT } from './options.ts';
 import { keepsVote, whenInDoubt } from './participant.ts';
 import { hasEnoughVotes, voteAborts, voteCounts } from './voting.ts';
 
@@ -70,3 +71,38 @@ export const listing = [
     'After a restart, the coordinator repeats its unconfirmed commits, and a database with a yes vote is in doubt again.',
   ),
 ];
+
+export const flaws = defineFlaws([
+  {
+    id: 'forget-vote',
+    title: 'Votes in memory only',
+    rule: 'A participant writes its yes to stable storage before it sends it.',
+    source: 'Gray 1978, §5.8.3',
+    changes: { 'keeps-vote': 'false' },
+    breaks: ['atomicity'],
+  },
+  {
+    id: 'forget-decision',
+    title: 'Decisions in memory only',
+    rule: 'The coordinator writes a commit to stable storage before it tells anybody.',
+    source: PRESUMED_ABORT,
+    changes: { 'keeps-commit': 'false' },
+    breaks: ['atomicity'],
+  },
+  {
+    id: 'guess-when-in-doubt',
+    title: 'Guess when in doubt',
+    rule: 'A participant that has voted yes waits until somebody tells it the outcome.',
+    source: BOOK,
+    changes: { 'in-doubt': "'abort'" },
+    breaks: ['atomicity'],
+  },
+  {
+    id: 'ignore-a-no',
+    title: 'Ignore a no',
+    rule: 'The coordinator commits only where every vote is yes.',
+    source: 'Bernstein, Hadzilacos, Goodman 1987, §7.3, AC3',
+    changes: { 'vote-aborts': 'false' },
+    breaks: ['commit-needs-all', 'atomicity'],
+  },
+]);

@@ -7,8 +7,8 @@ type Transaction = { readonly txn: number };
 export type Write = Transaction & { readonly key: string; readonly value: string };
 export type Request = { readonly request: number; readonly key: string; readonly value: string };
 export type Reply = { readonly request: number; readonly outcome: Resolution };
-type Vote = Transaction & { readonly yes: boolean };
-type Decision = Transaction & { readonly outcome: Resolution };
+export type Vote = Transaction & { readonly yes: boolean };
+export type Decision = Transaction & { readonly outcome: Resolution };
 
 export const messages = {
   Request: message<Request>({ caption: ({ key, value }) => `write ${key}=${value}` }),
@@ -32,7 +32,7 @@ export const steps = {
 
 export type CommitEvent = EventsOf<typeof messages>;
 export type Of<Type extends CommitEvent['type']> = Extract<CommitEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, messageOf, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, messageOf, payloadAt } = vocabularyOf(messages, steps);
 
 export function isResolution(word: string | null): word is Resolution {
   return word === 'commit' || word === 'abort';

@@ -1,6 +1,6 @@
 /** What a scenario can choose: options, rules to leave out, and who coordinates. */
 import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 
 export const BOOK = 'Bernstein, Hadzilacos, Goodman 1987, §7.4';
 export const PRESUMED_ABORT = 'Mohan, Lindsay, Obermarck 1986, §3';
@@ -33,41 +33,6 @@ export const options = defineOptions({
   },
   ...CLIENT_OPTIONS,
 });
-
-export const flaws = defineFlaws([
-  {
-    id: 'forget-vote',
-    title: 'Votes in memory only',
-    rule: 'A participant writes its yes to stable storage before it sends it.',
-    source: 'Gray 1978, §5.8.3',
-    changes: { 'keeps-vote': 'false' },
-    breaks: ['atomicity'],
-  },
-  {
-    id: 'forget-decision',
-    title: 'Decisions in memory only',
-    rule: 'The coordinator writes a commit to stable storage before it tells anybody.',
-    source: PRESUMED_ABORT,
-    changes: { 'keeps-commit': 'false' },
-    breaks: ['atomicity'],
-  },
-  {
-    id: 'guess-when-in-doubt',
-    title: 'Guess when in doubt',
-    rule: 'A participant that has voted yes waits until somebody tells it the outcome.',
-    source: BOOK,
-    changes: { 'in-doubt': "'abort'" },
-    breaks: ['atomicity'],
-  },
-  {
-    id: 'ignore-a-no',
-    title: 'Ignore a no',
-    rule: 'The coordinator commits only where every vote is yes.',
-    source: 'Bernstein, Hadzilacos, Goodman 1987, §7.3, AC3',
-    changes: { 'vote-aborts': 'false' },
-    breaks: ['commit-needs-all', 'atomicity'],
-  },
-]);
 
 export type CommitInput = ProcessInput<OptionsOf<typeof options>>;
 /** What each process keeps of its input. */

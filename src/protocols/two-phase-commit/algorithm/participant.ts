@@ -4,11 +4,11 @@
  */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { chart, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
-import { answerInquiry, canPrepare, type Database, end, voteAgain, voteNo, voteYes } from './database.ts';
+import { answerInquiry, canPrepare, end, type NamedDatabase, voteAgain, voteNo, voteYes } from './database.ts';
 import { type CommitEvent, isResolution, type Of, send } from './messages.ts';
 import { BOOK, type CommitInput, isCoordinator, type Settings } from './options.ts';
 
-export interface Participant extends Database, Settings {
+export interface Participant extends NamedDatabase, Settings {
   readonly coordinator: ProcessId;
   readonly others: readonly ProcessId[];
 }
@@ -16,7 +16,7 @@ export interface Participant extends Database, Settings {
 function create({ id, processes, options, rules }: CommitInput): Participant {
   const coordinator = processes.find(isCoordinator) ?? id;
   const others = processes.filter((process) => process !== id && process !== coordinator);
-  return { options, rules, coordinator, others, values: {}, prepared: null, decided: PersistentMap.empty() };
+  return { id, options, rules, coordinator, others, values: {}, prepared: null, decided: PersistentMap.empty() };
 }
 
 const rule = rulesOver(({ rules }: Pick<Participant, 'rules'>) => rules, {});

@@ -1,21 +1,26 @@
 /** What the trace shows of one transaction. Three-phase commit shares it. */
 
-import type { EventId, FoundStep, ProcessId, RunSoFar, Scenario, Trace, TrueTime } from '../../../core/sim/define.ts';
+import type {
+  EventId,
+  FoundStep,
+  Occasion,
+  ProcessId,
+  RunSoFar,
+  Scenario,
+  Trace,
+  TrueTime,
+} from '../../../core/sim/define.ts';
 import { receivedSince } from '../../common/past-events.ts';
 import { EARLIER_WRITE, progressAtStart } from '../algorithm/initial.ts';
-
-import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
-
-/** A transaction's start is looked for among so many. */
-const RECENT = 32;
 
 export function databasesOf({ processes }: Scenario): readonly ProcessId[] {
   return processes.filter((id) => !isCoordinator(id));
 }
 
 function startOf(txn: number, trace: Trace): TrueTime {
-  return stepsIn('begin', trace, { latest: RECENT }).findLast(({ detail }) => detail.txn === txn)?.at ?? 0;
+  return lastStep('begin', trace, ({ detail }) => detail.txn === txn)?.at ?? 0;
 }
 
 /** The votes and decisions of the run, after those of the initial state, which count as each process's first event. */
@@ -41,10 +46,10 @@ function firstEventOf(process: ProcessId, trace: Trace): EventId {
   return 0;
 }
 
-export function stepsOf(txn: number, run: RunSoFar) {
-  const since = startOf(txn, run.trace);
+export function stepsOf(txn: number, { scenario, past }: Occasion) {
+  const since = startOf(txn, past);
   const isOwn = ({ at, detail }: FoundStep<{ readonly txn: number }>) => at >= since && detail.txn === txn;
-  const { votes, decisions } = votesAndDecisions(run, { since });
+  const { votes, decisions } = votesAndDecisions({ scenario, trace: past }, { since });
   return { votes: votes.filter(isOwn), decisions: decisions.filter(isOwn) };
 }
 

@@ -1,36 +1,21 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
 
 import { listOf } from '../../../core/base/words.ts';
-import {
-  type Decided,
-  type FoundStep,
-  inReach,
-  type ProcessId,
-  type RunSoFar,
-  type Scenario,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { isCausedByTimer, triggerOf } from '../../common/past-events.ts';
-
+import type { AtEvent, AtStep, FoundStep, Occasion, Telling } from '../../../core/sim/define.ts';
+import { inReach, narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import { triggerOf } from '../../common/past-events.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
-
-import { atTimeout, coordinator, coordinatorAnswer } from '../algorithm/coordinator.ts';
-import { votesYes } from '../algorithm/database.ts';
-import { payloadAt, stepOf } from '../algorithm/messages.ts';
+import { coordinator, coordinatorAnswer, keepsCommit } from '../algorithm/coordinator.ts';
+import { peerAnswer, votesYes } from '../algorithm/database.ts';
+import { type Decision, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';
-import { participant, whenInDoubt } from '../algorithm/participant.ts';
+import { keepsVote, participant, whenInDoubt } from '../algorithm/participant.ts';
 import { hasEnoughVotes, voteAborts } from '../algorithm/voting.ts';
 import { databasesOf, stepsOf } from './history.ts';
+import type { Cause } from './tell-shared.ts';
 import {
   about,
-  type Cause,
-  type Decision,
   databasesText,
   faultNote,
   ofAbort,
@@ -41,137 +26,52 @@ import {
   ofSplit,
   ofVote,
 } from './tell-shared.ts';
-import { databasesIn } from './work.ts';
 
-export function tell(
-  event: TraceEvent,
-  world: () => World,
-  scenario: Scenario,
-  trace: Trace,
-  decided: Decided,
-): Telling | undefined {
-  const { process = '' } = event;
-  if (event.kind === 'crash')
-    return (
-      ofCrashAfterCommit(process, world()) ??
-      ofCrash(process, world(), stateIn(coordinator, world(), process) ?? stateIn(participant, world(), process))
-    );
-  if (event.kind === 'send') {
-    if (event.type === 'AskOutcome' && isCoordinator(event.to)) return ofInquiry(event, world());
-    if (isCoordinator(process)) return ofLateDecision(event, trace);
-    const retry = tellRetry(event, world, trace);
-    // While a database is in doubt, its sentence stays.
-    return retry && databasesIn(world()).every(({ prepared }) => prepared === null) ? retry : undefined;
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    begin: ofBegin,
+    vote: (at) => ({
+      ...ofVote(at, () => stateIn(participant, at.world(), at.who)),
+      rule: at.detail.yes ? undefined : votesYes,
+    }),
+    decide: (at) => ofIgnoredVote(at) ?? ofSplit(at, causeOfSplit) ?? ofDecision(at),
+  },
+  events: {
+    crash: (at) => ofCoordinatorCrash(at) ?? ofCrash(at, stateIn(participant, at.world(), at.who)),
+    send: ofSend,
+    step: ({ event, world, past }) => tellRetry(event, world, past),
+  },
+});
+
+function ofDecision(at: AtStep<Decision>): Telling {
+  const { who, detail, world, decided } = at;
+  if (decided(whenInDoubt)?.departs) {
+    const text = `${who} has heard no decision. It guesses and aborts, although it voted yes.`;
+    return { text, title: `${who} guesses`, rule: whenInDoubt, weight: 'key' };
   }
-  const step = stepOf(event);
-  const run = { scenario, trace };
-  switch (step?.name) {
-    case 'begin':
-      return ofBegin(process, step.detail);
-    case 'vote':
-      return {
-        ...ofVote(process, step.detail.yes, () => stateIn(participant, world(), process), step.detail.txn),
-        rule: step.detail.yes ? undefined : decided(votesYes) && votesYes,
-      };
-    case 'decide':
-      return (
-        ofIgnoredVote(step, run) ??
-        ofSplit(process, step.detail, run, (first) => causeOfSplit(step, first, run)) ??
-        ofDecision(event, step.detail, run, decided)
-      );
-    default:
-      return tellRetry(event, world, trace);
-  }
-}
-
-function causeOfSplit(
-  { id, process: who, detail }: FoundStep<Decision>,
-  first: FoundStep<Decision>,
-  run: RunSoFar,
-): Cause | undefined {
-  const { trace } = run;
-  if (isCausedByTimer(trace, id, 'inquiry'))
-    return { text: `${who} hears no decision, and guesses instead of waiting.`, notes: [faultNote(id, 'guesses')] };
-  const trigger = triggerOf(trace, id);
-  if (detail.outcome === 'commit' || trigger?.kind !== 'receive') return undefined;
-  const vote = stepsOf(detail.txn, run).votes.find((one) => one.process === who && one.detail.yes);
-  const isAsked = trigger.type === 'AskOutcome';
-  const forgotten = isAsked ? vote : trigger.type === 'Decision' && trigger.from === first.process ? first : undefined;
-  const restart = forgotten && restartAfter(trace, forgotten.id);
-  if (forgotten === undefined || restart === undefined) return undefined;
-  const what = isAsked ? 'yes vote' : 'commit';
+  if (!isCoordinator(who))
+    return ofExchange(at) ?? ofEnd(at, 'Each yes was a promise, so the coordinator could decide for all.');
+  if (detail.outcome === 'abort') return ofAbort(at);
+  const now = 'has a yes from every database';
+  const state = stateIn(coordinator, world(), who);
+  const action =
+    state && keepsCommit(state)
+      ? 'writes “commit” to its disk, and then tells them'
+      : 'tells them to commit, but writes nothing to disk';
   return {
-    text: `${forgotten.process} forgot its ${what} in a crash, so it answers “abort”.`,
-    notes: [faultNote(restart, `${what} forgotten`)],
-  };
-}
-
-function ofCrashAfterCommit(who: ProcessId, world: World): Telling | undefined {
-  const state = stateIn(coordinator, world, who);
-  const open = state?.current === null ? state.unconfirmed.at(-1) : undefined;
-  if (open === undefined || withStatus(world, 'crashed', [who]).length === 0) return undefined;
-  const fault = `${who} crashes`;
-  return {
-    text: `${fault} after it has decided to commit, with no confirmation yet from ${databasesText(open.by)}.`,
-    phrases: { fault },
-  };
-}
-
-/** The coordinator repeats a commit, or presumes an abort. */
-function ofLateDecision(
-  { id, process, to }: TraceEvent & { readonly kind: 'send' },
-  trace: Trace,
-): Telling | undefined {
-  const decision = payloadAt('Decision', trace, id);
-  if (decision === undefined) return undefined;
-  const trigger = triggerOf(trace, id);
-  if (decision.outcome === 'commit' && trigger?.kind !== 'receive')
-    return {
-      text: `${process} has no confirmation of transaction ${decision.txn} from ${to}, so it sends “commit” again.`,
-      title: 'Commit is sent again',
-      weight: 'detail',
-      focus: { chain: 0 },
-    };
-  if (decision.outcome === 'commit' || trigger?.kind !== 'receive' || trigger.type !== 'AskOutcome') return undefined;
-  return {
-    text: `${to} asks about transaction ${decision.txn}. ${process} has no record of a commit, so it answers “abort”.`,
-    title: 'Presumed abort',
-    rule: coordinatorAnswer,
-    focus: { chain: 1 },
-  };
-}
-
-/** It is blocked if no decision is under way, and nobody that it asks can give one. */
-function ofInquiry({ id: event, process: who = '' }: TraceEvent, world: World): Telling | undefined {
-  const state = stateIn(participant, world, who);
-  if (!state?.prepared) return undefined;
-  const { txn } = state.prepared;
-  const asksAll = state.options.termination === 'cooperative';
-  const waiting = databasesIn(world)
-    .filter(({ prepared }) => prepared?.txn === txn)
-    .map(({ id }) => id);
-  const asked = inReach(world, who, [state.coordinator, ...(asksAll ? state.others : [])]);
-  const isComing = world.flights.some(({ to, type, loss }) => type === 'Decision' && waiting.includes(to) && !loss);
-  if (isComing || asked.some((id) => !waiting.includes(id)))
-    return { text: `${who} has heard no decision, so it asks for it.`, title: 'A database asks', rule: whenInDoubt };
-  const { status = 'up' } = world.processes.find(({ id }) => id === state.coordinator) ?? {};
-  const absence = { up: 'out of reach', paused: 'paused', crashed: 'down' }[status];
-  return {
-    text: `${who} is blocked: ${state.coordinator} is ${absence}, and ${asksAll ? 'nobody in reach knows the decision' : 'nobody else is asked'}. The data of ${databasesText(waiting)} stay locked.`,
-    title: 'Blocked',
-    weight: status === 'up' ? 'key' : 'harm',
-    phrases: { fault: `${who} is blocked` },
-    focus: { notes: [faultNote(event, 'blocked')] },
+    text: `Phase 2: ${who} ${now}. It ${action}.`,
+    title: 'Decision: commit',
+    rule: hasEnoughVotes,
+    phrases: { now },
+    focus: { chain: 0, effects: false, counted: about('Vote', detail.txn) },
   };
 }
 
 /** The coordinator commits without a yes from every database. */
-function ofIgnoredVote(
-  { id: event, process: who, detail: { txn, outcome } }: FoundStep<Decision>,
-  { scenario, trace }: RunSoFar,
-): Telling | undefined {
-  if (!isCoordinator(who) || outcome !== 'commit' || !scenario.flaws.includes('ignore-a-no')) return undefined;
-  const votes = stepsOf(txn, { scenario, trace }).votes.filter(({ detail }) => detail.yes);
+function ofIgnoredVote(at: AtStep<Decision>): Telling | undefined {
+  const { event, who, detail, scenario } = at;
+  if (!isCoordinator(who) || detail.outcome !== 'commit' || !at.departed(voteAborts)) return undefined;
+  const votes = stepsOf(detail.txn, at).votes.filter((vote) => vote.detail.yes);
   const databases = databasesOf(scenario);
   const yes = databases.filter((id) => votes.some(({ process }) => process === id));
   if (yes.length === databases.length) return undefined;
@@ -181,32 +81,81 @@ function ofIgnoredVote(
     title: 'A vote is ignored',
     weight: 'harm',
     phrases: { fault },
-    focus: { chain: 0, effects: false, counted: about('Vote', txn), notes: [faultNote(event, 'should abort')] },
+    focus: {
+      chain: 0,
+      effects: false,
+      counted: about('Vote', detail.txn),
+      notes: [faultNote(event.id, 'should abort')],
+    },
   };
 }
 
-function ofDecision(event: TraceEvent, decision: Decision, run: RunSoFar, decided: Decided): Telling {
-  const { id, process: who = '' } = event;
-  const { txn, outcome } = decision;
-  if (isCausedByTimer(run.trace, id, 'inquiry'))
+function causeOfSplit(at: AtStep<Decision>, first: FoundStep<Decision>): Cause | undefined {
+  const { event, who, detail, past, decided, departed } = at;
+  if (decided(whenInDoubt)?.departs)
     return {
-      text: `${who} has heard no decision. It guesses and aborts, although it voted yes.`,
-      title: `${who} guesses`,
-      rule: whenInDoubt,
-      weight: 'key',
+      text: `${who} hears no decision, and guesses instead of waiting.`,
+      notes: [faultNote(event.id, 'guesses')],
     };
-  if (!isCoordinator(who))
-    return ofExchange(event, decision, run) ?? ofEnd(who, decision, run, 'A single “no” would have made all abort.');
-  if (outcome === 'abort') return { ...ofAbort(event, txn, run), rule: decided(atTimeout) ? atTimeout : voteAborts };
-  const now = 'has a yes from every database';
-  const action = run.scenario.flaws.includes('forget-decision')
-    ? 'tells them to commit, but writes nothing to disk'
-    : 'writes “commit” to its disk, and then tells them';
+  const isAsked = decided(peerAnswer) !== undefined;
+  const isPresumed = decided(coordinatorAnswer, past.cause(past.cause(event.id)))?.result === 'abort';
+  const crash = isAsked ? departed(keepsVote, who) : isPresumed && departed(keepsCommit);
+  const forgotten = isAsked ? stepsOf(detail.txn, at).votes.find(({ process }) => process === who) : first;
+  if (!crash || !forgotten || crash.event < forgotten.id) return undefined;
+  const what = isAsked ? 'yes vote' : 'commit';
   return {
-    text: `Phase 2: ${who} ${now}. It ${action}.`,
-    title: 'Decision: commit',
-    rule: hasEnoughVotes,
-    phrases: { now },
-    focus: { chain: 0, effects: false, counted: about('Vote', txn) },
+    text: `${crash.process} forgot its ${what} in a crash, so it answers “abort”.`,
+    notes: [faultNote(restartAfter(past, crash.event) ?? crash.event, `${what} forgotten`)],
+  };
+}
+
+function ofCoordinatorCrash(at: Occasion): Telling | undefined {
+  const state = stateIn(coordinator, at.world(), at.who);
+  if (state?.current !== null || state.unconfirmed.length === 0) return ofCrash(at, state);
+  const fault = `${at.who} crashes`;
+  return { text: `${fault} after it has decided to commit, before all have confirmed it.`, phrases: { fault } };
+}
+
+function ofSend(at: AtEvent<'send'>): Telling | undefined {
+  const { event, who, world, past } = at;
+  if (event.type === 'AskOutcome' && isCoordinator(event.to)) return ofInquiry(at);
+  if (isCoordinator(who)) return ofLateDecision(at);
+  const retry = tellRetry(event, world, past);
+  // While a database is in doubt, its sentence stays.
+  return retry && statesIn(participant, world()).every(({ prepared }) => prepared === null) ? retry : undefined;
+}
+
+/** The coordinator repeats a commit, or presumes an abort. */
+function ofLateDecision({ event, who, past, decided }: AtEvent<'send'>): Telling | undefined {
+  const { txn, outcome } = payloadAt('Decision', past, event.id) ?? {};
+  if (outcome === 'commit' && triggerOf(past, event.id)?.kind !== 'receive') {
+    const text = `${who} has no confirmation of transaction ${txn} from ${event.to}, so it sends “commit” again.`;
+    return { text, title: 'Commit is sent again', weight: 'detail', focus: { chain: 0 } };
+  }
+  if (outcome !== 'abort' || !decided(coordinatorAnswer)) return undefined;
+  const text = `${event.to} asks about transaction ${txn}. ${who} has no record of a commit, so it answers “abort”.`;
+  return { text, title: 'Presumed abort', rule: coordinatorAnswer, focus: { chain: 1 } };
+}
+
+/** It is blocked if no decision is under way, and nobody that it asks can give one. */
+function ofInquiry({ event, who, world }: AtEvent<'send'>): Telling | undefined {
+  const now = world();
+  const state = stateIn(participant, now, who);
+  if (!state?.prepared) return undefined;
+  const { txn } = state.prepared;
+  const asksAll = state.options.termination === 'cooperative';
+  const waiting = statesIn(participant, now).flatMap(({ id, prepared }) => (prepared?.txn === txn ? id : []));
+  const asked = inReach(now, who, [state.coordinator, ...(asksAll ? state.others : [])]);
+  const isComing = now.flights.some(({ to, type, loss }) => type === 'Decision' && waiting.includes(to) && !loss);
+  if (isComing || asked.some((id) => !waiting.includes(id)))
+    return { text: `${who} has heard no decision, so it asks for it.`, title: 'A database asks', rule: whenInDoubt };
+  const { status = 'up' } = now.processes.find(({ id }) => id === state.coordinator) ?? {};
+  const absence = { up: 'out of reach', paused: 'paused', crashed: 'down' }[status];
+  return {
+    text: `${who} is blocked: ${state.coordinator} is ${absence}, and ${asksAll ? 'nobody in reach knows the decision' : 'nobody else is asked'}. The data of ${databasesText(waiting)} stay locked.`,
+    title: 'Blocked',
+    weight: status === 'up' ? 'key' : 'harm',
+    phrases: { fault: `${who} is blocked` },
+    focus: { notes: [faultNote(event.id, 'blocked')] },
   };
 }

@@ -1,25 +1,50 @@
-/** What two-phase commit is for, and what each process waits for. */
+/** What atomic commitment is for, and what each process waits for. Three-phase commit shares most of it. */
 import { count } from '../../../core/base/words.ts';
-import {
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  stateOf,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EventId, Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
+import { operationJobs, stateIn, statesIn, withStatus } from '../../../core/sim/define.ts';
+import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
+import { damageCount, tellAnswers, waitingClient } from '../../common/request-words.ts';
+import { countMeasure } from '../../common/upkeep.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import type { NamedDatabase } from '../algorithm/database.ts';
+import { payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { isCoordinator } from '../algorithm/options.ts';
 import { type Participant, participant } from '../algorithm/participant.ts';
-import { lostCommits, outcomeWith, waitForVotes, waitOfClient, workWith } from './commit-work.ts';
+import type { Voting } from '../algorithm/voting.ts';
+import { missingVotes, votesAndDecisions } from './history.ts';
+import { endings, lostCommits } from './outcome.ts';
 import { databasesText } from './tell-shared.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
-  const databases = databasesIn(world);
-  const usual = workWith(databases, world, run);
-  if (run.scenario.rules === undefined) return usual;
+  return workWith(statesIn(participant, world), world, run);
+}
+
+/** Locks should end, and transactions should commit. Locks come first, so that an outcome explains blocking. */
+export function workWith(databases: readonly NamedDatabase[], world: World, run: RunSoFar): readonly Work[] {
+  const blocked = databases.filter(({ id, prepared }) => prepared && withStatus(world, 'crashed', [id]).length === 0);
+  const locks: Work = {
+    id: 'locks',
+    jobs: lockJobs(blocked, run),
+    isOngoing: true,
+    tell: ({ waiting }) =>
+      waiting === 0
+        ? 'No running database is blocked.'
+        : `Data are still locked in ${count(blocked.length, 'database')}.`,
+    wait: 'The longest time that data are locked',
+  };
+  const writes: Work = {
+    id: 'writes',
+    jobs: operationJobs(run).map((job) => ({
+      ...job,
+      // Lazy, because it searches the trace and few reasons are shown.
+      get reason() {
+        return job.status === 'refused' ? whyAborted(job, run) : undefined;
+      },
+    })),
+    tell: (tally) => tellAnswers(tally, 'transaction', { done: 'committed', refused: 'aborted' }),
+    wait: 'The wait for one transaction',
+  };
+  if (run.scenario.rules === undefined) return [locks, writes];
   // A lost commit breaks no claim, and under a changed rule `outcome` is not there to tell of it.
   const records: Work = {
     id: 'records',
@@ -27,11 +52,61 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
     tell: ({ abandoned }) => `A write is missing in ${count(abandoned, 'database')}.`,
     wait: 'The wait for a write',
   };
-  return [records, ...usual];
+  return [records, locks, writes];
 }
 
-export function outcome(world: World, run: RunSoFar): OutcomeTelling {
-  return outcomeWith(databasesIn(world), run);
+/** One for each transaction, from its first yes to the last decision. Nothing is owed to a database that is down. */
+function lockJobs(blocked: readonly NamedDatabase[], run: RunSoFar): readonly Job[] {
+  const steps = votesAndDecisions(run);
+  const votes = steps.votes.filter(({ detail }) => detail.yes);
+  const locks = new Set(votes.map(({ process, detail }) => `${process} ${detail.txn}`));
+  const starts = new Map(votes.toReversed().map(({ detail, at }) => [detail.txn, at]));
+  const ends = new Map(
+    steps.decisions
+      .filter(({ process, detail }) => locks.has(`${process} ${detail.txn}`))
+      .map(({ detail, at }) => [detail.txn, at]),
+  );
+  return [...starts].reverse().flatMap(([txn, from]): Job[] => {
+    const job = { id: String(txn), from, process: blocked.find(({ prepared }) => prepared?.txn === txn)?.id };
+    if (job.process !== undefined) return [{ ...job, status: 'waiting' }];
+    return ends.has(txn) ? [{ ...job, status: 'done', until: ends.get(txn) }] : [];
+  });
+}
+
+function whyAborted({ process: client, from, until = from }: Job, { scenario, trace }: RunSoFar): string {
+  const abort = stepsIn('decide', trace, { since: from, events: trace.countAt(until) }).findLast(
+    ({ id, process, detail }) => isCoordinator(process) && detail.outcome === 'abort' && clientOf(id, trace) === client,
+  );
+  if (abort === undefined) return '';
+  const { id, process } = abort;
+  const { txn } = abort.detail;
+  const trigger = triggerOf(trace, id);
+  if (trigger?.kind === 'receive') {
+    const vote = payloadAt('Vote', trace, trigger.id);
+    if (vote === undefined) return `${process} crashed during transaction ${txn}.`;
+    return `${trigger.from} voted ${vote.yes ? 'yes' : 'no'} on transaction ${vote.txn}.`;
+  }
+  const past = trace.prefix(id);
+  const missing = missingVotes(process, txn, { scenario, trace: past });
+  if (missing.length === 0) return `Transaction ${txn} timed out, although every vote had arrived.`;
+  const areDown = missing.every((one) => isDownAtEnd(past, one));
+  const down = areDown ? `, which ${missing.length === 1 ? 'was' : 'were'} down` : '';
+  return `Transaction ${txn} timed out without a vote from ${databasesText(missing)}${down}.`;
+}
+
+/** The coordinator replies in the step in which it decides. */
+function clientOf(decision: EventId, trace: Trace): ProcessId | undefined {
+  for (let id = trace.next('send', decision); id < trace.length; id = trace.next('send', id + 1))
+    if (trace.word(id) === 'Reply') return trace.lanes[trace.to(id)];
+  return undefined;
+}
+
+export function measures(_: World, run: RunSoFar): readonly Measure[] {
+  const { commits, splits } = endings(run);
+  return [
+    damageCount('split decisions', splits.length),
+    countMeasure('The number of committed transactions', commits.length),
+  ];
 }
 
 export function waitsFor(who: ProcessId, world: World, run: RunSoFar): Wait | undefined {
@@ -59,9 +134,14 @@ function informants({ coordinator, others, options, prepared }: Participant, wor
   return [coordinator, ...peers.filter((id) => stateIn(participant, world, id)?.prepared?.txn !== prepared?.txn)];
 }
 
-export function databasesIn(world: World): readonly NamedDatabase[] {
-  return world.processes.flatMap(({ id, snapshot }) => {
-    const state = stateOf(participant, snapshot);
-    return state === undefined ? [] : { ...state, id };
-  });
+export function waitForVotes(who: ProcessId, { current, participants, yes }: Voting): Wait | undefined {
+  const needs = participants.filter((id) => !yes.includes(id));
+  return current === null
+    ? undefined
+    : { text: `${who} waits for a vote on transaction ${current.txn} from ${databasesText(needs)}.`, needs };
+}
+
+export function waitOfClient(who: ProcessId, world: World, { scenario }: RunSoFar): Wait | undefined {
+  const needs = scenario.processes.filter(isCoordinator);
+  return waitingClient(world, who) && { text: `${who} waits for the coordinator.`, needs };
 }

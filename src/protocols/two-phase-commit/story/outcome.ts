@@ -1,0 +1,68 @@
+/** How the transactions ended. Three-phase commit shares it. */
+import { count, listOf } from '../../../core/base/words.ts';
+import {
+  type Job,
+  type OutcomeTelling,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
+import type { NamedDatabase } from '../algorithm/database.ts';
+import { type Resolution, stepsIn } from '../algorithm/messages.ts';
+import { participant } from '../algorithm/participant.ts';
+import { votesAndDecisions } from './history.ts';
+import { databasesText } from './tell-shared.ts';
+
+export function outcome(world: World, run: RunSoFar): OutcomeTelling {
+  return outcomeWith(statesIn(participant, world), run);
+}
+
+export function outcomeWith(databases: readonly NamedDatabase[], run: RunSoFar): OutcomeTelling {
+  const { decisions, commits, aborts, splits } = endings(run);
+  const harm = (text: string): OutcomeTelling => ({ result: 'harm', text });
+  const reused = stepsIn('begin', run.trace).find(({ detail }, index) => detail.txn <= index);
+  if (reused)
+    return harm(`${reused.process} lost its disk, and gave the number ${reused.detail.txn} to a second transaction.`);
+  if (splits.length > 0)
+    return harm(`Transaction ${splits[0]} was committed by some and aborted by others. It is not atomic.`);
+  const [lost] = lostCommits(databases, run.trace);
+  if (lost) return harm(lost.reason);
+  if (decisions.length === 0)
+    return { result: 'open', text: 'No transaction has been decided.', safe: 'Nothing is decided.' };
+  const ends = listOf([
+    ...(commits.length > 0 ? [`${count(commits.length, 'transaction')} committed`] : []),
+    ...(aborts.length > 0 ? [`${count(aborts.length, 'transaction')} aborted`] : []),
+  ]);
+  const locked = databases.filter(({ prepared }) => prepared !== null).map(({ id }) => id);
+  const rest =
+    locked.length === 0 ? 'and no data stay locked' : `but a decision has not reached ${databasesText(locked)}`;
+  return {
+    result: 'fine',
+    text: `${ends}. No database decided otherwise, ${rest}.`,
+    safe: 'No two databases disagree.',
+  };
+}
+
+export function endings(run: RunSoFar) {
+  const { decisions } = votesAndDecisions(run);
+  const ended = (outcome: Resolution) =>
+    new Set(decisions.filter(({ detail }) => detail.outcome === outcome).map(({ detail }) => detail.txn));
+  const commits = [...ended('commit')];
+  const aborts = ended('abort');
+  return { decisions, commits, aborts: [...aborts], splits: commits.filter((txn) => aborts.has(txn)) };
+}
+
+/** For each database, the first committed transaction that it knows nothing of. */
+export function lostCommits(
+  databases: readonly NamedDatabase[],
+  trace: Trace,
+): readonly (Job & { readonly reason: string })[] {
+  const commits = stepsIn('decide', trace).filter(({ detail }) => detail.outcome === 'commit');
+  return databases.flatMap(({ id, prepared, decided }) => {
+    const lost = commits.find(({ detail: { txn } }) => prepared?.txn !== txn && decided.get(String(txn)) === undefined);
+    if (lost === undefined) return [];
+    const reason = `Transaction ${lost.detail.txn} was committed, but ${id} has no record of it.`;
+    return [{ process: id, from: lost.at, status: 'abandoned', reason }];
+  });
+}
