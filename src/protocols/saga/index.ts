@@ -1,9 +1,10 @@
 /** A saga: one order as a chain of local transactions in three services, undone backwards if one of them fails. */
 
 import { defineProtocol, type Fact, kind, readRuns, retryingClient } from '../../core/sim/define.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, send, steps } from './algorithm/messages.ts';
-import { flaws, ORDERS, options, ownOperations, PATTERNS, PAYMENTS, SAGAS, SERVICES } from './algorithm/options.ts';
-import { service, serviceStorage } from './algorithm/service.ts';
+import { ORDERS, options, ownOperations, PATTERNS, PAYMENTS, SAGAS, SERVICES } from './algorithm/options.ts';
+import { keepsOutbox, service, serviceStorage } from './algorithm/service.ts';
 import type { Service } from './algorithm/transactions.ts';
 import {
   allOrNothing,
@@ -15,14 +16,16 @@ import {
 } from './claims/claims.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
-import { outcome, tell } from './story/tell.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
-function factsOf({ id, outcomes, balance, books, lamps, outbox, flaws }: Service): readonly Fact[] {
+function factsOf(state: Service): readonly Fact[] {
+  const { id, outcomes, balance, books, lamps, outbox } = state;
   const data = id === ORDERS ? { orders: outcomes.size } : id === PAYMENTS ? { balance } : { books, lamps };
   return [
     ...Object.entries(data).map(([name, value]) => ({ name, value: String(value), stable: true })),
-    { name: 'messages to send', value: String(outbox.length), stable: !flaws.includes('no-outbox') },
+    { name: 'messages to send', value: String(outbox.length), stable: keepsOutbox(state) },
   ];
 }
 
@@ -76,6 +79,7 @@ export const saga = defineProtocol({
   always: [allOrNothing, atMostOnce],
   atEnd: [everySagaEnds],
   sometimes: [compensation, halfDoneSeen, repeatedMessage],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -17,6 +17,7 @@ const OUTCOMES = {
   refused: 'has no stock for',
 } as const;
 export type OrderStatus = keyof typeof OUTCOMES;
+export type Commit = Order & { readonly outcome: OrderStatus };
 
 function event(words: string, tone: Tone) {
   return message<Order>({ tone, caption: ({ order }) => `#${order} ${words}` });
@@ -54,8 +55,7 @@ export const messages = {
 };
 
 export const steps = {
-  decide: (who: ProcessId, { order, outcome }: Order & { readonly outcome: OrderStatus }) =>
-    `${who} ${OUTCOMES[outcome]} order ${order}`,
+  decide: (who: ProcessId, { order, outcome }: Commit) => `${who} ${OUTCOMES[outcome]} order ${order}`,
   ignore: (who: ProcessId, { order }: { readonly order: number }) =>
     `${who} ignores a repeated message about order ${order}`,
   read: (who: ProcessId, { client, balance }: { readonly client: ProcessId; readonly balance: number }) =>
@@ -64,4 +64,4 @@ export const steps = {
 
 export type SagaEvent = EventsOf<typeof messages>;
 export type Of<Type extends SagaEvent['type']> = Extract<SagaEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, messageOf } = vocabularyOf(messages, steps);

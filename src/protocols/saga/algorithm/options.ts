@@ -1,6 +1,6 @@
 /** The shop: its three services, what it sells, what clients ask, and rules to leave out. */
 import type { OptionsOf, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 
 export const SAGAS = 'Garcia-Molina, Salem 1987';
@@ -49,29 +49,5 @@ export const ownOperations: readonly OwnOperation[] = [
   },
   { op: 'balance', takes: {}, example: 'balance', hint: 'Reads the balance from the payment service.' },
 ];
-
-export const flaws = defineFlaws([
-  {
-    id: 'no-outbox',
-    title: 'No outbox: write, then send',
-    rule: 'A service stores its next message in the same local transaction as its step.',
-    source: `${PATTERNS}: transactional outbox`,
-    breaks: ['every-saga-ends'],
-  },
-  {
-    id: 'compensation-not-idempotent',
-    title: 'Compensation not idempotent',
-    rule: 'The payment service refunds an order only if it has not refunded it before.',
-    source: `${PATTERNS}: idempotent consumer`,
-    breaks: ['at-most-once'],
-  },
-  {
-    id: 'no-compensation',
-    title: 'No compensation',
-    rule: 'When a step fails, every earlier step is compensated.',
-    source: SAGAS,
-    breaks: ['all-or-nothing'],
-  },
-]);
 
 export type SagaInput = ProcessInput<OptionsOf<typeof options>>;

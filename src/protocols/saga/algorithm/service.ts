@@ -3,27 +3,37 @@ import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { Queue } from '../../../core/base/queue.ts';
 import { chart, type Reaction } from '../../../core/sim/define.ts';
 import { type EventType, type Of, type SagaEvent, send, step } from './messages.ts';
-import type { SagaInput } from './options.ts';
-import { charge, endOrder, outcomeOf, placeOrder, readBalance, refund, reserve, type Service } from './transactions.ts';
+import { PATTERNS, type SagaInput } from './options.ts';
+import type { Service } from './transactions.ts';
+import {
+  charge,
+  endOrder,
+  isNew,
+  mayRefund,
+  outcomeOf,
+  placeOrder,
+  readBalance,
+  refund,
+  reserve,
+  rule,
+} from './transactions.ts';
 
-function create({ id, options, flaws }: SagaInput): Service {
+function create({ id, options, rules }: SagaInput): Service {
   const { balance, books, lamps } = options;
-  return {
-    id,
-    options,
-    flaws,
-    outcomes: PersistentMap.empty(),
-    outbox: Queue.empty(),
-    requests: {},
-    balance,
-    books,
-    lamps,
-  };
+  const records = { outcomes: PersistentMap.empty<never>(), outbox: Queue.empty<never>(), requests: {} };
+  return { id, options, rules, ...records, balance, books, lamps };
 }
 
-/** With the flaw, the step and its event are two writes, and a crash between them loses the event. */
-export function serviceStorage({ outcomes, outbox, requests, balance, books, lamps, flaws }: Service) {
-  return { outcomes, requests, balance, books, lamps, ...(flaws.includes('no-outbox') ? {} : { outbox }) };
+/** Otherwise the step and its event are two writes, and a crash between them loses the event. */
+export const keepsOutbox = rule('keeps-outbox', {
+  says: 'The outbox stays on disk, like the step.',
+  source: `${PATTERNS}: transactional outbox`,
+  is: 'true',
+});
+
+export function serviceStorage(state: Service) {
+  const { outcomes, outbox, requests, balance, books, lamps } = state;
+  return { outcomes, requests, balance, books, lamps, ...(keepsOutbox(state) ? { outbox } : {}) };
 }
 
 function relay(state: Service): Reaction<Service> {
@@ -43,10 +53,9 @@ export const service = chart<Service, SagaEvent>(create)({
   id: 'service',
   delays: { relayDelay: (state) => state.options.relayDelay, resend: (state) => state.options.resend },
   guards: {
-    isNew: (state, { payload }: Of<EventType>) => outcomeOf(state, payload.order) === undefined,
+    isNew: (state, { payload }: Of<EventType>) => isNew(state, { status: outcomeOf(state, payload.order) }),
     isPending: (state, { payload }: Of<EventType>) => outcomeOf(state, payload.order) === 'created',
-    isNotRefunded: (state, { payload }: Of<'OutOfStock'>) =>
-      outcomeOf(state, payload.order) === 'charged' || state.flaws.includes('compensation-not-idempotent'),
+    mayRefund: (state, { payload }: Of<'OutOfStock'>) => mayRefund(state, { status: outcomeOf(state, payload.order) }),
     hasMessage: (state) => state.outbox.length > 0,
     isForFirst: ({ outbox: { first } }, { payload }: Of<'Ack'>) =>
       payload.order === first?.order && payload.type === first.type,
@@ -68,7 +77,7 @@ export const service = chart<Service, SagaEvent>(create)({
     PlaceOrder: { actions: 'placeOrder' },
     Created: [{ guard: 'isNew', actions: ['charge', 'acknowledge'] }, REPEATED],
     Charged: [{ guard: 'isNew', actions: ['reserve', 'acknowledge'] }, REPEATED],
-    OutOfStock: [{ guard: 'isNotRefunded', actions: ['refund', 'acknowledge'] }, REPEATED],
+    OutOfStock: [{ guard: 'mayRefund', actions: ['refund', 'acknowledge'] }, REPEATED],
     Reserved: ENDS_ORDER,
     Declined: ENDS_ORDER,
     Refunded: ENDS_ORDER,

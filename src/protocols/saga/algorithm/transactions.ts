@@ -4,13 +4,13 @@
  */
 import type { PersistentMap } from '../../../core/base/persistent-map.ts';
 import type { Queue } from '../../../core/base/queue.ts';
-import type { ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { type EventType, type Of, type Order, type OrderStatus, send, step } from './messages.ts';
-import { ORDERS, PAYMENTS, PRICE, type SagaInput, STOCK } from './options.ts';
+import { ORDERS, PATTERNS, PAYMENTS, PRICE, SAGAS, type SagaInput, STOCK } from './options.ts';
 
 export type Outgoing = Order & { readonly to: ProcessId; readonly type: EventType };
 
-export interface Service extends Pick<SagaInput, 'id' | 'options' | 'flaws'> {
+export interface Service extends Pick<SagaInput, 'id' | 'options' | 'rules'> {
   /** By order, what this service did last. It is also how the service recognizes a repeated event. */
   readonly outcomes: PersistentMap<OrderStatus>;
   /** The events that are not yet acknowledged, oldest first. */
@@ -24,8 +24,22 @@ export interface Service extends Pick<SagaInput, 'id' | 'options' | 'flaws'> {
   readonly lamps: number;
 }
 
-export function outcomeOf({ outcomes }: Service, order: number): OrderStatus | undefined {
-  return outcomes.get(String(order));
+export const rule = rulesOver(({ rules }: Service) => rules, {
+  status: ['text', 'what this service last did for this order'],
+  balance: ['number', 'the money in the account', ({ balance }) => balance],
+  price: ['number', 'the price of the item', () => PRICE],
+  stock: ['number', 'the number of such items in stock'],
+});
+
+export const isNew = rule('is-new', {
+  says: 'It takes its step only if it has done nothing for this order yet.',
+  source: `${PATTERNS}: idempotent consumer`,
+  facts: ['status'],
+  is: 'status = none',
+});
+
+export function outcomeOf({ outcomes }: Service, order: number): OrderStatus | null {
+  return outcomes.get(String(order)) ?? null;
 }
 
 function commit(state: Service, { order, item }: Order, outcome: OrderStatus): Reaction<Service> {
@@ -50,26 +64,52 @@ export function placeOrder(state: Service, { from, payload: { request, item } }:
   return commit(publish({ ...state, requests }, order, PAYMENTS, 'Created'), order, 'created');
 }
 
+export const canPay = rule('can-pay', {
+  says: 'The balance covers the price.',
+  source: 'Lightcone',
+  facts: ['balance', 'price'],
+  is: 'balance >= price',
+});
+
 export function charge(state: Service, { payload }: Of<'Created'>): Reaction<Service> {
-  if (state.balance < PRICE) return commit(publish(state, payload, ORDERS, 'Declined'), payload, 'declined');
+  if (!canPay(state)) return commit(publish(state, payload, ORDERS, 'Declined'), payload, 'declined');
   return commit(publish({ ...state, balance: state.balance - PRICE }, payload, STOCK, 'Charged'), payload, 'charged');
 }
 
+export const isInStock = rule('in-stock', {
+  says: 'The item is in stock.',
+  source: 'Lightcone',
+  facts: ['stock'],
+  is: 'stock >= 1',
+});
+
 /** The last step that can fail, so it needs no compensation. */
 export function reserve(state: Service, { payload }: Of<'Charged'>): Reaction<Service> {
-  const shelf = (['books', 'lamps'] as const).find((name) => name === `${payload.item}s` && state[name] > 0);
-  if (shelf === undefined) return commit(publish(state, payload, PAYMENTS, 'OutOfStock'), payload, 'refused');
-  return commit(publish({ ...state, [shelf]: state[shelf] - 1 }, payload, ORDERS, 'Reserved'), payload, 'reserved');
+  const shelf = (['books', 'lamps'] as const).find((name) => name === `${payload.item}s`);
+  const stock = shelf ? state[shelf] : 0;
+  if (!isInStock(state, { stock })) return commit(publish(state, payload, PAYMENTS, 'OutOfStock'), payload, 'refused');
+  const next = shelf ? { ...state, [shelf]: stock - 1 } : state;
+  return commit(publish(next, payload, ORDERS, 'Reserved'), payload, 'reserved');
 }
+
+export const mayRefund = rule('may-refund', {
+  says: 'It acts only on an order that is charged and not yet refunded.',
+  source: `${PATTERNS}: idempotent consumer`,
+  facts: ['status'],
+  is: "status = 'charged'",
+});
+
+export const compensates = rule('compensates', {
+  says: 'It compensates its step: it refunds the price.',
+  source: SAGAS,
+  is: 'true',
+});
 
 /** It adds the price. Restoring the old balance would also undo what other orders did in between. */
 export function refund(state: Service, { payload }: Of<'OutOfStock'>): Reaction<Service> {
-  if (state.flaws.includes('no-compensation')) return [publish(state, payload, ORDERS, 'Declined'), []];
-  return commit(
-    publish({ ...state, balance: state.balance + PRICE }, payload, ORDERS, 'Refunded'),
-    payload,
-    'refunded',
-  );
+  if (!compensates(state)) return [publish(state, payload, ORDERS, 'Declined'), []];
+  const refunded = { ...state, balance: state.balance + PRICE };
+  return commit(publish(refunded, payload, ORDERS, 'Refunded'), payload, 'refunded');
 }
 
 export function endOrder(

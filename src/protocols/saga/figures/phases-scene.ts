@@ -1,11 +1,10 @@
 /** An order goes down through the services, and its compensations come back up. Acks are left out. */
 
-import { type RunSoFar, stateIn, type Trace, type TraceEvent, type World } from '../../../core/sim/define.ts';
+import type { RunSoFar, TraceEvent, World } from '../../../core/sim/define.ts';
 import type { Badge, Phase, PhaseReader, Scene, Send } from '../../../draw/scene/parts.ts';
 import { type EventType, messageOf, type OrderStatus, stepOf } from '../algorithm/messages.ts';
 import { PAYMENTS, PRICE } from '../algorithm/options.ts';
-import { service } from '../algorithm/service.ts';
-import { countedBalance } from '../story/tell.ts';
+import { balanceAfter } from '../story/history.ts';
 import { scene } from './scene.ts';
 
 const FORWARD = 'Steps: each commits on its own';
@@ -33,17 +32,11 @@ const BADGES: Readonly<Record<OrderStatus, Badge>> = {
 
 export function phasesScene(world: World, run: RunSoFar): Scene {
   const roles = Object.fromEntries(run.trace.lanes.map((id) => [id, '']));
-  const opening = stateIn(service, world, PAYMENTS)?.options.balance ?? 0;
-  return { ...scene(world, run), phases: { roles, bands: (_, trace) => bands(trace, opening) } };
+  return { ...scene(world, run), phases: { roles, bands: (scenario, trace) => bands({ scenario, trace }) } };
 }
 
-function bands(trace: Trace, opening: number): PhaseReader {
-  return {
-    asides: ['reply'],
-    usual: ['step 1', 'step 2', 'step 3'],
-    phaseOf,
-    badgeOf: (event) => badgeOf(event, trace, opening),
-  };
+function bands(run: RunSoFar): PhaseReader {
+  return { asides: ['reply'], usual: ['step 1', 'step 2', 'step 3'], phaseOf, badgeOf: (event) => badgeOf(event, run) };
 }
 
 function phaseOf(send: Send): Phase | undefined {
@@ -66,13 +59,13 @@ function phaseOf(send: Send): Phase | undefined {
   }
 }
 
-function badgeOf(event: TraceEvent, trace: Trace, opening: number): Badge | undefined {
+function badgeOf(event: TraceEvent, { scenario, trace }: RunSoFar): Badge | undefined {
   const step = stepOf(event);
   if (step?.name === 'ignore') return { text: 'ignores it' };
   if (step?.name !== 'decide') return undefined;
   const note =
     step.process === PAYMENTS
-      ? `balance ${countedBalance(trace.prefix(step.id + 1), opening)}`
+      ? `balance ${balanceAfter(trace.prefix(step.id + 1), scenario)}`
       : `order ${step.detail.order}`;
   return { ...BADGES[step.detail.outcome], note };
 }

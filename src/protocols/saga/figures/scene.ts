@@ -10,12 +10,10 @@ import {
   type Row,
   type Scene,
 } from '../../../draw/scene/parts.ts';
-import { messages, type OrderStatus, type steps, stepsIn } from '../algorithm/messages.ts';
+import { type Commit, messages, type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { ORDERS, PAYMENTS, PRICE, SERVICES } from '../algorithm/options.ts';
-import { service } from '../algorithm/service.ts';
+import { keepsOutbox, service } from '../algorithm/service.ts';
 import { outcomeOf, type Service } from '../algorithm/transactions.ts';
-
-type Commit = Parameters<typeof steps.decide>[1];
 
 /** A card shows the commits for its latest order. They are looked for among so many. */
 const RECENT = 8;
@@ -67,10 +65,10 @@ function commitCell({ order, outcome }: Commit, state: Service): Cell {
   return { text: outcome, color: 'green', style: isUndone ? 'struck' : 'solid' };
 }
 
-function outboxRow({ status }: ProcessState, { outbox, flaws }: Service): Row {
-  const stable = !flaws.includes('no-outbox');
+function outboxRow({ status }: ProcessState, state: Service): Row {
+  const stable = keepsOutbox(state);
   const style = stable || status !== 'crashed' ? 'dashed' : 'struck';
-  const { first, length } = outbox;
+  const { first, length } = state.outbox;
   const cells: Cell[] = first === undefined ? [] : [{ text: messages[first.type].caption(first), style }];
   return { label: stable ? 'outbox' : 'to send', cells: length > 1 ? [...cells, `+${length - 1}`] : cells, stable };
 }
@@ -90,9 +88,8 @@ function consequence(commits: readonly Commit[], world: World): Card {
       if (atOrders === 'cancelled') return { tone: 'fault', note: 'charged for nothing' };
       return atOrders === 'created' ? { note: 'visible before the order ends' } : {};
     case 'declined':
-      return { tone: 'seeking', note: 'step fails: too little money' };
     case 'refused':
-      return { tone: 'seeking', note: 'step fails: out of stock' };
+      return { tone: 'seeking', note: 'this step fails' };
     case 'refunded':
       return before?.outcome === outcome
         ? { tone: 'fault', note: 'refunded twice' }
@@ -108,7 +105,6 @@ function consequence(commits: readonly Commit[], world: World): Card {
 
 function isStuck(order: number, world: World): boolean {
   const services = statesIn(service, world);
-  if (!services.some(({ flaws }) => flaws.includes('no-outbox'))) return false;
   const isUnderWay = [...world.flights, ...world.undelivered, ...world.processes.flatMap(({ inbox }) => inbox)].some(
     ({ from, to }) => SERVICES.includes(from) && SERVICES.includes(to),
   );

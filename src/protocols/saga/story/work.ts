@@ -1,23 +1,12 @@
 /** Every order should end, and every request get an answer. A cancelled order is a saga doing its job. */
-
-import {
-  type Job,
-  type Measure,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { operationJobs, stateIn, statesIn } from '../../../core/sim/define.ts';
 import { damageCount, diskMeasure, shareOf, tellAnswers, waitingClient } from '../../common/request-words.ts';
-
 import { type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { ORDERS, PAYMENTS } from '../algorithm/options.ts';
 import { service } from '../algorithm/service.ts';
-import { historiesOf, lostStep, owed } from './tell.ts';
+import { historiesOf, owed } from './history.ts';
+import { lostStep } from './outcome.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
   const commits = stepsIn('decide', run.trace, { process: ORDERS });
@@ -33,11 +22,8 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
       const job = { id: String(order), process: senders.get(order), from };
       const until = ends.get(order) ?? -1;
       if (until >= from) return { ...job, status: 'done', until };
-      return {
-        ...job,
-        status: 'waiting',
-        reason: job.process ? undefined : `No service has a message to send about order ${order}.`,
-      };
+      const reason = job.process ? undefined : `No service has a message to send about order ${order}.`;
+      return { ...job, status: 'waiting', reason };
     });
   const requests = operationJobs(run).map((job): Job => (job.status === 'refused' ? { ...job, status: 'done' } : job));
   return [
@@ -59,10 +45,7 @@ export function measures(world: World, run: RunSoFar): readonly Measure[] {
   const reads = trace.operations.filter(({ args, status }) => args?.item === undefined && status === 'ok');
   return [
     diskMeasure(lostStep(run) !== undefined),
-    damageCount(
-      'extra refunds',
-      histories.reduce((sum, one) => sum + Math.max(0, -owed(one)), 0),
-    ),
+    damageCount('orders with an extra refund', histories.filter((one) => owed(one) < 0).length),
     damageCount('cancelled orders without a refund', having('cancelled').filter((one) => owed(one) > 0).length),
     { name: 'The number of confirmed orders', text: String(having('confirmed').length) },
     { name: 'The balance at the end', text: String(stateIn(service, world, PAYMENTS)?.balance) },
@@ -74,7 +57,7 @@ export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const next = stateIn(service, world, who)?.outbox.first;
   if (next)
     return {
-      text: `${who} keeps a message about order ${next.order} until ${next.to} acknowledges it.`,
+      text: `${who} waits for ${next.to} to acknowledge its message about order ${next.order}.`,
       needs: [next.to],
     };
   const request = waitingClient(world, who)?.current;
