@@ -1,17 +1,8 @@
 /** A server is ready, or it waits for a timestamp to pass. */
 import { chart, startTimer, type WithReading } from '../../../core/sim/define.ts';
 import type { ServerEvent } from './messages.ts';
-import {
-  commit,
-  createState,
-  enqueue,
-  handleSafeTime,
-  hasPassed,
-  type ServerState,
-  sendSafeTime,
-  serve,
-  waitAgain,
-} from './state.ts';
+import type { ServerState } from './state.ts';
+import { commit, createState, enqueue, handleSafeTime, mayCommit, sendSafeTime, serve, waitAgain } from './state.ts';
 
 type Event = ServerEvent | ({ readonly type: 'safeInterval' } & WithReading);
 
@@ -21,7 +12,7 @@ export const truetimeServer = chart<ServerState, Event>(createState)({
   guards: {
     isWaiting: (state) => state.pending !== null,
     isReady: (state) => state.pending === null,
-    hasPassed,
+    mayCommit,
   },
   actions: {
     start: (state) => [state, [startTimer('safeInterval', state.options.safeInterval)]],
@@ -46,7 +37,7 @@ export const truetimeServer = chart<ServerState, Event>(createState)({
       after: {
         commitWait: [
           // The next write in the queue may begin at once.
-          { guard: 'hasPassed', target: 'waiting', reenter: true, actions: 'commit' },
+          { guard: 'mayCommit', target: 'waiting', reenter: true, actions: 'commit' },
           { target: 'waiting', reenter: true, actions: 'waitAgain' },
         ],
       },

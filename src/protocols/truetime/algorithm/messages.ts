@@ -51,7 +51,7 @@ export const steps = {
 
 export type ServerEvent = EventsOf<Omit<typeof messages, 'Reply'>> & WithReading;
 export type Of<Type extends ServerEvent['type']> = Extract<ServerEvent, { type: Type }>;
-export const { send, step, detailOf, messageAt, payloadAt, stepAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, detailOf, lastStep, messageAt, stepAt, stepsIn } = vocabularyOf(messages, steps);
 
 /** Which server keeps a key: known to everybody, so that no two servers ever write the same one. */
 export function ownerOf(key: string, servers: readonly ProcessId[]): ProcessId {

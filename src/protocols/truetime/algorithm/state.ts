@@ -1,13 +1,17 @@
 /** One server: it gives each write a timestamp, and tells nobody of it before that time has surely passed. */
 
+import { clamp } from '../../../core/base/geometry.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { ProcessId, ProcessInput, Reaction, WithReading } from '../../../core/sim/define.ts';
-import { startTimer } from '../../../core/sim/define.ts';
+import type { ProcessId, ProcessInput, Reaction, RuleChanges, WithReading } from '../../../core/sim/define.ts';
+import { rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { NO_REQUESTS, type RequestQueue, withoutFirstRequest, withRequest } from '../../common/request-queue.ts';
 import { intervalAt, type Of, type Request, type Stamped, send, step } from './messages.ts';
 import type { TruetimeOptions } from './options.ts';
 
-const MILLION = 1_000_000;
+/** A clock that was set back by hours is read again after this long, µs. */
+const MAX_SLEEP = 1_000_000;
+/** Keeps the timestamps of a changed rule within exact arithmetic, µs. */
+const MAX_TIMESTAMP = 1e15;
 
 /** On disk before anything is answered. */
 interface Stable {
@@ -28,13 +32,13 @@ export interface ServerState extends Stable, RequestQueue<ClientRequest> {
   readonly pending: (ClientRequest & { readonly timestamp: number }) | null;
   /** Local µs that the wait still takes by the clock. */
   readonly wait: number;
-  readonly neverWaits: boolean;
+  readonly rules: RuleChanges;
 }
 
 export type ServerInput = ProcessInput<TruetimeOptions>;
 type Next = Reaction<ServerState>;
 
-export function createState({ id, processes, options, flaws }: ServerInput): ServerState {
+export function createState({ id, processes, options, rules }: ServerInput): ServerState {
   return {
     peers: processes.filter((other) => other !== id),
     options,
@@ -45,7 +49,7 @@ export function createState({ id, processes, options, flaws }: ServerInput): Ser
     ...NO_REQUESTS,
     pending: null,
     wait: 0,
-    neverWaits: flaws.includes('no-commit-wait'),
+    rules,
   };
 }
 
@@ -83,13 +87,35 @@ export function serve(state: ServerState, event: WithReading): Next {
   return [rest, [...effects, ...more]];
 }
 
-/** The timestamp is no less than the latest that it can be now (§4.1.2, start), and above all that were given before. */
+const rule = rulesOver(({ rules }: ServerState) => rules, {
+  earliest: ['time', 'its clock minus ε'],
+  latest: ['time', 'its clock plus ε'],
+  unused: ['time', 'the first timestamp not given or promised', ({ highest }) => highest + 1],
+  timestamp: ['time', 'the timestamp of the write'],
+});
+
+export const newTimestamp = rule('timestamp', {
+  says: 'Its timestamp is at least the latest possible time, and above all earlier timestamps.',
+  source: 'Corbett et al. 2012, §4.1.2, start',
+  facts: ['earliest', 'latest', 'unused'],
+  gives: 'time',
+  is: 'max(latest, unused)',
+});
+
+export const hasPassed = rule('has-passed', {
+  says: 'The server commits and replies only when the timestamp is surely in the past.',
+  source: 'Corbett et al. 2012, §4.1.2, commit wait',
+  facts: ['earliest', 'latest', 'timestamp'],
+  is: 'earliest > timestamp',
+});
+
 function prepare(state: ServerState, request: ClientRequest, { reading }: WithReading): Next {
   const interval = intervalAt(reading.wall, state.options.epsilon);
-  const timestamp = Math.max(interval.latest, state.highest + 1);
+  const timestamp = clamp(newTimestamp(state, interval), 0, MAX_TIMESTAMP);
   const pending = { ...request, timestamp };
-  const wait = state.neverWaits ? 0 : waitFor(timestamp, interval.earliest);
-  return [{ ...state, highest: timestamp, pending, wait }, [step('prepare', { ...stampOf(pending), ...interval })]];
+  const wait = hasPassed(state, { ...interval, timestamp }) ? 0 : waitFor(timestamp, interval.earliest);
+  const highest = Math.max(state.highest, timestamp);
+  return [{ ...state, highest, pending, wait }, [step('prepare', { ...stampOf(pending), ...interval })]];
 }
 
 function stampOf({ client, request, key, value, timestamp }: NonNullable<ServerState['pending']>) {
@@ -101,17 +127,17 @@ function waitFor(timestamp: number, earliest: number): number {
   return Math.max(0, timestamp - earliest + 1);
 }
 
-/** §4.1.2, commit wait: TT.after(timestamp). A clock that was set back meanwhile makes it wait again. */
-export function hasPassed({ pending, options, neverWaits }: ServerState, { reading }: WithReading): boolean {
-  return neverWaits || pending === null || intervalAt(reading.wall, options.epsilon).earliest > pending.timestamp;
+/** A clock that was set back meanwhile makes it wait again. */
+export function mayCommit(state: ServerState, { reading }: WithReading): boolean {
+  const { pending, options } = state;
+  return !pending || hasPassed(state, { ...intervalAt(reading.wall, options.epsilon), timestamp: pending.timestamp });
 }
 
 export function waitAgain(state: ServerState, { reading }: WithReading): Next {
   const { pending, options } = state;
-  if (pending === null) return [state, []];
-  // A clock that was set back by hours is looked at again before that.
-  const wait = Math.min(waitFor(pending.timestamp, intervalAt(reading.wall, options.epsilon).earliest), MILLION);
-  return [{ ...state, wait }, []];
+  const left = waitFor(pending?.timestamp ?? 0, intervalAt(reading.wall, options.epsilon).earliest);
+  // A changed rule may refuse although no time is left.
+  return [{ ...state, wait: Math.min(left || MAX_SLEEP, MAX_SLEEP) }, []];
 }
 
 /** Only now may anybody know: the write is kept, answered, and the next one begins. */

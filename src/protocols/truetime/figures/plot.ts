@@ -4,14 +4,13 @@ import { eventsOfKind, type RunSoFar, type Trace, type TrueTime, type World } fr
 import { signed } from '../../../draw/scene/clocks/clock-track.ts';
 import { messageMarks, type PlotMark, type Scene, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
 import { ownerOf } from '../algorithm/messages.ts';
-import { misordered } from '../story/tell.ts';
-import { latestWrites, missesTrueTime, type Write, wholeMs } from '../story/writes.ts';
+import { latestWrites, misordered, missesTrueTime, type Write, wholeMs } from '../story/writes.ts';
 
 /** From a server's lane to the interval of its clock, in lanes. */
 const BESIDE = 0.42;
 
 export function commitWaitPlot(world: World, { scenario, trace }: RunSoFar): Scene {
-  const { processes, clients, workload, flaws } = scenario;
+  const { processes, clients, workload, rules } = scenario;
   // The outcome speaks of the last two writes that are done.
   const done =
     world.at < scenario.duration
@@ -48,7 +47,6 @@ export function commitWaitPlot(world: World, { scenario, trace }: RunSoFar): Sce
   };
   const last = pair.at(-1);
   const misplaced = misordered(pair.filter(({ known }) => known !== undefined))[0]?.[1];
-  const wait = flaws.includes('no-commit-wait') ? 'does not wait' : 'waits about 2ε, until it is past';
   return {
     cards: tiles([...processes, ...clients], roleOf),
     plots: [
@@ -67,12 +65,16 @@ export function commitWaitPlot(world: World, { scenario, trace }: RunSoFar): Sce
             ...marksOf(write, lanes, world.at),
           ]),
         ],
-        note:
-          last &&
-          `A clock may be off by ε = ${wholeMs((last.latest - last.earliest) / 2)} ms. A server takes the latest possible time as the timestamp, and ${wait}.`,
+        note: last && noteOn(last, rules === undefined),
       },
     ],
   };
+}
+
+function noteOn({ earliest, latest, at, known }: Write, isAsPublished: boolean): string {
+  const error = `A clock may be off by ε = ${wholeMs((latest - earliest) / 2)} ms.`;
+  const wait = known === at ? 'does not wait' : 'waits about 2ε, until it is past';
+  return isAsPublished ? `${error} A server takes the latest possible time as the timestamp, and ${wait}.` : error;
 }
 
 /** The request that a client gives up at this instant, with all messages of it. */

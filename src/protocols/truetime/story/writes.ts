@@ -66,3 +66,22 @@ export function wholeMs(micros: number): number {
 export function missesTrueTime({ at, earliest, latest }: Write): boolean {
   return at < earliest || at > latest;
 }
+
+/** Pairs of a write, and one that was stamped after its commit but has no higher timestamp. */
+export function misordered(writes: readonly Write[]): readonly (readonly [early: Write, late: Write])[] {
+  const pairs: [Write, Write][] = [];
+  const byEnd = writes.toSorted((a, b) => (b.known ?? 0) - (a.known ?? 0));
+  let highest: Write | undefined;
+  for (const write of writes) {
+    while ((byEnd.at(-1)?.known ?? Infinity) < write.at) {
+      const done = byEnd.pop();
+      if (done && done.timestamp > (highest?.timestamp ?? -Infinity)) highest = done;
+    }
+    if (highest && highest.timestamp >= write.timestamp) pairs.push([highest, write]);
+  }
+  return pairs;
+}
+
+export function committedWrites(trace: Trace): readonly Write[] {
+  return scanSince(scanWrites(), trace, 0).filter(({ known }) => known !== undefined);
+}

@@ -1,0 +1,32 @@
+/** The algorithm as the page lists it, its usual mistakes, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
+import { hasPassed, newTimestamp } from './state.ts';
+
+export const listing = [
+  section('When a server reads its clock', 'True time is between the reading minus ε and the reading plus ε.'),
+  section(
+    'When a write has its turn',
+    offer(newTimestamp, { mistakes: { 'Take the earliest time': 'max(earliest, unused)' } }),
+  ),
+  section(
+    'When a write has its timestamp',
+    offer(hasPassed, {
+      leftOut: 'true',
+      mistakes: { 'Compare with the latest time': 'latest >= timestamp' },
+      guards: ['mayCommit'],
+    }),
+    'If not, it sleeps until its earliest time should be past the timestamp, and checks again.',
+  ),
+  section('When a read has its turn', 'The server answers with the last committed value.'),
+];
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-commit-wait',
+    title: 'No commit wait',
+    rule: 'A server replies to a write only after its timestamp is surely in the past.',
+    source: 'Corbett et al. 2012, §4.1.2, commit wait',
+    changes: { 'has-passed': 'true' },
+    breaks: ['external-consistency'],
+  },
+]);

@@ -1,0 +1,41 @@
+/** Whether the timestamps of the last two writes have their real order, and why. */
+import type { OutcomeTelling, RunSoFar, World } from '../../../core/sim/define.ts';
+import { wipedAt } from '../../common/past-events.ts';
+import { ofThroughput, wrongOrder } from './tell.ts';
+import { committedWrites, misordered, missesTrueTime, type Write, wholeMs } from './writes.ts';
+
+export function outcome(_: World, run: RunSoFar): OutcomeTelling {
+  const writes = committedWrites(run.trace);
+  const [early, late] = misordered(writes)[0] ?? [];
+  if (early && late) return { ...wrongOrder(early, late), result: 'harm', isKey: true };
+  const lost = lostWrite(writes, run);
+  if (lost)
+    return { result: 'harm', text: `${lost.server} lost its disk, and with it the committed write ${lost.label}.` };
+  const [first, second] = writes.slice(-2);
+  if (first === undefined || second === undefined) {
+    const result = run.trace.operations.length === 0 ? 'open' : 'fine';
+    return { result, text: 'Fewer than two writes are done, so there is no order to check.' };
+  }
+  if ((first.known ?? 0) < second.at) return rightOrder(first, second);
+  const text = `The two writes overlap: ${first.label} was not done before ${second.label} began, so either order of their timestamps is right.`;
+  return { result: 'fine', title: 'Concurrent writes', text, isKey: true };
+}
+
+function rightOrder(first: Write, second: Write): OutcomeTelling {
+  const shown = second.timestamp - first.timestamp < 1000 ? (micros: number) => micros / 1000 : wholeMs;
+  const now = `higher timestamp: ${shown(second.timestamp)} > ${shown(first.timestamp)}`;
+  const isKey = ofThroughput([first, second], second.known ?? 0) === undefined;
+  const end = { result: 'fine', title: 'The right order', isKey, safe: 'The timestamps are in order.' } as const;
+  const waited = wholeMs((first.known ?? 0) - first.at);
+  // The wait explains the order only if it took its planned time, and both clocks kept their bound.
+  if (waited !== wholeMs(first.timestamp - first.earliest) || [first, second].some(missesTrueTime))
+    return { ...end, text: `${second.label} was stamped after ${first.label} and has the ${now}.`, phrases: { now } };
+  const settled = `waits ${waited} ms`;
+  const text = `${first.server} ${settled}, until the timestamp of ${first.label} is surely past. So the later write ${second.label} gets a ${now}.`;
+  return { ...end, text, phrases: { settled, now } };
+}
+
+/** The last committed write that a wipe has erased. */
+export function lostWrite(writes: readonly Write[], run: RunSoFar): Write | undefined {
+  return writes.findLast(({ server, known = Infinity }) => known < wipedAt(run, server));
+}
