@@ -2,9 +2,10 @@
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { client } from './algorithm/client.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { locksOf } from './algorithm/locks.ts';
 import { itemText, messages, statementText, steps } from './algorithm/messages.ts';
-import { ADYA, BERENSON, flaws, LEVEL_TITLES, options, ownOperations } from './algorithm/options.ts';
+import { ADYA, BERENSON, LEVEL_TITLES, options, ownOperations } from './algorithm/options.ts';
 import { dataOf, nameOfTransaction } from './algorithm/state.ts';
 import { database, initialData } from './algorithm/store.ts';
 import { deadlocksEnd, noDirtyReads, noLostUpdateOrReadSkew, serializable, situations } from './claims/claims.ts';
@@ -79,6 +80,7 @@ export const isolation = defineProtocol({
   always: [serializable, noLostUpdateOrReadSkew, noDirtyReads],
   atEnd: [deadlocksEnd],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -1,13 +1,37 @@
 /** What a level checks at commit, and how the writes become versions. */
 import type { Reason } from './messages.ts';
-import { type Store, successorOf, type Transaction, versionAt, versionsOf, wouldFind } from './state.ts';
+import {
+  type Committed,
+  rule,
+  type Store,
+  successorOf,
+  type Transaction,
+  versionAt,
+  versionsOf,
+  wouldFind,
+} from './state.ts';
+
+/** Backward validation, by versions. */
+export const hasStaleReads = rule('stale-reads', {
+  says: 'It is aborted if a commit has changed anything that it read.',
+  source: 'Kung, Robinson 1981',
+  facts: ['overwrites'],
+  is: 'overwrites >= 1',
+});
+
+export const isDangerous = rule('dangerous-structure', {
+  says: 'It is aborted if it completes two missed writes in a row. The transaction between them is the pivot.',
+  source: 'Cahill, Röhm, Fekete 2008',
+  facts: ['wasMissed', 'missed', 'missedPivot'],
+  is: 'missed and wasMissed or missedPivot',
+});
 
 /** Why the transaction may not commit, if so. */
 export function refusalOf(store: Store, txn: Transaction): Reason | undefined {
-  if (store.flaws.includes('no-validation')) return undefined;
-  // Backward validation (Kung, Robinson 1981), by versions: everything that it read must still be the latest.
-  if (store.level === 'optimistic' && overwritesOf(store, txn).length > 0) return 'stale-read';
-  if (store.level === 'serializable' && completesDangerousStructure(store, txn)) return 'serialization-failure';
+  const { level } = store;
+  if (level === 'optimistic' && hasStaleReads(store, { overwrites: overwritesOf(store, txn).length }))
+    return 'stale-read';
+  if (level === 'serializable' && isDangerous(store, conflictsOf(store, txn))) return 'serialization-failure';
   return undefined;
 }
 
@@ -16,23 +40,19 @@ export function refusalOf(store: Store, txn: Transaction): Reason | undefined {
  * first; if `in` writes nothing, `out` even commits before its snapshot (PostgreSQL, README-SSI). So the last of the
  * three to commit is `in` or the pivot, and it is refused. There need not be a cycle: some aborts are needless.
  */
-function completesDangerousStructure(store: Store, txn: Transaction): boolean {
+function conflictsOf(store: Store, txn: Transaction) {
   const overwrites = overwritesOf(store, txn);
-  const out = Math.min(...overwrites);
-  const isPivot =
-    txn.writes.some(({ key }) => (store.readAt.get(key) ?? 0) >= out) ||
-    (overwrites.length > 0 &&
-      store.committed
-        .slice(out - 1)
-        .some(
-          (reader) =>
-            pointOf(reader, reader.commit) >= out &&
-            reader.scans.some((scan) => txn.writes.some((row) => wouldFind(scan, row))),
-        ));
-  const isIn = overwrites.some(
+  const missed = overwrites.length > 0;
+  const out = missed ? Math.min(...overwrites) : (txn.snapshot ?? store.committed.length) + 1;
+  const missedRow = (reader: Committed) =>
+    pointOf(reader, reader.commit) >= out &&
+    reader.scans.some((scan) => txn.writes.some((row) => wouldFind(scan, row)));
+  const wasMissed =
+    txn.writes.some(({ key }) => (store.readAt.get(key) ?? 0) >= out) || store.committed.slice(out - 1).some(missedRow);
+  const missedPivot = overwrites.some(
     (pivot) => (store.committed.get(pivot - 1)?.overwrittenBy ?? Infinity) <= pointOf(txn, store.committed.length + 1),
   );
-  return isPivot || isIn;
+  return { wasMissed, missed, missedPivot };
 }
 
 /** The latest commit that can be `out` if this transaction is `in`. */

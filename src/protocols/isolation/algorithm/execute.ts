@@ -3,10 +3,10 @@ import { andThen, type Effect, type ProcessId, type Reaction } from '../../../co
 import { install, refusalOf } from './commit.ts';
 import { obstaclesOf } from './locks.ts';
 import { type Reason, type Reply, type Statement, send, step } from './messages.ts';
-import { readsSnapshot } from './options.ts';
+import { BERENSON, readsSnapshot } from './options.ts';
 import { type Plan, planOf } from './plan.ts';
 import { matches } from './sql.ts';
-import { type Scan, type Store, sessionOf, type Transaction, versionAt, withSession } from './state.ts';
+import { rule, type Scan, type Store, sessionOf, type Transaction, versionAt, withSession } from './state.ts';
 
 export type Next = Reaction<Store>;
 
@@ -40,9 +40,16 @@ export function execute(store: Store, txn: Transaction, statement: Statement, si
 }
 
 /** The first updater wins, as in PostgreSQL: a later one waits for its lock, and aborts if it has committed. */
+export const isWriteConflict = rule('write-conflict', {
+  says: 'It is aborted if the key has changed since its snapshot.',
+  source: `${BERENSON}, §4.2`,
+  facts: ['written', 'snapshot'],
+  is: 'written > snapshot',
+});
+
 function hasWriteConflict(store: Store, { snapshot }: Transaction, key: string): boolean {
-  if (!readsSnapshot(store.level) || store.flaws.includes('last-writer-wins')) return false;
-  return snapshot !== null && versionAt(store, key).commit > snapshot;
+  if (!readsSnapshot(store.level) || snapshot === null) return false;
+  return isWriteConflict(store, { written: versionAt(store, key).commit, snapshot });
 }
 
 function withPlan(txn: Transaction, plan: Plan): Transaction {

@@ -3,9 +3,10 @@
  * the open transactions. A request waits only for holders, not for earlier waiters: readers can starve a writer.
  */
 import type { ProcessId } from '../../../core/sim/define.ts';
+import { ESWARAN } from './options.ts';
 import { type Plan, planOf } from './plan.ts';
 import { matches } from './sql.ts';
-import { openOf, type Scan, type Store, type Transaction, type Waiter, writeOf } from './state.ts';
+import { openOf, rule, type Scan, type Store, type Transaction, type Waiter, writeOf } from './state.ts';
 
 export interface Lock {
   /** For a predicate lock, its condition. */
@@ -13,13 +14,24 @@ export interface Lock {
   readonly mode: 'read' | 'write';
 }
 
-function holdsReadLocks({ level, flaws }: Store): boolean {
-  return level === 'two-phase-locking' && !flaws.includes('release-read-locks');
+export const keepsReadLocks = rule('keeps-read-locks', {
+  says: 'It holds a read lock on each row until it ends.',
+  source: ESWARAN,
+  is: 'true',
+});
+
+export const locksPredicates = rule('locks-predicates', {
+  says: 'A query also locks its condition, which covers rows that do not exist yet.',
+  source: ESWARAN,
+  is: 'true',
+});
+
+function holdsReadLocks(store: Store): boolean {
+  return store.level === 'two-phase-locking' && keepsReadLocks(store);
 }
 
-/** Predicate locks (Eswaran et al. 1976) also cover rows that do not exist yet. */
 function lockedScans(store: Store, { scans }: Transaction): readonly Scan[] {
-  return holdsReadLocks(store) && !store.flaws.includes('no-predicate-locks') ? scans : [];
+  return holdsReadLocks(store) && locksPredicates(store) ? scans : [];
 }
 
 export function locksOf(store: Store, txn: Transaction): readonly Lock[] {

@@ -1,11 +1,13 @@
 /** What a scenario can choose: the isolation level, the statements of transactions, and rules to leave out. */
 import type { OptionsOf, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineFlaws, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 import { type Clauses, parseClauses } from './sql.ts';
 
 export const BERENSON = 'Berenson et al. 1995';
 export const ADYA = 'Adya 1999';
+export const ESWARAN = 'Eswaran, Gray, Lorie, Traiger 1976';
+export const DEADLOCKS = 'Bernstein, Hadzilacos, Goodman 1987, §3.4';
 
 /** The levels that are compared side by side. */
 export const LEVELS = ['read-committed', 'snapshot', 'two-phase-locking', 'optimistic', 'serializable'] as const;
@@ -118,50 +120,5 @@ export const ownOperations: readonly OwnOperation[] = [
   { op: 'abort', takes: {}, example: 'abort', hint: 'Ends the transaction and discards its writes.' },
   { op: 'rollback', takes: {}, example: 'rollback', hint: 'The same as abort.' },
 ];
-
-export const flaws = defineFlaws([
-  {
-    id: 'read-uncommitted',
-    title: 'Read uncommitted writes',
-    rule: 'A transaction sees the writes of another only after that one has committed.',
-    source: `${BERENSON}, P1`,
-    breaks: ['no-dirty-reads'],
-  },
-  {
-    id: 'last-writer-wins',
-    title: 'Overwrite newer versions',
-    rule: 'A transaction aborts if it writes a key that has changed since its snapshot.',
-    source: `${BERENSON}, §4.2`,
-    breaks: ['no-lost-update-or-read-skew', 'serializable'],
-  },
-  {
-    id: 'release-read-locks',
-    title: 'Release read locks early',
-    rule: 'With two-phase locking, a transaction holds its read locks until it ends.',
-    source: 'Eswaran, Gray, Lorie, Traiger 1976',
-    breaks: ['serializable', 'no-lost-update-or-read-skew'],
-  },
-  {
-    id: 'no-validation',
-    title: 'No check at commit',
-    rule: 'An optimistic or serializable snapshot transaction commits only after a check of what it has read.',
-    source: 'Kung, Robinson 1981; Cahill, Röhm, Fekete 2008',
-    breaks: ['serializable', 'no-lost-update-or-read-skew'],
-  },
-  {
-    id: 'no-deadlock-detection',
-    title: 'No deadlock detection',
-    rule: 'The database aborts one of the transactions that wait for each other in a cycle.',
-    source: 'Bernstein, Hadzilacos, Goodman 1987, §3.4',
-    breaks: ['deadlocks-end'],
-  },
-  {
-    id: 'no-predicate-locks',
-    title: 'No predicate locks',
-    rule: 'With two-phase locking, a query locks its condition as well as the rows that it finds.',
-    source: 'Eswaran, Gray, Lorie, Traiger 1976',
-    breaks: ['serializable', 'no-lost-update-or-read-skew'],
-  },
-]);
 
 export type IsolationInput = ProcessInput<OptionsOf<typeof options>>;

@@ -1,9 +1,9 @@
 /** What a statement would read and write if it ran now. Its locks and its execution both follow from this. */
 import { assert } from '../../../core/base/assert.ts';
 import { type DataStatement, type Item, type Query, whereText } from './messages.ts';
-import { readsSnapshot } from './options.ts';
+import { BERENSON, readsSnapshot } from './options.ts';
 import { assigned, matches, parseClauses } from './sql.ts';
-import { type Read, readsDirty, type Scan, type Store, type Transaction, versionAt, writeOf } from './state.ts';
+import { type Read, rule, type Scan, type Store, type Transaction, versionAt, writeOf } from './state.ts';
 
 export interface Plan {
   readonly reads: readonly Read[];
@@ -17,6 +17,16 @@ export interface Plan {
 }
 
 const NOTHING: Plan = { reads: [], scans: [], targets: [], writes: [], rows: [] };
+
+export const hidesWrites = rule('hides-writes', {
+  says: 'It does not see the uncommitted writes of others.',
+  source: `${BERENSON}, P1`,
+  is: 'true',
+});
+
+export function readsDirty(store: Store): boolean {
+  return store.level === 'read-uncommitted' || !hidesWrites(store);
+}
 
 /** `since` is the number of commits before the statement arrived. */
 export function planOf(store: Store, txn: Transaction, statement: DataStatement, since: number): Plan {
@@ -59,14 +69,20 @@ function select(store: Store, txn: Transaction, query: Query): Plan {
   return { ...NOTHING, reads, rows, scans: [scanOf(txn, query, at, rows, reads)] };
 }
 
+/** Otherwise they work on the latest versions, as under MySQL's repeatable read. */
+export const updatesSnapshot = rule('updates-snapshot', {
+  says: 'Update and delete find their rows in its snapshot.',
+  source: 'PostgreSQL manual, §13.2.2',
+  is: 'true',
+});
+
 /**
  * UPDATE and DELETE. Under read committed they find their rows when they arrive, and after a wait they test the new
- * versions of those rows only (PostgreSQL manual, §13.2.1). Without the check for write conflicts they work on the
- * latest versions instead of the snapshot, as under MySQL's repeatable read.
+ * versions of those rows only (PostgreSQL manual, §13.2.1).
  */
 function change(store: Store, txn: Transaction, query: Query, since: number): Plan {
   const { predicate, assignment } = clausesOf(query);
-  const now = store.flaws.includes('last-writer-wins') ? store.committed.length : readPoint(store, txn);
+  const now = updatesSnapshot(store) ? readPoint(store, txn) : store.committed.length;
   const at = store.level === 'read-committed' || store.level === 'read-uncommitted' ? since : now;
   const targets = keysOf(store).filter((key) => matches(predicate, visible(store, txn, key, at)));
   const found = targets.map((key) => visible(store, txn, key, now));

@@ -3,7 +3,7 @@ import { countWhile } from '../../../core/base/count-while.ts';
 import { own } from '../../../core/base/own.ts';
 import type { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { Micros, ProcessId } from '../../../core/sim/define.ts';
+import { type Micros, type ProcessId, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
 import type { DataStatement, Item, Query, Reply, Request } from './messages.ts';
 import type { Level } from './options.ts';
 import { matches, type Predicate } from './sql.ts';
@@ -80,7 +80,7 @@ export interface Store {
   readonly numbering: 'by-start' | 'by-client';
   readonly clients: readonly ProcessId[];
   readonly deadlockTimeout: Micros;
-  readonly flaws: readonly string[];
+  readonly rules: RuleChanges;
   /** By key, oldest first. */
   readonly versions: PersistentMap<PersistentVector<Version>>;
   /** In the order of their commits. */
@@ -94,6 +94,15 @@ export interface Store {
   readonly isCheckDue: boolean;
   readonly sessions: Readonly<Record<ProcessId, Session>>;
 }
+
+export const rule = rulesOver(({ rules }: Store) => rules, {
+  written: ['number', 'the number of the key’s latest commit'],
+  snapshot: ['number', 'the number of the last commit in its snapshot'],
+  overwrites: ['number', 'the later writes to what it has read'],
+  missed: ['condition', 'it missed a write of a committed transaction'],
+  wasMissed: ['condition', 'a committed transaction missed its write, late enough for a cycle'],
+  missedPivot: ['condition', 'it missed a write of a committed pivot, late enough for a cycle'],
+});
 
 const MISSING: Version = { value: null, writer: 0, commit: 0 };
 const NEVER_WRITTEN = PersistentVector.of([MISSING]);
@@ -123,10 +132,6 @@ export function successorOf(store: Store, { key, index }: Read): Version | undef
 /** Whether the row would be a new one in the result of the scan. */
 export function wouldFind({ predicate, except, only }: Scan, row: Item): boolean {
   return matches(predicate, row) && !except.includes(row.key) && (only?.includes(row.key) ?? true);
-}
-
-export function readsDirty({ level, flaws }: Store): boolean {
-  return level === 'read-uncommitted' || flaws.includes('read-uncommitted');
 }
 
 export function nameOfTransaction({ id }: Pick<Transaction, 'id'>): string {

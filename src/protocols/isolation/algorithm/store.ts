@@ -6,17 +6,17 @@ import { andThen, type Json, type ProcessId, readTexts, reducer, startTimer } fr
 import { abort, answer, execute, fail, type Next } from './execute.ts';
 import { blockersOf, deadlocked } from './locks.ts';
 import { type Request, type Statement, type StoreEvent, send, step } from './messages.ts';
-import type { IsolationInput } from './options.ts';
-import { openOf, type Store, sessionOf, type Transaction, type Version, withSession } from './state.ts';
+import { DEADLOCKS, type IsolationInput } from './options.ts';
+import { openOf, rule, type Store, sessionOf, type Transaction, type Version, withSession } from './state.ts';
 
 export const database = reducer<Store, StoreEvent>({
   id: 'database',
-  create: ({ options: { level, numbering, deadlockTimeout }, flaws, clients }: IsolationInput) => ({
+  create: ({ options: { level, numbering, deadlockTimeout }, rules, clients }: IsolationInput) => ({
     level,
     numbering,
     clients,
     deadlockTimeout,
-    flaws,
+    rules,
     versions: PersistentMap.empty(),
     committed: PersistentVector.empty(),
     readAt: PersistentMap.empty(),
@@ -75,9 +75,9 @@ function run(store: Store, client: ProcessId, statement: Statement, since = stor
 }
 
 /** Begins a transaction if the client has none. */
-function inTransaction(store: Store, client: ProcessId, rule: (store: Store, txn: Transaction) => Next): Next {
+function inTransaction(store: Store, client: ProcessId, act: (store: Store, txn: Transaction) => Next): Next {
   const known = openOf(store, client);
-  if (known !== undefined) return rule(store, known);
+  if (known !== undefined) return act(store, known);
   const earlier = sessionOf(store, client).begun;
   const { numbering, clients } = store;
   const id = 1 + (numbering === 'by-start' ? store.begun : clients.indexOf(client) + earlier * clients.length);
@@ -85,7 +85,7 @@ function inTransaction(store: Store, client: ProcessId, rule: (store: Store, txn
   const begun = withSession({ ...store, begun: store.begun + 1, open: [...store.open, txn] }, client, {
     begun: earlier + 1,
   });
-  return andThen([begun, [step('begin', { txn: txn.id, client })]], (next) => rule(next, txn));
+  return andThen([begun, [step('begin', { txn: txn.id, client })]], (next) => act(next, txn));
 }
 
 /** Runs the waiting statements whose locks have become free, in the order of their arrival. */
@@ -96,15 +96,19 @@ function wake(store: Store): Next {
   return andThen(run({ ...store, waiting }, waiter.client, waiter.statement, waiter.since), wake);
 }
 
+export const detectsDeadlocks = rule('detects-deadlocks', {
+  says: 'The database looks for a cycle of waits, and aborts its youngest transaction.',
+  source: DEADLOCKS,
+  is: 'true',
+});
+
 function scheduleCheck(store: Store): Next {
-  if (store.waiting.length === 0 || store.isCheckDue || store.flaws.includes('no-deadlock-detection'))
-    return [store, []];
+  if (store.waiting.length === 0 || store.isCheckDue || !detectsDeadlocks(store)) return [store, []];
   return [{ ...store, isCheckDue: true }, [startTimer('deadlockCheck', store.deadlockTimeout)]];
 }
 
-/** The victim is the youngest transaction of the deadlock. */
 function breakDeadlocks(store: Store): Next {
   const victim = deadlocked(store).at(-1);
-  if (victim === undefined || store.flaws.includes('no-deadlock-detection')) return [store, []];
+  if (victim === undefined || !detectsDeadlocks(store)) return [store, []];
   return andThen(andThen(fail(store, victim, 'deadlock'), wake), breakDeadlocks);
 }

@@ -7,7 +7,7 @@ import type { Claim, Finding, LiveWorld, Situation, Step } from '../../../core/s
 import { broken, situationAt, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
 import { deadlocked } from '../algorithm/locks.ts';
 import { itemText, steps } from '../algorithm/messages.ts';
-import { ADYA, BERENSON, LEVEL_TITLES, type Level } from '../algorithm/options.ts';
+import { ADYA, BERENSON, DEADLOCKS, LEVEL_TITLES, type Level } from '../algorithm/options.ts';
 import type { Store } from '../algorithm/state.ts';
 import { database } from '../algorithm/store.ts';
 import { anomalyAmong, anomalyAt, commitsAround, MAX_COMMITS } from './anomalies.ts';
@@ -86,7 +86,7 @@ export const serializable: CycleClaim = {
 export const deadlocksEnd: Claim<null> = {
   id: 'deadlocks-end',
   claim: 'No deadlock lasts.',
-  source: 'Bernstein, Hadzilacos, Goodman 1987, §3.4',
+  source: DEADLOCKS,
   on: [],
   start: null,
   observe: () => [null, undefined],

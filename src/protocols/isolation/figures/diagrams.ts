@@ -8,7 +8,7 @@ import { FONTS } from '../../../draw/text.ts';
 import { nameOf, withNames } from '../../../story/names.ts';
 import { runWith } from '../../common/run-with.ts';
 import { LEVEL_TITLES, LEVELS, type Level, options } from '../algorithm/options.ts';
-import { readsDirty } from '../algorithm/state.ts';
+import { readsDirty } from '../algorithm/plan.ts';
 import { database } from '../algorithm/store.ts';
 import { latestAnomaly, MAX_COMMITS } from '../claims/anomalies.ts';
 import { type LevelRun, levelRun, summaryAt } from './level-summary.ts';
@@ -43,17 +43,9 @@ const levels: Diagram = {
         const ends = endings.map(
           ({ text, isAbort }): Entry => [withNames(open, text), isAbort ? 'role-seeking' : 'ink'],
         );
-        return {
-          cells: [
-            LEVEL_TITLES[level],
-            ends,
-            data,
-            anomalies ? [[anomalies, 'fault']] : 'none',
-            String(waits),
-            String(messages),
-          ],
-          isChosen: level === chosen,
-        };
+        const found: TableRow['cells'][number] = anomalies ? [[anomalies, 'fault']] : 'none';
+        const cells = [LEVEL_TITLES[level], ends, data, found, String(waits), String(messages)];
+        return { cells, isChosen: level === chosen };
       });
       return [table(['Level', 'Transactions so far', 'Data', 'Anomaly', 'Waits', 'Messages'], rows, width)];
     };

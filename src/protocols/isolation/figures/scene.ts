@@ -1,13 +1,7 @@
 /** The clients with their transactions, beside the database with its versions and locks. */
 import type { Anomaly } from '../../../core/check/transactions/transaction.ts';
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  statesIn,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
+import { statesIn } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, type Pointer, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { clientState, learn } from '../algorithm/client.ts';
 import { blockersOf, deadlocked, locksOf, obstaclesOf } from '../algorithm/locks.ts';
@@ -34,19 +28,11 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const searches = stepsIn('search', trace, { latest: 2 * clients.length }).map(({ detail }) => detail);
   return {
     layout: { columns: [clients, processes] },
-    cards: cardsOf(world, (process) =>
-      process.client
-        ? clientCard(
-            process,
-            store,
-            anomaly,
-            colorOf,
-            scenario.workload.some(({ client, op }) => client === process.id && String(op) === 'select')
-              ? searches
-              : undefined,
-          )
-        : databaseCard(store, keysOf(scenario), anomaly, colorOf),
-    ),
+    cards: cardsOf(world, (process) => {
+      if (!process.client) return databaseCard(store, keysOf(scenario), anomaly, colorOf);
+      const hasQueries = scenario.workload.some(({ client, op }) => client === process.id && String(op) === 'select');
+      return clientCard(process, store, anomaly, colorOf, hasQueries ? searches : undefined);
+    }),
     pointers: waitsFor(store),
   };
 }

@@ -1,10 +1,9 @@
 /** How the transactions ended, and whether the level allowed an anomaly. */
 
-import { count, listOf } from '../../../core/base/words.ts';
+import { count } from '../../../core/base/words.ts';
 import type { Anomaly } from '../../../core/check/transactions/transaction.ts';
 import { type EndedRun, type OutcomeTelling, type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import { deadlocked } from '../algorithm/locks.ts';
 import { itemText, stepsIn } from '../algorithm/messages.ts';
 import { LEVEL_TITLES } from '../algorithm/options.ts';
 import type { Store } from '../algorithm/state.ts';
@@ -19,11 +18,8 @@ export function outcome(world: World, run: EndedRun): OutcomeTelling {
   const lost = lostData(run);
   if (lost !== undefined) return lost;
   if (store === undefined || store.begun === 0) return { text: 'No transaction has begun.', result: 'open' };
-  const broken = run.verdicts.filter(({ holds }) => holds === false).map(({ claim }) => claim);
-  const allows = broken.length > 0 ? '' : ` ${capitalized(LEVEL_TITLES[store.level])} allows that.`;
-  const stuck = `${listOf(deadlocked(store).map(({ client }) => client))} wait for each other`;
-  if (broken.includes('deadlocks-end'))
-    return { text: `${stuck} to the end: nothing breaks the deadlock.`, result: 'harm', phrases: { fault: stuck } };
+  const isBroken = run.verdicts.some(({ holds }) => holds === false);
+  const allows = isBroken ? '' : ` ${capitalized(LEVEL_TITLES[store.level])} allows that.`;
   const dirty = stepsIn('read', run.trace).find(({ detail }) => detail.dirty)?.detail;
   if (dirty !== undefined) {
     const text = `${dirty.client} read ${itemText(dirty)}, which was not committed: a dirty read.${allows}`;

@@ -1,30 +1,123 @@
 /** The sentence of the moment: what a statement sees, whom it waits for, and why a transaction ends as it does. */
 
-import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type ProcessId,
-  type Scenario,
-  type StepsOf,
-  statesIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import { count, joined, listOf } from '../../../core/base/words.ts';
+import type { AtStep, Occasion, Telling } from '../../../core/sim/define.ts';
+import { narration, statesIn, withStatus } from '../../../core/sim/define.ts';
 import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
-
 import { tellRetry } from '../../common/retries.ts';
+import { hasStaleReads, isDangerous } from '../algorithm/commit.ts';
+import { isWriteConflict } from '../algorithm/execute.ts';
 import { deadlocked, locksOf } from '../algorithm/locks.ts';
-import { itemText, type Reason, type Reply, short, stepOf, steps, stepsIn } from '../algorithm/messages.ts';
+import type { messages, Reason, Reply } from '../algorithm/messages.ts';
+import { itemText, lastStep, short, steps, stepsIn } from '../algorithm/messages.ts';
 import { type Store, versionAt, writeOf } from '../algorithm/state.ts';
-import { database } from '../algorithm/store.ts';
+import { database, detectsDeadlocks } from '../algorithm/store.ts';
 import { anomalyAt } from '../claims/anomalies.ts';
 import { capitalized, explanationOf, messagesOf, writesOf } from './explain.ts';
 
-type Detail<Name> = Extract<StepsOf<typeof steps>, { name: Name }>['detail'];
+type At<Name extends keyof typeof steps> = AtStep<Parameters<(typeof steps)[Name]>[1]>;
 
-const RECENT_READS = 32;
+export const tell = narration<typeof messages, typeof steps>({
+  steps: {
+    read: withStore(ofRead),
+    search: ({ who, detail }) => ({
+      text: `${steps.search(who, detail)}.`,
+      title: `${detail.client} finds ${count(detail.rows.length, 'row')}`,
+      focus: { chain: 1, key: 'Result' },
+    }),
+    write: ofWrite,
+    wait: withStore(ofWait),
+    decide: withStore((at, store) => (at.detail.reason ? ofAbort(at, at.detail.reason, store) : ofCommit(at, store))),
+  },
+  events: { crash: withStore(ofCrash), send: ofRetry, step: ofRetry },
+});
+
+function withStore<When extends Occasion>(teller: (at: When, store: Store) => Telling | undefined) {
+  return (at: When) => statesIn(database, at.world()).map((store) => teller(at, store))[0];
+}
+
+function ofRetry({ event, world, past }: Occasion): Telling | undefined {
+  return tellRetry(event, world, past);
+}
+
+function ofCrash({ who, world }: Occasion, store: Store): Telling | undefined {
+  const txn = store.open.find(({ client }) => client === who);
+  if (!txn || withStatus(world(), 'crashed', [who]).length === 0) return undefined;
+  const fault = `${who} crashes`;
+  const locks = locksOf(store, txn).length > 0 ? ' and keeps its locks' : '';
+  const text = `${fault} during T${txn.id}. The database is not told, so the transaction stays open${locks}.`;
+  return { text, phrases: { fault } };
+}
+
+function ofRead({ detail: read }: At<'read'>, store: Store): Telling {
+  const { client, txn, key } = read;
+  const now = `${client} reads ${itemText(read)}`;
+  const usual = { title: now, phrases: { now }, focus: { chain: 1, key: 'Result' } };
+  const writer = store.open.find((one) => one.id !== txn && writeOf(one, key) !== undefined)?.client;
+  if (read.dirty)
+    return {
+      text: `${now}, which ${writer ?? `T${read.writer}`} has not committed: a dirty read.`,
+      title: now,
+      weight: 'harm',
+      phrases: { fault: 'a dirty read' },
+      focus: { ...usual.focus, also: [writesOf(writer ?? [], key)], fault: { type: 'Result', to: client } },
+    };
+  if (read.writer === txn) return { ...usual, text: `${now}, which the same transaction wrote.` };
+  if (versionAt(store, key).writer !== read.writer)
+    return { ...usual, text: `${now} from the snapshot of T${txn}, although a newer version exists.` };
+  const hidden = writer === undefined ? '' : ` ${writer}’s write is not committed, so it is hidden.`;
+  return { ...usual, text: `${now} in transaction T${txn}.${hidden}` };
+}
+
+function ofWrite({ event, who, detail, past }: At<'write'>): Telling {
+  const now = steps.write(who, detail);
+  const focus = { chain: 0, effects: false, also: [writesOf(detail.client, detail.key)] };
+  // A write that has waited for a lock runs in the same handler as the commit that frees it.
+  const end = lastStep('decide', past);
+  const wasFreed = end?.detail.outcome === 'commit' && past.cause(end.id) === event.cause;
+  const freed = wasFreed ? `${end.detail.client} commits and releases the lock. ` : '';
+  return { text: `${freed}${now}. The write is not committed yet.`, title: now, phrases: { now }, focus };
+}
+
+function ofWait({ who, detail, decided }: At<'wait'>, store: Store): Telling {
+  const { client, key } = detail;
+  const text = `${steps.wait(who, detail)}.`;
+  const now = `waits for the lock on ${short(key)}`;
+  const stuck = deadlocked(store).map((one) => one.client);
+  if (!stuck.includes(client)) return { text, title: `${client} waits`, phrases: { now }, focus: { chain: 1 } };
+  const ignored = decided(detectsDeadlocks)?.departs ? ' The database does not look for it.' : '';
+  return {
+    text: `${text} ${listOf(stuck)} now wait for each other: a deadlock.${ignored}`,
+    title: 'Deadlock',
+    weight: 'harm',
+    phrases: { now, fault: 'a deadlock' },
+    focus: { chain: 1, also: stuck.map((from) => ({ type: 'Statement', from })) },
+  };
+}
+
+function ofCommit({ detail: { client, txn }, past }: At<'decide'>, store: Store): Telling {
+  // Others may have committed in the same instant.
+  const latest = store.committed.slice(Math.max(0, store.committed.length - store.clients.length));
+  const own = latest.find(({ id }) => id === txn);
+  const anomaly = own && anomalyAt(store, own.commit);
+  if (anomaly !== undefined)
+    return {
+      text: `${explanationOf(anomaly)} Yet ${client} commits.`,
+      title: capitalized(anomaly.name),
+      weight: 'harm',
+      phrases: { fault: anomaly.name },
+      focus: { chain: anomaly.transactions.length > 2 ? 1 : 0, effects: false, also: messagesOf(anomaly) },
+    };
+  const settled = `${client} commits T${txn}`;
+  const writes = own?.writes ?? [];
+  const text = joined([
+    `${settled}.`,
+    writes.length > 0 &&
+      `That makes ${writes.length > 2 ? 'its writes' : listOf(writes.map(itemText))} visible to new transactions.`,
+    isDownAtEnd(past, client) && `${client} sent this before crashing.`,
+  ]);
+  return { text, title: settled, phrases: { settled }, focus: { chain: 1, settled: { type: 'Result', to: client } } };
+}
 
 const WHY: Readonly<Record<Reason, string>> = {
   requested: 'Its writes are discarded.',
@@ -38,152 +131,41 @@ const WHY: Readonly<Record<Reason, string>> = {
   disconnected: 'One of its statements may be missing, so it must not commit.',
 };
 
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
-  if (event.kind === 'crash') return ofCrash(event.process ?? '', world());
-  const step = stepOf(event);
-  if (step === undefined) return tellRetry(event, world, past);
-  if (step.name === 'begin') return undefined;
-  const [store] = statesIn(database, world());
-  if (store === undefined) return undefined;
-  const told = ofStep(step, event, store, past);
-  const { client } = step.detail;
-  const isOwnAct = step.name !== 'decide' || step.detail.outcome === 'commit';
-  return isOwnAct && isDownAtEnd(past, client)
-    ? { ...told, text: `${told.text} ${client} sent this before crashing.` }
-    : told;
-}
+const CHECKS: Partial<Record<Reason, Telling['rule']>> = {
+  'write-conflict': isWriteConflict,
+  'stale-read': hasStaleReads,
+  'serialization-failure': isDangerous,
+};
 
-function ofStep(
-  { name, detail }: Exclude<StepsOf<typeof steps>, { name: 'begin' }>,
-  event: TraceEvent,
-  store: Store,
-  past: Trace,
-): Telling {
-  const { client } = detail;
-  switch (name) {
-    case 'read':
-      return ofRead(detail, store);
-    case 'search': {
-      const title = `${client} finds ${count(detail.rows.length, 'row')}`;
-      return { text: `${steps.search(client, detail)}.`, title, focus: { chain: 1, key: 'Result' } };
-    }
-    case 'write': {
-      const now = steps.write(client, detail);
-      const focus = { chain: 0, effects: false, also: [writesOf(client, detail.key)] };
-      // A write that has waited for a lock runs in the same handler as the commit that frees it.
-      const end = stepsIn('decide', past, { latest: 1 }).find(({ id }) => past.cause(id) === event.cause)?.detail;
-      const freed = end?.outcome === 'commit' ? `${end.client} commits and releases the lock. ` : '';
-      return { text: `${freed}${now}. The write is not committed yet.`, title: now, phrases: { now }, focus };
-    }
-    case 'wait':
-      return ofWait(detail, store);
-    case 'decide':
-      return triggerOf(past, event.id)?.kind === 'restart' ? ofRecovery(event, past) : ofDecision(detail, store, past);
+function ofAbort(at: At<'decide'>, reason: Reason, store: Store): Telling {
+  const { event, detail, past } = at;
+  if (triggerOf(past, event.id)?.kind === 'restart') {
+    const ends = stepsIn('decide', past, { since: event.at }).filter(({ id }) => past.cause(id) === event.cause);
+    const open = listOf(ends.map((end) => `${end.detail.client}’s T${end.detail.txn}`));
+    const text = `Recovery rolls back what was open at the crash: ${open}.`;
+    return { text, title: 'Recovery rolls back', weight: 'key', focus: { chain: 0 } };
   }
-}
-
-function ofCrash(who: ProcessId, world: World): Telling | undefined {
-  const [store] = statesIn(database, world);
-  const txn = store?.open.find(({ client }) => client === who);
-  if (!store || !txn || withStatus(world, 'crashed', [who]).length === 0) return undefined;
-  const fault = `${who} crashes`;
+  const fault = reason === 'requested' ? 'rolls back' : 'is aborted';
+  const ending = `${detail.client}’s transaction T${detail.txn} ${fault}.`;
+  const stale = reason === 'stale-read' || reason === 'serialization-failure' ? staleRead(at, store) : undefined;
+  const risk = reason === 'stale-read' ? 'The check at commit finds that' : 'Committing both could cause an anomaly';
+  const answer = { type: 'Result', to: detail.client };
+  const also = [...(stale?.messages ?? []), answer];
   return {
-    text: `${fault} during T${txn.id}. The database is not told, so the transaction stays open${locksOf(store, txn).length > 0 ? ' and keeps its locks' : ''}.`,
-    phrases: { fault },
-  };
-}
-
-function ofRecovery({ at, cause }: TraceEvent, past: Trace): Telling {
-  const ends = stepsIn('decide', past, { since: at }).filter(({ id }) => past.cause(id) === cause);
-  return {
-    text: `Recovery rolls back what was open at the crash: ${listOf(ends.map(({ detail }) => `${detail.client}’s T${detail.txn}`))}.`,
-    title: 'Recovery rolls back',
+    text: stale ? `${stale.text} ${risk}, so ${ending}` : `${ending} ${WHY[reason]}`,
+    title: `${detail.client} ${fault}`,
     weight: 'key',
-    focus: { chain: 0 },
+    rule: CHECKS[reason],
+    phrases: { fault },
+    focus: { chain: stale ? 0 : 1, effects: false, also, key: 'Result', fault: answer },
   };
-}
-
-function ofRead(read: Detail<'read'>, store: Store): Telling {
-  const { client, txn, key } = read;
-  const now = `${client} reads ${itemText(read)}`;
-  const told = { title: now, phrases: { now }, focus: { chain: 1, key: 'Result' } };
-  const writer = store.open.find((one) => one.id !== txn && writeOf(one, key) !== undefined)?.client;
-  if (read.dirty)
-    return {
-      text: `${now}, which ${writer ?? `T${read.writer}`} has not committed: a dirty read.`,
-      title: now,
-      weight: 'harm',
-      phrases: { fault: 'a dirty read' },
-      focus: { ...told.focus, also: [writesOf(writer ?? [], key)], fault: { type: 'Result', to: client } },
-    };
-  if (read.writer === txn) return { ...told, text: `${now}, which the same transaction wrote.` };
-  if (versionAt(store, key).writer !== read.writer)
-    return { ...told, text: `${now} from the snapshot of T${txn}, although a newer version exists.` };
-  const hidden = writer === undefined ? '' : ` ${writer}’s write is not committed, so it is hidden.`;
-  return { ...told, text: `${now} in transaction T${txn}.${hidden}` };
-}
-
-function ofWait(wait: Detail<'wait'>, store: Store): Telling {
-  const { client, key } = wait;
-  const text = `${steps.wait(client, wait)}.`;
-  const now = `waits for the lock on ${short(key)}`;
-  const stuck = deadlocked(store).map((one) => one.client);
-  if (!stuck.includes(client)) return { text, title: `${client} waits`, phrases: { now }, focus: { chain: 1 } };
-  return {
-    text: `${text} ${listOf(stuck)} now wait for each other: a deadlock.${store.flaws.includes('no-deadlock-detection') ? ' The database does not look for it.' : ''}`,
-    title: 'Deadlock',
-    weight: 'harm',
-    phrases: { now, fault: 'a deadlock' },
-    focus: { chain: 1, also: stuck.map((from) => ({ type: 'Statement', from })) },
-  };
-}
-
-function ofDecision({ client, txn, reason }: Detail<'decide'>, store: Store, past: Trace): Telling {
-  const answer = { type: 'Result', to: client };
-  if (reason !== undefined) {
-    const fault = reason === 'requested' ? 'rolls back' : 'is aborted';
-    const stale =
-      reason === 'stale-read' || reason === 'serialization-failure' ? staleRead(txn, store, past) : undefined;
-    const risk = reason === 'stale-read' ? 'The check at commit finds that' : 'Committing both could cause an anomaly';
-    return {
-      text: stale
-        ? `${stale.text} ${risk}, so ${client}’s transaction T${txn} ${fault}.`
-        : `${client}’s transaction T${txn} ${fault}. ${WHY[reason]}`,
-      title: `${client} ${fault}`,
-      weight: 'key',
-      phrases: { fault },
-      focus: {
-        chain: stale ? 0 : 1,
-        effects: false,
-        also: [...(stale?.messages ?? []), answer],
-        key: 'Result',
-        fault: answer,
-      },
-    };
-  }
-  // Others may have committed in the same instant.
-  const own = store.committed
-    .slice(Math.max(0, store.committed.length - store.clients.length))
-    .find(({ id }) => id === txn);
-  const anomaly = own && anomalyAt(store, own.commit);
-  const settled = `${client} commits T${txn}`;
-  if (anomaly !== undefined)
-    return {
-      text: `${explanationOf(anomaly)} Yet ${client} commits.`,
-      title: capitalized(anomaly.name),
-      weight: 'harm',
-      phrases: { fault: anomaly.name },
-      focus: { chain: anomaly.transactions.length > 2 ? 1 : 0, effects: false, also: messagesOf(anomaly) },
-    };
-  const written = own?.writes.length
-    ? ` That makes ${own.writes.length > 2 ? 'its writes' : listOf(own.writes.map(itemText))} visible to new transactions.`
-    : '';
-  return { text: `${settled}.${written}`, title: settled, phrases: { settled }, focus: { chain: 1, settled: answer } };
 }
 
 /** A read of the transaction that another's commit has made outdated. */
-function staleRead(txn: number, store: Store, past: Trace) {
-  const read = stepsIn('read', past, { latest: RECENT_READS }).find(
+function staleRead({ detail: { client, txn }, past }: At<'decide'>, store: Store) {
+  const read = lastStep(
+    'read',
+    past,
     ({ detail }) =>
       detail.txn === txn &&
       detail.writer !== txn &&
@@ -191,7 +173,7 @@ function staleRead(txn: number, store: Store, past: Trace) {
       versionAt(store, detail.key).writer !== detail.writer,
   )?.detail;
   if (read === undefined) return undefined;
-  const { client, key } = read;
+  const { key } = read;
   const { value, commit } = versionAt(store, key);
   const writer = store.committed.get(commit - 1)?.client ?? '';
   const where = (reply: Reply): boolean =>

@@ -1,21 +1,9 @@
 /** Every statement should be answered. An abort that the isolation level prescribes is such an answer. */
 
-import { abridged, listOf } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  inReach,
-  type Job,
-  type Measure,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import { abridged } from '../../../core/base/words.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, inReach, operationJobs, statesIn } from '../../../core/sim/define.ts';
 import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
-
 import { statementOf } from '../algorithm/client.ts';
 import { obstaclesOf } from '../algorithm/locks.ts';
 import { itemText, payloadAt, short, statementText, stepsIn } from '../algorithm/messages.ts';
@@ -38,46 +26,26 @@ export function work(_: World, run: RunSoFar): readonly Work[] {
       ? { ...job, status: 'done' }
       : { ...job, reason: `${job.process}’s transaction T${txn} was interrupted and rolled back.` };
   });
-  return [
-    {
-      id: 'statements',
-      jobs,
-      tell: (tally) =>
-        tellAnswers(tally, 'statement', { done: 'got an answer', refused: 'failed on a lost connection' }),
-      wait: 'The wait for one statement',
-    },
-  ];
+  const verbs = { done: 'got an answer', refused: 'failed on a lost connection' };
+  const wait = 'The wait for one statement';
+  return [{ id: 'statements', jobs, tell: (tally) => tellAnswers(tally, 'statement', verbs), wait }];
 }
 
 export function measures(world: World, run: RunSoFar): readonly Measure[] {
-  const { trace } = run;
-  const ends = stepsIn('decide', trace).map(({ detail }) => detail);
-  const commits = ends.filter(({ outcome }) => outcome === 'commit');
+  const commits = stepsIn('decide', run.trace).filter(({ detail }) => detail.outcome === 'commit');
+  const data = statesIn(database, world).flatMap(dataOf).map(itemText).join(', ');
   return [
     diskMeasure(lostData(run) !== undefined),
-    damageCount('dirty reads', stepsIn('read', trace).filter(({ detail }) => detail.dirty).length),
+    damageCount('dirty reads', stepsIn('read', run.trace).filter(({ detail }) => detail.dirty).length),
     { name: 'The number of commits', text: String(commits.length) },
-    {
-      name: 'The committed state at the end',
-      text: abridged(statesIn(database, world).flatMap(dataOf).map(itemText).join(', '), 60) || 'empty',
-    },
-    { name: 'The first to commit', text: commits[0]?.client ?? 'nobody' },
+    { name: 'The committed state at the end', text: abridged(data, 60) || 'empty' },
   ];
 }
 
 export function waitsFor(who: ProcessId, world: World, { scenario: { processes } }: RunSoFar): Wait | undefined {
   const [store] = statesIn(database, world);
-  if (store === undefined) return undefined;
-  if (processes.includes(who)) {
-    const needs = store.open
-      .map(({ client }) => client)
-      .filter((id) => !store.waiting.some(({ client }) => client === id));
-    return needs.length === 0
-      ? undefined
-      : { text: `${who} waits for the next statement from ${listOf(needs)}.`, needs };
-  }
   const request = waitingClient(world, who)?.current;
-  if (!request) return undefined;
+  if (!store || !request) return undefined;
   const [via] = inReach(world, who, processes);
   const waiter = store.waiting.find(({ client }) => client === who);
   const [lock] = waiter ? obstaclesOf(store, waiter) : [];
