@@ -3,17 +3,19 @@ import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { isInCharge, peerRoles, raftOf, storageOf } from '../raft/algorithm/embedded.ts';
 import { cast, dollars, names } from './algorithm/accounts.ts';
 import { client } from './algorithm/client.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { nothingBlocked } from './algorithm/nothing-blocked.ts';
-import { flaws, options, ownOperations, PAPER } from './algorithm/options.ts';
+import { options, ownOperations, PAPER } from './algorithm/options.ts';
 import { safeTime } from './algorithm/reads.ts';
 import type { Server } from './algorithm/replica.ts';
 import { server } from './algorithm/server.ts';
 import { atomicity, externalConsistency, situations, snapshotComplete } from './claims/claims.ts';
+import { nothingBlocked } from './claims/nothing-blocked.ts';
 import { scene } from './figures/scene.ts';
 import { versionsPlot } from './figures/versions-plot.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { measures, outcome, waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 /** The inspector lists only the newest versions. */
 const LISTED_VERSIONS = 4;
@@ -57,6 +59,7 @@ export const spanner = defineProtocol({
   always: [snapshotComplete, externalConsistency, atomicity],
   atEnd: [nothingBlocked],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

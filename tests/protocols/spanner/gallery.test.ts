@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { runToEnd } from '../../../src/core/sim/engine/simulation.ts';
 import { explainRun } from '../../../src/node/api/explain.ts';
 import { stepsIn } from '../../../src/protocols/spanner/algorithm/messages.ts';
-import { nothingBlocked } from '../../../src/protocols/spanner/algorithm/nothing-blocked.ts';
+import { nothingBlocked } from '../../../src/protocols/spanner/claims/nothing-blocked.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
 import { brokenClaims } from '../../support/run-queries.ts';
 
@@ -101,7 +101,7 @@ it('reports a lock that stays for no reason known to the claim', () => {
 it.each([
   ['@57ms crash C1', 'No account is locked'],
   ['@57ms trigger A1 timer=lockTimeout', 'stops waiting for'],
-  ['@57ms trigger A2 timer=electionTimeout', /election timer.*old leader’s memory/],
+  ['@57ms trigger A2 timer=electionTimeout', /timer “election timeout”.*old leader’s memory/],
   ['@40ms wipe A2\n@45ms crash A3', 'Alice has $70, and Bob has $130'],
   ['@0s skew C2 by=-150ms\nbreak no-commit-wait', 'slow by more than ε'],
 ])('explains %j', (fault, reason) => {

@@ -1,20 +1,12 @@
 /** A client runs one transaction at a time, and retries it until it succeeds (Spanner §4.2.1 and §4.2.2). */
 import { present } from '../../../core/base/assert.ts';
 import { Queue } from '../../../core/base/queue.ts';
-import {
-  chart,
-  type Effect,
-  invoke,
-  type OperationInput,
-  type ProcessId,
-  type Reaction,
-  respond,
-  type WithReading,
-} from '../../../core/sim/define.ts';
+import type { Effect, OperationInput, ProcessId, Reaction, WithReading } from '../../../core/sim/define.ts';
+import { chart, invoke, respond } from '../../../core/sim/define.ts';
 import { ACCOUNTS, type Account, accountNamed, accountOf, GROUPS, otherThan } from './accounts.ts';
 import { type Audit, type Of, type SpannerEvent, send, step, type Transfer, type Version } from './messages.ts';
-import type { Settings, SpannerInput } from './options.ts';
-import { latest } from './timestamps.ts';
+import { PAPER, type Settings, type SpannerInput } from './options.ts';
+import { bounded, earliest, latest, rule } from './timestamps.ts';
 
 export interface Client extends Settings {
   readonly queue: Queue<OperationInput>;
@@ -29,19 +21,27 @@ export interface Client extends Settings {
 type Next = Reaction<Client>;
 type Ask = { readonly type: 'ask'; readonly operation: OperationInput } & WithReading;
 
-function create({ id, options, flaws }: SpannerInput): Client {
+function create({ id, options, rules }: SpannerInput): Client {
   const leaders = { Alice: GROUPS.Alice[0], Bob: GROUPS.Bob[0] };
-  return { id, options, flaws, queue: Queue.empty(), attempt: 0, current: null, seen: {}, leaders };
+  return { id, options, rules, queue: Queue.empty(), attempt: 0, current: null, seen: {}, leaders };
 }
+
+export const auditTimestamp = rule('audit-timestamp', {
+  says: 'It reads both accounts at the latest possible time, without locks.',
+  source: `${PAPER}, §4.2.2`,
+  facts: ['earliest', 'latest'],
+  gives: 'number',
+  is: 'latest',
+});
 
 function begin(state: Client, now: WithReading): Next {
   const operation = present(state.queue.first, 'operation');
   const payer = accountNamed(operation.args?.from);
   const name = { client: state.id, attempt: state.attempt + 1 };
-  // §4.2.2: a read of several groups uses TT.now().latest.
+  const interval = { earliest: earliest(state, now), latest: latest(state, now) };
   const current: Transfer | Audit = payer
     ? { ...name, began: now.reading.wall, payer, amount: Number(operation.args?.amount) }
-    : { ...name, timestamp: latest(state, now) };
+    : { ...name, timestamp: bounded(auditTimestamp(state, interval)) };
   const begun =
     'payer' in current ? step('begin-transfer', { transfer: current, isRetry: false }) : step('begin-audit', current);
   return [

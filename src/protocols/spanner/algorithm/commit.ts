@@ -1,13 +1,14 @@
 /** Two-phase commit between the leaders of two groups (Spanner §4.2.1). */
-import { andThen, type Micros, type WithReading } from '../../../core/sim/define.ts';
+import { andThen, type Micros, MS, type WithReading } from '../../../core/sim/define.ts';
 import { raftOf } from '../../raft/algorithm/embedded.ts';
 import { uncommitted } from '../../raft/algorithm/record-log.ts';
 import { GROUPS } from './accounts.ts';
 import { applyRecord, type LogRecord, newestIn, outcomeOf, versionAt } from './ledger.ts';
 import { lockOf } from './locks.ts';
 import { idOf, type Of, send, step, type Transfer } from './messages.ts';
+import { PAPER } from './options.ts';
 import { announce, holds, log, type Next, type Server } from './replica.ts';
-import { latest, untilPast } from './timestamps.ts';
+import { bounded, earliest, latest, rule, untilPast } from './timestamps.ts';
 
 /** A transfer that lost its lock and got it back may have read an old version. */
 export function mayWrite(state: Server, { payload }: Of<'Commit'>): boolean {
@@ -45,12 +46,25 @@ export function noteVote(state: Server, { from, payload }: Of<'Vote'>): Next {
   return [{ ...state, peer: from, lock: { ...lockOf(state), vote: payload.timestamp } }, []];
 }
 
-/** The timestamp is at least the prepare's, and above both TT.now().latest at the request and all earlier ones. */
+export const commitTimestamp = rule('commit-timestamp', {
+  says: 'The commit timestamp is at least the prepare timestamp, and after the request’s latest possible arrival.',
+  source: `${PAPER}, §4.2.1`,
+  facts: ['prepared', 'arrival'],
+  gives: 'number',
+  is: 'max(prepared, arrival + 1)',
+});
+
+export const waitsForCopies = rule('waits-for-copies', {
+  says: 'It reports the commit only after a majority of its group has stored it.',
+  source: `${PAPER}, §4.2.1`,
+  is: 'true',
+});
+
 export function commit(state: Server, now: WithReading): Next {
   const { transfer, balance = 0, arrival = 0, vote } = lockOf(state);
-  const timestamp = Math.max(vote ?? 0, arrival + 1, state.highest + 1);
+  const timestamp = Math.max(bounded(commitTimestamp(state, { prepared: vote ?? 0, arrival })), state.highest + 1);
   const record: LogRecord = { type: 'commit', transfer, balance, timestamp };
-  const ledger = state.flaws.includes('unreplicated-decision') ? applyRecord(state.ledger, record) : state.ledger;
+  const ledger = waitsForCopies(state) ? state.ledger : applyRecord(state.ledger, record);
   const [next, copies] = log({ ...state, ledger, lock: record, highest: timestamp }, record, now);
   return [next, [step('decide', { transfer, timestamp, outcome: 'commit', reason: 'prepared' }), ...copies]];
 }
@@ -74,9 +88,25 @@ export function answerWithoutLock(state: Server, event: Of<'Commit' | 'Vote'>): 
   return [state, [send(peer, 'Vote', { transfer, timestamp: null })]];
 }
 
-/** §4.1.2: nobody may see a commit until TT.after(timestamp). Its replication goes on meanwhile. */
+/** The commit's replication goes on meanwhile. */
+export const hasPassed = rule('has-passed', {
+  says: 'Commit wait: it reports the commit only when its timestamp is surely in the past.',
+  source: `${PAPER}, §4.1.2`,
+  facts: ['earliest', 'commit'],
+  is: 'earliest > commit',
+});
+
+export function isWaitOver(state: Server, now: WithReading): boolean {
+  return hasPassed(state, { earliest: earliest(state, now), commit: state.lock?.timestamp ?? 0 });
+}
+
+/** A long commit wait reads the clock this often, because the clock may be corrected. */
+const CLOCK_CHECK = 1000 * MS;
+
 export function remainingWait(state: Server, now: WithReading): Micros {
-  return state.flaws.includes('no-commit-wait') ? 0 : untilPast(state.lock?.timestamp ?? 0, state, now);
+  if (isWaitOver(state, now)) return 0;
+  // A changed rule may refuse although no time is left.
+  return Math.min(untilPast(state.lock?.timestamp ?? 0, state, now) || CLOCK_CHECK, CLOCK_CHECK);
 }
 
 /** The participant logs the outcome, with the coordinator's timestamp. */

@@ -2,7 +2,9 @@
 import { present } from '../../../core/base/assert.ts';
 import { newestIn, outcomeOf } from './ledger.ts';
 import { type Of, send, step, type Transfer } from './messages.ts';
+import { PAPER } from './options.ts';
 import type { Lock, Next, Server } from './replica.ts';
+import { rule } from './timestamps.ts';
 
 export function lockOf({ lock }: Server): Lock {
   return present(lock ?? undefined, 'lock');
@@ -18,7 +20,7 @@ export function enqueue(state: Server, { payload: { transfer } }: Of<'Lock'>): N
   const isKnown = [holder, ...state.waiting].some((one) => one?.client === client && one.attempt >= attempt);
   if (isKnown || outcomeOf(state.ledger, transfer) !== undefined) return [state, []];
   const waiting = [...state.waiting.filter((one) => one.client !== client), transfer].sort(byAge);
-  const waits = holder && (state.lock?.balance !== undefined || !displaces(transfer, holder));
+  const waits = holder && (state.lock?.balance !== undefined || !displaces(state, transfer, holder));
   return [{ ...state, waiting }, waits ? [step('lock-wait', { transfer, holder: holder.client })] : []];
 }
 
@@ -32,13 +34,22 @@ export function sendBalance(state: Server): Next {
   return [state, [send(transfer.client, 'Locked', { transfer, ...newestIn(state.ledger) })]];
 }
 
-/** An older transfer takes the lock from a younger one, and a client's new attempt from its abandoned one. */
-function displaces(transfer: Transfer, holder: Transfer): boolean {
-  return transfer.client === holder.client || byAge(transfer, holder) < 0;
+export const wounds = rule('wounds', {
+  says: 'An older transfer takes the lock from a younger one that has not written yet. Otherwise it waits.',
+  source: `${PAPER}, §4.2.1`,
+  facts: ['began', 'holderBegan', 'winsTie'],
+  is: 'began < holderBegan or began = holderBegan and winsTie',
+});
+
+/** A client's new attempt also takes the lock from its abandoned one. */
+function displaces(state: Server, { client, began }: Transfer, holder: Transfer): boolean {
+  return (
+    client === holder.client || wounds(state, { began, holderBegan: holder.began, winsTie: client < holder.client })
+  );
 }
 
-export function rivalOf({ lock, waiting }: Server): Transfer | undefined {
-  return waiting.find((one) => lock !== null && displaces(one, lock.transfer));
+export function rivalOf(state: Server): Transfer | undefined {
+  return state.waiting.find((one) => state.lock !== null && displaces(state, one, state.lock.transfer));
 }
 
 export function wound(state: Server): Next {

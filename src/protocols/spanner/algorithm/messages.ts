@@ -109,4 +109,4 @@ export const steps = {
 
 export type SpannerEvent = EventsOf<typeof ownMessages> & WithReading;
 export type Of<Type extends SpannerEvent['type']> = Extract<SpannerEvent, { type: Type }>;
-export const { send, step, stepOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, lastStep, stepsIn } = vocabularyOf(messages, steps);

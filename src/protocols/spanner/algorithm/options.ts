@@ -1,13 +1,6 @@
 /** What a scenario can choose: options, operations, and rules to leave out. */
-import {
-  defineFlaws,
-  defineOptions,
-  type Micros,
-  MS,
-  type OptionsOf,
-  type ProcessInput,
-  type Scenario,
-} from '../../../core/sim/define.ts';
+import type { Micros, OptionsOf, ProcessInput, Scenario } from '../../../core/sim/define.ts';
+import { defineOptions, MS } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 import { options as trueTime } from '../../truetime/shared.ts';
 import { type Account, accountNamed } from './accounts.ts';
@@ -43,7 +36,7 @@ export const options = defineOptions({
 });
 
 export type SpannerInput<Stable = unknown> = ProcessInput<OptionsOf<typeof options>, Stable>;
-export type Settings = Pick<SpannerInput, 'id' | 'options' | 'flaws'>;
+export type Settings = Pick<SpannerInput, 'id' | 'options' | 'rules'>;
 
 export const ownOperations: readonly OwnOperation[] = [
   {
@@ -61,30 +54,6 @@ export const ownOperations: readonly OwnOperation[] = [
   },
   { op: 'audit', takes: {}, example: 'audit', hint: 'Adds up both balances, in a read-only transaction.' },
 ];
-
-export const flaws = defineFlaws([
-  {
-    id: 'read-newest',
-    title: 'Read the newest version',
-    rule: 'A server answers with the balance at the audit’s timestamp.',
-    source: `${PAPER}, §4.1.3`,
-    breaks: ['snapshot-complete', 'external-consistency'],
-  },
-  {
-    id: 'no-commit-wait',
-    title: 'No commit wait',
-    rule: 'The coordinator reports a commit only after its timestamp is surely in the past.',
-    source: `${PAPER}, §4.1.2`,
-    breaks: ['external-consistency'],
-  },
-  {
-    id: 'unreplicated-decision',
-    title: 'Decision on one server only',
-    rule: 'The coordinator reports a commit only after a majority of its group has stored it.',
-    source: `${PAPER}, §4.2.1`,
-    breaks: ['atomicity', 'snapshot-complete', 'external-consistency'],
-  },
-]);
 
 export function openingBalance(scenario: Scenario, account: Account): number {
   return Number(scenario.options[account.toLowerCase()] ?? BALANCE.fallback);

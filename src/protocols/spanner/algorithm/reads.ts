@@ -2,15 +2,24 @@
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
 import { newestIn, versionAt } from './ledger.ts';
 import { type Audit, type Of, send, step } from './messages.ts';
+import { PAPER } from './options.ts';
 import type { Next, Server } from './replica.ts';
+import { rule } from './timestamps.ts';
 
 /** The leader knows all versions up to here. An unfinished transfer may commit at its timestamp or later. */
 export function safeTime({ ledger, lock }: Server): number {
   return Math.min(ledger.leaseEnd, (lock?.timestamp ?? Infinity) - 1);
 }
 
+export const canRead = rule('can-read', {
+  says: 'It answers only when its safe time has reached the audit’s timestamp.',
+  source: `${PAPER}, §4.1.3`,
+  facts: ['audit', 'safe'],
+  is: 'audit <= safe',
+});
+
 export function canAnswer(state: Server, { timestamp }: Audit): boolean {
-  return state.flaws.includes('read-newest') || timestamp <= safeTime(state);
+  return canRead(state, { audit: timestamp, safe: safeTime(state) });
 }
 
 /** The timestamp of the unfinished transfer that holds up this read, if there is one. */
@@ -26,11 +35,19 @@ export function acceptRead(state: Server, { payload: audit }: Of<'Read'>): Next 
   return [{ ...state, reads }, waits ? [step('read-wait', { ...audit, behind: blockerOf(state, audit) })] : []];
 }
 
+export const newestFits = rule('newest-fits', {
+  says: 'It answers with its newest version, unless that is too new. Then it looks up the version at the audit’s timestamp.',
+  source: `${PAPER}, §4.1.3`,
+  facts: ['newest', 'audit'],
+  is: 'newest <= audit',
+});
+
 export function answerReads(state: Server): Next {
   const ready = state.reads.filter((audit) => canAnswer(state, audit));
   const newest = newestIn(state.ledger);
   const answers = ready.flatMap((audit) => {
-    const version = state.flaws.includes('read-newest') ? newest : versionAt(state.ledger, audit.timestamp);
+    const fits = newestFits(state, { newest: newest.timestamp, audit: audit.timestamp });
+    const version = fits ? newest : versionAt(state.ledger, audit.timestamp);
     return [
       step('read', { ...audit, version, newest }),
       send(audit.client, 'Balance', { ...version, attempt: audit.attempt }),

@@ -55,13 +55,13 @@ export interface Server extends Settings {
 export type Next = Reaction<Server>;
 
 export function createServer(input: SpannerInput<MemberStorage>): Server {
-  const { id, options, flaws, stable } = input;
+  const { id, options, rules, stable } = input;
   const account = accountOf(id);
   const { electionTimeout } = input.options;
   const [member, opening] = startWithElection(input, GROUPS[account], stable, { electionTimeout });
   const ledger = openLedger(account === 'Alice' ? options.alice : options.bob);
   const [peer] = GROUPS[otherThan(account)];
-  return { id, options, flaws, account, member, opening, ledger, lock: null, waiting: [], reads: [], highest: 0, peer };
+  return { id, options, rules, account, member, opening, ledger, lock: null, waiting: [], reads: [], highest: 0, peer };
 }
 
 export function passToRaft(state: Server, event: RaftMessage | RaftTimer): Next {

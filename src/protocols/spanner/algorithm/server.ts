@@ -1,5 +1,5 @@
 /** A server follows or leads. A leader's states are the phases of the transfer that holds its lock. */
-import { chart, MS, type ProcessId, type WithReading, type World } from '../../../core/sim/define.ts';
+import { chart, type ProcessId, type WithReading, type World } from '../../../core/sim/define.ts';
 import { isInCharge, onRaftEvents, type RaftMessage, type RaftTimer } from '../../raft/algorithm/embedded.ts';
 import {
   abort,
@@ -7,6 +7,7 @@ import {
   commit,
   coordinate,
   finish,
+  isWaitOver,
   logOutcome,
   mayWrite,
   noteVote,
@@ -21,9 +22,6 @@ import { type Of, type SpannerEvent, step } from './messages.ts';
 import { acceptRead, answerReads, canAnswer } from './reads.ts';
 import { createServer, extendLease, holds, mayLead, passToRaft, type Server, takeOver } from './replica.ts';
 
-/** A long commit wait reads the clock this often, because the clock may be corrected. */
-const CLOCK_CHECK = 1000 * MS;
-
 const ON_DECISION = { guard: 'isHolder', target: 'replicating', actions: 'logOutcome' } as const;
 
 export const server = chart<Server, SpannerEvent | RaftMessage | RaftTimer>(createServer)({
@@ -31,7 +29,7 @@ export const server = chart<Server, SpannerEvent | RaftMessage | RaftTimer>(crea
   delays: {
     lockTimeout: (state) => state.options.lockTimeout,
     requestTimeout: (state) => state.options.requestTimeout,
-    commitWait: (state, now) => Math.min(remainingWait(state, now), CLOCK_CHECK),
+    commitWait: remainingWait,
   },
   guards: {
     mayLead,
@@ -48,7 +46,7 @@ export const server = chart<Server, SpannerEvent | RaftMessage | RaftTimer>(crea
     isPrepared: ({ lock, ledger }) => lock !== null && ledger.prepared !== null,
     hasYes: ({ lock }) => typeof lock?.vote === 'number',
     hasNo: ({ lock }) => lock?.vote === null,
-    hasPassed: (state, now: WithReading) => remainingWait(state, now) === 0,
+    isWaitOver,
     hasOutcome: ({ lock, ledger }) => lock !== null && outcomeOf(ledger, lock.transfer) !== undefined,
   },
   actions: {
@@ -140,7 +138,7 @@ export const server = chart<Server, SpannerEvent | RaftMessage | RaftTimer>(crea
         'commit wait': {
           after: {
             commitWait: [
-              { guard: 'hasPassed', target: 'replicating', actions: 'endWait' },
+              { guard: 'isWaitOver', target: 'replicating', actions: 'endWait' },
               { target: 'commit wait', reenter: true },
             ],
           },
@@ -154,5 +152,6 @@ export const server = chart<Server, SpannerEvent | RaftMessage | RaftTimer>(crea
 /** A living leader's state within `leading`, or undefined for any other process. */
 export function phaseIn({ processes }: World, process: ProcessId): string | undefined {
   const found = processes.find(({ id, status }) => id === process && status !== 'crashed');
-  return Object(found?.snapshot.value).leading;
+  const value = found?.snapshot.value;
+  return typeof value === 'object' ? String(value.leading) : undefined;
 }

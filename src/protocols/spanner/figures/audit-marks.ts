@@ -1,6 +1,6 @@
 /** An audit in the plot of versions: its reads, their waits and answers, and the total. */
 import { type EventId, MS, type RunSoFar, type Trace, type TrueTime } from '../../../core/sim/define.ts';
-import { messageMarks, type PlotMark } from '../../../draw/scene/plot/parts.ts';
+import { messageMarks, type Pair, type PlotMark } from '../../../draw/scene/plot/parts.ts';
 import { ACCOUNTS, type Account, dollars } from '../algorithm/accounts.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { openingTotal } from '../algorithm/options.ts';
@@ -15,6 +15,7 @@ export function outside(account: Account, distance: number): number {
 }
 
 export type ShownAudit = NonNullable<ReturnType<typeof latestAudit>>;
+type Read = NonNullable<ShownAudit['reads'][Account]>;
 
 /** The audit with the latest step. One that ends at this instant comes first. */
 export function latestAudit(trace: Trace, now: TrueTime) {
@@ -41,16 +42,8 @@ export function auditMarks(audit: ShownAudit, { trace, scenario }: RunSoFar, now
   const isStale = missedBy(ended.detail, trace) !== undefined;
   const isWrong = ended.detail.total !== openingTotal(scenario);
   const label = isStale && !isWrong ? 'sees the old balances' : sumText(ended.detail);
-  return [
-    {
-      dots: [[ended.at, LANES.auditor]],
-      color: isStale || isWrong ? 'fault' : 'green',
-      strong: true,
-      label,
-      side: 'right',
-    },
-    ...reads,
-  ];
+  const color = isStale || isWrong ? 'fault' : 'green';
+  return [{ dots: [[ended.at, LANES.auditor]], color, strong: true, label, side: 'right' }, ...reads];
 }
 
 function readMarks({ begun, reads }: ShownAudit, account: Account, trace: Trace, now: TrueTime): readonly PlotMark[] {
@@ -71,14 +64,12 @@ function readMarks({ begun, reads }: ShownAudit, account: Account, trace: Trace,
         })
       : [],
   );
+  const answerOf = ({ id, detail }: Read, color?: string) => {
+    const label = dollars(detail.version.balance);
+    return messageMarks(trace, sendAfter(trace, id), now, [edge, LANES.auditor], { color, label, side: 'right' });
+  };
   // An answer that did not arrive explains the retry.
-  if (first && first.id !== read?.id)
-    marks.push(
-      ...messageMarks(trace, sendAfter(trace, first.id), now, [edge, LANES.auditor], {
-        label: dollars(first.detail.version.balance),
-        side: 'right',
-      }),
-    );
+  if (first && first.id !== read?.id) marks.push(...answerOf(first));
   if (wait) {
     const label = wait.detail.behind === null ? 'waits' : 'waits for the transfer';
     const place: PlotMark = hasWaited
@@ -89,31 +80,18 @@ function readMarks({ begun, reads }: ShownAudit, account: Account, trace: Trace,
   if (read === undefined || sendAfter(trace, read.id) >= trace.length) return marks;
   const { version, timestamp, newest } = read.detail;
   const color = version.timestamp > timestamp ? 'fault' : 'now';
-  const answer = messageMarks(trace, sendAfter(trace, read.id), now, [edge, LANES.auditor], {
-    color,
-    label: dollars(version.balance),
-    side: 'right',
-  });
-  if (newest.timestamp > version.timestamp && read.at > newest.timestamp * MS)
-    marks.push(
-      {
-        curve: [
-          [read.at, outside(account, 0.11)],
-          [read.at, outside(account, 0.33)],
-        ],
-        color,
-      },
-      {
-        arrow: [
-          [read.at, outside(account, 0.33)],
-          [timestamp * MS, outside(account, 0.33)],
-        ],
-        color,
-        label: `looks up the version at ${timestamp}`,
-        side: account === 'Alice' ? 'above' : 'below',
-      },
-    );
-  return [...marks, ...answer];
+  const isLookedUp = newest.timestamp > version.timestamp && read.at > newest.timestamp * MS;
+  return [...marks, ...(isLookedUp ? lookUpMarks(read, account) : []), ...answerOf(read, color)];
+}
+
+function lookUpMarks({ at, detail: { timestamp } }: Read, account: Account): readonly PlotMark[] {
+  const corner: Pair = [at, outside(account, 0.33)];
+  const label = `looks up the version at ${timestamp}`;
+  const side = account === 'Alice' ? 'above' : 'below';
+  return [
+    { curve: [[at, outside(account, 0.11)], corner], color: 'now' },
+    { arrow: [corner, [timestamp * MS, corner[1]]], color: 'now', label, side },
+  ];
 }
 
 /** The lane is named after the present leader, so any other receiver is named here. */

@@ -1,21 +1,14 @@
 /** Each account as a row of versions along the time axis, with the audit's timestamp as a line through both. */
 import { roundedLength } from '../../../core/base/words.ts';
-import {
-  type Micros,
-  MS,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, RunSoFar, Scenario, Trace, World } from '../../../core/sim/define.ts';
+import { MS, stateIn } from '../../../core/sim/define.ts';
 import { type Pair, type PlotMark, type Scene, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
 import { ACCOUNTS, type Account, dollars, otherThan } from '../algorithm/accounts.ts';
 import { stepsIn, type Version } from '../algorithm/messages.ts';
 import { epsilonOf, openingBalance } from '../algorithm/options.ts';
 import type { Server } from '../algorithm/replica.ts';
 import { phaseIn, server } from '../algorithm/server.ts';
-import { isAbout, lastTakeOver, leaderOf, stepsOfGroup } from '../story/history.ts';
+import { isAbout, lastAbout, lastTakeOver, leaderOf, stepsOfGroup } from '../story/history.ts';
 import { auditMarks, LANES, latestAudit, outside, type ShownAudit } from './audit-marks.ts';
 
 /** The axis grows in steps of this length, so that it seldom moves. */
@@ -30,48 +23,31 @@ export function versionsPlot(world: World, run: RunSoFar): Scene {
   const lanes = [leaderOf(trace, 'Alice'), auditor, leaderOf(trace, 'Bob')];
   const range = rangeOf(world, trace, audit);
   const shown = audit && (audit.ended?.at ?? world.at) >= range[0] ? audit : undefined;
-  const line: readonly PlotMark[] = shown
-    ? [
-        {
-          rule: 'x',
-          at: Math.min(range[1], Math.max(range[0], shown.begun.detail.timestamp * MS)),
-          color: 'now',
-          strong: true,
-          label: timestampLabel(shown, epsilonOf(scenario)),
-        },
-      ]
-    : [];
+  const marksOf = (account: Account) => {
+    const settled: Pair = [range[0], openFrom(world, trace, account) ?? range[1]];
+    const versions = versionMarks(run, account, settled, range[1] - range[0], shown);
+    return [...versions, ...lockMarks(world, trace, account, range[1])];
+  };
+  const marks = [
+    ...(shown ? [timestampLine(shown, range, scenario)] : []),
+    ...ACCOUNTS.flatMap(marksOf),
+    ...pendingDecision(world, trace),
+    ...(shown ? auditMarks(shown, run, world.at) : []),
+  ];
   return {
     cards: tiles([...scenario.processes, ...scenario.clients], (id) => clockError(world, id)),
-    plots: [
-      {
-        x: timeAxis(...range),
-        y: { from: -0.85, to: 2.7 },
-        lanes,
-        marks: [
-          ...line,
-          ...ACCOUNTS.flatMap((account) => [
-            ...versionMarks(
-              run,
-              account,
-              [range[0], openFrom(world, trace, account) ?? range[1]],
-              range[1] - range[0],
-              shown,
-            ),
-            ...lockMarks(world, trace, account, range[1]),
-          ]),
-          ...pendingDecision(world, trace),
-          ...(shown ? auditMarks(shown, run, world.at) : []),
-        ],
-      },
-    ],
+    plots: [{ x: timeAxis(...range), y: { from: -0.85, to: 2.7 }, lanes, marks }],
   };
 }
 
 /** A margin that is wide enough to be seen on the axis is explained. */
-function timestampLabel({ begun }: ShownAudit, epsilon: Micros): string {
-  const origin = epsilon < PAGE / 10 ? '' : ` (its clock + ${roundedLength(epsilon)} margin)`;
-  return `audit’s timestamp: ${begun.detail.timestamp}${origin}`;
+function timestampLine({ begun }: ShownAudit, [from, to]: Pair, scenario: Scenario): PlotMark {
+  const { timestamp } = begun.detail;
+  const epsilon = epsilonOf(scenario);
+  const isExplained = epsilon >= PAGE / 10 && scenario.rules?.['audit-timestamp'] === undefined;
+  const origin = isExplained ? ` (its clock + ${roundedLength(epsilon)} margin)` : '';
+  const at = Math.min(to, Math.max(from, timestamp * MS));
+  return { rule: 'x', at, color: 'now', strong: true, label: `audit’s timestamp: ${timestamp}${origin}` };
 }
 
 function clockError({ processes, at }: World, process: ProcessId): string {
@@ -101,10 +77,9 @@ function versionsOf({ trace, scenario }: RunSoFar, account: Account): readonly V
   const finished = stepsOfGroup('finish', trace, account);
   const change = lastTakeOver(trace, account);
   let versions = [finished[0]?.detail.before ?? { balance: openingBalance(scenario, account), timestamp: 0 }];
-  for (const {
-    detail: { version },
-  } of [...finished, ...(change ? [change] : [])].sort((a, b) => a.id - b.id))
-    if (version) versions = [...versions.filter(({ timestamp }) => timestamp < version.timestamp), version];
+  const events = [...finished, ...(change ? [change] : [])].sort((a, b) => a.id - b.id);
+  for (const version of events.flatMap(({ detail }) => detail.version ?? []))
+    versions = [...versions.filter(({ timestamp }) => timestamp < version.timestamp), version];
   return versions;
 }
 
@@ -166,31 +141,16 @@ function lockMarks(world: World, trace: Trace, account: Account, to: number): re
   const { transfer, timestamp, balance = 0 } = leader.lock;
   const color = 'seeking';
   if (timestamp === undefined) {
-    const since = stepsOfGroup('lock', trace, account).findLast(isAbout(transfer))?.at ?? world.at;
-    return [
-      {
-        bar: [since, world.at],
-        y: outside(account, 0.35),
-        color,
-        label: `locked by ${transfer.client}`,
-        side: 'right',
-      },
-    ];
+    const since = lastAbout('lock', transfer, trace, account)?.at ?? world.at;
+    const label = `locked by ${transfer.client}`;
+    return [{ bar: [since, world.at], y: outside(account, 0.35), color, label, side: 'right' }];
   }
   const label =
     transfer.payer === account
       ? `${dollars(balance)}, not yet reported`
       : `prepared: ${dollars(balance - transfer.amount)} or ${dollars(balance)}?`;
-  return [
-    {
-      bar: [timestamp * MS, to],
-      y: LANES[account],
-      color,
-      dashed: true,
-      label,
-      side: account === 'Alice' ? 'above' : 'below',
-    },
-  ];
+  const side = account === 'Alice' ? 'above' : 'below';
+  return [{ bar: [timestamp * MS, to], y: LANES[account], color, dashed: true, label, side }];
 }
 
 /** A decision that the coordinator has reported, and that the prepared group has not received. */
@@ -198,7 +158,7 @@ function pendingDecision(world: World, trace: Trace): readonly PlotMark[] {
   return ACCOUNTS.flatMap((account): readonly PlotMark[] => {
     const transfer = leaderIn(world, trace, account)?.lock?.transfer;
     if (!transfer || phaseIn(world, leaderOf(trace, account)) !== 'prepared') return [];
-    const report = stepsOfGroup('finish', trace, transfer.payer).findLast(isAbout(transfer));
+    const report = lastAbout('finish', transfer, trace, transfer.payer);
     if (!report) return [];
     const label = `the ${report.detail.version ? 'commit' : 'abort'} has not arrived`;
     return [{ point: [world.at, outside(account, 0.35)], color: 'seeking', label, side: 'right' }];

@@ -1,31 +1,16 @@
-/** What the bank is for, how a run ended, and what each process waits for. */
-
-import { joined } from '../../../core/base/words.ts';
-import {
-  inReach,
-  type Job,
-  type Measure,
-  type OutcomeTelling,
-  operationJobs,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { hasWipe } from '../../common/has-wipe.ts';
+/** What the bank is for, and what each process waits for. */
+import type { Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
+import { inReach, operationJobs, stateIn } from '../../../core/sim/define.ts';
 import { tellAnswers } from '../../common/request-words.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
-import { ACCOUNTS, type Account, accountOf, dollars, GROUPS, otherThan } from '../algorithm/accounts.ts';
+import { ACCOUNTS, type Account, accountOf, GROUPS, otherThan } from '../algorithm/accounts.ts';
 import { awaitedBy, client } from '../algorithm/client.ts';
 import { stepsIn } from '../algorithm/messages.ts';
-import { openingBalance, openingTotal } from '../algorithm/options.ts';
 import { blockerOf } from '../algorithm/reads.ts';
 import { phaseIn, server } from '../algorithm/server.ts';
-import { isAbout, lastTakeOver, leaderOf, missedBy, RECENT, stepsOfGroup } from './history.ts';
+import { leaderOf } from './history.ts';
+import { staleAudits } from './outcome.ts';
 
 export function work(_: World, run: RunSoFar): readonly Work[] {
   const jobs = operationJobs(run);
@@ -65,78 +50,12 @@ function preparedJobs(trace: Trace, account: Account): readonly Job[] {
   return from === undefined ? jobs : [...jobs, { process, from, status: 'waiting' }];
 }
 
-function balanceOf({ trace, scenario }: RunSoFar, account: Account): number {
-  const finished = stepsOfGroup('finish', trace, account).findLast(({ detail }) => detail.version);
-  const change = lastTakeOver(trace, account);
-  const last = (finished?.id ?? -1) > (change?.id ?? -1) ? finished : change;
-  return last?.detail.version?.balance ?? openingBalance(scenario, account);
-}
-
-function staleAudits(trace: Trace): number {
-  if (stepsIn('transferred', trace, { latest: 1 }).length === 0) return 0;
-  return stepsIn('audit', trace).filter(({ id, detail }) => missedBy(detail, trace.prefix(id + 1))).length;
-}
-
-function hasRetried(trace: Trace): boolean {
-  const done = stepsIn('transferred', trace, RECENT);
-  return stepsIn('begin-transfer', trace, RECENT).some(
-    ({ detail }) => detail.isRetry && done.some(isAbout(detail.transfer)),
-  );
-}
-
-function whyNoneIsMissed(trace: Trace): string | false {
-  const [audit] = stepsIn('begin-audit', trace, { latest: 1 });
-  const [done] = stepsIn('transferred', trace, { events: audit?.id ?? 0, latest: 1 });
-  if (!audit || !done) return 'No audit began after a transfer was done, so skipping commit wait did no harm.';
-  return (
-    audit.detail.timestamp >= done.detail.timestamp &&
-    `Even without commit wait, the last audit’s timestamp, ${audit.detail.timestamp}, is not below the transfer’s, ${done.detail.timestamp}.`
-  );
-}
-
-export function outcome(world: World, run: RunSoFar): OutcomeTelling {
-  const { trace, scenario } = run;
-  const audits = stepsIn('audit', trace);
-  const stale = staleAudits(trace);
-  if (stale > 0)
-    return {
-      result: 'harm',
-      title: 'Old balances',
-      text: `${stale === 1 ? 'An audit' : `${stale} audits`} returned outdated balances.${scenario.flaws.length === 0 && !hasWipe(scenario.faults) ? ' Spanner prevents this only while no clock is wrong by more than ε.' : ''}`,
-    };
-  if (trace.operations.length === 0) return { result: 'open', text: 'No client has begun a transfer or an audit.' };
-  const isRight = audits.length > 0 && audits.every(({ detail }) => detail.total === openingTotal(scenario));
-  const balances = `Alice has ${dollars(balanceOf(run, 'Alice'))}, and Bob has ${dollars(balanceOf(run, 'Bob'))}.`;
-  const isFree = ACCOUNTS.every((account) => phaseIn(world, leaderOf(trace, account)) === 'free');
-  const text = joined([
-    hasRetried(trace) && 'An aborted transfer was tried again, and committed.',
-    balances,
-    isRight &&
-      `${audits.length === 1 ? 'The' : 'Every'} audit counted the right total, ${dollars(openingTotal(scenario))}.`,
-    isRight && scenario.flaws.includes('no-commit-wait') && whyNoneIsMissed(trace),
-  ]);
-  return {
-    result: 'fine',
-    title: 'Final balances',
-    text,
-    ...(isFree && { safe: `No account is locked. ${balances}` }),
-  };
-}
-
 export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
+  const retries = stepsIn('begin-transfer', trace).filter(({ detail }) => detail.isRetry);
   return [
     harmMeasure('The number of audits that miss a finished transfer', staleAudits(trace)),
-    countMeasure(
-      'The number of restarted transfers',
-      stepsIn('begin-transfer', trace).filter(({ detail }) => detail.isRetry).length,
-    ),
+    countMeasure('The number of restarted transfers', retries.length),
     ...ACCOUNTS.map((account) => ({ name: `The last leader of ${account}’s group`, text: leaderOf(trace, account) })),
-    ...stepsIn('transferred', trace, { latest: 1 }).map(({ detail }) =>
-      countMeasure('The last transfer’s timestamp', detail.timestamp),
-    ),
-    ...stepsIn('audit', trace, { latest: 1 }).map(({ detail }) =>
-      countMeasure('The last audit’s timestamp', detail.timestamp),
-    ),
   ];
 }
 
@@ -171,14 +90,13 @@ function waitOfGroup(account: Account, world: World, trace: Trace): Wait | undef
 function waitOfLeader(who: ProcessId, world: World, trace: Trace): Wait | undefined {
   const lock = stateIn(server, world, who)?.lock;
   if (!lock || phaseIn(world, who) === undefined) return undefined;
-  const other = otherThan(accountOf(who));
+  const account = accountOf(who);
+  const other = otherThan(account);
+  const holder = lock.transfer.client;
   const needs = waitOfGroup(other, world, trace)?.needs ?? [leaderOf(trace, other)];
   switch (phaseIn(world, who)) {
     case 'locked':
-      return {
-        text: `${who} holds its lock for ${lock.transfer.client}, and waits for the new balance.`,
-        needs: [lock.transfer.client],
-      };
+      return { text: `${who} holds its lock for ${holder}, and waits for the new balance.`, needs: [holder] };
     case 'prepared':
       return { text: `${who} is prepared, and waits for the decision of ${other}’s group.`, needs };
     case 'collecting':
@@ -186,9 +104,6 @@ function waitOfLeader(who: ProcessId, world: World, trace: Trace): Wait | undefi
     case 'commit wait':
       return { text: `${who} waits until its clock says that timestamp ${lock.timestamp} is surely past.` };
     default:
-      return {
-        text: `${who} waits until a majority of its group has stored its record.`,
-        needs: GROUPS[accountOf(who)],
-      };
+      return { text: `${who} waits until a majority of its group has stored its record.`, needs: GROUPS[account] };
   }
 }
