@@ -2,19 +2,20 @@
 
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { entryOf, hasLeft, othersWith } from './algorithm/list.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { member, memberStorage } from './algorithm/member.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { flaws, options } from './algorithm/options.ts';
+import { options, SOURCE } from './algorithm/options.ts';
 import { crashedRemoved, livingRefute, refutationStands, secondPath, situations } from './claims/claims.ts';
-import { scene } from './figures/scene.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
-import { sceneCaption, tell } from './story/tell.ts';
+import { tell } from './story/tell.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const swim = defineProtocol({
   id: 'swim',
   title: 'SWIM',
-  source: 'Das, Gupta, Motivala 2002',
+  source: SOURCE,
   summary: 'Each node pings one other node in each period. A silent node is first only suspected, and can refute that.',
   scene,
   names: { S: 'Node' },
@@ -55,6 +56,7 @@ export const swim = defineProtocol({
   always: [secondPath, refutationStands],
   atEnd: [crashedRemoved, livingRefute],
   sometimes: situations,
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -1,13 +1,13 @@
 /** A node's membership list: which update replaces which (§4.2), and how updates travel on the probes (§4.1). */
-import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { type Probe, type Status, type SwimEvent, send, step, type Update } from './messages.ts';
-import type { SwimInput } from './options.ts';
+import { SOURCE, type SwimInput } from './options.ts';
 
 export interface Entry extends Update {
   /** On how many more messages the entry is piggybacked. */
   readonly sendsLeft: number;
-  /** Of a suspect: the periods until it is removed. */
-  readonly periodsLeft: number;
+  /** Of a suspect: the periods that have begun since it was suspected. */
+  readonly periods: number;
 }
 
 export interface OpenProbe {
@@ -18,7 +18,7 @@ export interface OpenProbe {
   readonly helpers: readonly ProcessId[] | null;
 }
 
-export interface Member extends Pick<SwimInput, 'id' | 'seed' | 'options' | 'flaws'> {
+export interface Member extends Pick<SwimInput, 'id' | 'seed' | 'options' | 'rules'> {
   /** One entry for each process, this one included. */
   readonly list: readonly Entry[];
   /** The periods that it has begun. */
@@ -46,21 +46,24 @@ export function hasLeft(state: Member): boolean {
   return entryOf(state, state.id).status === 'dead';
 }
 
-/** Applies `rule` for each item in turn, and collects the effects. */
-export function forEach<Item>(
-  [first, before]: Next,
-  items: readonly Item[],
-  rule: (state: Member, item: Item) => Next,
-): Next {
-  let state = first;
-  const effects: Effect[] = [...before];
-  for (const item of items) {
-    const [next, more] = rule(state, item);
-    state = next;
-    effects.push(...more);
-  }
-  return [state, effects];
-}
+export const rule = rulesOver(({ rules }: Member) => rules, {
+  news: ['text', 'the status in the update'],
+  incarnation: ['number', 'the incarnation in the update'],
+  status: ['text', 'the status in this node’s list'],
+  known: ['number', 'the incarnation in this node’s list'],
+  periods: ['number', 'the periods that the suspicion has lasted'],
+  timeout: ['number', 'the suspicion timeout, in periods', ({ options }) => options.suspicionPeriods],
+  k: ['number', 'the number of helpers that is set', ({ options }) => options.helpers],
+  others: ['number', 'the members besides this node and its target'],
+});
+
+/** alive 0 < suspect 0 < alive 1 < suspect 1 < … < dead */
+export const updateWins = rule('update-wins', {
+  says: 'A removal or a higher incarnation replaces the entry. In the same incarnation, “suspect” replaces “alive”.',
+  source: `${SOURCE}, §4.2`,
+  facts: ['news', 'incarnation', 'status', 'known'],
+  is: "news = 'dead' or incarnation > known or incarnation = known and news = 'suspect' and status = 'alive'",
+});
 
 /** Takes an update that came `from` another node, or from a timeout of one's own. */
 export function apply(state: Member, update: Update, from: ProcessId | null): Next {
@@ -69,28 +72,30 @@ export function apply(state: Member, update: Update, from: ProcessId | null): Ne
   // A removal is final, whatever its incarnation.
   if (held.status === 'dead') return [state, []];
   if (member === state.id) return aboutItself(state, update, held, from);
-  const replaces = isNewer(update, held) || (state.flaws.includes('ignore-incarnations') && isNewer(held, update));
-  return replaces ? [record(state, update), [step(STEPS[status], { member, incarnation, from })]] : [state, []];
+  if (!updateWins(state, { news: status, incarnation, status: held.status, known: held.incarnation }))
+    return [state, []];
+  return [record(state, update), [step(STEPS[status], { member, incarnation, from })]];
 }
 
-/** alive 0 < suspect 0 < alive 1 < suspect 1 < … < dead */
-function isNewer(update: Update, held: Update): boolean {
-  if (update.status === 'dead' || update.incarnation > held.incarnation) return true;
-  return update.incarnation === held.incarnation && update.status === 'suspect' && held.status === 'alive';
-}
+export const newIncarnation = rule('new-incarnation', {
+  says: 'It announces that it is alive, in the next incarnation.',
+  source: `${SOURCE}, §4.2`,
+  facts: ['incarnation'],
+  gives: 'number',
+  is: 'incarnation + 1',
+});
 
 /** Only a node itself raises its incarnation number. An old suspicion shows that somebody has missed the refutation. */
 function aboutItself(state: Member, update: Update, held: Update, from: ProcessId | null): Next {
   if (update.status === 'alive') return [state, []];
   if (update.status === 'dead') return [record(state, { ...held, status: 'dead' }), [step('leave', { from })]];
   if (update.incarnation < held.incarnation) return [record(state, held), []];
-  const incarnation = update.incarnation + 1;
+  const incarnation = Math.max(0, newIncarnation(state, update));
   return [record(state, { ...held, incarnation }), [step('refute', { incarnation, from })]];
 }
 
 function record(state: Member, { member, status, incarnation }: Update): Member {
-  const { retransmits: sendsLeft, suspicionPeriods } = state.options;
-  const entry = { member, status, incarnation, sendsLeft, periodsLeft: status === 'suspect' ? suspicionPeriods : 0 };
+  const entry = { member, status, incarnation, sendsLeft: state.options.retransmits, periods: 0 };
   return { ...state, list: state.list.map((held) => (held.member === member ? entry : held)) };
 }
 

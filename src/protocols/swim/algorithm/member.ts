@@ -1,21 +1,23 @@
 /** SWIM's failure detector (Das, Gupta, Motivala 2002): one probe in each period, first direct and then through helpers. */
-import { cancelTimer, type ProcessId, reducer, startTimer } from '../../../core/sim/define.ts';
+import { andThen, cancelTimer, type ProcessId, reducer, startTimer } from '../../../core/sim/define.ts';
 import { shuffled } from '../../common/shuffled.ts';
-import { apply, entryOf, forEach, hasLeft, type Member, type Next, othersWith, piggyback } from './list.ts';
+import { apply, entryOf, hasLeft, type Member, type Next, othersWith, piggyback, rule } from './list.ts';
 import { type Of, type SwimEvent, step, type Update } from './messages.ts';
-import type { SwimInput } from './options.ts';
+import { SOURCE, type SwimInput } from './options.ts';
+
+const FRESH = { status: 'alive', incarnation: 0, sendsLeft: 0, periods: 0 } as const;
 
 export const member = reducer<Member, SwimEvent | { readonly type: 'period' } | { readonly type: 'pingTimeout' }>({
   id: 'member',
-  create: ({ id, seed, options, flaws, processes }: SwimInput) => ({
+  create: ({ id, seed, options, rules, processes }: SwimInput) => ({
     id,
     seed,
     options,
-    flaws,
+    rules,
     sequence: 0,
     probe: null,
     queue: [],
-    list: processes.map((one) => ({ member: one, status: 'alive', incarnation: 0, sendsLeft: 0, periodsLeft: 0 })),
+    list: processes.map((one) => ({ member: one, ...FRESH })),
   }),
   start(state, { id, processes }) {
     // The nodes take turns, so that one probe can be followed at a time.
@@ -33,7 +35,7 @@ export const member = reducer<Member, SwimEvent | { readonly type: 'period' } | 
 
 function nextPeriod(state: Member): Next {
   if (hasLeft(state)) return [state, []];
-  return forEach([state, []], [expireSuspicions, suspectSilent, beginProbe], (now, rule) => rule(now));
+  return andThen(expireSuspicions(state), [suspectSilent, beginProbe]);
 }
 
 /** Reads the piggybacked updates first, so that a refutation leaves on the very next message. */
@@ -42,11 +44,16 @@ function receiving<Event extends SwimEvent>(handle: (state: Member, event: Event
     if (hasLeft(state)) return [state, []];
     // A removed node is answered, so that it hears of its removal. What it says about others no longer counts.
     const updates = entryOf(state, event.from).status === 'dead' ? [] : event.payload.updates;
-    const [next, effects] = forEach([state, []], updates, (now, update) => apply(now, update, event.from));
+    const [next, effects] = applyAll(state, updates, event.from);
     if (hasLeft(next))
       return [{ ...next, probe: null }, [...effects, cancelTimer('period'), cancelTimer('pingTimeout')]];
-    return forEach([next, effects], [event], handle);
+    return andThen([next, effects], (now) => handle(now, event));
   };
+}
+
+function applyAll(state: Member, updates: readonly Update[], from: ProcessId | null): Next {
+  const changes = updates.map((update) => (now: Member) => apply(now, update, from));
+  return andThen([state, []], changes);
 }
 
 function handleAck(state: Member, { from, payload }: Of<'Ack'>): Next {
@@ -57,25 +64,42 @@ function handleAck(state: Member, { from, payload }: Of<'Ack'>): Next {
   return [{ ...state, probe: null }, [...indirect, cancelTimer('pingTimeout')]];
 }
 
+export const helperCount = rule('helpers', {
+  says: 'The node asks k other members to ping the target.',
+  source: `${SOURCE}, §3.1`,
+  facts: ['k', 'others'],
+  gives: 'number',
+  is: 'min(k, others)',
+});
+
 /** §3.1: the helpers avoid the path between prober and target, which may be the only thing that has failed. */
 function askHelpers(state: Member): Next {
-  const { id, seed, sequence, probe, options, flaws } = state;
+  const { id, seed, sequence, probe } = state;
   if (probe === null || probe.helpers !== null) return [state, []];
   const { target } = probe;
   const others = othersWith(state, 'alive', 'suspect').filter((other) => other !== target);
-  const wanted = flaws.includes('no-indirect-ping') ? 0 : options.helpers;
+  const wanted = Math.max(0, helperCount(state, { others: others.length }));
   const helpers = shuffled(seed, `${id}/helpers/${sequence}`, others).slice(0, wanted);
   const asked: Next = [{ ...state, probe: { ...probe, helpers } }, [step('no-ack', { member: target, helpers })]];
-  return forEach(asked, helpers, (now, helper) => piggyback(now, helper, 'PingReq', { prober: id, target, sequence }));
+  const ask = (helper: ProcessId) => (now: Member) =>
+    piggyback(now, helper, 'PingReq', { prober: id, target, sequence });
+  return andThen(asked, helpers.map(ask));
 }
+
+export const suspicionExpires = rule('suspicion-expires', {
+  says: 'The node removes a suspect whose time for a refutation is over.',
+  source: `${SOURCE}, §4.2`,
+  facts: ['periods', 'timeout'],
+  is: 'periods >= timeout',
+});
 
 /** §4.2: each node times each suspicion itself, also one that it has only heard of. */
 function expireSuspicions(state: Member): Next {
-  const suspects = state.list.filter(({ status }) => status === 'suspect');
-  if (suspects.length === 0) return [state, []];
-  const list = state.list.map((one) => (suspects.includes(one) ? { ...one, periodsLeft: one.periodsLeft - 1 } : one));
-  const expired = suspects.filter(({ periodsLeft }) => periodsLeft === 1);
-  return forEach([{ ...state, list }, []], expired, (now, entry) => apply(now, { ...entry, status: 'dead' }, null));
+  const list = state.list.map((one) => (one.status === 'suspect' ? { ...one, periods: one.periods + 1 } : one));
+  const removals = list
+    .filter((entry) => entry.status === 'suspect' && suspicionExpires(state, entry))
+    .map((entry): Update => ({ ...entry, status: 'dead' }));
+  return applyAll({ ...state, list }, removals, null);
 }
 
 function suspectSilent(state: Member): Next {
@@ -107,6 +131,5 @@ function nextTargets(state: Member): readonly ProcessId[] {
  * back, and its count of periods, so that an old ack answers no new probe.
  */
 export function memberStorage({ id, list, sequence }: Member): Partial<Member> {
-  const forgotten = { status: 'alive', incarnation: 0, sendsLeft: 0, periodsLeft: 0 } as const;
-  return { sequence, list: list.map((entry) => (entry.member === id ? entry : { ...entry, ...forgotten })) };
+  return { sequence, list: list.map((entry) => (entry.member === id ? entry : { ...entry, ...FRESH })) };
 }

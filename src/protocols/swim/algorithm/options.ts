@@ -1,5 +1,7 @@
-/** What a scenario can choose: the timing of a probe, its helpers, how long a suspicion lasts, and rules to leave out. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+/** What a scenario can choose: the timing of a probe, its helpers, and how long a suspicion lasts. */
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+
+export const SOURCE = 'Das, Gupta, Motivala 2002';
 
 export const options = defineOptions({
   period: {
@@ -45,22 +47,5 @@ export const options = defineOptions({
     choices: ['round-robin', 'random'],
   },
 });
-
-export const flaws = defineFlaws([
-  {
-    id: 'no-indirect-ping',
-    title: 'No indirect ping',
-    rule: 'Before it suspects a silent node, a node asks helpers to ping it.',
-    source: 'Das, Gupta, Motivala 2002, §3.1',
-    breaks: ['second-path'],
-  },
-  {
-    id: 'ignore-incarnations',
-    title: 'Ignore incarnation numbers',
-    rule: 'News with a lower incarnation number is old, and is ignored.',
-    source: 'Das, Gupta, Motivala 2002, §4.2',
-    breaks: ['refutation-stands'],
-  },
-]);
 
 export type SwimInput = ProcessInput<OptionsOf<typeof options>>;

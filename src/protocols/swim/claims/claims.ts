@@ -6,8 +6,7 @@ import { broken, connectedBothWays, situationAt, stateOf, undecided, upheld } fr
 import { entryOf, hasLeft, type Member, othersWith } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';
 import { type Change, stepOf, steps } from '../algorithm/messages.ts';
-
-const SOURCE = 'Das, Gupta, Motivala 2002';
+import { SOURCE } from '../algorithm/options.ts';
 
 /** Memory: by node, the ping timeout of its current probe, if it asked no helper then. */
 export const secondPath: Claim<PersistentMap<EventId | null>> = {

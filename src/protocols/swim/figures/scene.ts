@@ -1,10 +1,17 @@
 /** What each node's list says about the nodes in doubt, beside the truth. */
 
-import { type ProcessId, type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  type ProcessId,
+  type RunSoFar,
+  stateOf,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { entryOf, hasLeft, type Member } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';
-import type { Status, Update } from '../algorithm/messages.ts';
+import { payloadAt, type Status, type Update } from '../algorithm/messages.ts';
 
 /** More nodes in doubt have no row each. */
 const MAX_ROWS = 2;
@@ -29,6 +36,13 @@ export function scene(world: World, { scenario }: RunSoFar): Scene {
       return { role, rows: rowsOf(state, doubted, hasNumbers), tone: 'following', ...standing(state, present) };
     }),
   };
+}
+
+/** An update is shown with its incarnation, which decides whether it wins. */
+export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
+  const [update, ...more] = (payloadAt('Ping', trace, send) ?? payloadAt('Ack', trace, send))?.updates ?? [];
+  if (update === undefined || more.length > 0 || update.status === 'dead') return undefined;
+  return `${trace.word(send).toLowerCase()} + ${update.member} ${update.status} #${update.incarnation}`;
 }
 
 /** The nodes that are neither crashed nor have left. */
@@ -66,5 +80,7 @@ function standing(state: Member, present: readonly Member[]): Card {
   if (opinions.some(({ status }) => status === 'dead')) return { tone: 'fault', note: 'removed, but not down' };
   if (suspicions.some((one) => one.incarnation === incarnation))
     return { tone: 'seeking', note: 'alive, but suspected' };
-  return suspicions.length > 0 ? { tone: 'leading', note: 'refutes: “I am alive”' } : {};
+  return suspicions.some((one) => one.incarnation < incarnation)
+    ? { tone: 'leading', note: 'refutes: “I am alive”' }
+    : {};
 }

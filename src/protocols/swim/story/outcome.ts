@@ -1,16 +1,10 @@
 /** Whether the lists are right at the end of a run. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  tellObstacles,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { OutcomeTelling, ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, withStatus } from '../../../core/sim/define.ts';
 import { entryOf, othersWith } from '../algorithm/list.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import { presentMembers } from '../figures/scene.ts';
 
 /** The nodes that have not crashed, but have left or are removed from a list. */
@@ -27,24 +21,15 @@ export function outcome(world: World, { scenario: { processes }, trace }: RunSoF
   if (wronged.length > 0) return ofWronged(wronged, world);
   const safe = 'When the run ends, no living node is removed.';
   const down = withStatus(world, 'crashed', processes);
-  const doubted = processes.filter(
-    (id) => !down.includes(id) && presentMembers(world).some((one) => entryOf(one, id).status === 'suspect'),
-  );
-  if (doubted.length > 0)
-    return {
-      result: 'open',
-      safe,
-      text: `The run ends while ${listOf(doubted)} ${doubted.length === 1 ? 'is' : 'are'} suspected, but not down.`,
-    };
-  const early = down.filter((id) => {
+  const doubted = presentMembers(world)
+    .flatMap((state) => othersWith(state, 'suspect'))
+    .find((id) => !down.includes(id));
+  if (doubted) return { result: 'open', safe, text: `The run ends while ${doubted} is suspected, but not down.` };
+  const early = down.find((id) => {
     const crash = eventsOfKind(trace, 'crash').find((one) => trace.lanes[trace.lane(one)] === id) ?? 0;
-    return trace.steps('remove', 0, crash).some((one) => Object(trace.extra(one)).member === id);
+    return stepsIn('remove', trace, { events: crash }).some(({ detail }) => detail.member === id);
   });
-  if (early.length > 0)
-    return {
-      result: 'harm',
-      text: `${listOf(early)} ${early.length === 1 ? 'was' : 'were'} removed while still alive, and crashed only later.`,
-    };
+  if (early) return { result: 'harm', text: `${early} was removed while still alive, and crashed only later.` };
   if (down.length > 0)
     return {
       result: 'fine',
@@ -52,12 +37,8 @@ export function outcome(world: World, { scenario: { processes }, trace }: RunSoF
       text: `Every living node has removed the crashed ${listOf(down)}, and nobody else.`,
     };
   const story = trace.steps('suspect').length === 0 ? 'Nobody was suspected' : 'No suspicion is left';
-  const paused = tellObstacles(world, undefined, processes);
-  return {
-    result: paused ? 'open' : 'fine',
-    safe,
-    text: joined([`${story}: every node lists all others as alive.`, paused]),
-  };
+  const isPaused = withStatus(world, 'paused', processes).length > 0;
+  return { result: isPaused ? 'open' : 'fine', safe, text: `${story}: every node lists all others as alive.` };
 }
 
 /** Lists can differ, as on the two sides of a partition. Nodes that have removed the same others share a sentence. */

@@ -1,39 +1,24 @@
 /** SWIM is there to take each crashed node off every list, and no other node. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  type Job,
-  type Measure,
-  type ProcessId,
-  stateIn,
-  tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, Job, Measure, ProcessId, Wait, Work, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, stateIn, tellObstacles, withStatus } from '../../../core/sim/define.ts';
 import { countMeasure, harmMeasure, runningWork } from '../../common/upkeep.ts';
 import { entryOf, hasLeft, othersWith } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { lastStep } from '../algorithm/messages.ts';
 import { presentMembers } from '../figures/scene.ts';
 import { wrongedIn } from './outcome.ts';
 
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
   const present = presentMembers(world);
-  const removals = stepsIn('remove', trace);
   const down = present.length === 0 ? [] : withStatus(world, 'crashed', scenario.processes);
   const jobs = down.map((id): Job & { readonly id: ProcessId } => {
     const from = trace.at(eventsOfKind(trace, 'crash').findLast((one) => trace.lanes[trace.lane(one)] === id) ?? 0);
     const late = present.filter((one) => entryOf(one, id).status !== 'dead').map((one) => one.id);
-    const reason = joined([
-      `${id} is still on the list${late.length === 1 ? '' : 's'} of ${listOf(late)}.`,
-      tellObstacles(world, undefined, late),
-    ]);
+    const reason = joined([`${id} is still listed by ${listOf(late)}.`, tellObstacles(world, undefined, late)]);
     if (late.length > 0) return { id, process: late[0], from, status: 'waiting', reason };
-    const until = Math.max(from, removals.findLast(({ detail }) => detail.member === id)?.at ?? 0);
+    const until = Math.max(from, lastStep('remove', trace, ({ detail }) => detail.member === id)?.at ?? 0);
     return { id, process: undefined, from, until, status: 'done' };
   });
   const listed = jobs.filter(({ status }) => status === 'waiting').map(({ id }) => id);
@@ -54,7 +39,6 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
     harmMeasure('The number of nodes that end up alive but removed', wrongedIn(world).length),
     countMeasure('The number of pings that time out', trace.steps('no-ack').length),
     countMeasure('The number of refutations', trace.steps('refute').length),
-    countMeasure('The number of probes', trace.steps('probe').length),
   ];
 }
 
