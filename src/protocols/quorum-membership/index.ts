@@ -1,11 +1,11 @@
 /** The truth is defined by the majority (Kleppmann, chapter 8): a process that a majority declares dead has to obey. */
 
 import { defineProtocol, kind, readFields, readRuns, wholeNumber } from '../../core/sim/define.ts';
-import { flaws, SOURCE } from './algorithm/flaws.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/machine.ts';
 import { type Member, messages, steps } from './algorithm/messages.ts';
-import { options } from './algorithm/options.ts';
-import { supporters } from './algorithm/state.ts';
+import { options, SOURCE } from './algorithm/options.ts';
+import { supporters, supportNeeded } from './algorithm/state.ts';
 import { actsWithConsent, declaredAlive, declaredByMajority, heardActs, obeys } from './claims/claims.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -41,7 +41,7 @@ export const quorumMembership = defineProtocol({
             { name: 'declared dead', value: namesOf(state.dead), stable: true },
             { name: 'heard by', value: granted.join(' ') },
           ],
-          ...(role === 'member' ? {} : { votes: { granted, needed: state.needed } }),
+          ...(role === 'member' ? {} : { votes: { granted, needed: supportNeeded(state) } }),
         };
       },
     }),
@@ -63,6 +63,7 @@ export const quorumMembership = defineProtocol({
   always: [actsWithConsent, declaredByMajority],
   atEnd: [heardActs],
   sometimes: [declaredAlive, obeys],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -21,7 +21,7 @@ export const member = chart<rules.MemberState, MemberEvent>(rules.create)({
     handleHeartbeat: rules.handleHeartbeat,
     handleAck: rules.handleAck,
     rejoin: rules.rejoin,
-    work: rules.work,
+    work: rules.act,
   },
   entry: 'start',
   initial: 'waiting',

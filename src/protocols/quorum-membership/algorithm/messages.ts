@@ -4,7 +4,8 @@ import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading 
 
 /** A process in one of its epochs: one that was declared dead joins again in the next. */
 export type Member = { readonly process: ProcessId; readonly epoch: number };
-type Accused = { readonly dead: ProcessId; readonly epoch: number };
+export type Accused = { readonly dead: ProcessId; readonly epoch: number };
+export type Declaration = Accused & { readonly voters: readonly ProcessId[] };
 
 export const messages = {
   /** “I am here”, with everything its sender has voted for and knows to be decided. */
@@ -16,11 +17,8 @@ export const messages = {
   }>({
     caption: ({ votes, dead }) => {
       const open = undecided(votes, dead);
-      return open.length === 0
-        ? 'heartbeat'
-        : open.length === 1
-          ? `vote: ${open[0]} dead`
-          : `${open.length} nodes dead?`;
+      if (open.length === 0) return 'heartbeat';
+      return open.length === 1 ? `vote: ${open[0]} dead` : `${open.length} nodes dead?`;
     },
     routine: ({ votes, dead }) => undecided(votes, dead).length === 0,
   }),
@@ -35,7 +33,7 @@ export const messages = {
 
 export const steps = {
   vote: (who: ProcessId, { dead, epoch }: Accused) => `${who} votes that ${dead} is dead (epoch ${epoch})`,
-  declare: (who: ProcessId, { dead, epoch, voters }: Accused & { readonly voters: readonly ProcessId[] }) =>
+  declare: (who: ProcessId, { dead, epoch, voters }: Declaration) =>
     `${who} declares ${dead} dead (epoch ${epoch}): ${listOf(voters)} voted for it`,
   learn: (who: ProcessId, { dead, epoch }: Accused) => `${who} is told that ${dead} was declared dead (epoch ${epoch})`,
   act: (who: ProcessId, { epoch }: { readonly epoch: number }) => `${who} acts as a member in epoch ${epoch}`,
@@ -54,4 +52,4 @@ export function includes(members: readonly Member[], process: ProcessId, epoch: 
 type Timer = { readonly type: 'heartbeat' | 'interval' };
 export type MemberEvent = (EventsOf<typeof messages> | Timer) & WithReading;
 export type Of<Type extends MemberEvent['type']> = Extract<MemberEvent, { readonly type: Type }>;
-export const { send, step, detailOf, payloadAt, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, detailOf, payloadAt, stepsIn, lastStep, lastReceived } = vocabularyOf(messages, steps);

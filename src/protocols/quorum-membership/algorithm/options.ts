@@ -1,6 +1,9 @@
 /** The knobs of the group; durations in µs. */
 import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 
+export const SOURCE =
+  'Kleppmann: Designing Data-Intensive Applications, chapter 8, “The truth is defined by the majority”';
+
 export const options = defineOptions({
   heartbeat: {
     title: 'Heartbeat interval',

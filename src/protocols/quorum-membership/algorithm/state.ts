@@ -1,12 +1,21 @@
 /** What one process knows of the group, and the rules: heartbeat, acknowledge, vote, count, obey. */
 import { own } from '../../../core/base/own.ts';
-import { type Effect, type ProcessId, type Reaction, startTimer, type WithReading } from '../../../core/sim/define.ts';
+import {
+  type Effect,
+  type ProcessId,
+  type Reaction,
+  rulesOver,
+  startTimer,
+  type WithReading,
+} from '../../../core/sim/define.ts';
 import { includes, type Member, type Of, send, step } from './messages.ts';
-import type { MemberInput } from './options.ts';
+import { type MemberInput, SOURCE } from './options.ts';
 
 const MILLION = 1_000_000;
 /** Rounds whose acknowledgements may still count. */
 const ROUNDS_KEPT = 40;
+/** Under a changed rule, an acknowledgement counts for at most so many timeouts. */
+const MAX_TIMEOUTS = 1_000;
 
 /** Survives a crash: a vote that is forgotten could be given again the other way. */
 export interface Stable {
@@ -17,12 +26,8 @@ export interface Stable {
   readonly dead: readonly Member[];
 }
 
-export interface MemberState extends Stable, Pick<MemberInput, 'id' | 'options'> {
+export interface MemberState extends Stable, Pick<MemberInput, 'id' | 'options' | 'rules'> {
   readonly peers: readonly ProcessId[];
-  /** How many are a majority. */
-  readonly needed: number;
-  readonly trustsItself: boolean;
-  readonly declaresAlone: boolean;
   readonly hasRestarted: boolean;
   readonly round: number;
   /** When the last rounds were sent, by the own clock. */
@@ -37,15 +42,13 @@ export interface MemberState extends Stable, Pick<MemberInput, 'id' | 'options'>
 
 type Next = Reaction<MemberState>;
 
-export function create({ id, processes, options, flaws, incarnation, reading }: MemberInput) {
+export function create({ id, processes, options, rules, incarnation, reading }: MemberInput) {
   const peers = processes.filter((other) => other !== id);
   return {
     id,
     peers,
-    needed: Math.floor(processes.length / 2) + 1,
     options,
-    trustsItself: flaws.includes('trust-yourself'),
-    declaresAlone: flaws.includes('declare-alone'),
+    rules,
     hasRestarted: incarnation > 0,
     epoch: 1,
     votes: [],
@@ -64,7 +67,26 @@ export function start(state: MemberState): Next {
   return [next, [startTimer('heartbeat', state.options.heartbeat), startTimer('interval', state.options.interval)]];
 }
 
-/** Whoever has not been heard for one timeout is voted dead; then all are told. */
+const rule = rulesOver(({ rules }: MemberState) => rules, {
+  nodes: ['number', 'the nodes in the group', ({ peers }) => peers.length + 1],
+  votes: ['number', 'the votes against the accused node'],
+  declared: ['condition', 'this node is known to be declared dead'],
+  silence: ['time', 'the time since the other node was last heard'],
+  timeout: ['time', 'the timeout', ({ options }) => options.timeout],
+  drift: [
+    'time',
+    'the assumed clock drift within one timeout',
+    ({ options }) => Math.ceil((options.timeout * options.assumedDrift) / MILLION),
+  ],
+});
+
+export const votesDead = rule('votes-dead', {
+  says: 'The node votes another node dead after a whole timeout of silence.',
+  source: SOURCE,
+  facts: ['silence', 'timeout'],
+  is: 'silence >= timeout',
+});
+
 export function heartbeat(before: MemberState, { reading }: WithReading): Next {
   const now = reading.monotonic;
   const { timeout, heartbeat } = before.options;
@@ -73,7 +95,9 @@ export function heartbeat(before: MemberState, { reading }: WithReading): Next {
   const heard = wasPaused ? allHeardAt(before, now) : before.heard;
   const silent = before.peers.flatMap((process): readonly Member[] => {
     const { at, epoch } = own(heard, process) ?? { at: now, epoch: 0 };
-    return now - at < timeout || includes(before.votes, process, epoch) ? [] : [{ process, epoch }];
+    return includes(before.votes, process, epoch) || !votesDead(before, { silence: now - at })
+      ? []
+      : [{ process, epoch }];
   });
   const [state, declared] = countVotes({ ...before, heard, votes: silent.reduce(withMember, before.votes) }, silent);
   const round = state.round + 1;
@@ -99,7 +123,7 @@ function withMember(members: readonly Member[], one: Member): readonly Member[] 
   return [...members.filter(({ process }) => process !== one.process), one];
 }
 
-/** Whom it has voted dead gets no acknowledgement: a vote and an acknowledgement exclude each other. */
+/** A vote against the sender and an acknowledgement exclude each other. */
 export function handleHeartbeat(before: MemberState, { from, payload, reading }: Of<'Heartbeat'>): Next {
   const { epoch, round, votes } = payload;
   const dead = payload.dead.reduce(withMember, before.dead);
@@ -122,10 +146,17 @@ export function handleHeartbeat(before: MemberState, { from, payload, reading }:
   ];
 }
 
-/** Whom a majority has voted dead is dead, whatever it thinks itself. Only `fresh` votes can make a new majority. */
+export const declaresDead = rule('declares-dead', {
+  says: 'A node is declared dead when a majority has voted so.',
+  source: SOURCE,
+  facts: ['votes', 'nodes'],
+  is: 'votes > nodes / 2',
+});
+
+/** Only `fresh` votes can make a new majority. */
 function countVotes(state: MemberState, fresh: readonly Member[]): Next {
   if (fresh.length === 0) return [state, []];
-  const { id, peers, votes, votesOf, needed, declaresAlone } = state;
+  const { id, peers, votes, votesOf } = state;
   const effects: Effect[] = [];
   let { dead } = state;
   // Most votes are against the same few.
@@ -138,19 +169,26 @@ function countVotes(state: MemberState, fresh: readonly Member[]): Next {
     const hasVoted = (voter: ProcessId) =>
       includes(voter === id ? votes : (own(votesOf, voter) ?? []), one.process, one.epoch);
     const voters = [id, ...peers].filter(hasVoted).sort();
-    if (voters.length < (declaresAlone ? 1 : needed)) continue;
+    if (!declaresDead(state, { votes: voters.length })) continue;
     dead = withMember(dead, one);
     effects.push(step('declare', { dead: one.process, epoch: one.epoch, voters }));
   }
   return [dead === state.dead ? state : { ...state, dead }, effects];
 }
 
+export const ackLasts = rule('ack-lasts', {
+  says: 'It counts as support for a little less than one timeout from the sending of the heartbeat.',
+  source: 'Lightcone',
+  facts: ['timeout', 'drift'],
+  gives: 'time',
+  is: 'timeout - drift',
+});
+
 /** An acknowledgement counts from when the heartbeat was sent: before the other could promise anything. */
 export function handleAck(state: MemberState, { from, payload }: Of<'HeartbeatAck'>): Next {
   const sent = state.sent.find(({ round }) => round === payload.round);
   if (payload.epoch !== state.epoch || sent === undefined) return [state, []];
-  const { timeout, assumedDrift } = state.options;
-  const until = sent.at + Math.floor((timeout * (MILLION - assumedDrift)) / MILLION);
+  const until = sent.at + Math.min(ackLasts(state), MAX_TIMEOUTS * state.options.timeout);
   return [
     { ...state, ackedUntil: { ...state.ackedUntil, [from]: Math.max(own(state.ackedUntil, from) ?? 0, until) } },
     [],
@@ -162,23 +200,41 @@ export function supporters({ id, peers, ackedUntil }: MemberState, now: number):
   return [id, ...peers.filter((peer) => (own(ackedUntil, peer) ?? 0) > now)];
 }
 
-/** Whether it may act now: a majority has heard it lately, by its own clock. */
+export const supportNeeded = rule('support-needed', {
+  says: 'The node works only with the support of a majority, itself included.',
+  source: SOURCE,
+  facts: ['nodes'],
+  gives: 'number',
+  is: 'floor(nodes / 2) + 1',
+});
+
 export function mayAct(state: MemberState, { reading }: WithReading): boolean {
-  return state.trustsItself || supporters(state, reading.monotonic).length >= state.needed;
+  return supporters(state, reading.monotonic).length >= supportNeeded(state);
 }
 
 /** Local µs until too few acknowledgements count, as far as it is known now. */
 export function timeLeft(state: MemberState, { reading }: WithReading): number {
-  if (state.trustsItself) return state.options.timeout;
+  const acks = supportNeeded(state) - 1;
+  if (acks < 1) return state.options.timeout;
   const ends = state.peers.map((peer) => own(state.ackedUntil, peer) ?? 0).sort((a, b) => b - a);
-  return Math.max(1, (ends[state.needed - 2] ?? 0) - reading.monotonic);
+  return Math.max(1, (ends[acks - 1] ?? 0) - reading.monotonic);
 }
 
-/** By a majority, or because so many have voted it dead that no majority can acknowledge it any more. */
-export function isDeclaredDead({ id, epoch, dead, votesOf, peers, needed, trustsItself }: MemberState): boolean {
-  if (trustsItself) return false;
-  const against = peers.filter((peer) => includes(own(votesOf, peer) ?? [], id, epoch)).length;
-  return includes(dead, id, epoch) || against > peers.length + 1 - needed;
+export const mustObey = rule('obeys', {
+  says: 'If the votes against the node leave it no majority, or it is declared dead, it joins again in a new epoch.',
+  source: SOURCE,
+  facts: ['votes', 'nodes', 'declared'],
+  is: 'votes >= nodes / 2 or declared',
+});
+
+export function isDeclaredDead(state: MemberState): boolean {
+  const { id, epoch, dead } = state;
+  return mustObey(state, { votes: accusersOf(state, epoch).length, declared: includes(dead, id, epoch) });
+}
+
+/** The peers that it knows to have voted it dead in this epoch. */
+export function accusersOf({ id, peers, votesOf }: MemberState, epoch: number): readonly ProcessId[] {
+  return peers.filter((peer) => includes(own(votesOf, peer) ?? [], id, epoch));
 }
 
 /** It obeys, and asks to join again in the next epoch. */
@@ -187,7 +243,7 @@ export function rejoin(state: MemberState): Next {
 }
 
 /** What only a member may do. */
-export function work(state: MemberState, event: WithReading): Next {
+export function act(state: MemberState, event: WithReading): Next {
   const acts = mayAct(state, event) ? [step('act', { epoch: state.epoch })] : [];
   return [state, [...acts, startTimer('interval', state.options.interval)]];
 }

@@ -6,8 +6,8 @@ import { lagsTooFar } from '../../../core/check/clock-premise.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, TrueTime } from '../../../core/sim/define.ts';
 import { broken, connectedBothWays, situationAt, undecided, upheld } from '../../../core/sim/define.ts';
-import { SOURCE } from '../algorithm/flaws.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
+import { SOURCE } from '../algorithm/options.ts';
 
 interface Obedience {
   /** By process: the latest of its epochs that was declared dead. */

@@ -1,14 +1,7 @@
 /** Whom each process hears and is heard by, whom it votes dead, and what the votes against it decide. */
 
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import { stateOf } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
 import { member } from '../algorithm/machine.ts';
@@ -36,8 +29,8 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
   if (votes.length === 0) return undefined;
   const roles = trace.prefix(send).steps('role');
   const current = votes.filter(({ process, epoch }) => {
-    const role = roles.findLast((id) => trace.lanes[trace.lane(id)] === process);
-    return role === undefined || epoch >= Number(Object(trace.extra(role)).epoch);
+    const role = trace.seen(roles.findLast((id) => trace.lanes[trace.lane(id)] === process) ?? send);
+    return role.kind !== 'step' || epoch >= Number(role.detail.epoch);
   });
   if (current.length === 0) return undefined;
   return `vote: ${current.length === 1 ? current[0]?.process : `${current.length} nodes`} dead`;
@@ -61,19 +54,18 @@ function cardOf({ id, snapshot, clock, status }: ProcessState, statuses: readonl
       { label: 'is heard by', cells: others(supporters(state, clock.monotonic)) },
       { label: 'votes dead', cells: accused.map(({ process }) => ({ text: process, color: 'fault' })) },
     ].slice(statuses.length > SMALL_GROUP ? -1 : 0),
-    note: noteOf(own, statuses.length, hasJustResumed(trace, id)),
+    note: noteOf(own, statuses, hasJustResumed(trace, id)),
   };
 }
 
-function noteOf(
-  { belief, against, isDeclaredDead }: MemberStatus,
-  size: number,
-  wasPaused: boolean,
-): string | undefined {
-  const votes = `${against.length} of ${size}`;
+function noteOf(own: MemberStatus, all: readonly MemberStatus[], wasPaused: boolean): string | undefined {
+  const { belief, against, isDeclaredDead } = own;
+  const votes = `${against.length} of ${all.length}`;
   if (!isDeclaredDead) {
     if (against.length === 0) return undefined;
-    return against.length * 2 > size ? `${votes} vote it dead` : `${votes} vote it dead: no majority`;
+    if (against.length * 2 > all.length) return `${votes} vote it dead`;
+    // Beside a declaration, “no majority” would seem to contradict it.
+    return all.some((one) => one.isDeclaredDead) ? `only ${votes} vote it dead` : `${votes} vote it dead: no majority`;
   }
   if (belief === 'down' || belief === 'paused') return `declared dead by ${votes}`;
   if (belief === 'rejoins' && wasPaused) return `declared dead (${votes}) during its pause: stops`;

@@ -19,27 +19,13 @@ export function outcome(world: World, { trace }: RunSoFar): OutcomeTelling {
   }
   const working = statuses.filter(({ belief }) => belief === 'acts').length;
   const dead = [...new Set(declarations.map(({ detail }) => detail.dead))].sort();
-  // A declaration can be about an epoch that its node has left behind, and then does not stop it.
-  const acts = stepsIn('act', trace);
-  const isOutdated = declarations.some((one) =>
-    acts.some(
-      ({ id, process, detail }) => id < one.id && process === one.detail.dead && detail.epoch > one.detail.epoch,
-    ),
-  );
   const story =
     dead.length === 0
       ? 'Nobody was declared dead'
-      : `${dead.length > 3 ? count(dead.length, 'node') : listOf(dead)} ${isOutdated ? 'got declared dead, once for an epoch that was over already' : 'did no work while declared dead'}`;
+      : `${dead.length > 3 ? count(dead.length, 'node') : listOf(dead)} ${dead.length === 1 ? 'was' : 'were'} declared dead, and did no more work in that epoch`;
   if (working === 0) return { result: 'open', text: `${story}. At the end, no node works.`, safe: `${story}.` };
-  const idle = statuses
-    .filter(({ belief }) => belief === 'waits' || belief === 'rejoins')
-    .map(({ process }) => process);
-  const rest =
-    idle.length === 0
-      ? ''
-      : ` No majority supports ${idle.length > 3 ? `${idle.length} running nodes` : listOf(idle)}.`;
   const settled = `${working} of ${statuses.length} nodes ${working === 1 ? 'works' : 'work'}`;
-  return { result: 'fine', text: `${story}. At the end, ${settled}.${rest}`, safe: `${story}.`, phrases: { settled } };
+  return { result: 'fine', text: `${story}. At the end, ${settled}.`, safe: `${story}.`, phrases: { settled } };
 }
 
 /** The work that nodes did in an epoch in which they had been declared dead. */

@@ -1,22 +1,12 @@
 /** The group should keep working. It is made to go on without a minority. */
 
 import { listOf, timeText } from '../../../core/base/words.ts';
-import {
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  recurringJobs,
-  stateIn,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { damageCount } from '../../common/request-words.ts';
-
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { recurringJobs, stateIn, withStatus } from '../../../core/sim/define.ts';
+import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { member } from '../algorithm/machine.ts';
 import { includes, stepsIn } from '../algorithm/messages.ts';
-import { supporters } from '../algorithm/state.ts';
+import { supporters, supportNeeded } from '../algorithm/state.ts';
 import { statusesOf } from './opinions.ts';
 import { actsOfTheDead } from './outcome.ts';
 
@@ -37,30 +27,25 @@ export function work(world: World, { scenario, trace }: RunSoFar): readonly Work
 
 export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
   const dead = new Set(stepsIn('declare', trace).map(({ detail }) => detail.dead));
+  const working = statusesOf(world).filter(({ belief }) => belief === 'acts');
   return [
-    damageCount('work steps by nodes that are declared dead', actsOfTheDead(trace).length),
-    {
-      name: 'The number of working nodes at the end',
-      text: String(statusesOf(world).filter(({ belief }) => belief === 'acts').length),
-    },
-    { name: 'The number of nodes ever declared dead', text: String(dead.size) },
-    { name: 'The number of work steps', text: String(stepsIn('act', trace).length) },
+    harmMeasure('The number of work steps by nodes that are declared dead', actsOfTheDead(trace).length),
+    countMeasure('The number of working nodes at the end', working.length),
+    countMeasure('The number of nodes ever declared dead', dead.size),
+    countMeasure('The number of work steps', trace.steps('act').length),
   ];
 }
 
 export function waitsFor(who: ProcessId, world: World): Wait | undefined {
   const process = world.processes.find(({ id }) => id === who);
   const state = stateIn(member, world, who);
-  if (process === undefined || state === undefined || state.trustsItself) return undefined;
+  if (process === undefined || state === undefined) return undefined;
   const heard = supporters(state, process.clock.monotonic);
-  if (heard.length >= state.needed) return undefined;
-  const against = state.peers.filter((id) => hasVotedOut(world, id, who));
+  const needed = supportNeeded(state);
+  if (heard.length >= needed) return undefined;
+  const against = state.peers.filter((id) => includes(stateIn(member, world, id)?.votes ?? [], who, state.epoch));
   return {
-    text: `To work, ${who} needs the support of ${state.needed} nodes, and has ${heard.length === 1 ? 'only its own' : `that of ${heard.length}`}.${against.length > 0 ? ` ${listOf(against)} voted it dead.` : ''}`,
+    text: `To work, ${who} needs the support of ${needed} nodes, and has ${heard.length === 1 ? 'only its own' : `that of ${heard.length}`}.${against.length > 0 ? ` ${listOf(against)} voted it dead.` : ''}`,
     needs: state.peers.filter((id) => !heard.includes(id)),
   };
-}
-
-function hasVotedOut(world: World, voter: ProcessId, accused: ProcessId): boolean {
-  return includes(stateIn(member, world, voter)?.votes ?? [], accused, stateIn(member, world, accused)?.epoch ?? 0);
 }
