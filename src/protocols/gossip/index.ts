@@ -2,13 +2,15 @@
 
 import type { ProtocolDefinition } from '../../core/sim/define.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
-import { hasStopped, knows, node } from './algorithm/node.ts';
+import { knows, node } from './algorithm/node.ts';
 import { options } from './algorithm/options.ts';
 import { allLearn, lastOne } from './claims/claims.ts';
 import { curvePlot, modesPlot } from './figures/plots.ts';
 import { scene } from './figures/scene.ts';
-import { outcome, tell } from './story/tell.ts';
+import { outcome } from './story/outcome.ts';
+import { tell } from './story/tell.ts';
 import { measures, waitsFor, work } from './story/work.ts';
 
 export const gossip: ProtocolDefinition = defineProtocol({
@@ -35,8 +37,8 @@ export const gossip: ProtocolDefinition = defineProtocol({
       machine: node,
       timers: ['round'],
       // The count of rounds is stored too, so that a restart does not repeat the same random choices.
-      durable: ['learnedIn', 'round', 'repeats'],
-      role: (state) => (hasStopped(state) ? 'stopped' : knows(state) ? 'informed' : 'unaware'),
+      durable: ['learnedIn', 'round', 'repeats', 'hasStopped'],
+      role: (state) => (state.hasStopped ? 'stopped' : knows(state) ? 'informed' : 'unaware'),
       describe: ({ round, learnedIn, repeats }) => ({
         facts: [
           { name: 'round', value: String(round), stable: true },
@@ -49,6 +51,7 @@ export const gossip: ProtocolDefinition = defineProtocol({
   messages,
   steps,
   options,
+  listing,
   roles: { unaware: 'neutral', informed: 'leading', stopped: { says: 'has stopped', tone: 'following' } },
   atEnd: [allLearn],
   sometimes: [lastOne],

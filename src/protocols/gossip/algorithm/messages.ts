@@ -17,4 +17,4 @@ export const steps = {
 };
 
 export type GossipEvent = EventsOf<typeof messages>;
-export const { send, step, stepAt } = vocabularyOf(messages, steps);
+export const { send, step, stepAt, stepsIn } = vocabularyOf(messages, steps);

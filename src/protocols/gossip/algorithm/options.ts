@@ -31,8 +31,7 @@ export const options = defineOptions({
   },
 });
 
-export type GossipOptions = OptionsOf<typeof options>;
-export type GossipInput = ProcessInput<GossipOptions>;
+export type GossipInput = ProcessInput<OptionsOf<typeof options>>;
 
 /** The length of a round, µs. */
 export function intervalOf(scenario: Scenario): number {

@@ -2,16 +2,14 @@
 import { own } from '../../../core/base/own.ts';
 import { count } from '../../../core/base/words.ts';
 import type { ProtocolDefinition, RunSoFar, Scenario, World } from '../../../core/sim/define.ts';
-import { type Pair, type PlotMark, type Scene, scanSince, seriesColor, tiles } from '../../../draw/scene/plot/parts.ts';
-import { intervalOf } from '../algorithm/options.ts';
+import { type Pair, type PlotMark, type Scene, seriesColor, tiles } from '../../../draw/scene/plot/parts.ts';
 import { spreadByMode } from './modes.ts';
-import { latestRound } from './scene.ts';
-import { type Spread, scanSpread } from './spread.ts';
+import { spreadSoFar } from './scene.ts';
+import type { Spread } from './spread.ts';
 
 export function curvePlot(world: World, { scenario, trace }: RunSoFar): Scene {
   const nodes = scenario.processes.length;
-  const spread = scanSince(scanSpread(intervalOf(scenario), nodes), trace, 0);
-  const past = spread.slice(0, latestRound(world, { scenario, trace }) + 1);
+  const past = spreadSoFar(world, { scenario, trace });
   const tail = past.findIndex(({ informed }) => 4 * informed >= 3 * nodes);
   const left = nodes - (past[tail]?.informed ?? nodes);
   const marks: PlotMark[] = [

@@ -1,29 +1,20 @@
 /** Who knows the rumor and who has just learned it, beside their number after each round. */
 
-import { eventsOfKind, type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
+import { type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { MAX_CELLS } from '../../../draw/scene/limits.ts';
 import { type Card, cardsOf, type Scene } from '../../../draw/scene/parts.ts';
-import { hasStopped, knows, node } from '../algorithm/node.ts';
-import { roundAt, startOfRound } from '../algorithm/options.ts';
+import { scanSince } from '../../../draw/scene/plot/parts.ts';
+import { knows, node } from '../algorithm/node.ts';
+import { intervalOf, roundAt, startOfRound } from '../algorithm/options.ts';
+import { type Spread, scanSpread } from './spread.ts';
 
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const all = scenario.processes.length;
   const learnedIn = new Map(trace.steps('learn').map((id) => [trace.lane(id), roundAt(scenario, trace.at(id))]));
-  const rounds = [...learnedIn.values()];
-  // A node that loses its disk forgets the rumor.
-  const changes = [
-    ...trace.steps('learn'),
-    ...eventsOfKind(trace, 'restart').filter((id) => trace.word(id) === 'wiped'),
-  ].sort((a, b) => a - b);
-  const informedAfter = (events: number) => {
-    const latestOfNode = new Map(changes.filter((id) => id < events).map((id) => [trace.lane(id), trace.kind(id)]));
-    return 1 + [...latestOfNode.values()].filter((kind) => kind === 'step').length;
-  };
   const latest = latestRound(world, { scenario, trace });
-  const last = informedAfter(trace.length) === all ? Math.max(...rounds) : latest;
-  const values = Array.from({ length: Math.min(last + 1, MAX_CELLS) }, (_, round) =>
-    informedAfter(trace.countAt(startOfRound(scenario, round + 1) - 1)),
-  );
+  const values = spreadSoFar(world, { scenario, trace })
+    .slice(0, MAX_CELLS)
+    .map(({ informed }) => informed);
   const note = hasDiedOut(world) ? 'will never hear' : undefined;
   return {
     crowd: {
@@ -41,14 +32,19 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
       return {
         role: '',
         tone: learnedIn.get(lane) === latest && note === undefined ? 'now' : 'leading',
-        note: hasStopped(state) ? 'stopped' : undefined,
+        note: state.hasStopped ? 'stopped' : undefined,
       };
     }),
   };
 }
 
+export function spreadSoFar(world: World, run: RunSoFar): Spread {
+  const scan = scanSpread(intervalOf(run.scenario), run.scenario.processes.length);
+  return scanSince(scan, run.trace, 0).slice(0, latestRound(world, run) + 1);
+}
+
 /** A round joins a curve with its first arrival. */
-export function latestRound(world: World, { scenario, trace }: RunSoFar): number {
+function latestRound(world: World, { scenario, trace }: RunSoFar): number {
   const now = roundAt(scenario, Math.min(world.at, scenario.duration - 1));
   return trace.next('receive', trace.countAt(startOfRound(scenario, now) - 1)) < trace.length ? now : now - 1;
 }
@@ -57,7 +53,7 @@ export function hasDiedOut(world: World): boolean {
   return (
     statesIn(node, world)
       .filter(knows)
-      .every((state) => state.options.mode === 'push' && hasStopped(state)) &&
+      .every((state) => state.options.mode === 'push' && state.hasStopped) &&
     world.flights.length + world.undelivered.length === 0 &&
     world.processes.every(({ inbox }) => inbox.length === 0)
   );

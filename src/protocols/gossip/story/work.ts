@@ -1,28 +1,17 @@
 /** The rumor should reach every node that has not crashed. */
 
 import { count, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  inReach,
-  type Measure,
-  type ProcessId,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import type { Job } from '../../../core/sim/protocol/work.ts';
+import type { EndedRun, Job, Measure, ProcessId, Wait, Work, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, inReach, stateIn, statesIn } from '../../../core/sim/define.ts';
 import { countMeasure, runningWork } from '../../common/upkeep.ts';
-import { hasStopped, knows, node } from '../algorithm/node.ts';
+import { knows, node } from '../algorithm/node.ts';
 import { roundAt } from '../algorithm/options.ts';
 import { hasDiedOut } from '../figures/scene.ts';
 
 /** More nodes are counted, not named. */
 const MAX_NAMED = 3;
 
-function informedIn(world: World): readonly ProcessId[] {
+export function informedIn(world: World): readonly ProcessId[] {
   return statesIn(node, world)
     .filter(knows)
     .map(({ id }) => id);
@@ -73,7 +62,7 @@ export function waitsFor(process: ProcessId, world: World): Wait | undefined {
       text: `Each node that knows it has stopped after ${count(state.options.stopAfter, 'round')}, so ${process} will never hear it.`,
     };
   const needs = statesIn(node, world)
-    .filter((one) => knows(one) && (one.options.mode !== 'push' || !hasStopped(one)))
+    .filter((one) => knows(one) && (one.options.mode !== 'push' || !one.hasStopped))
     .map(({ id }) => id);
   const reachable = inReach(world, process, needs).length;
   if (reachable > 0)

@@ -1,0 +1,27 @@
+/** How far the rumor has come at the end of a run. */
+import { count, listOf } from '../../../core/base/words.ts';
+import { type OutcomeTelling, type RunSoFar, type World, withStatus } from '../../../core/sim/define.ts';
+import { stepsIn } from '../algorithm/messages.ts';
+import { roundAt } from '../algorithm/options.ts';
+import { hasDiedOut } from '../figures/scene.ts';
+import { informedIn } from './work.ts';
+
+export function outcome(world: World, { scenario, trace }: RunSoFar): OutcomeTelling {
+  const informed = informedIn(world);
+  const left = scenario.processes.filter((id) => !informed.includes(id));
+  if (left.length === 0) {
+    const learnings = stepsIn('learn', trace);
+    const firstTimes = informed.map((id) => learnings.find(({ process }) => process === id)?.at ?? 0);
+    const rounds = count(roundAt(scenario, Math.max(...firstTimes)), 'round');
+    const settled = `all ${informed.length} nodes`;
+    const text = `The rumor reached ${settled} in ${rounds}, without a coordinator.`;
+    return { result: 'fine', text, phrases: { settled } };
+  }
+  const down = withStatus(world, 'crashed', left);
+  if (down.length < left.length)
+    return { result: 'open', text: 'Not every node knows the rumor.', safe: '', isKey: hasDiedOut(world) };
+  return {
+    result: 'fine',
+    text: `Every surviving node knows the rumor. ${listOf(down)} ${down.length === 1 ? 'is down and does' : 'are down and do'} not know it.`,
+  };
+}
