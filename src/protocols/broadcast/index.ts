@@ -3,11 +3,12 @@
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
 import { PROMPTS } from './algorithm/chat.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { member } from './algorithm/member.ts';
 import { messages, type Named, steps } from './algorithm/messages.ts';
-import { flaws, options } from './algorithm/options.ts';
-import { agreement, validity } from './algorithm/reliability.ts';
+import { options } from './algorithm/options.ts';
 import { causalOrder, deliveredOnce, fifoOrder, heldBack, replyFirst, totalOrder } from './claims/claims.ts';
+import { agreement, validity } from './claims/reliability.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
@@ -55,6 +56,7 @@ export const broadcast = defineProtocol({
   always: [causalOrder, fifoOrder, totalOrder, deliveredOnce],
   atEnd: [agreement, validity],
   sometimes: [replyFirst, heldBack],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

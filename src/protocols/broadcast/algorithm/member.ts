@@ -4,21 +4,14 @@
  */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import {
-  drawWithin,
-  type Effect,
-  MS,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { drawWithin, MS, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { lineFor, type Wish } from './chat.ts';
 import { idOf, type Line, type Named, type Post, type Received, send, step } from './messages.ts';
-import type { BroadcastInput } from './options.ts';
+import { type BroadcastInput, KLEPPMANN } from './options.ts';
 
 export interface Member {
-  readonly setup: Pick<BroadcastInput, 'id' | 'processes' | 'seed' | 'options' | 'flaws'>;
+  readonly setup: Pick<BroadcastInput, 'id' | 'processes' | 'seed' | 'options' | 'rules'>;
   /** The number of its own broadcasts. */
   readonly sent: number;
   /** The ids of the messages that it has received, to recognize further copies. */
@@ -47,8 +40,8 @@ const PAUSE = [50 * MS, 800 * MS] as const;
 
 export const member = reducer<Member, MemberEvent>({
   id: 'member',
-  create: ({ id, processes, seed, options, flaws }: BroadcastInput) => ({
-    setup: { id, processes, seed, options, flaws },
+  create: ({ id, processes, seed, options, rules }: BroadcastInput) => ({
+    setup: { id, processes, seed, options, rules },
     sent: 0,
     received: PersistentMap.empty(),
     queue: [],
@@ -75,14 +68,57 @@ export function isSequencer({ setup }: Member): boolean {
   return setup.options.order === 'total' && setup.id === setup.processes[0];
 }
 
-/** The message that must be delivered before `post`, in words; undefined if its turn has come. */
-export function awaitedBy({ setup, delivered, chat }: Member, post: Post): string | undefined {
-  const { processes, options } = setup;
-  if (post.position !== undefined) return post.position > chat.length + 1 ? `#${chat.length + 1}` : undefined;
-  const fromSender = (id: ProcessId) => (options.order === 'fifo' && id === post.sender ? post.number - 1 : 0);
-  const needs = post.needs ? shiftOwnEntry(setup, post.needs, post.sender, -1) : processes.map(fromSender);
-  const place = needs.findIndex((needed, index) => needed > (delivered[index] ?? 0));
-  return place < 0 ? undefined : `message ${(delivered[place] ?? 0) + 1} of ${processes[place]}`;
+const rule = rulesOver(({ setup }: Member) => setup.rules, {
+  number: ['number', 'the message’s number at its sender'],
+  last: ['number', 'the sender’s messages delivered here'],
+  needs: ['list', 'what the sender had delivered, by member'],
+  delivered: ['list', 'what is delivered here, by member', ({ delivered }) => delivered],
+  position: ['number', 'the position from the sequencer'],
+  count: ['number', 'all messages delivered here', ({ chat }) => chat.length],
+});
+
+export const fifoTurn = rule('fifo-turn', {
+  says: 'FIFO order: all earlier messages of its sender are delivered.',
+  source: KLEPPMANN,
+  facts: ['number', 'last'],
+  is: 'number <= last + 1',
+});
+
+export const causalTurn = rule('causal-turn', {
+  says: 'Causal order: all that its sender had delivered is delivered here too.',
+  source: KLEPPMANN,
+  facts: ['needs', 'delivered'],
+  is: 'needs <= delivered',
+});
+
+export const totalTurn = rule('total-turn', {
+  says: 'Total order: all messages with a lower position are delivered.',
+  source: KLEPPMANN,
+  facts: ['position', 'count'],
+  is: 'position <= count + 1',
+});
+
+function isDue(state: Member, post: Post): boolean {
+  const { setup, delivered } = state;
+  const { sender, number, position } = post;
+  if (position !== undefined) return totalTurn(state, { position });
+  if (setup.options.order === 'causal') return causalTurn(state, { needs: needsOf(setup, post) });
+  const last = delivered[setup.processes.indexOf(sender)] ?? 0;
+  return setup.options.order !== 'fifo' || fifoTurn(state, { number, last });
+}
+
+/** What a held message waits for, in words. Under a changed rule, no message need be missing. */
+export function awaitedBy({ setup, delivered, chat }: Member, post: Post): string {
+  if (post.position !== undefined) return post.position > chat.length + 1 ? `#${chat.length + 1}` : 'its turn';
+  const place = needsOf(setup, post).findIndex((needed, index) => needed > (delivered[index] ?? 0));
+  return place < 0 ? 'its turn' : `message ${(delivered[place] ?? 0) + 1} of ${setup.processes[place]}`;
+}
+
+/** How many messages of each member come before this one, in causal or FIFO order. */
+function needsOf(setup: Member['setup'], { needs, sender, number }: Post): readonly number[] {
+  return needs
+    ? shiftOwnEntry(setup, needs, sender, -1)
+    : setup.processes.map((id) => (id === sender ? number - 1 : 0));
 }
 
 /** The two conventions differ only in the sender's entry: Birman, Schiper and Stephenson increment it before sending. */
@@ -126,8 +162,14 @@ function reply(state: Member): Next {
   return after(drafts.length > 0 ? [typing(state)] : [], broadcast({ ...state, drafts }, line));
 }
 
+export const senderWaits = rule('sender-waits', {
+  says: 'In total order, the sender too waits for the sequencer’s number.',
+  source: KLEPPMANN,
+  is: 'true',
+});
+
 function broadcast(before: Member, line: Line): Next {
-  const { id, processes, options, flaws } = before.setup;
+  const { id, processes, options } = before.setup;
   const state = { ...before, sent: before.sent + 1 };
   const plain: Post = { ...line, sender: id, number: state.sent };
   const post =
@@ -136,7 +178,7 @@ function broadcast(before: Member, line: Line): Next {
   if (options.order !== 'total') return after([told, ...toOthers(state, 'Post', post)], accept(state, post));
   if (isSequencer(state)) return after([told], sequence(state, post));
   const submitted = [told, send(processes[0] ?? id, 'Submit', post)];
-  return after(submitted, flaws.includes('own-message-first') ? accept(state, post) : [state, []]);
+  return after(submitted, senderWaits(state) ? [state, []] : accept(state, post));
 }
 
 /** The order in which messages reach the sequencer becomes the order of all. */
@@ -146,24 +188,36 @@ function sequence(state: Member, submitted: Post): Next {
   return after(toOthers(state, 'Post', post), accept(state, post));
 }
 
+export const ignoresCopy = rule('ignores-copy', {
+  says: 'A member ignores a message that it has received before.',
+  source: KLEPPMANN,
+  is: 'true',
+});
+
+export const relays = rule('relays', {
+  says: 'Except with best-effort or with relays turned off, it sends a new message on to all others.',
+  source: KLEPPMANN,
+  is: 'true',
+});
+
 /** The first copy is relayed, even if it must wait: the sender may have crashed before it reached everybody. */
 function receive(state: Member, { payload: post }: Received): Next {
-  const { options, flaws } = state.setup;
-  if (state.received.get(idOf(post))) return flaws.includes('deliver-every-copy') ? deliver(state, post) : [state, []];
-  const relays = options.relay && options.order !== 'best-effort' && !flaws.includes('no-relay');
-  return after(relays ? toOthers(state, 'Relay', post) : [], accept(state, post));
+  const { options } = state.setup;
+  if (state.received.get(idOf(post))) return ignoresCopy(state) ? [state, []] : deliver(state, post);
+  const isRelayed = options.relay && options.order !== 'best-effort' && relays(state);
+  return after(isRelayed ? toOthers(state, 'Relay', post) : [], accept(state, post));
 }
 
 function accept(before: Member, post: Post): Next {
   const state = { ...before, received: before.received.set(idOf(post), true) };
-  const awaited = state.setup.flaws.includes('deliver-at-once') ? undefined : awaitedBy(state, post);
-  if (awaited === undefined) return release(deliver(state, post));
+  if (isDue(state, post)) return release(deliver(state, post));
+  const awaited = awaitedBy(state, post);
   return [{ ...state, queue: [...state.queue, post] }, [step('hold', { ...named(post), awaited })]];
 }
 
 /** One delivery can end the wait of others. */
 function release([state, effects]: Next): Next {
-  const post = state.queue.find((held) => awaitedBy(state, held) === undefined);
+  const post = state.queue.find((held) => isDue(state, held));
   if (post === undefined) return [state, effects];
   return release(after(effects, deliver({ ...state, queue: state.queue.filter((held) => held !== post) }, post)));
 }

@@ -21,6 +21,7 @@ export type Post = Line & {
 };
 
 export type Named = { readonly id: string; readonly text: string };
+export type Held = Named & { readonly awaited: string };
 
 /** `S1.2` is the second broadcast of S1. */
 export function idOf({ sender, number }: Pick<Post, 'sender' | 'number'>): string {
@@ -47,10 +48,9 @@ function captionOf({ text, needs, position }: Post): string {
 
 export const steps = {
   broadcast: (who: ProcessId, { text }: Named) => `${who} broadcasts "${text}"`,
-  hold: (who: ProcessId, { text, awaited }: Named & { readonly awaited: string }) =>
-    `${who} holds "${text}" back, and waits for ${awaited}`,
+  hold: (who: ProcessId, { text, awaited }: Held) => `${who} holds "${text}" back, and waits for ${awaited}`,
   deliver: (who: ProcessId, { text }: Named) => `${who} delivers "${text}"`,
 };
 
 export type Received = EventsOf<typeof messages>;
-export const { send, step, stepOf, stepsIn, payloadAt } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, lastSent, messageOf, payloadAt } = vocabularyOf(messages, steps);

@@ -1,5 +1,5 @@
-/** What a scenario can choose: the order of delivery, and rules to leave out. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+/** What a scenario can choose: the order of delivery, and how the members chat. */
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 
 export const KLEPPMANN = 'Kleppmann: Distributed Systems, lecture notes, “Broadcast”';
 
@@ -49,34 +49,3 @@ export const ORDER_TITLES: Readonly<Record<Order, string>> = {
   causal: 'causal broadcast',
   total: 'total order broadcast',
 };
-
-export const flaws = defineFlaws([
-  {
-    id: 'no-relay',
-    title: 'No relay',
-    rule: 'A member that receives a message for the first time sends it on to all others.',
-    source: KLEPPMANN,
-    breaks: ['agreement'],
-  },
-  {
-    id: 'deliver-at-once',
-    title: 'Deliver at once',
-    rule: 'A member holds a message back until it has delivered all that must come before it.',
-    source: KLEPPMANN,
-    breaks: ['fifo-order', 'causal-order', 'total-order'],
-  },
-  {
-    id: 'own-message-first',
-    title: 'The sender does not wait',
-    rule: 'In total order, even the sender waits for the sequencer’s number.',
-    source: KLEPPMANN,
-    breaks: ['total-order'],
-  },
-  {
-    id: 'deliver-every-copy',
-    title: 'Deliver every copy',
-    rule: 'A member ignores a message that it has received before.',
-    source: KLEPPMANN,
-    breaks: ['delivered-once'],
-  },
-]);

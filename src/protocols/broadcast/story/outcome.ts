@@ -1,8 +1,8 @@
 /** How a chat ends. */
 import { count } from '../../../core/base/words.ts';
-import { type EndedRun, type OutcomeTelling, statesIn, type World } from '../../../core/sim/define.ts';
+import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Member, member } from '../algorithm/member.ts';
-import { idOf, lacksQuestion, type Post, stepsIn } from '../algorithm/messages.ts';
+import { idOf, lacksQuestion, lastSent, type Post, stepsIn } from '../algorithm/messages.ts';
 import { ORDER_TITLES, type Order } from '../algorithm/options.ts';
 import { deliveriesIn, orderNotes } from './deliveries.ts';
 
@@ -48,35 +48,35 @@ export function misread(state: Member): OutcomeTelling | undefined {
   for (const [place, post] of chat.entries()) {
     const earlier = chat.slice(0, place).find(({ sender, number }) => sender === post.sender && number >= post.number);
     if (earlier?.number === post.number) return harm(state, `${who} read "${post.text}" more than once.`, []);
-    if (earlier)
-      return harm(state, `${who} read "${earlier.text}" before "${post.text}", which ${post.sender} sent first.`, [
-        'best-effort',
-        'reliable',
-        'total',
-      ]);
-    if (lacksQuestion(chat, place))
-      return harm(
-        state,
-        `${who} read the reply "${post.text}" ${chat.some((one) => idOf(one) === post.replyTo) ? 'before' : 'without'} its question.`,
-        ['best-effort', 'reliable', 'fifo'],
-      );
+    if (earlier) {
+      const text = `${who} read "${earlier.text}" before "${post.text}", which ${post.sender} sent first.`;
+      return harm(state, text, ['best-effort', 'reliable', 'total']);
+    }
+    if (!lacksQuestion(chat, place)) continue;
+    const when = chat.some((one) => idOf(one) === post.replyTo) ? 'before' : 'without';
+    return harm(state, `${who} read the reply "${post.text}" ${when} its question.`, [
+      'best-effort',
+      'reliable',
+      'fifo',
+    ]);
   }
   return undefined;
 }
 
 /** The account tells a missing delivery, unless it breaks a claim. */
-function missing(world: World, { trace, verdicts, scenario }: EndedRun): OutcomeTelling | undefined {
+function missing(world: World, { trace, verdicts }: EndedRun): OutcomeTelling | undefined {
   const due = deliveriesIn(world, trace).find(({ until }) => until === undefined);
   if (due === undefined) return undefined;
-  const { reader, text, isRead } = due;
+  const { id, reader, text, isRead } = due;
+  const isUnrelayed = isRead && !stateIn(member, world, reader)?.received.get(id) && !lastSent('Relay', trace);
   return {
     result: verdicts.some(({ holds }) => holds === false) ? 'harm' : 'open',
-    text: `${reader} has not read "${text}"${isRead ? ', although another member has' : ''}.${isRead && scenario.flaws.includes('no-relay') ? ' The direct copy did not arrive, and nobody relays the message.' : ''}`,
+    text: `${reader} has not read "${text}"${isRead ? ', although another member has' : ''}.${isUnrelayed ? ' The direct copy did not arrive, and nobody relays the message.' : ''}`,
     phrases: { fault: `${reader} has not read` },
     isKey: true,
     focus: {
       missing: { type: isRead ? 'Post' : 'Submit', to: isRead ? reader : trace.lanes },
-      also: isRead ? [{ type: 'Post', where: (post: Post) => idOf(post) === due.id }] : [],
+      also: isRead ? [{ type: 'Post', where: (post: Post) => idOf(post) === id }] : [],
     },
   };
 }

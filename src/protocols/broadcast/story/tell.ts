@@ -1,160 +1,142 @@
 /** The moments of a chat: who says what, what is held back, and what each member reads. */
-
 import { joined } from '../../../core/base/words.ts';
-import {
-  type MessageQuery,
-  stateIn,
-  statesIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-} from '../../../core/sim/define.ts';
-import { isSequencer, type Member, member } from '../algorithm/member.ts';
-import { idOf, lacksQuestion, type Named, type Post, payloadAt, stepOf, stepsIn } from '../algorithm/messages.ts';
+import type { AtArrival, AtStep, MessageQuery, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
+import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import { causalTurn, fifoTurn, ignoresCopy, member, totalTurn } from '../algorithm/member.ts';
+import type { Held, messages, Named, Post, steps } from '../algorithm/messages.ts';
+import { idOf, lacksQuestion, lastStep, payloadAt } from '../algorithm/messages.ts';
 import type { Order } from '../algorithm/options.ts';
 import { deliveriesOf, orderNotes } from './deliveries.ts';
 
-export function tell(event: TraceEvent, world: () => World, _: unknown, past: Trace): Telling | undefined {
-  if (event.kind === 'receive') return ofCopy(event.id, event.process ?? '', past);
-  const step = stepOf(event);
-  const state = step && stateIn(member, world(), step.process);
-  if (step === undefined || state === undefined) return undefined;
-  const { process: who, detail } = step;
-  switch (step.name) {
-    case 'broadcast':
-      return state.setup.options.order === 'total' && !isSequencer(state)
-        ? {
-            text: `${who} submits "${detail.text}" to the sequencer, to get a position for it.`,
-            title: `${who} submits ${detail.text}`,
-          }
-        : undefined;
-    case 'hold':
-      // After a pause, the awaited message can follow in the same instant.
-      return state.queue.some((post) => idOf(post) === detail.id) ? ofHold(state, step.detail, world()) : undefined;
-    case 'deliver': {
-      const isRelayed =
-        event.cause !== undefined &&
-        past.word(event.cause) === 'Relay' &&
-        idOf(Object(past.extra(event.cause))) === detail.id;
-      const first = stepsIn('deliver', past, { process: who, events: event.id }).find(
-        (one) => one.detail.id === detail.id && one.detail.text === detail.text,
-      );
-      if (first === undefined) return ofWrongOrder(state, detail, past) ?? ofDelivery(state, detail, isRelayed);
-      const fault = `delivers "${detail.text}" again`;
-      return {
-        text: `${who} gets another copy${isRelayed ? ' through a relay' : ''}, does not recognize it, and ${fault}.`,
-        title: 'Delivered again',
-        weight: 'harm',
-        phrases: { fault },
-        focus: {
-          effects: false,
-          also: [copiesOf(detail.id, who)],
-          notes: [{ event: first.id, words: '', tone: 'now' }],
-        },
-      };
-    }
-  }
+const TURNS = [fifoTurn, causalTurn, totalTurn] as const;
+
+const WHY_UNORDERED: Readonly<Partial<Record<Order, string>>> = {
+  'best-effort': 'Best-effort broadcast promises no order.',
+  reliable: 'Relays make a broadcast reliable, but do not order it.',
+  fifo: 'FIFO broadcast orders only the messages of one sender.',
+};
+
+/** A delivery, with the member's chat up to it. */
+interface AtDelivery extends Occasion {
+  readonly post: Post;
+  readonly earlier: readonly Post[];
+  readonly order: Order;
+  readonly isRelayed: boolean;
 }
 
-/** If the member delivers the copy after all, that step outweighs this sentence. */
-function ofCopy(event: number, who: string, past: Trace): Telling | undefined {
-  const post = payloadAt('Relay', past, event);
-  if (!post || !stepsIn('deliver', past, { process: who, latest: 1 }).some(({ detail }) => detail.id === idOf(post)))
-    return undefined;
+export const tell = narration<typeof messages, typeof steps>({
+  arrivals: { Relay: ofCopy },
+  steps: { broadcast: ofSubmission, hold: ofHold, deliver: ofDelivery },
+});
+
+function ofSubmission({ who, detail: { text }, scenario }: AtStep<Named>): Telling | undefined {
+  if (scenario.options.order !== 'total' || who === scenario.processes[0]) return undefined;
   return {
-    text: `${who} gets "${post.text}" again through a relay, and ignores this copy.`,
-    title: 'A copy is ignored',
-    weight: 'detail',
-    focus: { chain: 1 },
+    text: `${who} submits "${text}" to the sequencer, to get a position for it.`,
+    title: `${who} submits ${text}`,
   };
 }
 
-function copiesOf(id: string | undefined, to: string): MessageQuery {
-  return { type: 'Post', to, where: (post: Post) => idOf(post) === id };
+function ofCopy({ who, payload, decided }: AtArrival<Post>): Telling | undefined {
+  if (!decided(ignoresCopy)?.result) return undefined;
+  const text = `${who} gets "${payload.text}" again through a relay, and ignores this copy.`;
+  return { text, title: 'A copy is ignored', weight: 'detail', focus: { chain: 1 } };
 }
 
-function ofHold(
-  { setup, queue }: Member,
-  { id, text, awaited }: Named & { readonly awaited: string },
-  world: World,
-): Telling {
-  const who = setup.id;
-  const held = queue.find((post) => idOf(post) === id);
-  const first = statesIn(member, world)
+function ofHold({ who, detail: { id, text, awaited }, scenario, world }: AtStep<Held>): Telling | undefined {
+  const held = stateIn(member, world(), who)?.queue.find((post) => idOf(post) === id);
+  // After a pause, the awaited message can follow in the same instant.
+  if (held === undefined) return undefined;
+  const first = statesIn(member, world())
     .flatMap(({ chat }) => chat.slice(0))
     .find(({ position, number, sender }) => awaited === `#${position}` || awaited === `message ${number} of ${sender}`);
   const fault = `${first ? `"${first.text}"` : awaited} must be delivered first`;
-  const why = held?.position
-    ? `${setup.processes[0]}, the sequencer, numbered them in that order`
-    : held?.needs
-      ? `The vector [${held.needs}] says that ${held.sender} had seen it`
-      : `${held?.sender} sent it first, and FIFO broadcast keeps that order`;
+  const [rule, why] = held.position
+    ? [totalTurn, `${scenario.processes[0]}, the sequencer, numbered them in that order`]
+    : held.needs
+      ? [causalTurn, `The vector [${held.needs}] says that ${held.sender} had seen it`]
+      : [fifoTurn, `${held.sender} sent it first, and FIFO broadcast keeps that order`];
   const missing = copiesOf(first && idOf(first), who);
   return {
     text: `${who} receives "${text}" but holds it back: ${fault}. ${why}.`,
     title: `${who} holds ${text}`,
     weight: 'key',
     phrases: { now: 'holds it back', fault },
-    focus: { chain: 1, effects: false, missing, also: held?.needs && [{ ...missing, to: [held.sender, who] }] },
+    focus: { chain: 1, effects: false, missing, also: held.needs && [{ ...missing, to: [held.sender, who] }] },
+    rule,
   };
 }
 
-const WHY_UNORDERED: Readonly<Record<Order, string>> = {
-  'best-effort': 'Best-effort broadcast promises no order.',
-  reliable: 'Relays make a broadcast reliable, but do not order it.',
-  fifo: 'FIFO broadcast orders only the messages of one sender.',
-  causal: '',
-  total: '',
-};
+function ofDelivery(step: AtStep<Named>): Telling | undefined {
+  const { who, event, detail, past, world } = step;
+  const state = stateIn(member, world(), who);
+  const chat = state?.chat.slice(0) ?? [];
+  const post = chat.findLast((one) => idOf(one) === detail.id);
+  if (state === undefined || post === undefined) return undefined;
+  const relay = payloadAt('Relay', past, event.cause ?? event.id);
+  const isRelayed = relay !== undefined && idOf(relay) === detail.id;
+  const at = {
+    ...step,
+    post,
+    earlier: chat.slice(0, chat.lastIndexOf(post)),
+    order: state.setup.options.order,
+    isRelayed,
+  };
+  return ofRepetition(at) ?? ofEarlyReply(at) ?? ofOvertaking(at) ?? ofOwnFirst(at) ?? ofReading(at);
+}
 
-function ofWrongOrder({ setup, chat: all }: Member, { id, text }: Named, past: Trace): Telling | undefined {
-  const who = setup.id;
-  const chat = all.slice(0);
-  const place = chat.findLastIndex((post) => idOf(post) === id);
-  const post = chat[place];
-  if (post === undefined) return undefined;
-  const why = setup.flaws.includes('deliver-at-once') ? 'No queue holds it back.' : WHY_UNORDERED[setup.options.order];
-  if (lacksQuestion(chat, place)) {
-    const missing = copiesOf(post.replyTo, who);
-    return {
-      text: joined([`${who} delivers the reply "${text}" but still lacks the question.`, why]),
-      title: 'The reply is first',
-      weight: 'harm',
-      phrases: { now: `the reply "${text}"`, fault: 'lacks the question' },
-      focus: {
-        effects: false,
-        missing,
-        also: [
-          { ...missing, to: [post.sender, who] },
-          ...(setup.options.order === 'reliable' ? [{ ...missing, type: 'Relay' }] : []),
-        ],
-      },
-    };
-  }
-  const previous = idOf({ ...post, number: post.number - 1 });
-  const skipped = chat.slice(0, place).some((one) => idOf(one) === previous)
-    ? undefined
-    : stepsIn('broadcast', past, { process: post.sender }).findLast(({ detail }) => detail.id === previous)?.detail;
-  if (skipped === undefined) return ofOwnFirst(setup, chat[place - 1], post, past);
-  const fault = `still lacks "${skipped.text}"`;
+function ofRepetition({ who, post, isRelayed, past, decided }: AtDelivery): Telling | undefined {
+  if (!decided(ignoresCopy)?.departs) return undefined;
+  const fault = `delivers "${post.text}" again`;
+  const notes = deliveriesOf(past, who, [post]).map(({ id }) => ({ event: id, words: '', tone: 'now' }) as const);
   return {
-    text: joined([`${who} delivers "${text}" but ${fault}, which ${post.sender} sent first.`, why]),
+    text: `${who} gets another copy${isRelayed ? ' through a relay' : ''}, does not recognize it, and ${fault}.`,
+    title: 'Delivered again',
+    weight: 'harm',
+    phrases: { fault },
+    focus: { effects: false, also: [copiesOf(idOf(post), who)], notes: notes.slice(0, 1) },
+  };
+}
+
+function ofEarlyReply(at: AtDelivery): Telling | undefined {
+  const { who, post, earlier, order } = at;
+  if (!lacksQuestion([...earlier, post], earlier.length)) return undefined;
+  const missing = copiesOf(post.replyTo, who);
+  const relays = order === 'reliable' ? [{ ...missing, type: 'Relay' }] : [];
+  return {
+    text: joined([`${who} delivers the reply "${post.text}" but still lacks the question.`, whyUnordered(at)]),
+    title: 'The reply is first',
+    weight: 'harm',
+    phrases: { now: `the reply "${post.text}"`, fault: 'lacks the question' },
+    focus: { effects: false, missing, also: [{ ...missing, to: [post.sender, who] }, ...relays] },
+  };
+}
+
+function ofOvertaking(at: AtDelivery): Telling | undefined {
+  const { who, post, earlier, past } = at;
+  const previous = idOf({ ...post, number: post.number - 1 });
+  if (post.number === 1 || earlier.some((one) => idOf(one) === previous)) return undefined;
+  const fault = `still lacks "${lastStep('broadcast', past, ({ detail }) => detail.id === previous)?.detail.text}"`;
+  return {
+    text: joined([`${who} delivers "${post.text}" but ${fault}, which ${post.sender} sent first.`, whyUnordered(at)]),
     title: 'Out of order',
     weight: 'harm',
-    phrases: { now: `delivers "${text}"`, fault },
+    phrases: { now: `delivers "${post.text}"`, fault },
     focus: { chain: 1, effects: false, missing: copiesOf(previous, who) },
   };
 }
 
+function whyUnordered({ order, decided }: AtDelivery): string | undefined {
+  return TURNS.some((rule) => decided<unknown, boolean>(rule)?.departs)
+    ? 'No queue holds it back.'
+    : WHY_UNORDERED[order];
+}
+
 /** A numbered message follows one that the member delivered without a number, and the sequencer has them reversed. */
-function ofOwnFirst(
-  { id: who, processes: [sequencer = ''] }: Member['setup'],
-  own: Post | undefined,
-  post: Post,
-  past: Trace,
-): Telling | undefined {
+function ofOwnFirst({ who, post, earlier, scenario, past }: AtDelivery): Telling | undefined {
+  const own = earlier.at(-1);
   if (own === undefined || own.position !== undefined || post.position === undefined) return undefined;
+  const [sequencer = ''] = scenario.processes;
   const [first, second] = deliveriesOf(past, sequencer, [own, post]);
   if (first?.detail.id !== idOf(post) || second === undefined) return undefined;
   const fault = `delivered "${own.text}" without waiting for its number`;
@@ -168,45 +150,35 @@ function ofOwnFirst(
   };
 }
 
-function ofDelivery(state: Member, { id, text }: Named, isRelayed: boolean): Telling {
-  const who = state.setup.id;
-  const chat = state.chat.slice(0);
-  const place = chat.findLastIndex((post) => idOf(post) === id);
-  const post = chat[place];
-  const before = chat[place - 1];
-  if (isSequencer(state) && !isRelayed)
+function ofReading({ who, post, earlier, isRelayed, scenario }: AtDelivery): Telling {
+  const { text, sender, position } = post;
+  if (position !== undefined && who === scenario.processes[0] && !isRelayed)
     return {
-      text: `${who}, the sequencer, gives "${text}" position ${post?.position} and sends it to all.`,
-      title: `${text} is #${post?.position}`,
+      text: `${who}, the sequencer, gives "${text}" position ${position} and sends it to all.`,
+      title: `${text} is #${position}`,
     };
-  if (post?.sender === who && post.position === undefined && !isRelayed)
+  if (sender === who && position === undefined && !isRelayed) {
+    const now = `broadcasts "${text}"`;
+    return { text: `${who} ${now} and delivers it at once.`, title: `${who} says ${text}`, phrases: { now } };
+  }
+  const reading = { title: `${who} reads ${text}`, phrases: { now: `"${text}"` }, focus: { effects: false } };
+  const before = earlier.at(-1);
+  if (before !== undefined || !isRelayed) {
+    const place = before ? `after ${before.replyTo === idOf(post) ? 'its reply ' : ''}"${before.text}" in` : 'to';
     return {
-      text: `${who} broadcasts "${text}" and delivers it at once.`,
-      title: `${who} says ${text}`,
-      phrases: { now: `broadcasts "${text}"` },
+      ...reading,
+      text: `${who} delivers "${text}" ${place} the chat.${isRelayed ? ' It came through a relay.' : ''}`,
     };
-  const told = { title: `${who} reads ${text}`, phrases: { now: `"${text}"` }, focus: { effects: false } };
-  if (before?.replyTo === id)
-    return {
-      ...told,
-      text: `${who} delivers the question "${text}" only now, after its reply.${isRelayed ? ' It came through a relay.' : ''}`,
-    };
-  if (before !== undefined)
-    return {
-      ...told,
-      text: `${who} delivers "${text}" after "${before.text}" in the chat.${isRelayed ? ' It came through a relay.' : ''}`,
-    };
-  return isRelayed
-    ? {
-        ...told,
-        text: `The direct copy has not reached ${who}. But every member passes on what it receives, so ${who} gets "${text}" through a relay.`,
-        weight: 'key',
-        focus: {
-          effects: false,
-          missing: copiesOf(id, who),
-          also: [{ ...copiesOf(id, who), to: undefined }],
-          key: 'Relay',
-        },
-      }
-    : { ...told, text: `${who} delivers "${text}" to the chat.` };
+  }
+  const missing = copiesOf(idOf(post), who);
+  return {
+    ...reading,
+    text: `The direct copy has not reached ${who}. But every member passes on what it receives, so ${who} gets "${text}" through a relay.`,
+    weight: 'key',
+    focus: { effects: false, missing, also: [{ ...missing, to: undefined }], key: 'Relay' },
+  };
+}
+
+function copiesOf(id: string | undefined, to: ProcessId): MessageQuery {
+  return { type: 'Post', to, where: (post: Post) => idOf(post) === id };
 }

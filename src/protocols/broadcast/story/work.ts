@@ -1,26 +1,13 @@
 /** A broadcast is there to bring each message to every surviving member. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { stateIn, statesIn } from '../../../core/sim/define.ts';
 import { harmMeasure, runningWork } from '../../common/upkeep.ts';
 import { awaitedBy, member } from '../algorithm/member.ts';
-import { idOf, stepsIn } from '../algorithm/messages.ts';
+import { idOf, messageOf, stepsIn } from '../algorithm/messages.ts';
 import { type Delivery, deliveriesIn } from './deliveries.ts';
 import { misread } from './outcome.ts';
-
-/** A longer chat is not quoted. */
-const MAX_QUOTED = 4;
 
 export function work(world: World, { scenario, trace }: EndedRun): readonly Work[] {
   const all = deliveriesIn(world, trace);
@@ -69,16 +56,6 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
       members.reduce((rest, { chat }) => rest - chat.length, delivered.length),
     ),
     harmMeasure('The number of chats with a misplaced message', members.filter(misread).length),
-    ...members.map(({ setup, chat }) => ({
-      name: `The chat of ${setup.id}`,
-      text:
-        chat.length > MAX_QUOTED
-          ? `${chat.length} messages long`
-          : chat
-              .slice(0)
-              .map(({ text }) => `"${text}"`)
-              .join(', ') || 'empty',
-    })),
   ];
 }
 
@@ -99,9 +76,9 @@ export function waitsFor(process: ProcessId, world: World, { scenario, trace }: 
       needs: scenario.processes.slice(0, 1),
       via: due.sender,
     };
-  const isComing = [...world.flights, ...world.undelivered].some(
-    ({ to, payload }) => to === process && idOf(Object(payload)) === due.id,
-  );
+  const isComing = [...world.flights, ...world.undelivered]
+    .flatMap((flight) => (flight.to === process && messageOf(flight)) || [])
+    .some(({ payload }) => idOf(payload) === due.id);
   return {
     text: joined([holds, `${isComing ? 'A' : 'No'} copy of "${due.text}" is on its way to ${process}.`]),
     needs: others,

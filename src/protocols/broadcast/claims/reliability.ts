@@ -3,9 +3,9 @@ import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import type { Claim, EventId, LiveWorld, ProcessId, TraceEvent } from '../../../core/sim/define.ts';
 import { broken, undecided, upheld } from '../../../core/sim/define.ts';
-import { promisedBy } from '../claims/promises.ts';
-import { type Named, stepOf } from './messages.ts';
-import { KLEPPMANN } from './options.ts';
+import { type Named, stepOf } from '../algorithm/messages.ts';
+import { KLEPPMANN } from '../algorithm/options.ts';
+import { promisedBy } from './promises.ts';
 
 type Act = Named & { readonly process: ProcessId; readonly event: EventId };
 type Packet = { readonly from: ProcessId; readonly to: ProcessId; readonly fate: 'send' | 'lost' | 'receive' };
