@@ -1,16 +1,17 @@
 /** Leader election by rank: the Bully algorithm and the ring of Chang and Roberts. */
 
 import { fail } from '../../core/base/result.ts';
-import { inMs } from '../../core/base/words.ts';
 import { defineProtocol, kind, readRuns } from '../../core/sim/define.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
-import { flaws, options, SOURCE } from './algorithm/options.ts';
+import { options, SOURCE } from './algorithm/options.ts';
 import { highestLeads, oneLeader, twoLeaders } from './claims/claims.ts';
 import { phasesScene } from './figures/phases-scene.ts';
 import { scene } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { measures, outcome, waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 
 export const election = defineProtocol({
   id: 'election',
@@ -27,13 +28,12 @@ export const election = defineProtocol({
       timers: ['ack'],
       durable: ['sent'],
       role: (_, phase) => (phase === 'checking' ? 'follower' : phase),
-      describe: ({ leader, wait, answers, passed, options, sent }) => ({
+      describe: ({ leader, answers, passed, options, sent }) => ({
         facts: [
           { name: 'leader', value: leader ?? '–' },
           options.algorithm === 'ring'
             ? { name: 'passed on', value: passed ?? '–' }
             : { name: 'OK from', value: answers.join(' ') || '–' },
-          { name: 'waits for an answer', value: inMs(wait) },
           { name: 'election messages sent', value: String(sent) },
         ],
       }),
@@ -60,6 +60,7 @@ export const election = defineProtocol({
   always: [oneLeader],
   atEnd: [highestLeads],
   sometimes: [twoLeaders],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

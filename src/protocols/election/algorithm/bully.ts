@@ -1,17 +1,30 @@
 /** The Bully algorithm (Garcia-Molina 1982), in the short form of the textbooks: ask upwards, announce downwards. */
 import { type Of, send } from './messages.ts';
-import { counted, higherThan, type Next, type Node, withLeader } from './state.ts';
+import { counted, type Next, type Node, rankOf, rule, withLeader } from './state.ts';
+
+export const asks = rule('asks', {
+  says: 'It sends Election to each higher node.',
+  source: 'Garcia-Molina 1982',
+  facts: ['other', 'own'],
+  is: 'other > own',
+});
 
 export function askHigher(state: Node): Next {
-  return counted(
-    state,
-    higherThan(state).map((to) => send(to, 'Election', {})),
-  );
+  const asked = state.ranked.filter((id) => id !== state.id && asks(state, { other: rankOf(state, id) }));
+  const sends = asked.map((to) => send(to, 'Election', {}));
+  return counted(state, sends);
 }
 
 export function answer(state: Node, { from }: Of<'Election'>): Next {
   return counted(state, [send(from, 'Answer', {})]);
 }
+
+export const yields = rule('yields', {
+  says: 'One OK is enough: the node yields, and waits to hear who leads.',
+  source: 'Garcia-Molina 1982',
+  facts: ['answers', 'higher'],
+  is: 'answers >= 1',
+});
 
 export function noteAnswer(state: Node, { from }: Of<'Answer'>): Next {
   return [{ ...state, answers: state.ranked.filter((id) => id === from || state.answers.includes(id)) }, []];
@@ -27,8 +40,6 @@ export function remind(state: Node, { from }: Of<'Election'>): Next {
 
 export function announce(state: Node): Next {
   const lower = state.ranked.slice(0, state.ranked.indexOf(state.id));
-  return counted(
-    withLeader(state, state.id),
-    lower.map((to) => send(to, 'Coordinator', {})),
-  );
+  const sends = lower.map((to) => send(to, 'Coordinator', {}));
+  return counted(withLeader(state, state.id), sends);
 }

@@ -2,7 +2,7 @@
 import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
 
 type Empty = Record<string, never>;
-type Named = { readonly id: ProcessId };
+export type Named = { readonly id: ProcessId };
 /** A message that goes round the ring. */
 export type Round = Named & { readonly kind: 'Candidate' | 'Elected' };
 /** Such a message on its way to one process. */

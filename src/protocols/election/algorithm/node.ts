@@ -1,13 +1,22 @@
 /** One statechart for both algorithms. `candidate` and `waiting` are Bully's states, `participant` is the ring's. */
 import { chart } from '../../../core/sim/define.ts';
-import { announce, answer, askHigher, noteAnswer, remind } from './bully.ts';
+import { announce, answer, askHigher, noteAnswer, remind, yields } from './bully.ts';
 import { type NodeEvent, type Of, send, step } from './messages.ts';
-import { acknowledge, nominate, passElected, skip, stopWaiting, win } from './ring.ts';
-import { create, electionTime, follow, higherThan, type Node, withLeader } from './state.ts';
+import {
+  type Arrival,
+  acknowledge,
+  nominate,
+  objects,
+  passElected,
+  passesOn,
+  skip,
+  stopWaiting,
+  win,
+  wins,
+} from './ring.ts';
+import { create, electionTime, follow, higherThan, type Node, rankOf, waitOf, withLeader } from './state.ts';
 
-type Arrival = Of<'Candidate' | 'Elected'>;
-
-const namesHigher = (state: Node, { payload }: Arrival) => higherThan(state).includes(payload.id);
+const named = (state: Node, { payload }: Arrival) => ({ candidate: rankOf(state, payload.id) });
 
 const forward = { guard: 'isNewHigher', actions: ['acknowledge', 'passCandidate'] } as const;
 const objectToLower = { guard: 'namesLower', target: 'electing', actions: 'acknowledge' } as const;
@@ -34,17 +43,19 @@ const atRest = {
 
 export const node = chart<Node, NodeEvent>(create)({
   id: 'node',
-  delays: { check: ({ options }) => options.check, answer: ({ wait }) => wait, result: electionTime },
+  delays: { check: ({ options }) => options.check, answer: waitOf, result: electionTime },
   guards: {
     startsLate: ({ startsLate }) => startsLate,
     isRing: ({ options }) => options.algorithm === 'ring',
     isHighest: (state) => higherThan(state).length === 0,
     isFromLeader: ({ leader }, { from }: Of<'Pong'>) => from === leader,
-    namesItself: ({ id }, { payload }: Arrival) => payload.id === id,
-    namesLower: (state, event: Arrival) => event.payload.id !== state.id && !namesHigher(state, event),
+    mustYield: (state, event: Of<'Answer'>) => yields(noteAnswer(state, event)[0]),
+    namesItself: (state, event: Arrival) => wins(state, named(state, event)),
+    namesLower: (state, event: Arrival) => objects(state, named(state, event)),
     // Duplicates are not passed on, or they would multiply with each hop.
-    isNewHigher: (state, event: Of<'Candidate'>) => namesHigher(state, event) && event.payload.id !== state.passed,
-    isNewLeader: (state, event: Of<'Elected'>) => namesHigher(state, event) && event.payload.id !== state.leader,
+    isNewHigher: (state, event: Of<'Candidate'>) =>
+      event.payload.id !== state.passed && passesOn(state, named(state, event)),
+    isNewLeader: (state, { payload: { id } }: Of<'Elected'>) => higherThan(state).includes(id) && id !== state.leader,
     isAboutSkipped: (_, { id, to }: Of<'ack'>) => id === to,
   },
   actions: {
@@ -85,7 +96,7 @@ export const node = chart<Node, NodeEvent>(create)({
       after: { answer: { target: 'leader', actions: 'announce' } },
       on: {
         Election: { actions: 'answer' },
-        Answer: { target: 'waiting', actions: 'noteAnswer' },
+        Answer: [{ guard: 'mustYield', target: 'waiting', actions: 'noteAnswer' }, { actions: 'noteAnswer' }],
         Coordinator: followSender,
       },
     },

@@ -1,5 +1,5 @@
-/** The options and the flaw of the two election algorithms. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+/** The options of the two election algorithms. */
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 
 export const SOURCE = 'Coulouris, Dollimore, Kindberg, Blair 2012, §15.3';
 
@@ -18,15 +18,4 @@ export const options = defineOptions({
   },
 });
 
-export type Options = OptionsOf<typeof options>;
-export type Input = ProcessInput<Options>;
-
-export const flaws = defineFlaws([
-  {
-    id: 'wait-too-short',
-    title: 'Wait too short',
-    rule: 'A process waits for an answer longer than the slowest round trip.',
-    source: `Garcia-Molina 1982; ${SOURCE}`,
-    breaks: ['one-leader', 'highest-leads'],
-  },
-]);
+export type Input = ProcessInput<OptionsOf<typeof options>>;

@@ -4,9 +4,32 @@
  */
 import { cancelTimer, type ProcessId, startTimer } from '../../../core/sim/define.ts';
 import { type Hop, type Of, type Round, send, step } from './messages.ts';
-import { counted, type Next, type Node, withLeader } from './state.ts';
+import { counted, type Next, type Node, rule, waitOf, withLeader } from './state.ts';
 
-type Arrival = Of<'Candidate' | 'Elected'>;
+export type Arrival = Of<'Candidate' | 'Elected'>;
+
+const SOURCE = 'Chang, Roberts 1979';
+
+export const passesOn = rule('passes-on', {
+  says: 'A node passes a higher number on.',
+  source: SOURCE,
+  facts: ['candidate', 'own'],
+  is: 'candidate > own',
+});
+
+export const objects = rule('objects', {
+  says: 'It replaces a lower number with its own, unless it already takes part in the election.',
+  source: SOURCE,
+  facts: ['candidate', 'own'],
+  is: 'candidate < own',
+});
+
+export const wins = rule('wins', {
+  says: 'A node whose own number comes back leads, and sends that news round the ring.',
+  source: SOURCE,
+  facts: ['candidate', 'own'],
+  is: 'candidate = own',
+});
 
 export function nominate(state: Node, id: ProcessId): Next {
   return pass({ ...state, leader: null, passed: id }, state.id, { kind: 'Candidate', id });
@@ -35,10 +58,10 @@ export function skip(state: Node, { to, kind, id }: Of<'ack'>): Next {
 
 /** Sends the message to the successor of `after`. */
 function pass(state: Node, after: ProcessId, { kind, id }: Round): Next {
-  const { processes, wait } = state;
+  const { processes } = state;
   const hop = { kind, id, to: processes[(processes.indexOf(after) + 1) % processes.length] ?? after };
   const [next, sends] = counted(state, [send(hop.to, kind, { id })]);
-  return [next, [...sends, startTimer('ack', wait, hop, keyOf(hop))]];
+  return [next, [...sends, startTimer('ack', waitOf(state), hop, keyOf(hop))]];
 }
 
 function keyOf({ to, kind, id }: Hop): string {

@@ -1,21 +1,17 @@
 /** What a process knows. Its rank is the number in its name. */
 
 import { byRank } from '../../../core/base/rank.ts';
-import { type Effect, type Micros, MS, type ProcessId, type Reaction } from '../../../core/sim/define.ts';
+import { type Effect, type Micros, MS, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { step } from './messages.ts';
-import type { Input, Options } from './options.ts';
+import { type Input, SOURCE } from './options.ts';
 
-export interface Node {
-  readonly id: ProcessId;
+export interface Node extends Pick<Input, 'id' | 'options' | 'rules' | 'delayBound'> {
   /** In the order of the ring. */
   readonly processes: readonly ProcessId[];
   /** The same processes, lowest first. */
   readonly ranked: readonly ProcessId[];
-  readonly options: Options;
   /** It has restarted, or was down when the others started. Otherwise all know that the highest leads. */
   readonly startsLate: boolean;
-  /** How long it waits for an answer. */
-  readonly wait: Micros;
   /** Null during an election. */
   readonly leader: ProcessId | null;
   /** Bully: the higher processes that have answered in this election. */
@@ -28,13 +24,40 @@ export interface Node {
 
 export type Next = Reaction<Node>;
 
-export function create({ id, processes, options, flaws, incarnation, reading, delayBound }: Input): Node {
-  // A round trip takes at most two delays.
-  const wait = Math.max(MS, Math.ceil(delayBound * (flaws.includes('wait-too-short') ? 1.25 : 2.5)));
+/** A day, which is longer than any run. */
+const MAX_WAIT = 86_400_000 * MS;
+
+export function create({ id, processes, options, rules, incarnation, reading, delayBound }: Input): Node {
   const ranked = byRank(processes);
   const leader = ranked.at(-1) ?? id;
   const startsLate = incarnation > 0 || reading.monotonic > 0;
-  return { id, processes, ranked, options, startsLate, wait, leader, answers: [], passed: null, sent: 0 };
+  return { id, processes, ranked, options, rules, delayBound, startsLate, leader, answers: [], passed: null, sent: 0 };
+}
+
+export const rule = rulesOver(({ rules }: Node) => rules, {
+  delay: ['time', 'the longest delay of a message', ({ delayBound }) => delayBound],
+  other: ['number', 'the rank of the other node'],
+  candidate: ['number', 'the rank of the candidate in the message'],
+  own: ['number', 'the rank of this node', (state) => rankOf(state, state.id)],
+  answers: ['number', 'the nodes that have answered OK', ({ answers }) => answers.length],
+  higher: ['number', 'the higher nodes', (state) => higherThan(state).length],
+});
+
+export const answerWait = rule('answer-wait', {
+  says: 'It waits longer than a round trip, which takes at most two delays.',
+  source: `Garcia-Molina 1982; ${SOURCE}`,
+  facts: ['delay'],
+  gives: 'time',
+  is: 'ceil(2.5 * delay)',
+});
+
+export function waitOf(state: Node): Micros {
+  return Math.min(Math.max(MS, answerWait(state)), MAX_WAIT);
+}
+
+/** From 1 for the lowest. */
+export function rankOf({ ranked }: Node, id: ProcessId): number {
+  return ranked.indexOf(id) + 1;
 }
 
 export function higherThan({ id, ranked }: Node): readonly ProcessId[] {
@@ -54,6 +77,6 @@ export function counted(state: Node, sends: readonly Effect[]): Next {
 }
 
 /** The longest that an election without further crashes takes. A hop of the ring takes at most one wait. */
-export function electionTime({ options, processes, wait }: Node): Micros {
-  return wait * (options.algorithm === 'ring' ? 3 * processes.length : 2);
+export function electionTime(state: Node): Micros {
+  return waitOf(state) * (state.options.algorithm === 'ring' ? 3 * state.processes.length : 2);
 }

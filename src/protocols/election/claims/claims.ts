@@ -2,21 +2,11 @@
 
 import { byRank } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
-import {
-  broken,
-  type Claim,
-  type EventId,
-  type ProcessId,
-  type Situation,
-  stateOf,
-  type TraceEvent,
-  type TrueTime,
-  undecided,
-  upheld,
-} from '../../../core/sim/define.ts';
+import type { Claim, EventId, ProcessId, Situation, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
+import { broken, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
 import { node } from '../algorithm/node.ts';
 import { SOURCE } from '../algorithm/options.ts';
-import { electionTime } from '../algorithm/state.ts';
+import { electionTime, waitOf } from '../algorithm/state.ts';
 import { observeTiming, TIMELY, TIMING_EVENTS, type Timing, whyUntimely } from './premises.ts';
 
 /** The living leaders, oldest first. */
@@ -89,7 +79,8 @@ export const highestLeads: Claim<{ readonly timing: Timing; readonly at: TrueTim
     const message = other.id === highest ? `${highest} does not lead.` : `${other.id} does not follow ${highest}.`;
     const excuse = whyUntimely(timing, world);
     if (excuse !== undefined) return undecided(`Nothing is promised: ${excuse}. ${message}`);
-    const notice = Math.max(...living.map(({ options }) => options.check)) + 2 * other.wait;
+    // “Soon” is measured in the nodes' own timeouts.
+    const notice = Math.max(...living.map(({ options }) => options.check)) + 2 * waitOf(other);
     const isOverdue = world.duration - at > notice + ELECTIONS_TO_SETTLE * electionTime(other);
     return isOverdue ? broken([event], message) : undecided(`${message} The run ends too early to tell.`);
   },

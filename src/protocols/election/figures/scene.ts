@@ -33,7 +33,7 @@ export function livingNodes({ processes }: World): readonly Node[] {
 }
 
 function rowOf({ id, leader, answers, passed }: Node, phase: unknown, living: readonly ProcessId[]): Row {
-  if (phase === 'candidate') return { label: 'OK from', value: 'nobody' };
+  if (phase === 'candidate') return { label: 'OK from', value: answers.join(' ') || 'nobody' };
   if (phase === 'waiting') return { label: 'yields to', value: answers.at(-1) };
   if (phase === 'participant') return { label: 'proposes', value: passed === id ? 'itself' : passed };
   return {

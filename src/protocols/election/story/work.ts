@@ -1,42 +1,27 @@
-/** What an election is for, how a run ends, and what a node waits for. */
+/** What an election is for, and what a node waits for. */
 
 import { lastLeader, nobody } from '#strings/cluster.ts';
 import { byRank } from '../../../core/base/rank.ts';
-import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  inReach,
-  type Measure,
-  type OutcomeTelling,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  type Trace,
-  tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import { listOf, roundedLength } from '../../../core/base/words.ts';
+import type { Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, inReach, stateIn, withStatus } from '../../../core/sim/define.ts';
 import { roleIn } from '../../common/leader.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { node } from '../algorithm/node.ts';
 import { higherThan, type Node } from '../algorithm/state.ts';
-import { twoLeaders } from '../claims/claims.ts';
 import { livingNodes } from '../figures/scene.ts';
 
-const UNLED = 'Not every running node has a leader that it can reach.';
+export const UNLED = 'Not every running node has a leader that it can reach.';
 
-function runningNodes(world: World): readonly Node[] {
+export function runningNodes(world: World): readonly Node[] {
   return livingNodes(world).filter(({ id }) => withStatus(world, 'up', [id]).length > 0);
 }
 
-function leadersAmong(nodes: readonly Node[]): readonly ProcessId[] {
+export function leadersAmong(nodes: readonly Node[]): readonly ProcessId[] {
   return nodes.flatMap(({ id, leader }) => (id === leader ? id : []));
 }
 
-function firstUnled(world: World): Node | undefined {
+export function firstUnled(world: World): Node | undefined {
   const running = runningNodes(world);
   return running.find(
     ({ id, leader }) => leader === null || !inReach(world, id, leadersAmong(running)).includes(leader),
@@ -65,50 +50,7 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
   ];
 }
 
-export function outcome(world: World, { matches, trace, verdicts, scenario }: EndedRun): OutcomeTelling {
-  const living = livingNodes(world);
-  const leaders = leadersAmong(living);
-  const harm = (fault: string, text: string): OutcomeTelling => ({ result: 'harm', text, phrases: { fault } });
-  if (leaders.length > 1) {
-    const fault = `${listOf(leaders)} lead at the same time`;
-    return harm(
-      fault,
-      joined([
-        `${fault}.`,
-        tellObstacles(world, undefined, leaders),
-        'These elections cannot tell a silent node from a crashed one.',
-      ]),
-    );
-  }
-  const [leader] = leadersAmong(runningNodes(world));
-  const isSettled = leader !== undefined && firstUnled(world) === undefined;
-  const every = `every ${living.every((one) => one.leader === leader) ? 'living' : 'running'} node`;
-  const isBroken = verdicts.some(({ holds }) => holds === false);
-  if (!isBroken && matches.some(({ situation }) => situation === twoLeaders.id)) {
-    const fault = 'two nodes led at the same time';
-    return harm(
-      fault,
-      isSettled ? `In the end ${every} follows ${leader}, but for a while ${fault}.` : `For a while ${fault}.`,
-    );
-  }
-  if (!isSettled) return { result: 'open', text: UNLED, safe: 'No two nodes led at the same time.' };
-  const sent = electionMessages(trace);
-  const settled = `${leader} leads`;
-  const cost = sent === 0 ? 'No election was held.' : `That took ${count(sent, 'election message')}.`;
-  // Without a failure the leader stays the same, and the cost is all that Bully shows.
-  const isKey =
-    scenario.options.algorithm !== 'ring' &&
-    sent > living.length &&
-    scenario.faults.every(({ kind }) => kind === 'trigger');
-  const text = joined([
-    `${settled}, and ${every} knows it.`,
-    cost,
-    isKey && 'In Bully, each node passes the question on to all higher nodes.',
-  ]);
-  return { result: 'fine', text, phrases: { settled }, isKey };
-}
-
-function electionMessages(trace: Trace): number {
+export function electionMessages(trace: Trace): number {
   return eventsOfKind(trace, 'send').filter((id) => !['Ping', 'Pong', 'Ack'].includes(trace.word(id))).length;
 }
 
