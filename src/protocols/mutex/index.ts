@@ -1,10 +1,11 @@
 /** Distributed mutual exclusion: four algorithms that let one process at a time into a critical section. */
 
 import { defineProtocol, kind, readRuns, wholeNumber } from '../../core/sim/define.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { node } from './algorithm/node.ts';
-import { flaws, options, SOURCE } from './algorithm/options.ts';
-import { storage } from './algorithm/state.ts';
+import { options, SOURCE } from './algorithm/options.ts';
+import { keepsQueue, storage } from './algorithm/state.ts';
 import { allGetIn, oneInside, tie } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
 import { turnsPlot } from './figures/turns-plot.ts';
@@ -26,7 +27,7 @@ export const mutex = defineProtocol({
       machine: node,
       durable: storage,
       initial: { clock: wholeNumber() },
-      describe: ({ clock, timestamp, replies, queue, early, wishes, flaws, options }) => ({
+      describe: ({ clock, timestamp, replies, queue, early, wishes, rules, options }) => ({
         facts: [
           {
             name: options.algorithm === 'lamport' ? 'Lamport clock' : 'highest timestamp',
@@ -38,7 +39,7 @@ export const mutex = defineProtocol({
           {
             name: 'queue',
             value: queue.map((one) => `${one.process} t=${one.timestamp}`).join(', ') || '–',
-            stable: !flaws.includes('forget-queue'),
+            stable: keepsQueue({ rules }),
           },
           { name: 'messages held back', value: String(early.length), stable: true },
           { name: 'further entries wanted', value: String(wishes) },
@@ -59,6 +60,7 @@ export const mutex = defineProtocol({
   always: [oneInside],
   atEnd: [allGetIn],
   sometimes: [tie],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -1,7 +1,9 @@
 /** A coordinator grants requests in the order of their arrival: 3 messages an entry (Coulouris et al., §15.2). */
-import type { ProcessId } from '../../../core/sim/define.ts';
+import type { Effect, ProcessId } from '../../../core/sim/define.ts';
 import { send } from './messages.ts';
-import { type Algorithm, countReply, isSame, type Next, type Node, type Request, requestIn, without } from './state.ts';
+import { SOURCE } from './options.ts';
+import type { Algorithm, Next, Node, Request } from './state.ts';
+import { countReply, isSame, requestIn, rule, without } from './state.ts';
 
 export const central: Algorithm = {
   title: 'Central',
@@ -9,9 +11,7 @@ export const central: Algorithm = {
   receive(state, message) {
     if (message.type === 'Token') return [state, []];
     if (message.type === 'Grant') return countReply(state, message);
-    const [{ queue }, request] = [state, requestIn(message)];
-    if (message.type === 'Release') return setQueue(state, without(queue, request));
-    return queue.some((other) => isSame(other, request)) ? [state, []] : setQueue(state, [...queue, request]);
+    return (message.type === 'Release' ? dequeue : enqueue)(state, requestIn(message));
   },
   mayEnter: ({ replies }) => replies.length > 0,
   release: (state, { timestamp }) => [state, [send(coordinatorOf(state), 'Release', { timestamp })]],
@@ -22,9 +22,25 @@ export function coordinatorOf({ id, processes }: Node): ProcessId {
   return processes.at(-1) ?? id;
 }
 
+export const grants = rule('grants', {
+  says: 'It grants the request at once if the queue is empty.',
+  source: SOURCE,
+  facts: ['queued'],
+  is: 'queued = 0',
+});
+
 /** The first in the queue holds the lock. */
-function setQueue(state: Node, queue: readonly Request[]): Next {
-  const [first] = queue;
-  const isNew = first !== undefined && !isSame(first, state.queue[0]);
-  return [{ ...state, queue }, isNew ? [send(first.process, 'Grant', { timestamp: first.timestamp })] : []];
+function enqueue(state: Node, request: Request): Next {
+  const { queue } = state;
+  if (queue.some((other) => isSame(other, request))) return [state, []];
+  return [{ ...state, queue: [...queue, request] }, grants(state, { queued: queue.length }) ? [grant(request)] : []];
+}
+
+function dequeue(state: Node, request: Request): Next {
+  const queue = without(state.queue, request);
+  return [{ ...state, queue }, queue[0] && !isSame(queue[0], state.queue[0]) ? [grant(queue[0])] : []];
+}
+
+function grant({ process, timestamp }: Request): Effect {
+  return send(process, 'Grant', { timestamp });
 }

@@ -6,34 +6,43 @@ import { andThen, type ProcessId } from '../../../core/sim/define.ts';
 import { type Stamped, type StampedMessage, send } from './messages.ts';
 import {
   type Algorithm,
-  compare,
   countReply,
-  missingReplies,
+  isPermitted,
+  isSame,
   type Next,
   type Node,
+  noteTie,
   othersOf,
   ownRequest,
+  precedes,
   type Request,
   requestIn,
-  see,
+  rule,
   without,
 } from './state.ts';
+
+export const inOrder = rule('in-order', {
+  says: 'It handles each sender’s messages once, in the order of sending (FIFO).',
+  source: 'Lamport 1978',
+  is: 'true',
+});
 
 export const lamport: Algorithm = {
   title: 'Lamport',
   ask: (state, own) => post(enqueue(state, own), othersOf(state), 'Request', { timestamp: own.timestamp }),
   receive(state, message) {
     if (message.type === 'Token') return [state, []];
-    return state.flaws.includes('no-fifo') ? handle(state, message) : handleInOrder(state, message);
+    return inOrder(state) ? handleInOrder(state, message) : handle(state, message);
   },
-  mayEnter: (state) => missingReplies(state).length === 0 && aheadOf(state) === undefined,
+  mayEnter: (state) => isPermitted(state) && aheadOf(state) === undefined,
   release: (state, own) => tickAndPost({ ...state, queue: without(state.queue, own) }, othersOf(state), 'Release', own),
 };
 
 /** The first request in the queue, if it goes before the process's own. */
 export function aheadOf(state: Node): Request | undefined {
-  const [own, [first]] = [ownRequest(state), state.queue];
-  return own !== undefined && first !== undefined && compare(state, first, own) < 0 ? first : undefined;
+  const own = ownRequest(state);
+  const [first] = state.queue;
+  return own && first && !isSame(first, own) && precedes(state, first, own) ? first : undefined;
 }
 
 /** Rule IR2: a receipt moves the clock past the sender's. A message that is held back counts when it is handled. */
@@ -43,13 +52,15 @@ function handle(before: Node, message: StampedMessage): Next {
   const request = requestIn(message);
   if (message.type === 'Reply') return countReply(state, message);
   if (message.type === 'Release') return [{ ...state, queue: without(state.queue, request) }, []];
-  return andThen(see(state, request), (next) =>
+  return andThen(noteTie(state, request), (next) =>
     tickAndPost(enqueue(next, request), [request.process], 'Reply', request),
   );
 }
 
 function enqueue(state: Node, request: Request): Node {
-  return { ...state, queue: [...without(state.queue, request), request].sort((a, b) => compare(state, a, b)) };
+  const queue = without(state.queue, request);
+  const place = queue.findIndex((other) => precedes(state, request, other));
+  return { ...state, queue: queue.toSpliced(place < 0 ? queue.length : place, 0, request) };
 }
 
 /** Rule IR1: a send is one event, even if it goes to all. */

@@ -35,4 +35,7 @@ export const steps = {
 
 export type Message = EventsOf<typeof messages>;
 export type StampedMessage = Exclude<Message, { type: 'Token' }>;
-export const { send, step, stepOf, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, lastSent, lastReceived, messageAt } = vocabularyOf(
+  messages,
+  steps,
+);

@@ -1,20 +1,16 @@
 /** A reply is a permission, and is deferred while one's own request goes first: 2(n−1) messages an entry. */
 import { andThen } from '../../../core/sim/define.ts';
 import { send, step } from './messages.ts';
-import {
-  type Algorithm,
-  compare,
-  countReply,
-  missingReplies,
-  type Next,
-  type Node,
-  othersOf,
-  ownRequest,
-  type Request,
-  requestIn,
-  see,
-  without,
-} from './state.ts';
+import type { Algorithm, Next, Node, Request } from './state.ts';
+import { countReply, isPermitted, noteTie, othersOf, ownRequest, precedes, requestIn, rule, without } from './state.ts';
+
+export const newClock = rule('new-clock', {
+  says: 'The node keeps the highest timestamp, so that its next request is later than this one.',
+  source: 'Ricart, Agrawala 1981',
+  facts: ['clock', 'stamp'],
+  gives: 'number',
+  is: 'max(clock, stamp)',
+});
 
 export const ricartAgrawala: Algorithm = {
   title: 'Ricart-Agrawala',
@@ -23,9 +19,10 @@ export const ricartAgrawala: Algorithm = {
     if (message.type === 'Token') return [state, []];
     if (message.type === 'Reply') return countReply(state, message);
     const request = requestIn(message);
-    return andThen(see(state, request), (next) => replyOrDefer(next, request));
+    const clock = Math.max(0, newClock(state, { clock: state.clock, stamp: request.timestamp }));
+    return andThen(noteTie({ ...state, clock }, request), (next) => replyOrDefer(next, request));
   },
-  mayEnter: (state) => missingReplies(state).length === 0,
+  mayEnter: isPermitted,
   release: (state) => [
     { ...state, queue: [] },
     state.queue.map(({ process, timestamp }) => send(process, 'Reply', { timestamp })),
@@ -34,7 +31,8 @@ export const ricartAgrawala: Algorithm = {
 
 /** Being inside needs no rule of its own: all have replied to that request, so their new ones are later. */
 function replyOrDefer(state: Node, request: Request): Next {
-  const [own, { process, timestamp }] = [ownRequest(state), request];
-  if (own === undefined || compare(state, own, request) >= 0) return [state, [send(process, 'Reply', { timestamp })]];
+  const own = ownRequest(state);
+  const { process, timestamp } = request;
+  if (own === undefined || !precedes(state, own, request)) return [state, [send(process, 'Reply', { timestamp })]];
   return [{ ...state, queue: [...without(state.queue, request), request] }, [step('defer', { to: process })]];
 }

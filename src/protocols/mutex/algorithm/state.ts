@@ -1,22 +1,18 @@
 /** What a process knows, and the rules that the algorithms share. */
 
 import { byRank } from '../../../core/base/rank.ts';
-import type { ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { type Message, type StampedMessage, step } from './messages.ts';
-import type { Input, Options } from './options.ts';
+import { type Input, OUR_RULE } from './options.ts';
 
 export interface Request {
   readonly process: ProcessId;
   readonly timestamp: number;
 }
 
-export interface Node {
-  readonly id: ProcessId;
-  readonly processes: readonly ProcessId[];
-  /** The same processes, lowest number first. */
+export interface Node extends Pick<Input, 'id' | 'processes' | 'options' | 'rules'> {
+  /** The processes, lowest number first. */
   readonly ranked: readonly ProcessId[];
-  readonly options: Options;
-  readonly flaws: readonly string[];
   /** How many entries it has still to ask for. */
   readonly wishes: number;
   /** Lamport: its logical clock. Otherwise the highest timestamp that it has seen or used (Ricart, Agrawala 1981). */
@@ -45,19 +41,43 @@ export interface Algorithm {
   release(state: Node, own: Request): Next;
 }
 
-export function create({ id, processes, options, flaws, incarnation }: Input): Node {
-  const makesToken = incarnation === 0 || flaws.includes('second-token');
+export const rule = rulesOver(({ rules }: Pick<Node, 'rules'>) => rules, {
+  stamp: ['number', 'the timestamp of the request'],
+  rank: ['number', 'the rank of its node'],
+  otherStamp: ['number', 'the timestamp of the other request'],
+  otherRank: ['number', 'the rank of the other node'],
+  clock: ['number', 'the highest timestamp that this node has seen'],
+  replies: ['number', 'the replies to its request'],
+  others: ['number', 'the other nodes'],
+  queued: ['number', 'the requests in the queue'],
+});
+
+export const oneToken = rule('one-token', {
+  says: 'Token ring: a restart makes no new token.',
+  source: OUR_RULE,
+  is: 'true',
+});
+
+export function create({ id, processes, options, rules, incarnation }: Input): Node {
+  const isMaker = options.algorithm === 'token-ring' && id === processes.at(-1);
   return {
-    ...{ id, processes, options, flaws, wishes: options.entries, clock: 0, timestamp: null, replies: [], queue: [] },
+    ...{ id, processes, options, rules, wishes: options.entries, clock: 0, timestamp: null, replies: [], queue: [] },
     ranked: byRank(processes),
-    hasToken: options.algorithm === 'token-ring' && id === processes.at(-1) && makesToken,
+    hasToken: isMaker && (incarnation === 0 || !oneToken({ rules })),
     ...{ sent: {}, handled: {}, early: [] },
   };
 }
 
+export const keepsQueue = rule('keeps-queue', {
+  says: 'The queue of requests stays on disk.',
+  source: OUR_RULE,
+  is: 'true',
+});
+
 /** The textbooks have no crashes. With this on disk, a restart can block the others, but never lets two in. */
-export function storage({ clock, queue, sent, handled, early, flaws }: Node): Partial<Node> {
-  return { clock, sent, handled, early, queue: flaws.includes('forget-queue') ? [] : queue };
+export function storage(state: Node): Partial<Node> {
+  const { clock, queue, sent, handled, early } = state;
+  return { clock, sent, handled, early, queue: keepsQueue(state) ? queue : [] };
 }
 
 export function othersOf({ id, processes }: Node): readonly ProcessId[] {
@@ -80,16 +100,34 @@ export function without(queue: readonly Request[], request: Request): readonly R
   return queue.filter((other) => !isSame(other, request));
 }
 
-/** Lamport's total order: by timestamp, then by process. Negative if `one` goes first. */
-export function compare({ ranked, flaws }: Node, one: Request, other: Request): number {
-  const tieBreak = ranked.indexOf(one.process) - ranked.indexOf(other.process);
-  return one.timestamp - other.timestamp || (flaws.includes('no-tie-break') ? 0 : tieBreak);
+export const goesFirst = rule('goes-first', {
+  says: 'Of two requests, the lower timestamp goes first. With equal timestamps, the lower node does.',
+  source: 'Lamport 1978; Ricart, Agrawala 1981',
+  facts: ['stamp', 'rank', 'otherStamp', 'otherRank'],
+  is: 'stamp < otherStamp or stamp = otherStamp and rank < otherRank',
+});
+
+export function precedes(state: Node, one: Request, other: Request): boolean {
+  const rank = state.ranked.indexOf(one.process) + 1;
+  const otherRank = state.ranked.indexOf(other.process) + 1;
+  return goesFirst(state, { stamp: one.timestamp, rank, otherStamp: other.timestamp, otherRank });
 }
 
-/** A process that has seen a request stamps its own next one later. */
-export function see(state: Node, { process, timestamp }: Request): Next {
-  const tie = timestamp === state.timestamp ? [step('tie', { other: process, timestamp })] : [];
-  return [{ ...state, clock: Math.max(state.clock, timestamp) }, tie];
+export function noteTie(state: Node, { process, timestamp }: Request): Next {
+  return [state, timestamp === state.timestamp ? [step('tie', { other: process, timestamp })] : []];
+}
+
+export const hasReplies = rule('has-replies', {
+  says: 'To enter, it needs a reply from every other node.',
+  source: 'Lamport 1978; Ricart, Agrawala 1981',
+  facts: ['replies', 'others'],
+  is: 'replies = others',
+});
+
+/** The rule is asked from the first reply on. */
+export function isPermitted(state: Node): boolean {
+  const replies = state.replies.length;
+  return replies > 0 && hasReplies(state, { replies, others: state.processes.length - 1 });
 }
 
 export function countReply(state: Node, { from, payload }: StampedMessage): Next {

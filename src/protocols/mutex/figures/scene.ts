@@ -1,19 +1,12 @@
 /** Who is inside, what each of the others waits for, and what the entries have cost. */
 
-import {
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
+import { stateOf, statesIn, withStatus } from '../../../core/sim/define.ts';
 import { type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { aheadOf } from '../algorithm/lamport.ts';
 import { node } from '../algorithm/node.ts';
-import { isSame, missingReplies, type Node, ownRequest, type Request } from '../algorithm/state.ts';
+import { isSame, keepsQueue, missingReplies, type Node, ownRequest, type Request } from '../algorithm/state.ts';
 import { nextOf } from '../algorithm/token-ring.ts';
 
 export function scene(world: World, { scenario }: RunSoFar): Scene {
@@ -32,7 +25,7 @@ export function scene(world: World, { scenario }: RunSoFar): Scene {
       return {
         role: isCoordinator(state) && state.timestamp === null ? 'coordinator' : undefined,
         tone: clashes ? 'fault' : undefined,
-        rows: rowsOf(state, mayCrash && !state.flaws.includes('forget-queue')),
+        rows: rowsOf(state, mayCrash && keepsQueue(state)),
         idle: inside.length > 1,
         note: process.status === 'crashed' ? undefined : noteOf(state, inside, nodes, world),
       };
@@ -81,11 +74,15 @@ function noteOf(state: Node, inside: readonly ProcessId[], nodes: readonly Node[
   if (state.timestamp === null) return undefined;
   if (state.options.algorithm === 'token-ring') return 'waits for the token';
   if (state.options.algorithm === 'central') return 'waits for a grant';
-  const [missing, rival] = [missingReplies(state), rivalOf(state, nodes)];
+  const missing = missingReplies(state);
+  const rival = rivalOf(state, nodes);
   const [down] = withStatus(world, 'crashed', missing);
   if (down !== undefined) return `needs a reply from ${down}`;
   if (rival !== undefined)
-    return rival.timestamp === state.timestamp ? 'equal timestamps: lower node first' : `is behind ${rival.process}`;
+    return rival.timestamp === state.timestamp
+      ? `equal timestamps: ${rival.process} first`
+      : `is behind ${rival.process}`;
+  if (missing.length === 0) return 'has all replies';
   return missing.length > 1 ? `needs ${missing.length} replies` : `waits for ${missing[0]}`;
 }
 

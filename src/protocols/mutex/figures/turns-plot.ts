@@ -1,21 +1,13 @@
 /** The messages over time, and when each node is in the critical section. */
-import {
-  eventsOfKind,
-  type ProcessId,
-  type RunSoFar,
-  type Scenario,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, RunSoFar, Scenario, Trace, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, statesIn } from '../../../core/sim/define.ts';
 import type { PlotMark } from '../../../core/sim/protocol/scene-plot.ts';
 import { cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { journeyMarks, journeysSince, recentTimes } from '../../common/message-marks.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
-import type { Node } from '../algorithm/state.ts';
-import { harmOfRestart } from '../story/clash.ts';
+import { keepsQueue, type Node, oneToken } from '../algorithm/state.ts';
 
 const MAX_MARKS = 40;
 /** More messages have no labels. */
@@ -100,8 +92,13 @@ function turnMarks(lanes: readonly ProcessId[], world: World, trace: Trace): rea
   });
 }
 
+/** What the last node, which coordinates or makes the token, did wrong at its latest restart. */
 function restartMarks(state: Node, lanes: readonly ProcessId[], trace: Trace): readonly PlotMark[] {
-  const harm = harmOfRestart(state, trace);
-  if (harm === undefined) return [];
-  return [{ dots: [[harm.at, lanes.indexOf(coordinatorOf(state))]], color: 'fault', label: harm.words, side: 'above' }];
+  const last = coordinatorOf(state);
+  const restart = eventsOfKind(trace, 'restart').findLast((id) => trace.lanes[trace.lane(id)] === last);
+  const isCentral = state.options.algorithm === 'central';
+  const isWrong = isCentral ? !keepsQueue(state) : state.options.algorithm === 'token-ring' && !oneToken(state);
+  if (restart === undefined || !isWrong) return [];
+  const label = isCentral ? 'forgot its queue' : 'made a new token';
+  return [{ dots: [[trace.at(restart), lanes.indexOf(last)]], color: 'fault', label, side: 'above' }];
 }

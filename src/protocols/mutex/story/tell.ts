@@ -1,20 +1,12 @@
 /** The sentence of the moment: who asks, who goes first, and why. */
-import {
-  type FocusSpec,
-  type ProcessId,
-  type Scenario,
-  stateIn,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { coordinatorOf } from '../algorithm/central.ts';
-import { type Stamped, stepOf } from '../algorithm/messages.ts';
+import { own } from '../../../core/base/own.ts';
+import type { AtArrival, AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
+import { narration, stateIn, withStatus } from '../../../core/sim/define.ts';
+import { coordinatorOf, grants } from '../algorithm/central.ts';
+import type { messages, Stamped, steps } from '../algorithm/messages.ts';
 import { algorithmOf, node } from '../algorithm/node.ts';
-import type { Options } from '../algorithm/options.ts';
-import { compare, type Node, type Request } from '../algorithm/state.ts';
+import { type Options, options } from '../algorithm/options.ts';
+import { goesFirst, hasReplies } from '../algorithm/state.ts';
 import { isInside } from '../figures/scene.ts';
 import { causeOfClash } from './clash.ts';
 
@@ -39,87 +31,84 @@ const LEAVES: Words = {
   'ricart-agrawala': 'sends any replies that it has deferred',
 };
 
-export function tell(event: TraceEvent, world: () => World, _: Scenario, past: Trace): Telling | undefined {
-  if (event.kind === 'crash') return ofCrash(event.process, world());
-  if (event.kind === 'receive') return ofKept(event.process, event.from, event.type, world);
-  if (event.kind !== 'step' || (event.name === 'role' && event.detail.role !== 'waiting')) return undefined;
-  const state = stateIn(node, world(), event.process);
-  if (state === undefined) return undefined;
-  const { id, options } = state;
-  if (event.name === 'role') {
-    if (withStatus(world(), 'up', [id]).length === 0)
-      return {
-        text: `Just before that, ${id} asked to enter the critical section.`,
-        title: `${id} asks`,
-        focus: { chain: 0 },
-      };
-    const now = ASKS[options.algorithm];
-    return {
-      text: `${id} wants to enter the critical section, and ${now}.`,
-      title: `${id} asks`,
-      phrases: { now },
-      focus: { chain: 0 },
-    };
-  }
-  const step = stepOf(event);
-  switch (step?.name) {
-    case 'enter':
-      return ofEntry(state, world(), past);
-    case 'exit': {
-      const now = LEAVES[options.algorithm];
-      return { text: `${id} leaves, and ${now}.`, title: `${id} leaves`, phrases: { now } };
-    }
-    case 'ignore':
-      return {
-        text: `${id} ignores this token: by its number, it looks like an old copy.`,
-        title: 'An old token',
-        focus: { chain: 1 },
-      };
-    case 'tie': {
-      const { other } = step.detail;
-      return {
-        text: ofTie(state, { process: other, timestamp: step.detail.timestamp }),
-        title: 'A tie',
-        focus: requestsOf([id, other]),
-      };
-    }
-    case 'defer': {
-      const { to } = step.detail;
-      const tie = stepOf(past.seen(event.id - 1));
-      const now =
-        tie?.name === 'tie'
-          ? `Both ask with timestamp ${tie.detail.timestamp}, and the lower node number wins`
-          : 'The lower timestamp wins';
-      const fault = `defers its reply to ${to}`;
-      return {
-        text: `${now}: ${id} ${fault}.`,
-        title: `${id} defers`,
-        phrases: { fault },
-        focus: { ...requestsOf([id, to]), missing: heldBack(id, [to], event.at) },
-      };
-    }
-    default:
-      return undefined;
-  }
+export const tell = narration<typeof messages, typeof steps>({
+  roles: {
+    waiting(at) {
+      const now = wordsFor(at, ASKS);
+      const text = `${at.who} wants to enter the critical section, and ${now}.`;
+      return { text, title: `${at.who} asks`, phrases: { now }, focus: { chain: 0 } };
+    },
+  },
+  steps: {
+    enter: ofEntry,
+    exit(at) {
+      const now = wordsFor(at, LEAVES);
+      return { text: `${at.who} leaves, and ${now}.`, title: `${at.who} leaves`, phrases: { now } };
+    },
+    ignore: ({ who }) => ({
+      text: `${who} ignores this token: by its number, it looks like an old copy.`,
+      title: 'An old token',
+      focus: { chain: 1 },
+    }),
+    tie: ofTie,
+    defer: ofDeferral,
+  },
+  arrivals: { Acquire: ofQueued, Reply: ofEarlyReply },
+  events: { crash: ofCrash },
+});
+
+function wordsFor({ scenario }: Occasion, words: Words): string {
+  return own(words, String(scenario.options.algorithm)) ?? words[options.algorithm.fallback];
 }
 
-/** A message that has to wait at its receiver. */
-function ofKept(who: ProcessId | undefined, from: ProcessId, type: string, world: () => World): Telling | undefined {
-  if (type !== 'Acquire' && type !== 'Reply') return undefined;
-  const { queue = [], early = [] } = stateIn(node, world(), who) ?? {};
-  if (early.some((one) => one.from === from && one.type === type))
-    return {
-      text: `${who} holds the reply of ${from} back, because an earlier message from ${from} has not arrived.`,
-      title: 'A reply is held back',
-      focus: { chain: 1, also: [{ type: 'Request', from, to: who }] },
-    };
-  const first = queue[0]?.process ?? from;
-  if (type !== 'Acquire' || first === from) return undefined;
-  return { text: `${first} is first in the coordinator’s queue, so ${from} has to wait.`, title: `${from} is queued` };
+function ofQueued({ who, from, world, decided }: AtArrival<Stamped>): Telling | undefined {
+  const first = stateIn(node, world(), who)?.queue[0]?.process ?? from;
+  if (decided(grants)?.result !== false || first === from) return undefined;
+  const text = `${first} is first in the coordinator’s queue, so ${from} has to wait.`;
+  return { text, title: `${from} is queued`, rule: grants };
 }
 
-function ofCrash(who: ProcessId | undefined, world: World): Telling | undefined {
-  const process = world.processes.find(({ id, status }) => id === who && status === 'crashed');
+function ofEarlyReply({ who, from, world }: AtArrival<Stamped>): Telling | undefined {
+  if (!stateIn(node, world(), who)?.early.some((one) => one.from === from && one.type === 'Reply')) return undefined;
+  return {
+    text: `${who} holds the reply of ${from} back, because an earlier message from ${from} has not arrived.`,
+    title: 'A reply is held back',
+    focus: { chain: 1, also: [{ type: 'Request', from, to: who }] },
+  };
+}
+
+function ofTie({ who, detail, decided }: AtStep<{ readonly other: ProcessId; readonly timestamp: number }>): Telling {
+  const both = `${detail.other} and ${who} both ask with timestamp ${detail.timestamp}`;
+  const tie = { title: 'A tie', focus: requestsOf([who, detail.other]) };
+  const order = decided(goesFirst);
+  if (order?.departs) return { ...tie, text: `${both}, and nothing breaks the tie.` };
+  if (!order?.result || order.facts.stamp !== order.facts.otherStamp) return { ...tie, text: `${both}.` };
+  return { ...tie, text: `${both}, and the lower node number wins.`, rule: goesFirst };
+}
+
+function ofDeferral({ who, detail: { to }, event, decided }: AtStep<{ readonly to: ProcessId }>): Telling {
+  const { stamp, otherStamp } = decided(goesFirst)?.facts ?? {};
+  const why =
+    stamp === otherStamp
+      ? `Both ask with timestamp ${stamp}, and the lower node number wins`
+      : 'The lower timestamp wins';
+  const fault = `defers its reply to ${to}`;
+  const missing = { type: 'Reply', from: who, to: [to], since: event.at, words: 'reply deferred' };
+  return {
+    text: `${why}: ${who} ${fault}.`,
+    title: `${who} defers`,
+    phrases: { fault },
+    focus: { ...requestsOf([who, to]), missing },
+    rule: goesFirst,
+  };
+}
+
+function requestsOf(rivals: readonly ProcessId[]): FocusSpec {
+  return { chain: 0, also: [{ type: 'Request', from: rivals, to: rivals }] };
+}
+
+function ofCrash({ who, world }: Occasion): Telling | undefined {
+  const process = world().processes.find(({ id, status }) => id === who && status === 'crashed');
   if (process === undefined || process.snapshot.value === 'idle') return undefined;
   const fault = `${who} crashes`;
   const when =
@@ -129,78 +118,49 @@ function ofCrash(who: ProcessId | undefined, world: World): Telling | undefined 
   return { text: `${fault} ${when}.`, phrases: { fault } };
 }
 
-function requestsOf(rivals: readonly string[]): FocusSpec {
-  return { chain: 0, also: [{ type: 'Request', from: rivals, to: rivals }] };
-}
-
-function heldBack(from: string, to: readonly string[], since: number) {
-  return { type: 'Reply', from, to, since, words: 'reply deferred' };
-}
-
-function ofEntry(state: Node, world: World, past: Trace): Telling {
-  const { id, timestamp, queue } = state;
+function ofEntry(at: Occasion): Telling | undefined {
+  const { who } = at;
+  const world = at.world();
+  const state = stateIn(node, world, who);
+  if (state === undefined) return undefined;
   const { algorithm } = state.options;
-  const where = (payload: Stamped) => payload.timestamp === timestamp;
+  const where = ({ timestamp }: Stamped) => timestamp === state.timestamp;
   const permission = algorithm === 'token-ring' ? { type: 'Token' } : { type: ['Reply', 'Grant'], where };
-  const focus: FocusSpec = {
-    chain: algorithm === 'token-ring' ? 0 : 1,
-    effects: false,
-    also: [{ type: ['Request', 'Acquire'], from: id, where }],
-    counted: permission,
-    settled: permission,
-  };
+  const also = [{ type: ['Request', 'Acquire'], from: who, where }];
+  const chain = algorithm === 'token-ring' ? 0 : 1;
+  const focus: FocusSpec = { chain, effects: false, also, counted: permission, settled: permission };
   const settled = ENTERS[algorithm];
-  const others = world.processes.filter((one) => one.id !== id && one.status !== 'crashed');
-  const inside = others.find(isInside);
+  const enters = `${who} ${settled}, so it enters the critical section.`;
+  const others = world.processes.filter(({ id, status }) => id !== who && status !== 'crashed');
+  const inside = stateIn(node, world, others.find(isInside)?.id);
   if (inside !== undefined) {
-    const cause = causeOfClash(state, stateIn(node, world, inside.id) ?? state, past);
+    const cause = causeOfClash(at, state, inside);
     const fault = cause ? 'both are in the critical section' : `${inside.id} is inside too`;
-    return {
-      text: cause ? `${cause.text}: ${fault}.` : `${id} ${settled}, so it enters the critical section. But ${fault}.`,
-      title: 'Two are inside',
-      weight: 'harm',
-      phrases: cause ? { fault } : { settled, fault },
-      focus: cause?.focus ?? focus,
-    };
+    const text = cause ? `${cause.text}: ${fault}.` : `${enters} But ${fault}.`;
+    return { focus, ...cause, text, title: 'Two are inside', weight: 'harm', phrases: { fault } };
   }
-  const text = `${algorithmOf(state).title}: ${id} ${settled}, so it enters the critical section.`;
-  const entry = { text, title: `${id} enters`, phrases: { settled }, focus };
-  const waiters = others.filter(({ snapshot }) => snapshot.value === 'waiting').map((one) => one.id);
-  const deferred = algorithm === 'ricart-agrawala' ? waiters.find((one) => one === queue[0]?.process) : undefined;
-  const waiting = deferred ?? waiters[0];
-  const [down] = withStatus(world, 'crashed', state.processes).filter((one) => one !== coordinatorOf(state));
+  const text = `${algorithmOf(state).title}: ${enters}`;
+  const entry = { text, title: `${who} enters`, phrases: { settled }, focus, rule: hasReplies };
+  const [down] = withStatus(world, 'crashed', state.processes).filter((id) => id !== coordinatorOf(state));
   if (algorithm === 'central' && down !== undefined) {
     const fault = `${down} is down`;
-    return {
-      ...entry,
-      text: `${text} ${fault}, but its permission is not needed.`,
-      weight: 'key',
-      phrases: { settled, fault },
-    };
+    const phrases = { settled, fault };
+    return { ...entry, text: `${text} ${fault}, but its permission is not needed.`, weight: 'key', phrases };
   }
-  if (waiting === undefined) return entry;
+  const waiters = others.filter(({ snapshot }) => snapshot.value === 'waiting').map(({ id }) => id);
+  const deferred = waiters.find((id) => algorithm === 'ricart-agrawala' && id === state.queue[0]?.process);
+  if (waiters.length === 0) return entry;
   if (deferred === undefined) {
-    const also = [...(focus.also ?? []), { type: 'Acquire', from: waiting }];
-    return { ...entry, text: `${text} ${waiting} still waits.`, weight: 'key', focus: { ...focus, also } };
+    const asking = { ...focus, also: [...also, { type: 'Acquire', from: waiters[0] }] };
+    return { ...entry, text: `${text} ${waiters[0]} still waits.`, weight: 'key', focus: asking };
   }
   const fault = 'defers its own reply';
+  const missing = { type: 'Reply', from: who, to: [deferred], since: world.at, words: `${who} defers` };
   return {
     ...entry,
-    text: `${text} It ${fault} until it leaves, so ${waiting} waits.`,
+    text: `${text} It ${fault} until it leaves, so ${deferred} waits.`,
     weight: 'key',
     phrases: { settled, fault },
-    focus: {
-      ...focus,
-      missing: { ...heldBack(id, [deferred], world.at), words: `${id} defers` },
-      key: 'Reply',
-    },
+    focus: { ...focus, missing, key: 'Reply' },
   };
-}
-
-function ofTie(state: Node, other: Request): string {
-  const order = compare(state, { process: state.id, timestamp: other.timestamp }, other);
-  const both = `Both ask with timestamp ${other.timestamp}`;
-  if (order === 0) return `${both}, and nothing breaks the tie between ${state.id} and ${other.process}.`;
-  const [first, second] = order < 0 ? [state.id, other.process] : [other.process, state.id];
-  return `${both}, and the lower node number wins: ${first} has priority over ${second}.`;
 }

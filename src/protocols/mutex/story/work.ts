@@ -1,33 +1,16 @@
 /** Every node that asks should get into the critical section. */
 
-import { count, joined, listOf, timeText } from '../../../core/base/words.ts';
-import {
-  eventsOfKind,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  stateOf,
-  statesIn,
-  type Trace,
-  tellObstacles,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
-import { damageCount } from '../../common/request-words.ts';
-
+import { count, joined, listOf } from '../../../core/base/words.ts';
+import type { Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, stateIn, stateOf, statesIn, tellObstacles, withStatus } from '../../../core/sim/define.ts';
+import { endsOf } from '../../../story/find-messages.ts';
+import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { aheadOf } from '../algorithm/lamport.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { messageAt } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
 import { isSame, missingReplies, type Node, othersOf, ownRequest, type Request } from '../algorithm/state.ts';
 import { clashesIn } from './outcome.ts';
-
-/** The order of entry is compared over so many turns. */
-const FIRST_TURNS = 6;
 
 export function work(world: World, { trace }: RunSoFar): readonly Work[] {
   const jobs = requestJobs(trace);
@@ -96,22 +79,9 @@ function outageOf(world: World): string {
 }
 
 export function measures(_: World, { trace }: RunSoFar): readonly Measure[] {
-  const entries = stepsIn('enter', trace);
   return [
-    damageCount('entries while another node is inside', clashesIn(trace).length),
-    { name: 'The number of entries', text: String(entries.length) },
-    ...(entries.length === 0
-      ? []
-      : [
-          {
-            name: 'The order of the first entries',
-            text: entries
-              .slice(0, FIRST_TURNS)
-              .map(({ process }) => process)
-              .join(' → '),
-          },
-          { name: 'The time of the last entry', text: timeText(entries.at(-1)?.at ?? 0) },
-        ]),
+    harmMeasure('The number of entries while another node is inside', clashesIn(trace).length),
+    countMeasure('The number of entries', trace.steps('enter').length),
   ];
 }
 
@@ -126,46 +96,39 @@ export function waitsFor(who: ProcessId, world: World, { trace }: RunSoFar): Wai
   const needs = missingReplies(state);
   const ahead = algorithm === 'lamport' && needs.length === 0 ? aheadOf(state) : undefined;
   if (ahead) return behind(who, ahead, who, world);
-  const deferring =
-    algorithm === 'lamport'
-      ? []
-      : needs.filter((id) => stateIn(node, world, id)?.queue.some((one) => isSame(one, ownRequest(state))));
-  const early = state.early.find(({ from }) => needs.includes(from));
+  const deferring = needs.find((id) => algorithm === 'ricart-agrawala' && placeIn(world, id, state) >= 0);
   return {
     needs,
     text: joined([
       `${who} needs a reply from ${needs.length > 3 ? count(needs.length, 'more node') : listOf(needs)}.`,
       tellLoss(state, needs, trace),
-      deferring[0] && `${deferring[0]} has deferred its reply.`,
-      early && `It holds back a message from ${early.from}, because an earlier one is missing.`,
+      deferring && `${deferring} has deferred its reply.`,
     ]),
   };
 }
 
+/** The place of the node's request in the queue of `keeper`, or -1. */
+function placeIn(world: World, keeper: ProcessId, state: Node): number {
+  return stateIn(node, world, keeper)?.queue.findIndex((one) => isSame(one, ownRequest(state))) ?? -1;
+}
+
 function waitForGrant(state: Node, world: World, trace: Trace): Wait {
   const coordinator = coordinatorOf(state);
-  const queue = stateIn(node, world, coordinator)?.queue ?? [];
-  const place = queue.findIndex((one) => isSame(one, ownRequest(state)));
-  if (queue[0] && place > 0) return behind(state.id, queue[0], coordinator, world);
-  const detail = place < 0 ? 'its request is not in the queue' : 'it was sent, but has not arrived';
-  const loss = tellLoss(state, [coordinator], trace);
-  return {
-    text: `${state.id} waits for a grant from ${coordinator}${loss ? `. ${loss}` : `: ${detail}.`}`,
-    needs: [coordinator],
-  };
+  const first = stateIn(node, world, coordinator)?.queue[0];
+  if (first && placeIn(world, coordinator, state) > 0) return behind(state.id, first, coordinator, world);
+  const needs = [coordinator];
+  return { text: joined([`${state.id} waits for a grant from ${coordinator}.`, tellLoss(state, needs, trace)]), needs };
 }
 
 /** The loss of the node's current request to one of `peers`, or of the answer to it. */
 function tellLoss({ id, timestamp }: Node, peers: readonly ProcessId[], trace: Trace): string | undefined {
-  if (trace.streams) return undefined;
-  const asked = trace.steps('role').findLast((one) => trace.lanes[trace.lane(one)] === id) ?? 0;
-  for (const loss of eventsOfKind(trace, 'lost')) {
-    const send = trace.seen(trace.cause(loss));
-    if (send.kind !== 'send' || send.at < trace.at(asked) || Object(send.payload).timestamp !== timestamp) continue;
-    const { type, process: from = '', to } = send;
-    if (from === id && peers.includes(to) && ['Request', 'Acquire'].includes(type))
+  for (const loss of trace.streams ? [] : eventsOfKind(trace, 'lost')) {
+    const message = messageAt(trace, trace.cause(loss));
+    if (message === undefined || message.type === 'Token' || message.payload.timestamp !== timestamp) continue;
+    const { from, to } = endsOf(trace, trace.cause(loss));
+    if (from === id && peers.includes(to) && ['Request', 'Acquire'].includes(message.type))
       return `Its request to ${to} was lost, and is not sent again.`;
-    if (to === id && peers.includes(from) && ['Reply', 'Grant'].includes(type))
+    if (to === id && peers.includes(from) && ['Reply', 'Grant'].includes(message.type))
       return `The answer of ${from} was lost, and is not sent again.`;
   }
   return undefined;
