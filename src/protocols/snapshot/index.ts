@@ -4,8 +4,9 @@ import { fail, ok } from '../../core/base/result.ts';
 import { defineProtocol, kind, type ProcessId, type Prompt, readRuns } from '../../core/sim/define.ts';
 import { PEOPLE } from '../common/people.ts';
 import { account } from './algorithm/account.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { dollars, type InTransit, messages, type Recorded, steps, type Unaffordable } from './algorithm/messages.ts';
-import { flaws, MAX_DOLLARS, options, SOURCE } from './algorithm/options.ts';
+import { MAX_DOLLARS, options, SOURCE } from './algorithm/options.ts';
 import { allTheMoney, consistentCut, moneyInTransit, snapshotEnds, wrongTotal } from './claims/claims.ts';
 import { scene } from './figures/scene.ts';
 import { outcome } from './story/outcome.ts';
@@ -74,6 +75,7 @@ export const snapshot = defineProtocol({
   always: [allTheMoney, consistentCut],
   atEnd: [snapshotEnds],
   sometimes: [moneyInTransit, wrongTotal],
+  listing,
   flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

@@ -1,15 +1,9 @@
 /** An account that pays others, and follows the two marker rules of Chandy and Lamport (1985, §3.2). */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import {
-  drawWithin,
-  type Effect,
-  type ProcessId,
-  type Reaction,
-  reducer,
-  startTimer,
-} from '../../../core/sim/define.ts';
+import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
+import { drawWithin, MS, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
 import { type Of, type Received, send, step } from './messages.ts';
-import { type AccountInput, MARKER_LAG, PACE } from './options.ts';
+import { type AccountInput, PACE, SOURCE } from './options.ts';
 import { type Neighbours, neighboursOf } from './topology.ts';
 
 /** One account's part of one snapshot. */
@@ -23,7 +17,7 @@ export interface Part {
 }
 
 export interface Account {
-  readonly setup: Pick<AccountInput, 'id' | 'seed' | 'options' | 'flaws'> & Neighbours;
+  readonly setup: Pick<AccountInput, 'id' | 'seed' | 'options' | 'rules'> & Neighbours;
   readonly balance: number;
   /** How often it was to pay. */
   readonly payments: number;
@@ -32,7 +26,7 @@ export interface Account {
   readonly recording: readonly Part[];
   /** By snapshot. */
   readonly finished: PersistentMap<Part>;
-  /** Only with `late-markers`: the snapshots whose markers it has not sent yet. */
+  /** Only under a changed rule: the snapshots whose markers it has not sent yet. */
   readonly unsent: readonly number[];
 }
 
@@ -42,10 +36,13 @@ type Prompted =
   | { readonly type: 'pay'; readonly to: ProcessId; readonly amount?: number };
 type Timeout = { readonly type: 'payment' } | { readonly type: 'markers' };
 
+/** A day, which is longer than any run. */
+const MAX_DELAY = 86_400_000 * MS;
+
 export const account = reducer<Account, Received | Prompted | Timeout>({
   id: 'account',
-  create: ({ id, processes, seed, options, flaws }: AccountInput) => ({
-    setup: { id, seed, options, flaws, ...neighboursOf(id, options.channels, processes) },
+  create: ({ id, processes, seed, options, rules }: AccountInput) => ({
+    setup: { id, seed, options, rules, ...neighboursOf(id, options.channels, processes) },
     balance: options.balance,
     payments: 0,
     latest: 0,
@@ -58,7 +55,7 @@ export const account = reducer<Account, Received | Prompted | Timeout>({
     pay: (state, { to, amount }) => pay(state, to, amount),
     payment: payAtRandom,
     Payment: receivePayment,
-    snapshot: (state) => finishIfComplete(record(state, state.latest + 1)),
+    snapshot: (state) => finishIfComplete(record(state, state.latest + 1), state.latest + 1),
     Marker: receiveMarker,
     markers: (state) => [{ ...state, unsent: [] }, state.unsent.flatMap((snapshot) => markers(state, snapshot))],
   },
@@ -66,6 +63,10 @@ export const account = reducer<Account, Received | Prompted | Timeout>({
 
 export function partOf({ recording, finished }: Account, snapshot: number): Part | undefined {
   return recording.find((part) => part.snapshot === snapshot) ?? finished.get(String(snapshot));
+}
+
+export function hasFinished({ finished }: Account, snapshot: number): boolean {
+  return finished.get(String(snapshot)) !== undefined;
 }
 
 export function openingTotal(accounts: readonly Account[]): number {
@@ -76,6 +77,19 @@ export function inTransit({ channels }: Part): number {
   return Object.values(channels).reduce((sum, amount) => sum + amount, 0);
 }
 
+const rule = rulesOver(({ setup }: Account) => setup.rules, {
+  marked: ['condition', 'the marker of this channel has arrived'],
+  markers: ['number', 'the markers that have arrived'],
+  channels: ['number', 'the incoming channels', ({ setup }) => setup.incoming.length],
+});
+
+export const markerDelay = rule('marker-delay', {
+  says: 'It sends a marker on every outgoing channel without delay, so before any further payment.',
+  source: `${SOURCE}, §3.2`,
+  gives: 'time',
+  is: '0ms',
+});
+
 /** The marker-sending rule: a marker on every outgoing channel, before any further message on it. */
 function record(state: Account, snapshot: number): Next {
   const { setup, balance } = state;
@@ -83,8 +97,9 @@ function record(state: Account, snapshot: number): Next {
   const part = { snapshot, balance, awaited: setup.incoming, channels };
   const next = { ...state, latest: Math.max(state.latest, snapshot), recording: [...state.recording, part] };
   const told = step('record', { snapshot, balance });
-  return setup.flaws.includes('late-markers')
-    ? [{ ...next, unsent: [...state.unsent, snapshot] }, [told, startTimer('markers', MARKER_LAG)]]
+  const delay = Math.min(markerDelay(state), MAX_DELAY);
+  return delay > 0
+    ? [{ ...next, unsent: [...state.unsent, snapshot] }, [told, startTimer('markers', delay)]]
     : [next, [told, ...markers(state, snapshot)]];
 }
 
@@ -98,17 +113,21 @@ function receiveMarker(before: Account, { from, payload: { snapshot } }: Of<'Mar
   const open = state.recording.find((part) => part.snapshot === snapshot);
   if (open === undefined) return [state, effects];
   const part = { ...open, awaited: open.awaited.filter((peer) => peer !== from) };
-  return finishIfComplete([
-    { ...state, recording: state.recording.map((one) => (one === open ? part : one)) },
-    effects,
-  ]);
+  const recording = state.recording.map((one) => (one === open ? part : one));
+  return finishIfComplete([{ ...state, recording }, effects], snapshot);
 }
 
+export const finishes = rule('finishes', {
+  says: 'The account is done when it has a marker from every incoming channel.',
+  source: SOURCE,
+  facts: ['markers', 'channels'],
+  is: 'markers = channels',
+});
+
 /** An initiator without incoming channels awaits no marker, and finishes at once. */
-function finishIfComplete([state, effects]: Next): Next {
-  const part = state.recording.find(({ awaited }) => awaited.length === 0);
-  if (part === undefined) return [state, effects];
-  const { snapshot } = part;
+function finishIfComplete([state, effects]: Next, snapshot: number): Next {
+  const part = state.recording.find((one) => one.snapshot === snapshot);
+  if (part === undefined || !finishes(state, { markers: markersIn(state, part) })) return [state, effects];
   const recording = state.recording.filter((one) => one !== part);
   return [
     { ...state, recording, finished: state.finished.set(String(snapshot), part) },
@@ -116,15 +135,30 @@ function finishIfComplete([state, effects]: Next): Next {
   ];
 }
 
+function markersIn({ setup }: Account, { awaited }: Part): number {
+  return setup.incoming.length - awaited.length;
+}
+
+export const isInTransit = rule('in-transit', {
+  says: 'It records the payment as in transit, unless that channel’s marker has arrived.',
+  source: `${SOURCE}, §3.2`,
+  facts: ['marked', 'markers'],
+  is: 'not marked',
+});
+
 /** The money is credited at once: a snapshot only watches. */
 function receivePayment(state: Account, { from, payload: { amount } }: Of<'Payment'>): Next {
-  const catches = (part: Part) => part.awaited.includes(from) && !state.setup.flaws.includes('channels-not-recorded');
-  const recording = state.recording.map((part) =>
-    catches(part) ? { ...part, channels: { ...part.channels, [from]: (part.channels[from] ?? 0) + amount } } : part,
+  const catching = state.recording.filter((part) =>
+    isInTransit(state, { marked: !part.awaited.includes(from), markers: markersIn(state, part) }),
   );
+  const add = (part: Part) => ({
+    ...part,
+    channels: { ...part.channels, [from]: (part.channels[from] ?? 0) + amount },
+  });
+  const recording = state.recording.map((part) => (catching.includes(part) ? add(part) : part));
   return [
     { ...state, balance: state.balance + amount, recording },
-    recording.filter(catches).map(({ snapshot }) => step('in-transit', { snapshot, from, amount })),
+    catching.map(({ snapshot }) => step('in-transit', { snapshot, from, amount })),
   ];
 }
 

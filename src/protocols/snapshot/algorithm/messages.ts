@@ -2,18 +2,16 @@
 import { type EventsOf, message, type ProcessId, vocabularyOf } from '../../../core/sim/define.ts';
 
 /** Snapshots are numbered from 1. Accounts that start the same number take one snapshot together. */
-type OfSnapshot = { readonly snapshot: number };
+export type OfSnapshot = { readonly snapshot: number };
 export type Recorded = OfSnapshot & { readonly balance: number };
 export type InTransit = OfSnapshot & { readonly from: ProcessId; readonly amount: number };
 type Payee = { readonly to: ProcessId };
 export type Unaffordable = Payee & { readonly amount: number; readonly balance: number };
+/** `number` counts the sender's payments. The algorithm does not read it: it tells equal amounts apart. */
+export type Payment = { readonly number: number; readonly amount: number };
 
 export const messages = {
-  /** `number` counts the sender's payments. Only the claims read it, to tell equal amounts apart. */
-  Payment: message<{ readonly number: number; readonly amount: number }>({
-    tone: 'leading',
-    caption: ({ amount }) => dollars(amount),
-  }),
+  Payment: message<Payment>({ tone: 'leading', caption: ({ amount }) => dollars(amount) }),
   Marker: message<OfSnapshot>({
     tone: 'seeking',
     caption: ({ snapshot }) => (snapshot === 1 ? 'marker' : `marker ${snapshot}`),
@@ -26,7 +24,7 @@ export const steps = {
     `${who} records ${dollars(amount)} as in transit from ${from}`,
   /** `total`: its recorded balance and the payments on its incoming channels. */
   finish: (who: ProcessId, { total }: OfSnapshot & { readonly total: number }) =>
-    `${who} has all markers, and has recorded ${dollars(total)} in all`,
+    `${who} is done, and has recorded ${dollars(total)} in all`,
   'no-channel': (who: ProcessId, { to }: Payee) => `${who} has no channel to ${to}, and pays nothing`,
   'cannot-afford': (who: ProcessId, { to, amount, balance }: Unaffordable) =>
     `${who} has only ${dollars(balance)}, and cannot pay ${to} ${dollars(amount)}`,
@@ -38,4 +36,7 @@ export function dollars(amount: number): string {
 
 export type Received = EventsOf<typeof messages>;
 export type Of<Type extends Received['type']> = Extract<Received, { type: Type }>;
-export const { send, step, stepOf, stepAt, stepsIn, payloadAt, messageOf } = vocabularyOf(messages, steps);
+export const { send, step, stepOf, stepsIn, lastStep, lastReceived, payloadAt, messageOf } = vocabularyOf(
+  messages,
+  steps,
+);

@@ -1,5 +1,5 @@
-/** What a scenario can choose: the money, payments at random, the channels, and rules to leave out. */
-import { defineFlaws, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
+/** What a scenario can choose: the money, payments at random, and the channels. */
+import { defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 import { parseChannels } from './topology.ts';
 
 export const SOURCE = 'Chandy, Lamport 1985';
@@ -43,24 +43,5 @@ export const options = defineOptions({
 });
 
 export const PACE = [60 * MS, 240 * MS] as const;
-/** How long markers wait with the flaw `late-markers`. */
-export const MARKER_LAG = 30 * MS;
 
 export type AccountInput = ProcessInput<OptionsOf<typeof options>>;
-
-export const flaws = defineFlaws([
-  {
-    id: 'channels-not-recorded',
-    title: 'Channels are not recorded',
-    rule: 'After it has recorded its balance, an account records each payment on a channel until that channel’s marker arrives.',
-    source: `${SOURCE}, §3.2`,
-    breaks: ['all-the-money'],
-  },
-  {
-    id: 'late-markers',
-    title: 'Markers leave late',
-    rule: 'After it has recorded its balance, an account sends its markers before any further payment.',
-    source: `${SOURCE}, §3.2`,
-    breaks: ['consistent-cut', 'all-the-money'],
-  },
-]);

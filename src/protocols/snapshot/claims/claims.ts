@@ -66,19 +66,20 @@ export const consistentCut = whileChannelsAreFifo<Sides>({
   },
 });
 
-/** The algorithm has no deadline, and a lost marker is never sent again. So this is never false. */
-export const snapshotEnds: Claim<null> = {
+/** The algorithm has no deadline, and a lost marker is never sent again. Memory: the latest `record` step. */
+export const snapshotEnds: Claim<EventId> = {
   id: 'snapshot-ends',
   claim: 'A snapshot that was started is finished by every account, provided that all markers arrive.',
   source: `${SOURCE}, §3.3`,
-  on: [],
-  start: null,
-  observe: () => [null, undefined],
-  conclude(_, world) {
+  on: ['record'],
+  start: 0,
+  observe: (_, __, { id }) => [id, undefined],
+  conclude(record, world) {
     const accounts = accountsIn(world);
     if (accounts.every(({ latest }) => latest === 0)) return undecided('No snapshot was started.');
     const waiting = accounts.find(({ recording }) => recording.length > 0);
     const from = waiting?.recording[0]?.awaited[0];
+    if (waiting && !from) return broken([record], `${waiting.setup.id} has all markers, but does not finish.`);
     if (waiting !== undefined) return undecided(`${waiting.setup.id} still waits for the marker of ${from}.`);
     // With one-way channels, nobody may be waiting for an account that a marker has not reached.
     const last = Math.max(...accounts.map(({ latest }) => latest));

@@ -2,7 +2,7 @@
 
 import { type ProcessId, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
 import { type Card, cardsOf, type Group, type Row, type Scene } from '../../../draw/scene/parts.ts';
-import { type Account, account, inTransit, type Part, partOf } from '../algorithm/account.ts';
+import { type Account, account, hasFinished, inTransit, type Part, partOf } from '../algorithm/account.ts';
 import { dollars } from '../algorithm/messages.ts';
 import { type Totals, totalsIn } from '../story/totals.ts';
 
@@ -13,7 +13,7 @@ export function scene(world: World, { scenario }: RunSoFar): Scene {
     groups: [{ of: scenario.processes, ...frameOf(totals) }],
     cards: cardsOf(world, ({ snapshot }) => {
       const state = stateOf(account, snapshot);
-      return state === undefined ? {} : cardOf(state, partOf(state, totals.snapshot));
+      return state === undefined ? {} : cardOf(state, totals.snapshot);
     }),
   };
 }
@@ -28,8 +28,10 @@ function frameOf(totals: Totals): Omit<Group, 'of'> {
   return { label: `${name}: ${dollars(inAccounts)} + ${dollars(inChannels)} = ${dollars(total)}`, tone: 'leading' };
 }
 
-function cardOf({ setup, balance }: Account, part: Part | undefined): Card {
-  const isDone = part?.awaited.length === 0;
+function cardOf(state: Account, snapshot: number): Card {
+  const { setup, balance } = state;
+  const part = partOf(state, snapshot);
+  const isDone = hasFinished(state, snapshot);
   const caught = part === undefined ? 0 : inTransit(part);
   return {
     role: part === undefined ? '' : isDone ? 'done' : 'recording',

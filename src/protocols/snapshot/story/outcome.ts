@@ -4,14 +4,15 @@ import { joined } from '../../../core/base/words.ts';
 import { type EndedRun, type OutcomeTelling, stateIn, statesIn, type World } from '../../../core/sim/define.ts';
 import { account, partOf } from '../algorithm/account.ts';
 import { dollars, stepsIn } from '../algorithm/messages.ts';
+import { allTheMoney } from '../claims/claims.ts';
+import { crossing } from './cut.ts';
 import { damageIn } from './damage.ts';
-import { crossing } from './tell.ts';
 import { allTotals, sumText } from './totals.ts';
 
-export function outcome(world: World, { scenario, trace }: EndedRun): OutcomeTelling {
+export function outcome(world: World, { trace, verdicts }: EndedRun): OutcomeTelling {
   const all = allTotals(world);
   const latest = all.at(-1);
-  const { lost, doubled, isReordered } = damageIn(trace);
+  const { lost, doubled } = damageIn(trace);
   const forgetful = stepsIn('record', trace).find(({ process, detail }) => {
     const state = stateIn(account, world, process);
     return state && partOf(state, detail.snapshot) === undefined;
@@ -23,12 +24,9 @@ export function outcome(world: World, { scenario, trace }: EndedRun): OutcomeTel
   ]);
   const wrong = all.find((one) => one.isFinished && one.inAccounts + one.inChannels !== one.money);
   if (wrong !== undefined) {
-    const text = joined([
-      `The snapshot has ${sumText(wrong)}.`,
-      isReordered && 'A payment and a marker changed places, and the algorithm needs FIFO channels.',
-      scenario.flaws.length > 0 && 'This run leaves out a rule of the algorithm.',
-      damage,
-    ]);
+    const isUnpromised = verdicts.some(({ claim, holds }) => claim === allTheMoney.id && holds === null);
+    const why = damage || (isUnpromised && 'The algorithm needs FIFO channels.');
+    const text = joined([`The snapshot has ${sumText(wrong)}.`, why]);
     return { result: 'harm', text, focus: crossing(trace, wrong) };
   }
   const isFinished = latest !== undefined && all.every((one) => one.isFinished);

@@ -1,6 +1,6 @@
 /** The latest snapshot as an observer adds it up. The accounts themselves never collect their parts. */
 import { statesIn, type World } from '../../../core/sim/define.ts';
-import { account, inTransit, openingTotal, partOf } from '../algorithm/account.ts';
+import { account, hasFinished, inTransit, openingTotal, partOf } from '../algorithm/account.ts';
 import { dollars } from '../algorithm/messages.ts';
 
 export interface Totals {
@@ -22,7 +22,7 @@ export function totalsIn(world: World, number?: number): Totals {
     inAccounts: parts.reduce((sum, part) => sum + part.balance, 0),
     inChannels: parts.reduce((sum, part) => sum + inTransit(part), 0),
     money: openingTotal(accounts),
-    isFinished: parts.length === accounts.length && parts.every(({ awaited }) => awaited.length === 0),
+    isFinished: accounts.every((state) => hasFinished(state, snapshot)),
   };
 }
 

@@ -1,24 +1,11 @@
 /** Each snapshot that is asked for should be finished by every account. */
 
 import { listOf } from '../../../core/base/words.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  type Job,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Trace,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { EndedRun, Job, Measure, ProcessId, Wait, Work, World } from '../../../core/sim/define.ts';
+import { stateIn, withStatus } from '../../../core/sim/define.ts';
 import { harmMeasure, runningWork } from '../../common/upkeep.ts';
 import { account } from '../algorithm/account.ts';
-import { dollars, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import { dollars, stepsIn } from '../algorithm/messages.ts';
 import { damageIn } from './damage.ts';
 import { allTotals, totalsIn } from './totals.ts';
 
@@ -35,10 +22,7 @@ export function work(world: World, { scenario, trace }: EndedRun): readonly Work
       const ends = finishes.filter(({ detail }) => detail.snapshot === snapshot);
       const late = scenario.processes.filter((id) => !ends.some(({ process }) => process === id));
       const waiting = withStatus(world, 'up', late);
-      const process =
-        waiting.find((id) => lostMarkers(trace, id, snapshot).length > 0) ??
-        waiting.find((id) => stateIn(account, world, id)?.recording.length) ??
-        late[0];
+      const process = waiting.find((id) => stateIn(account, world, id)?.recording.length) ?? late[0];
       const job = { id: String(snapshot), process, from };
       return late.length > 0 ? { ...job, status: 'waiting' } : { ...job, status: 'done', until: ends.at(-1)?.at };
     });
@@ -69,18 +53,10 @@ export function measures(world: World, { trace }: EndedRun): readonly Measure[] 
     const text = `${dollars(inAccounts)} + ${dollars(inChannels)} in transit`;
     return isFinished ? [{ ...harmMeasure(name, Math.abs(inAccounts + inChannels - opening)), text }] : [];
   });
-  return [
-    ...sums,
-    money('The money lost on the way', lost),
-    money('The money credited twice', doubled),
-    ...statesIn(account, world).map(({ setup, balance }) => ({
-      name: `The final balance of ${setup.id}`,
-      text: dollars(balance),
-    })),
-  ];
+  return [...sums, money('The money lost on the way', lost), money('The money credited twice', doubled)];
 }
 
-export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar): Wait | undefined {
+export function waitsFor(process: ProcessId, world: World): Wait | undefined {
   const state = stateIn(account, world, process);
   if (state === undefined) return undefined;
   const { snapshot, awaited } = state.recording[0] ?? {
@@ -88,19 +64,6 @@ export function waitsFor(process: ProcessId, world: World, { trace }: RunSoFar):
     awaited: state.setup.incoming,
   };
   if (awaited.length === 0 || (state.recording.length === 0 && state.latest >= snapshot)) return undefined;
-  const lost = lostMarkers(trace, process, snapshot).filter((id) => awaited.includes(id));
-  const needs = lost.length > 0 ? lost : awaited;
-  const fate = lost.length > 0 ? `, which ${lost.length === 1 ? 'was' : 'were'} lost` : '';
-  return {
-    text: `${process} still waits for the marker${needs.length === 1 ? '' : 's'} of ${listOf(needs)}${fate}.`,
-    needs,
-  };
-}
-
-/** Their senders. Reliable links lose none for good. */
-function lostMarkers(trace: Trace, to: ProcessId, snapshot: number): readonly ProcessId[] {
-  const lost = (trace.streams ? [] : eventsOfKind(trace, 'lost')).filter(
-    (id) => trace.lanes[trace.to(id)] === to && payloadAt('Marker', trace, trace.cause(id))?.snapshot === snapshot,
-  );
-  return trace.lanes.filter((_, lane) => lost.some((id) => trace.from(id) === lane));
+  const markers = `marker${awaited.length === 1 ? '' : 's'} of ${listOf(awaited)}`;
+  return { text: `${process} still waits for the ${markers}. No account repeats a marker.`, needs: awaited };
 }
