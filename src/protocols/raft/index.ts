@@ -6,9 +6,8 @@ import { kind } from '../../core/sim/define/kind.ts';
 import { readRuns } from '../../core/sim/define/runs.ts';
 import { adminOffers, extensionsIn, ownOperations } from './algorithm/admin.ts';
 import { raftClient } from './algorithm/client.ts';
-import { raftFlaws } from './algorithm/flaws.ts';
 import { earlierWrites, parseInitial, whyImpossibleStart } from './algorithm/initial.ts';
-import { listing } from './algorithm/listing.ts';
+import { flaws, listing } from './algorithm/listing.ts';
 import { termsOf } from './algorithm/log.ts';
 import { raftProcess } from './algorithm/machine.ts';
 import { messages, steps } from './algorithm/messages.ts';
@@ -18,11 +17,10 @@ import { raftMonitors } from './claims/claims.ts';
 import { raftSituations } from './claims/situations.ts';
 import { describeServer, roleOf } from './figures/describe.ts';
 import { logsScene } from './figures/logs-scene.ts';
-import { scene } from './figures/scene.ts';
-import { measures, outcome } from './story/outcome.ts';
+import { scene, sceneCaption } from './figures/scene.ts';
+import { outcome } from './story/outcome.ts';
 import { tell } from './story/tell.ts';
-import { sceneCaption } from './story/tell-client.ts';
-import { waitsFor, work } from './story/work.ts';
+import { measures, waitsFor, work } from './story/work.ts';
 import * as strings from './strings.ts';
 
 export const raft = defineProtocol({
@@ -95,6 +93,6 @@ export const raft = defineProtocol({
   claims: raftMonitors,
   sometimes: raftSituations,
   listing,
-  flaws: raftFlaws,
+  flaws,
   runs: readRuns(import.meta.glob('./runs/*.scenario', { query: '?raw', import: 'default', eager: true })),
 });

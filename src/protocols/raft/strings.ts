@@ -131,8 +131,6 @@ export const askPreVote = 'pre-vote?';
 export const timeoutNow = 'timeout now';
 export const isCommittedJointly = (index: number, holders: readonly string[], process: string) =>
   `Entry ${index} is on ${listOf(holders)}, a majority of the old voters and of the new: ${process} commits it.`;
-export const tellsToStand = (leader: string, process: string) =>
-  `${leader} tells ${process} to start an election at once.`;
 export const refusesPreVote = (voter: string, process: string) =>
   `${voter} would not vote for ${process}. Asking has deposed nobody.`;
 export const asksForPreVotes = (process: string, term: number) =>
@@ -141,8 +139,6 @@ export const takesOver = (process: string, term: number) =>
   `The leader tells ${process} to take over. ${process} becomes a candidate in term ${term} at once, without waiting for its election timeout.`;
 export const winsPreVote = (process: string, term: number) =>
   `A majority would elect ${process}. Now it asks for votes in term ${term}.`;
-export const standsThoughRemoved = (process: string, term: number) =>
-  `${process} does not know whether its removal is committed. It asks for votes in term ${term}.`;
 export const appendsConfiguration = (process: string, index: number, voters: readonly string[]) =>
   `${process} changes the cluster with entry ${index}: the voters are ${listOf(voters)}. Each server switches as soon as it has that entry.`;
 export const entersJoint = (process: string, old: readonly string[], voters: readonly string[]) =>
@@ -155,8 +151,6 @@ export const removeServer = 'Remove from the cluster';
 
 export const isDeposed = (process: string, old: number, term: number) =>
   `${process} was the leader of term ${old}. It hears of the newer term ${term} and steps down.`;
-export const triesAgain = (old: number, process: string, term: number) =>
-  `Nobody has collected a majority in term ${old}. ${process} times out and asks for votes in term ${term}.`;
 export const splitVote = (count: number, old: number, process: string, term: number) =>
   `${count} candidates split the votes of term ${old}, and nobody has won. ${process} asks for votes in term ${term}.`;
 export const sendsHeartbeats = (process: string) =>
@@ -172,9 +166,6 @@ export const endsStale = (process: string, key: string, mode: string) =>
   `${process} read an outdated value of ${key}. reads=${mode} allows that.`;
 export const endsStaleByLease = (process: string, key: string) =>
   `${process} read an outdated value of ${key}. The clocks drifted more than the lease allows for.`;
-export const isDeposedAgain = (process: string, term: number, count: number) =>
-  `${process} hears of the newer term ${term} and steps down. That makes ${count} deposed leaders.`;
-export const titleDeposedAgain = 'Deposed again';
 export const endsUnstable = (count: number) =>
   `A newer term deposed the leader ${count} times. Raft allows that, but commits nothing without a leader.`;
 export const allAnswered = 'Every operation was answered.';

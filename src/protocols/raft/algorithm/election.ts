@@ -2,13 +2,12 @@
 
 import { drawWithin } from '../../../core/sim/randomness.ts';
 import type { ProcessId } from '../../../core/sim/scenario.ts';
-import { rule } from './facts.ts';
 import { lastIndex, termAt, truncate } from './log.ts';
 import { type Of, type RequestVote, send, step } from './messages.ts';
 import { configurationOf, isQuorum, otherVoters } from './quorum.ts';
-import { forgetRounds, needsNoop, nowOf, type Told } from './reads.ts';
+import { forgetRounds, needsNoop, nowOf, type Timed } from './reads.ts';
 import { appendOwn, broadcast } from './replication.ts';
-import { enterTerm, isLaterTerm, NEW_LEADERSHIP, type Next, type RaftContext } from './state.ts';
+import { enterTerm, isLaterTerm, NEW_LEADERSHIP, type Next, type RaftContext, rule } from './state.ts';
 
 type VoteRequested = Of<'RequestVote'>;
 type VoteReceived = Of<'RequestVoteReply'>;
@@ -101,8 +100,8 @@ export function grantsVote(context: RaftContext, { from, payload }: VoteRequeste
 }
 
 /** It leads, or has heard from the leader within the shortest election timeout (Ongaro's dissertation, §4.2.3). */
-export function hearsLeader({ leader, heardAt, self }: RaftContext, told: Told): boolean {
-  return leader === self.id || (leader !== null && nowOf(told) - heardAt < self.options.electionTimeout[0]);
+export function hearsLeader({ leader, heardAt, self }: RaftContext, event: Timed): boolean {
+  return leader === self.id || (leader !== null && nowOf(event) - heardAt < self.options.electionTimeout[0]);
 }
 
 export function handleRequestVote(context: RaftContext, event: VoteRequested): Next {

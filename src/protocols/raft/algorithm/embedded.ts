@@ -9,11 +9,11 @@ import { NO_CHANGES } from '../../../core/sim/changes/rule-changes.ts';
 import { defaultsOf } from '../../../core/sim/define/options.ts';
 import type { EventsOf, ProcessId, ProcessInput, Reaction, Snapshot, WithReading } from '../../../core/sim/define.ts';
 import { type Effect, type ProcessEvent, start, transition } from '../../../core/sim/statechart/actor.ts';
-import { entryAt, lastIndex, termAt } from './log.ts';
+import { entryAt, lastIndex } from './log.ts';
 import { raftProcess } from './machine.ts';
 import { basicMessages, basicSteps, type Command, type RaftEvent } from './messages.ts';
 import { serverOptions } from './options.ts';
-import { confirmedRound } from './reads.ts';
+import { confirmedRound, knowsWhatIsCommitted } from './reads.ts';
 import { type Persistent, persistent, type RaftContext, type RaftInput, type RaftOptions } from './state.ts';
 
 export interface Member {
@@ -126,8 +126,7 @@ export function isLeader({ raft }: Member): boolean {
 
 /** It leads, and with an entry of its own term committed it knows all that was decided before (Raft §8). */
 export function isInCharge(member: Member): boolean {
-  const { log, commitIndex, term } = raftOf(member);
-  return isLeader(member) && termAt(log, commitIndex) === term;
+  return isLeader(member) && knowsWhatIsCommitted(raftOf(member));
 }
 
 /** As the group has decided, as far as this member knows. */

@@ -1,7 +1,8 @@
 /** What Raft's processes say to each other (Raft, figure 2), and to clients (§8). */
 
-import { type EventsOf, message, senderOf, stepperOf } from '../../../core/sim/define/messages.ts';
+import { type EventsOf, message } from '../../../core/sim/define/messages.ts';
 import { tellGiveUp } from '../../../core/sim/define/tell.ts';
+import { vocabularyOf } from '../../../core/sim/define/vocabulary.ts';
 import type { OperationKind, ProcessId, WithReading } from '../../../core/sim/define.ts';
 import { operationText } from '../../../core/sim/trace/operation-text.ts';
 import * as strings from '../strings.ts';
@@ -83,11 +84,7 @@ export type Reply =
 
 /** Figure 2. */
 export const basicMessages = {
-  RequestVote: message<RequestVote>({
-    title: 'vote?',
-    tone: 'seeking',
-    caption: () => strings.askVote,
-  }),
+  RequestVote: message<RequestVote>({ title: 'vote?', tone: 'seeking', caption: () => strings.askVote }),
   RequestVoteReply: message<RequestVoteReply>({
     title: 'vote',
     reply: true,
@@ -137,11 +134,12 @@ export const messages = {
   }),
 };
 
-type Entered = { readonly index: number; readonly term: number; readonly value: string | null };
+export type Vote = { readonly term: number; readonly candidate: ProcessId };
+export type Entered = { readonly index: number; readonly term: number; readonly value: string | null };
 
 /** Steps that the trace records (docs of the trace name them), as sentences. */
 export const basicSteps = {
-  vote: (who: ProcessId, { term, candidate }: { readonly term: number; readonly candidate: ProcessId }) =>
+  vote: (who: ProcessId, { term, candidate }: Vote) =>
     candidate === who ? strings.votesForItself(who, term) : strings.votesFor(who, candidate, term),
   append: (who: ProcessId, { index, term, value }: Entered) =>
     value === null ? strings.appendsNoOp(who, index, term) : strings.appends(who, value, index, term),
@@ -184,8 +182,14 @@ type TimerEvent = WithReading &
 
 export type RaftEvent = EventsOf<Omit<typeof messages, 'Reply'>> | TimerEvent;
 export type Of<Type extends RaftEvent['type']> = Extract<RaftEvent, { type: Type }>;
-export const send = senderOf(messages);
-export const step = stepperOf(steps);
+
+/** The kernel records and words this step. It is declared here so that the queries know its detail. */
+const role = (_: ProcessId, detail: { readonly role: string; readonly term: number }) => detail.role;
+
+export const { send, step, detailOf, lastReceived, payloadAt, stepAt, stepsIn } = vocabularyOf(messages, {
+  ...steps,
+  role,
+});
 
 /** A command as figures show it: `x=1`, `read x`, `x:1→2`, `x+=a`. */
 export function describeCommand(command: Command | null): string | null {

@@ -27,6 +27,12 @@ export function isVoter({ voters, old }: Configuration, process: ProcessId): boo
   return voters.includes(process) || (old?.includes(process) ?? false);
 }
 
+/** In joint consensus, of both groups together. */
+export function voterCount(context: RaftContext): number {
+  const { voters, old = [] } = configurationOf(context);
+  return new Set([...voters, ...old]).size;
+}
+
 /** A server that is being removed may still be needed as leader, until its removal is committed (§4.2.2). */
 export function mayStand(context: RaftContext): boolean {
   const { id } = context.self;

@@ -2,22 +2,15 @@
  * Reads that do not go through the log: by read index, by leader lease, or from whatever a server has applied
  * (Ongaro's dissertation, §6.4). Each says how far the state was that it shows.
  */
-import type { ClockReading, Effect } from '../../../core/sim/define.ts';
+import type { ClockReading } from '../../../core/sim/define.ts';
 import { termAt } from './log.ts';
-import {
-  type AppendEntries,
-  type AppendEntriesReply,
-  type Command,
-  type Of,
-  type Reply,
-  send,
-  step,
-} from './messages.ts';
+import { type AppendEntries, type AppendEntriesReply, type Command, type Of, send, step } from './messages.ts';
 import { reachedByQuorum } from './quorum.ts';
 import { copyOf, type Next, type PendingRead, type RaftContext } from './state.ts';
 
 type Requested = Of<'Request'>;
-export interface Told {
+/** An event, with the server's clock if it has one. */
+export interface Timed {
   readonly reading?: ClockReading | undefined;
 }
 
@@ -34,11 +27,11 @@ function countsRounds(context: RaftContext): boolean {
 }
 
 /** A new round of heartbeats begins: answers to it show that this process still led when it began. */
-export function nextRound(context: RaftContext, told: Told | undefined): RaftContext {
+export function nextRound(context: RaftContext, event: Timed | undefined): RaftContext {
   if (!countsRounds(context)) return context;
   const next = copyOf(context);
   next.round = context.round + 1;
-  if (confirms(context)) next.rounds = [...context.rounds.slice(-ROUNDS_KEPT), { round: next.round, at: nowOf(told) }];
+  if (confirms(context)) next.rounds = [...context.rounds.slice(-ROUNDS_KEPT), { round: next.round, at: nowOf(event) }];
   return next;
 }
 
@@ -71,29 +64,27 @@ export function knowsWhatIsCommitted({ log, commitIndex, term }: RaftContext): b
   return termAt(log, commitIndex) === term;
 }
 
-/** Until when nobody else can have been elected, by the own clock, if no other clock is much faster. */
-function leaseEnd(context: RaftContext): number {
-  const { leaderLease, assumedDrift } = context.self.options;
+/** Nobody else can have been elected by this reading of its own clock, if no other clock is much faster. */
+export function holdsLease(context: RaftContext, now: number): boolean {
+  const { reads, leaderLease, assumedDrift } = context.self.options;
+  if (reads !== 'lease' || context.gaveUpLease) return false;
   const round = confirmedRound(context);
   const sent = context.rounds.find((one) => one.round === round);
-  if (round === 0 || sent === undefined || context.gaveUpLease) return Number.NEGATIVE_INFINITY;
-  return sent.at + Math.floor((leaderLease * (1_000_000 - assumedDrift)) / 1_000_000);
+  return sent !== undefined && now < sent.at + Math.floor((leaderLease * (1_000_000 - assumedDrift)) / 1_000_000);
 }
 
 /** As leader, a read that is not to go through the log; undefined: it is. */
 export function leadRead(
   context: RaftContext,
   { payload, from, reading }: Requested,
-  broadcast: (context: RaftContext, told: Told) => Next,
+  broadcast: (context: RaftContext, event: Timed) => Next,
 ): Next | undefined {
   const { options, flaws } = context.self;
   if (payload.op !== 'read') return undefined;
-  if (flaws.leaderReadsLocally || options.reads === 'leader-local') return serve(context, payload, from);
-  if (options.reads === 'pinned-follower' || options.reads === 'any-follower')
-    return serveAnywhere(context, { payload, from });
+  if (flaws.includes('leader-reads-locally') || options.reads === 'leader-local') return serve(context, payload, from);
+  if (isServedAnywhere(context, payload)) return serveAnywhere(context, { payload, from });
   if (!confirms(context)) return undefined;
-  if (options.reads === 'lease' && knowsWhatIsCommitted(context) && nowOf({ reading }) < leaseEnd(context))
-    return serve(context, payload, from);
+  if (knowsWhatIsCommitted(context) && holdsLease(context, nowOf({ reading }))) return serve(context, payload, from);
   const asked: PendingRead = { command: payload, from, round: context.round + 1, after: context.commitIndex };
   return broadcast({ ...context, reads: [...context.reads, asked] }, { reading });
 }
@@ -124,19 +115,10 @@ export function serveWhatWaited(context: RaftContext): Next {
   return [{ ...context, reads: context.reads.filter((one) => !ready(one)) }, effects];
 }
 
-function serve(context: RaftContext, command: Command, from: string): Next {
-  const { lastApplied, state } = context;
-  const reply: Reply = {
-    request: command.request,
-    done: true,
-    result: state.values.get(command.key) ?? null,
-    ...shownIndex(context),
-  };
-  const effects: readonly Effect[] = [
-    step('serve', { client: command.client, request: command.request, index: lastApplied }),
-    send(from, 'Reply', reply),
-  ];
-  return [context, effects];
+function serve(context: RaftContext, { client, request, key }: Command, from: string): Next {
+  const result = context.state.values.get(key) ?? null;
+  const reply = send(from, 'Reply', { request, done: true, result, ...shownIndex(context) });
+  return [context, [step('serve', { client, request, index: context.lastApplied }), reply]];
 }
 
 /** How far the state is that an answer shows; reads through the log need no such number. */
@@ -147,15 +129,15 @@ export function shownIndex({ self, lastApplied }: Pick<RaftContext, 'self' | 'la
 }
 
 /** As a server that follows a leader with a lease: until when it has promised neither to stand nor to vote. */
-export function isPromised({ self, heardAt }: RaftContext, told: Told): boolean {
-  return self.options.reads === 'lease' && nowOf(told) - heardAt < self.options.leaderLease;
+export function isPromised({ self, heardAt }: RaftContext, event: Timed): boolean {
+  return self.options.reads === 'lease' && nowOf(event) - heardAt < self.options.leaderLease;
 }
 
-export function hearLeader(context: RaftContext, told: Told): RaftContext {
+export function hearLeader(context: RaftContext, event: Timed): RaftContext {
   const { reads, preVote, checkQuorum } = context.self.options;
   if (reads !== 'lease' && !preVote && !checkQuorum && context.log.configured === null) return context;
   const next = copyOf(context);
-  next.heardAt = nowOf(told);
+  next.heardAt = nowOf(event);
   return next;
 }
 
@@ -174,6 +156,6 @@ export function needsNoop(context: RaftContext): boolean {
   return context.self.options.noop || confirms(context);
 }
 
-export function nowOf(told: Told | undefined): number {
-  return told?.reading?.monotonic ?? 0;
+export function nowOf(event: Timed | undefined): number {
+  return event?.reading?.monotonic ?? 0;
 }

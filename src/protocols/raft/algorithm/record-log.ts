@@ -15,7 +15,7 @@ export interface Logged<Item> {
 export const startWithElection: typeof startMember = (input, members, stored, options) => {
   const [member, timers] = startMember(input, members, stored, options);
   if (input.incarnation > 0 || input.id !== members[0]) return [member, timers];
-  return [member, timers.map(({ type, params }) => ({ type, params: { ...Object(params), delay: 1 } }))];
+  return [member, timers.map(({ type, params }) => ({ type, params: Object.assign({}, params, { delay: 1 }) }))];
 };
 
 /** Like `react`, but the leader also restores a follower that has lost its disk. Plain Raft assumes that none does. */

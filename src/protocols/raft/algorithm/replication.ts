@@ -3,19 +3,9 @@
 import { present } from '../../../core/base/assert.ts';
 import { weigh } from '../../../core/sim/define/effects.ts';
 import type { Effect } from '../../../core/sim/define.ts';
-import { rule } from './facts.ts';
-import { answered, applyCommand } from './key-value.ts';
+import { answered, applyCommand, sendSnapshot, takeSnapshot } from './key-value.ts';
 import { append, compactedIndex, entriesBetween, entryAt, lastIndex, lastMatch, termAt, truncate } from './log.ts';
-import {
-  type AppendEntries,
-  type AppendEntriesReply,
-  type Command,
-  describeEntry,
-  type Entry,
-  type Of,
-  send,
-  step,
-} from './messages.ts';
+import { type AppendEntries, type Command, describeEntry, type Entry, type Of, send, step } from './messages.ts';
 import { followersOf, reachedByQuorum } from './quorum.ts';
 import {
   hearLeader,
@@ -28,23 +18,22 @@ import {
   serveAnywhere,
   serveWhatWaited,
   shownIndex,
-  type Told,
+  type Timed,
 } from './reads.ts';
-import { sendSnapshot, takeSnapshot } from './snapshot.ts';
-import { copyOf, enterTerm, type Next, type RaftContext } from './state.ts';
+import { copyOf, enterTerm, type Next, type RaftContext, rule } from './state.ts';
 
 type AppendEntriesReceived = Of<'AppendEntries'>;
 type AppendEntriesReplyReceived = Of<'AppendEntriesReply'>;
 type Requested = Of<'Request'>;
 
 /** As leader: heartbeats to all, with whatever each follower lacks. */
-export function broadcast(context: RaftContext, told?: Told): Next {
+export function broadcast(context: RaftContext, event?: Timed): Next {
   return followersOf(context).reduce<Next>(
     ([now, effects], peer) => {
       const [next, sent] = sendTo(now, peer);
       return [next, [...effects, ...sent]];
     },
-    [nextRound(context, told), []],
+    [nextRound(context, event), []],
   );
 }
 
@@ -141,16 +130,14 @@ export function appendEntries(before: RaftContext, event: AppendEntriesReceived)
   const { from, payload } = event;
   const context = followLeader(before, event);
   const { log } = context;
-  const answer = (success: boolean, match: number): Effect => {
-    const appended: AppendEntriesReply = {
+  const answer = (success: boolean, match: number): Effect =>
+    send(from, 'AppendEntriesReply', {
       term: context.term,
       success,
       prevIndex: payload.prevIndex,
       match,
       ...sameRound(payload),
-    };
-    return send(from, 'AppendEntriesReply', appended);
-  };
+    });
   if (!fitsLog(context, payload)) return [context, [answer(false, lastIndex(log))]];
   // Without the check there may be nothing to put the entries after: they go to the end.
   const prevIndex = Math.min(payload.prevIndex, lastIndex(log));
@@ -205,12 +192,7 @@ export function followLeader(context: RaftContext, event: Of<'AppendEntries' | '
 }
 
 export function refuseEntries(context: RaftContext, { from, payload }: AppendEntriesReceived): Next {
-  const refusal: AppendEntriesReply = {
-    term: context.term,
-    success: false,
-    prevIndex: payload.prevIndex,
-    match: lastIndex(context.log),
-  };
+  const refusal = { term: context.term, success: false, prevIndex: payload.prevIndex, match: lastIndex(context.log) };
   return [context, [send(from, 'AppendEntriesReply', refusal)]];
 }
 

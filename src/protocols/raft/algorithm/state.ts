@@ -1,14 +1,13 @@
 /** What one Raft process knows (Raft, figure 2), and how it says so to the world. */
 
 import type { Writable } from '../../../core/base/writable.ts';
-import type { RuleChanges } from '../../../core/rules/rule.ts';
+import { type RuleChanges, rulesOver } from '../../../core/rules/rule.ts';
 import type { Micros, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
-import { rule } from './facts.ts';
 import type { KeyValue } from './key-value.ts';
-import { compactedIndex, EMPTY_LOG, type Log } from './log.ts';
+import { stateFrom } from './key-value.ts';
+import { compactedIndex, EMPTY_LOG, type Log, lastIndex, termAt } from './log.ts';
 import type { Command, Configuration } from './messages.ts';
 import type { serverOptions } from './options.ts';
-import { stateFrom } from './snapshot.ts';
 
 /** A cluster of one would decide without a message: there would be nothing to see. */
 export const FEWEST_VOTERS = 2;
@@ -24,13 +23,6 @@ export type RaftOptions = OptionsOf<typeof serverOptions>;
 /** Where a Raft is part of another protocol, that one gives the options; all of its reads go through the log. */
 export type RaftInput = ProcessInput<RaftOptions, Persistent>;
 
-/** The flaws of reads and membership, which are beyond figure 2 and its rules. */
-export interface RaftFlaws {
-  readonly leaderReadsLocally: boolean;
-  readonly changeBeforeCommit: boolean;
-  readonly switchAtOnce: boolean;
-}
-
 /** What does not change while the process lives. */
 export interface Constitution {
   readonly id: ProcessId;
@@ -41,7 +33,8 @@ export interface Constitution {
   readonly firstConfiguration: Configuration;
   readonly seed: number;
   readonly options: RaftOptions;
-  readonly flaws: RaftFlaws;
+  /** For those of reads and membership, which are beyond figure 2 and its rules. */
+  readonly flaws: readonly string[];
   readonly rules: RuleChanges;
 }
 
@@ -158,11 +151,7 @@ function constitution({ id, processes, clients, seed, options, flaws, rules }: R
     seed,
     options,
     rules,
-    flaws: {
-      leaderReadsLocally: flaws.includes('leader-reads-locally'),
-      changeBeforeCommit: flaws.includes('change-before-commit'),
-      switchAtOnce: flaws.includes('switch-at-once'),
-    },
+    flaws,
   };
 }
 
@@ -196,6 +185,33 @@ export function copyOf(context: RaftContext): Writable<RaftContext> {
     gaveUpLease: context.gaveUpLease,
   };
 }
+
+type Server = Persistent & { readonly self: Pick<Constitution, 'rules'> };
+
+/** The facts that Raft's rules can name. Those without a function come from the rule's second argument. */
+export const rule = rulesOver(({ self }: Server) => self.rules, {
+  term: ['number', 'the term in the message'],
+  currentTerm: ['number', 'this server’s term', ({ term }) => term],
+  candidate: ['process', 'the server that asks'],
+  votedFor: ['process', 'this server’s vote in this term', ({ votedFor }) => votedFor],
+  lastTerm: ['number', 'the term of the candidate’s last entry'],
+  lastIndex: ['number', 'the length of the candidate’s log'],
+  myLastTerm: ['number', 'the term of this server’s last entry', ({ log }) => termAt(log, lastIndex(log))],
+  myLastIndex: ['number', 'the length of this server’s log', ({ log }) => lastIndex(log)],
+  granted: ['condition', 'the answer is yes'],
+  votes: ['number', 'the votes so far, with its own'],
+  servers: ['number', 'the servers that vote'],
+  prevIndex: ['number', 'the index before the new entries'],
+  prevTerm: ['number', 'the term of the leader’s entry there'],
+  myTermThere: ['number', 'the term of this server’s entry there, or 0'],
+  conflict: ['condition', 'a new entry has another term than this server’s entry at its index'],
+  leaderCommit: ['number', 'the leader’s commit index'],
+  lastNewIndex: ['number', 'prevIndex plus the number of new entries'],
+  nextIndex: ['number', 'the index of the next entry to send to this follower'],
+  followerLastIndex: ['number', 'the length of the follower’s log'],
+  copies: ['number', 'the servers known to have the entry, with the leader'],
+  entryTerm: ['number', 'the term of the entry'],
+});
 
 export const keepsTerm = rule('keeps-term', {
   says: 'Its term stays on disk.',

@@ -1,9 +1,7 @@
 /** The claims of Raft, in the order in which one learns them. */
 import type { Monitor } from '../../../core/sim/define.ts';
-import { acknowledgedSurvives } from './client.ts';
-import { committedOnMajority, leaderCompleteness, stateMachineSafety } from './commit.ts';
-import { electionSafety, oneVoteATerm } from './election.ts';
-import { leaderElected } from './liveness.ts';
+import { acknowledgedSurvives, committedOnMajority, leaderCompleteness, stateMachineSafety } from './commit.ts';
+import { electionSafety, leaderElected, oneVoteATerm } from './election.ts';
 import { leaderAppendOnly, logMatching } from './log.ts';
 import { converges, linearizable, readsInOrder } from './reads.ts';
 

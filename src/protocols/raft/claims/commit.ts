@@ -1,4 +1,4 @@
-/** Claims about what is committed and applied (Raft §5.4, figure 3). */
+/** Claims about what is committed, applied and acknowledged (Raft §5.4, figure 3). */
 
 import { bilingual } from '#language';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
@@ -6,10 +6,10 @@ import { PersistentVector } from '../../../core/base/persistent-vector.ts';
 import { broken } from '../../../core/sim/define/finding.ts';
 import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step } from '../../../core/sim/define.ts';
 import { compactedIndex, hasEntry, termAt } from '../algorithm/log.ts';
-import type { steps } from '../algorithm/messages.ts';
+import { describeCommand, detailOf, type steps } from '../algorithm/messages.ts';
 import { configurationAt, configurationOf, isQuorum, isVoter } from '../algorithm/quorum.ts';
 import * as strings from '../strings.ts';
-import { contextOf, electionIn, leads, numberOf } from './finding.ts';
+import { contextOf, electionIn, leads } from './finding.ts';
 
 interface Replicated {
   /** The highest index that was committed. */
@@ -78,13 +78,14 @@ export const leaderCompleteness: Monitor<Commitments> = {
       return [{ ...commitments, elections }, atElection(commitments, world, elected, event.id)];
     }
     const { process } = event;
-    if (event.kind !== 'step' || event.name !== 'commit' || process === undefined) return [commitments, undefined];
+    const last = detailOf('commit', event)?.index;
+    if (last === undefined || process === undefined) return [commitments, undefined];
     const context = contextOf(world, process);
     // A follower is only told what a leader has committed; 0 entries are new after a leader's restart.
     const known = commitments.committed.length;
-    if (context.leader !== process || numberOf(event, 'index') <= known) return [commitments, undefined];
+    if (context.leader !== process || last <= known) return [commitments, undefined];
     let { committed } = commitments;
-    for (let index = known + 1; index <= numberOf(event, 'index'); index += 1)
+    for (let index = known + 1; index <= last; index += 1)
       committed = committed.push({
         term: termAt(context.log, index),
         leader: process,
@@ -183,3 +184,89 @@ export const stateMachineSafety: Monitor<PersistentVector<Applied>, Step<typeof 
     return [applied, broken([first.event, step.id], message)];
   },
 };
+
+interface Acknowledged {
+  /** With `request`, what entries of the log name it by. */
+  readonly client: string;
+  readonly request: number;
+  readonly operation: number;
+  readonly event: EventId;
+  /** The latest term that had a leader when the answer came. */
+  readonly term: number;
+}
+
+interface Promises {
+  /** By client: operations begun. A client numbers its requests as it begins them, restarts included. */
+  readonly begun: PersistentMap<number>;
+  /** By operation: its request. */
+  readonly requests: PersistentVector<number>;
+  readonly acknowledged: PersistentVector<Acknowledged>;
+  /** The latest term that had a leader so far. */
+  readonly term: number;
+}
+
+/**
+ * A write, cas or append that a client was answered `ok` must be in the log of every process that becomes leader
+ * of a term later than all that had a leader when the answer came. That is sound: the leader that answered was
+ * elected in one of those terms, so that its commitment binds all later ones (leader completeness). That it keeps
+ * its place is what state machine safety says.
+ */
+export const acknowledgedSurvives: Monitor<Promises> = {
+  id: 'acknowledged-survives',
+  claim: 'A write that was acknowledged is in the log of every leader elected later.',
+  type: 'safety',
+  source: 'Raft §5.4, §8',
+  on: ['invoke', 'respond', 'role'],
+  start: {
+    begun: PersistentMap.empty(),
+    requests: PersistentVector.empty(),
+    acknowledged: PersistentVector.empty(),
+    term: 0,
+  },
+  observe(promises, world, event) {
+    if (event.kind === 'invoke') return [begin(promises, world, event.operation), undefined];
+    if (event.kind === 'respond') return [acknowledge(promises, world, event.operation, event.id), undefined];
+    const elected = electionIn(event);
+    if (elected === undefined) return [promises, undefined];
+    const { process, term } = elected;
+    const next = { ...promises, term: Math.max(promises.term, term) };
+    const lost = firstLost(promises, world, process, term);
+    if (lost === undefined) return [next, undefined];
+    const { value = null, expected = null, ...asked } = world.asked(lost.operation);
+    const text = describeCommand({ ...asked, value, expected, request: 0 });
+    const message = bilingual(strings.acknowledgedLost, process, term, text, asked.client);
+    return [next, broken([lost.event, event.id], message)];
+  },
+};
+
+function begin({ begun, requests, acknowledged, term }: Promises, world: LiveWorld, operation: number): Promises {
+  const { client } = world.asked(operation);
+  const number = (begun.get(client) ?? 0) + 1;
+  return { begun: begun.set(client, number), requests: requests.set(operation, number), acknowledged, term };
+}
+
+function acknowledge(promises: Promises, world: LiveWorld, operation: number, event: EventId): Promises {
+  const { op, client, args } = world.asked(operation);
+  if (op === 'read' || args !== undefined) return promises;
+  const { begun, requests, acknowledged, term } = promises;
+  const request = requests.get(operation) ?? 0;
+  return { begun, requests, acknowledged: acknowledged.push({ client, request, operation, event, term }), term };
+}
+
+/** Looks at the whole log, but only when somebody is elected. */
+function firstLost(
+  { acknowledged, begun }: Promises,
+  world: LiveWorld,
+  process: string,
+  term: number,
+): Acknowledged | undefined {
+  const { log } = contextOf(world, process);
+  const there = new Map(begun.entries().map(([client, last]) => [client, new Uint8Array(last + 1)]));
+  // A snapshot tells of each client's latest request only. That it has the earlier ones is state machine safety.
+  for (const [client, { request }] of log.snapshot.sessions) there.get(client)?.fill(1, 0, request + 1);
+  for (const { command } of log.entries.slice(0)) {
+    const requests = command && there.get(command.client);
+    if (command && requests) requests[command.request] = 1;
+  }
+  return acknowledged.slice(0).find((made) => made.term < term && there.get(made.client)?.[made.request] !== 1);
+}

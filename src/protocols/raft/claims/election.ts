@@ -1,12 +1,26 @@
-/** Claims about elections: one leader a term, one vote a term. */
+/** Claims about elections: one leader a term, one vote a term, and a leader at all. */
 
 import { bilingual } from '#language';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import { broken } from '../../../core/sim/define/finding.ts';
-import type { EventId, Monitor, ProcessId, Step } from '../../../core/sim/define.ts';
+import { timeText } from '../../../core/base/words.ts';
+import { whileTimely } from '../../../core/check/timely.ts';
+import { broken, undecided, upheld } from '../../../core/sim/define/finding.ts';
+import type {
+  Claim,
+  EventId,
+  Finding,
+  LiveWorld,
+  Micros,
+  Monitor,
+  ProcessId,
+  Step,
+  TraceEvent,
+  TrueTime,
+} from '../../../core/sim/define.ts';
 import type { steps } from '../algorithm/messages.ts';
+import { configurationOf, isQuorum, mayStand } from '../algorithm/quorum.ts';
 import * as strings from '../strings.ts';
-import { contextOf, electionIn, evidence } from './finding.ts';
+import { contextOf, electionIn, evidence, leads } from './finding.ts';
 
 /** Who was elected or voted for, and by which event. A vote in the initial state has none. */
 interface Choice {
@@ -62,3 +76,99 @@ export const oneVoteATerm: Monitor<PersistentMap<Choice>, Step<typeof steps, 'vo
     return [votes, broken(evidence(earlier, step.id), message)];
   },
 };
+
+/**
+ * A leader may be missing for so many of the longest election timeouts before it counts as "never".
+ * With random timeouts five split votes in a row are rare already (Raft §9.3, figure 16).
+ */
+const MAX_TIMEOUTS = 20;
+
+type Progress = 'leads' | 'awaited' | 'impossible' | 'overdue';
+
+interface Waiting {
+  /** Since when a leader could have been elected and none was; null: there is one, or there can be none. */
+  readonly since: { readonly at: TrueTime; readonly event: EventId } | null;
+  readonly progress: Progress | null;
+}
+
+/**
+ * Somebody leads where a leader is heard by a majority that is up. It need not hear them: heartbeats alone keep
+ * followers quiet, so that without the check of Ongaro's dissertation, §6.2, nobody else stands.
+ * A leader can be elected where some process is connected both ways with a majority, itself included.
+ */
+const leaderElectedInTime: Claim<Waiting> = {
+  id: 'leader-elected',
+  claim: 'While a majority is up and connected, a leader is eventually elected.',
+  source: 'Raft §5.2, §5.6',
+  on: ['role', 'crash', 'restart', 'pause', 'resume', 'fault'],
+  start: { since: null, progress: null },
+  observe: awaitLeader,
+  conclude: (waiting, world) => awaitLeader(waiting, world, undefined)[1],
+};
+
+export const leaderElected: Monitor = whileTimely(leaderElectedInTime, shortestTimeout);
+
+function awaitLeader(
+  waiting: Waiting,
+  world: LiveWorld,
+  event: TraceEvent | undefined,
+): readonly [Waiting, Finding | undefined] {
+  const now = look(waiting, world, event);
+  return now.progress === waiting.progress ? [now, undefined] : [now, say(now, world)];
+}
+
+function look({ since }: Waiting, world: LiveWorld, event: TraceEvent | undefined): Waiting {
+  const reach = (from: ProcessId, bothWays: boolean) => reachesMajority(world, from, bothWays);
+  if (world.processes.some((process) => leads(world, process) && reach(process, false)))
+    return { since: null, progress: 'leads' };
+  if (!world.processes.some((process) => reach(process, true))) return { since: null, progress: 'impossible' };
+  const from = since ?? { at: world.now, event: event?.id ?? 0 };
+  return { since: from, progress: world.now - from.at > longestWait(world) ? 'overdue' : 'awaited' };
+}
+
+/** Up, and connected with enough others that are up. */
+function reachesMajority(world: LiveWorld, process: ProcessId, bothWays: boolean): boolean {
+  if (world.statusOf(process) !== 'up') return false;
+  const reached = world.processes.filter(
+    (other) =>
+      other === process ||
+      (world.statusOf(other) === 'up' &&
+        world.connected(process, other) &&
+        (!bothWays || world.connected(other, process))),
+  );
+  const isEnoughFor = (server: ProcessId) => isQuorum(configurationOf(contextOf(world, server)), reached);
+  // While they disagree about the configuration, any of them may be the one that has to be elected.
+  return bothWays ? mayStand(contextOf(world, process)) && reached.every(isEnoughFor) : isEnoughFor(process);
+}
+
+/** Processes may have timeouts of their own: the longest of all counts. */
+function longestWait(world: LiveWorld): number {
+  const longest = world.processes.map((process) => contextOf(world, process).self.options.electionTimeout[1]);
+  return MAX_TIMEOUTS * Math.max(...longest);
+}
+
+/** Heartbeats must come, and votes be counted, well within the shortest timeout of all (§5.6: broadcastTime ≪ electionTimeout). */
+export function shortestTimeout(world: LiveWorld): Micros {
+  const slack = world.processes.map((process) => {
+    const { electionTimeout, heartbeat } = contextOf(world, process).self.options;
+    return electionTimeout[0] - heartbeat;
+  });
+  return Math.min(...slack);
+}
+
+function say({ since, progress }: Waiting, world: LiveWorld): Finding {
+  const from = timeText(since?.at ?? 0);
+  switch (progress) {
+    case 'leads':
+      return upheld(bilingual(strings.leaderIsHeard));
+    case 'awaited':
+      return undecided(bilingual(strings.leaderAwaited, from));
+    case 'overdue':
+      return broken(
+        since === null ? [] : [since.event],
+        bilingual(strings.nobodyLeads, from, timeText(world.now), MAX_TIMEOUTS),
+      );
+    default:
+      return undecided(bilingual(strings.noMajority));
+  }
+}

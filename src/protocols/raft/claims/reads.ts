@@ -14,8 +14,8 @@ import { lastIndex, termAt } from '../algorithm/log.ts';
 import type { steps } from '../algorithm/messages.ts';
 import { configurationAt, isVoter } from '../algorithm/quorum.ts';
 import * as strings from '../strings.ts';
+import { shortestTimeout } from './election.ts';
 import { contextOf, leads } from './finding.ts';
-import { shortestTimeout } from './liveness.ts';
 
 const checker = linearizabilityMonitor('Raft §8; Ongaro’s dissertation §6.4', {
   claim:
@@ -50,7 +50,7 @@ function tooFarApart(world: LiveWorld): boolean {
 }
 
 /** Memory: by client, how far it has seen, and the event that showed it. */
-type Seen = PersistentMap<{ readonly index: number; readonly event: EventId }>;
+export type Seen = PersistentMap<{ readonly index: number; readonly event: EventId }>;
 
 /**
  * Reads that show longer and longer prefixes of one log, each client's own writes among them, are in the log's order:
@@ -80,12 +80,8 @@ export const readsInOrder: Monitor<Seen, Step<typeof steps, 'seen'>> = {
 /** How long it must have been quiet before all are expected to agree, in longest election timeouts. */
 const QUIET = 5;
 
-interface Quiet {
-  /** When something last changed, or a fault began or ended. */
-  readonly since: number;
-}
-
-const convergesInTime: Claim<Quiet> = {
+/** Memory: when something last changed, or a fault began or ended. */
+const convergesInTime: Claim<{ readonly since: number }> = {
   id: 'converges',
   claim: 'When writes stop and faults are over, all replicas come to the same state.',
   source: 'Vogels 2009: eventual consistency',

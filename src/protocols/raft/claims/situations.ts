@@ -1,10 +1,10 @@
 /** Moments of a Raft run worth naming; none of them breaks a claim. */
-import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { EventId, Situation, Step } from '../../../core/sim/define.ts';
+import type { EventId, Situation, Step, TraceEvent } from '../../../core/sim/define.ts';
 import { termAt } from '../algorithm/log.ts';
-import type { steps } from '../algorithm/messages.ts';
-import { contextOf, electionIn, leads, numberOf } from './finding.ts';
+import { detailOf, type steps } from '../algorithm/messages.ts';
+import { contextOf, electionIn, leads } from './finding.ts';
+import type { Seen } from './reads.ts';
 
 interface Election {
   readonly candidates: readonly EventId[];
@@ -18,11 +18,10 @@ const splitVote: Situation<PersistentMap<Election>> = {
   on: ['role'],
   start: PersistentMap.empty(),
   observe(elections, _, event) {
-    if (event.kind !== 'step' || !['candidate', 'leader'].includes(String(event.detail.role)))
-      return [elections, undefined];
-    const term = numberOf(event, 'term');
+    const { role, term = 0 } = detailOf('role', event) ?? {};
+    if (role !== 'candidate' && role !== 'leader') return [elections, undefined];
     const own = elections.get(String(term)) ?? { candidates: [], decided: false };
-    if (event.detail.role === 'leader') return [elections.set(String(term), { ...own, decided: true }), undefined];
+    if (role === 'leader') return [elections.set(String(term), { ...own, decided: true }), undefined];
     const next = elections.set(String(term), { ...own, candidates: [...own.candidates, event.id] });
     const last = elections.get(String(term - 1));
     // The first to stand again shows that the last election came to nothing.
@@ -69,7 +68,7 @@ interface Reigns {
 
 const NO_REIGNS: Reigns = { since: PersistentMap.empty(), latest: { term: 0, event: -1 } };
 
-function follow(reigns: Reigns, event: Parameters<Situation['observe']>[2]): Reigns {
+function follow(reigns: Reigns, event: TraceEvent): Reigns {
   const { process = '' } = event;
   const elected = electionIn(event);
   if (elected === undefined)
@@ -81,6 +80,11 @@ function follow(reigns: Reigns, event: Parameters<Situation['observe']>[2]): Rei
   };
 }
 
+/** The election of the leader that steps down in this event; null if none does. */
+function endedReign({ since }: Reigns, event: TraceEvent): EventId | null {
+  return detailOf('role', event)?.role === 'follower' ? (since.get(event.process ?? '') ?? null) : null;
+}
+
 /** A leader steps down because others have elected a later one meanwhile: it was cut off, paused or slow. */
 const staleLeader: Situation<Reigns> = {
   id: 'stale-leader-rejoins',
@@ -88,9 +92,8 @@ const staleLeader: Situation<Reigns> = {
   on: ['role', 'crash'],
   start: NO_REIGNS,
   observe(reigns, _, event) {
-    const began = reigns.since.get(present(event.process, 'process of the event')) ?? null;
-    const stale = event.kind === 'step' && began !== null && event.detail.role === 'follower';
-    const replaced = stale && reigns.latest.event > began;
+    const began = endedReign(reigns, event);
+    const replaced = began !== null && reigns.latest.event > began;
     return [follow(reigns, event), replaced ? [began, reigns.latest.event, event.id] : undefined];
   },
 };
@@ -102,10 +105,9 @@ const leaderUnseated: Situation<Reigns> = {
   on: ['role', 'crash'],
   start: NO_REIGNS,
   observe(reigns, _, event) {
-    const began = reigns.since.get(present(event.process, 'process of the event')) ?? null;
-    const down = event.kind === 'step' && began !== null && event.detail.role === 'follower';
+    const began = endedReign(reigns, event);
     // A leader that steps down by itself stays in its term.
-    const unseated = down && reigns.latest.event === began && numberOf(event, 'term') > reigns.latest.term;
+    const unseated = reigns.latest.event === began && (detailOf('role', event)?.term ?? 0) > reigns.latest.term;
     return [follow(reigns, event), unseated ? [began, event.id] : undefined];
   },
 };
@@ -126,11 +128,7 @@ const committedIndirectly: Situation<number, Step<typeof steps, 'commit'>> = {
   },
 };
 
-/** Memory: by client, how far it has seen, and the event that showed it. */
-const timeBackwards: Situation<
-  PersistentMap<{ readonly index: number; readonly event: EventId }>,
-  Step<typeof steps, 'seen'>
-> = {
+const timeBackwards: Situation<Seen, Step<typeof steps, 'seen'>> = {
   id: 'time-backwards',
   title: 'A client sees time run backwards',
   on: ['seen'],

@@ -21,27 +21,14 @@ export function describeServer(context: RaftContext, role: string): Pick<Process
   const last = lastIndex(log);
   const values = state.values.entries().map(([key, value]) => `${key}=${value}`);
   const hasChanges = log.configured !== null || self.options.spares > 0;
+  const inLog = (name: string, value: string) => ({ name, value, stable: keepsLog(context) });
   return {
     facts: [
       { name: strings.currentTerm, value: String(term), stable: keepsTerm(context) },
       { name: strings.votedFor, value: votedFor ?? '–', stable: keepsVote(context) },
-      {
-        name: strings.log,
-        value: last === 0 ? strings.empty : strings.logLength(last, termAt(log, last)),
-        stable: keepsLog(context),
-      },
-      ...(compactedIndex(log) > 0
-        ? [{ name: strings.snapshot, value: `1–${compactedIndex(log)}`, stable: keepsLog(context) }]
-        : []),
-      ...(hasChanges
-        ? [
-            {
-              name: strings.voters,
-              value: describeConfiguration(configurationOf(context)),
-              stable: keepsLog(context),
-            },
-          ]
-        : []),
+      inLog(strings.log, last === 0 ? strings.empty : strings.logLength(last, termAt(log, last))),
+      ...(compactedIndex(log) > 0 ? [inLog(strings.snapshot, `1–${compactedIndex(log)}`)] : []),
+      ...(hasChanges ? [inLog(strings.voters, describeConfiguration(configurationOf(context)))] : []),
       { name: strings.commitIndex, value: String(commitIndex) },
       { name: strings.lastApplied, value: String(lastApplied) },
       { name: strings.leader, value: leader ?? strings.notKnown },

@@ -2,13 +2,13 @@
 import * as strings from '#strings/reads.ts';
 import type { Box } from '../../../core/base/geometry.ts';
 import { inMs } from '../../../core/base/words.ts';
+import type { Micros, Operation } from '../../../core/sim/define.ts';
 import type { Simulation } from '../../../core/sim/engine/simulation.ts';
 import { type Diagram, paragraph } from '../../../draw/diagram/diagram.ts';
 import { type Entry, table } from '../../../draw/diagram/table.ts';
 import { path, type Shape } from '../../../draw/shapes.ts';
 import { runWith } from '../../common/run-with.ts';
 import { READ_POLICIES, type ReadPolicy } from '../algorithm/options.ts';
-import { type Latencies, quantile, readLatencies } from './latencies.ts';
 
 const TITLES: Readonly<Record<ReadPolicy, string>> = {
   log: strings.byLog,
@@ -81,4 +81,23 @@ function drawTimes(spent: readonly number[], slowest: number, { x, y, width, hei
 
 function milliseconds(micros: number | undefined): string {
   return micros === undefined ? '–' : inMs(micros, micros < 10_000 ? 1 : 0);
+}
+
+interface Latencies {
+  /** Of those answered, in growing order. */
+  readonly spent: readonly Micros[];
+  readonly asked: number;
+}
+
+export function readLatencies(operations: readonly Operation[]): Latencies {
+  const reads = operations.filter(({ op }) => op === 'read');
+  const spent = reads.flatMap(({ invoke, return: answered, status }) =>
+    answered === null || status !== 'ok' ? [] : [answered - invoke],
+  );
+  return { spent: spent.sort((a, b) => a - b), asked: reads.length };
+}
+
+/** The smallest value that at least this share of all does not exceed; undefined: there is none. */
+export function quantile(sorted: readonly Micros[], share: number): Micros | undefined {
+  return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];
 }

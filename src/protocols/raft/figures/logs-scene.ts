@@ -1,20 +1,14 @@
 /** The ends of Raft's logs under one ruler, with what the leader believes about each follower. */
 
 import * as strings from '#strings/raft-logs.ts';
-import {
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type ProcessState, type RunSoFar, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Group, type Scene } from '../../../draw/scene/parts.ts';
 import { compactedIndex, entryAt, hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
 import { type Configuration, describeCommand, type Entry } from '../algorithm/messages.ts';
 import { configurationAt, configurationOf, followersOf, reachedByQuorum } from '../algorithm/quorum.ts';
 import { keepsLog, keepsTerm, type RaftContext } from '../algorithm/state.ts';
+import { committedIndex, lostEntry } from '../story/cluster.ts';
 import { votesOf } from './describe.ts';
 import { withPlainResult } from './scene.ts';
 
@@ -22,8 +16,6 @@ import { withPlainResult } from './scene.ts';
 const SHOWN = 20;
 /** Logs that begin with this many entries fit only as terms, as in figure 7. */
 const LONG = 8;
-/** Bounds the search for a lost entry in a long run. */
-const MAX_APPLIED = 100;
 
 export function logsScene(world: World, { scenario, trace }: RunSoFar): Scene {
   const servers = statesIn(raftProcess, world);
@@ -72,12 +64,7 @@ export function logsScene(world: World, { scenario, trace }: RunSoFar): Scene {
             }
           : undefined;
       if (span) cells[Math.min(span.from, length)] = { ...cells[span.from], color: 'fault' };
-      const log = {
-        cells,
-        span,
-        marks: leader && marksOf(leader, process.id, first),
-        stable: keepsLog(state),
-      };
+      const log = { cells, span, marks: leader && marksOf(leader, process.id, first), stable: keepsLog(state) };
       return {
         rows: [
           log,
@@ -87,31 +74,6 @@ export function logsScene(world: World, { scenario, trace }: RunSoFar): Scene {
       };
     }),
   };
-}
-
-/** By the latest commits in the trace, because a new leader may not know yet what is committed. */
-export function committedIndex(trace: Trace): number {
-  return Math.max(
-    0,
-    ...trace
-      .steps('commit')
-      .slice(-SHOWN)
-      .map((id) => Object(trace.extra(id)).index),
-  );
-}
-
-/** A committed entry that the leader lacks. A leader whose votes come late may lack what a newer term has committed. */
-export function lostEntry(
-  leader: RaftContext,
-  servers: readonly RaftContext[],
-  trace: Trace,
-): { readonly index: number; readonly term: number } | undefined {
-  if (servers.some(({ term }) => term > leader.term)) return undefined;
-  return trace
-    .steps('apply')
-    .slice(-MAX_APPLIED)
-    .map((id) => Object(trace.extra(id)))
-    .find(({ index, term }) => !hasEntry(leader.log, index, term));
 }
 
 /** The majority that has an entry of an older term, which does not commit it (§5.4.2). */

@@ -1,11 +1,12 @@
 /** Each server's term, vote and latest entries. */
 
 import * as words from '#strings/scene.ts';
-import { type RunSoFar, type Scenario, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
+import { type EventId, type RunSoFar, type Scenario, stateOf, statesIn, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
 import { compactedIndex, entriesBetween, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
-import { configurationOf } from '../algorithm/quorum.ts';
+import { payloadAt } from '../algorithm/messages.ts';
+import { voterCount } from '../algorithm/quorum.ts';
 import { keepsLog, keepsTerm, keepsVote, type RaftContext } from '../algorithm/state.ts';
 import * as strings from '../strings.ts';
 import { votesOf } from './describe.ts';
@@ -38,6 +39,14 @@ export function scene(world: World, { trace, scenario }: RunSoFar): Scene {
       return serverCard(state, first, process.status === 'crashed' ? undefined : process.snapshot.value, hasTerms);
     }),
   };
+}
+
+/** Where reads depend on it, the answer to a heartbeat says what it means for them. */
+export function sceneCaption(send: EventId, { scenario, trace }: RunSoFar): string | undefined {
+  const reply = payloadAt('AppendEntriesReply', trace, send);
+  if (!reply?.success || reply.match > reply.prevIndex) return undefined;
+  const { reads } = scenario.options;
+  return reads === 'lease' ? strings.grantsLease : reads === 'read-index' ? strings.stillLeads : undefined;
 }
 
 /** Where reads skip the log, the scene shows the values that each server would answer, and not its log. */
@@ -85,8 +94,7 @@ function serverCard(state: RaftContext, first: number, role: unknown, hasTerms: 
       style: from + offset <= commitIndex ? 'solid' : 'dashed',
     }),
   );
-  const { voters, old = [] } = configurationOf(state);
-  const votes = words.countOf(votesOf(state).granted.length, new Set([...voters, ...old]).size);
+  const votes = words.countOf(votesOf(state).granted.length, voterCount(state));
   // Once a term has entries, its election plays no part any more.
   const isSettled = !hasTerms && termAt(log, lastIndex(log)) === term && role !== 'pre-candidate';
   return {

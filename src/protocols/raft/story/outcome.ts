@@ -1,75 +1,73 @@
 /** How a run of Raft ended for its clients. */
-import { lastLeader, nobody, noLeader } from '#strings/cluster.ts';
-import type { EndedRun, Measure, OutcomeTelling, Trace, World } from '../../../core/sim/define.ts';
-import type { Operation } from '../../../core/sim/trace/trace-event.ts';
+import { noLeader } from '#strings/cluster.ts';
+import type {
+  EndedRun,
+  Operation,
+  OutcomeTelling,
+  ProcessId,
+  Scenario,
+  Trace,
+  World,
+} from '../../../core/sim/define.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { workingLeader } from '../../common/leader.ts';
 import { hasEntry } from '../algorithm/log.ts';
+import { stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
-import { deposedLeaders, MANY_DEPOSED } from './tell-election.ts';
-import { clusterOf, serverIn } from './work.ts';
+import { clusterOf, serverIn } from './cluster.ts';
 
-const READS_WITHOUT_QUORUM = ['lease', 'leader-local', 'pinned-follower', 'any-follower'];
+/** From this many deposed leaders on, a run is told as unstable. */
+export const MANY_DEPOSED = 5;
 
-export function outcome(world: World, { scenario, trace, verdicts }: EndedRun): OutcomeTelling {
-  const { operations } = trace;
-  const reads = String(scenario.options.reads);
-  const isUnpromised = verdicts.some(({ claim, holds }) => claim === 'linearizable' && holds === null);
-  if (isUnpromised && READS_WITHOUT_QUORUM.includes(reads) && scenario.flaws.length === 0) {
-    const stale = operations.find((one) => missedWrite(one, operations));
-    if (stale !== undefined)
-      return {
-        result: 'harm',
-        text:
-          reads === 'lease'
-            ? strings.endsStaleByLease(stale.client, stale.key)
-            : strings.endsStale(stale.client, stale.key, reads),
-      };
-  }
-  const isWiped = scenario.flaws.length === 0 && hasWipe(scenario.faults);
-  const lost = isWiped ? lostEntries(world, trace) : 0;
-  if (lost > 0) return { result: 'harm', text: strings.endsWithLoss(lost) };
-  const deposed = deposedLeaders(trace);
-  if (deposed >= MANY_DEPOSED && verdicts.every(({ holds }) => holds !== false))
-    return { result: 'harm', text: strings.endsUnstable(deposed) };
+export function outcome(world: World, run: EndedRun): OutcomeTelling {
+  const harm = tellHarm(world, run);
+  if (harm) return { result: 'harm', text: harm };
   const leader = workingLeader(clusterOf(world));
   if (leader === undefined) return { result: 'open', text: noLeader };
   const office = strings.endsWithLeader(leader, serverIn(world, leader).term);
-  return { result: 'fine', text: operations.length === 0 ? office : `${office} ${strings.allAnswered}` };
+  return { result: 'fine', text: run.trace.operations.length === 0 ? office : `${office} ${strings.allAnswered}` };
 }
 
-/** Counting stale reads takes quadratic time. */
-const MAX_OPERATIONS = 2000;
-
-export function measures(world: World, { trace }: EndedRun): readonly Measure[] {
+function tellHarm(world: World, { scenario, trace, verdicts }: EndedRun): string | undefined {
+  const lost = hasWipe(scenario.faults) ? lostEntries(world, trace) : 0;
+  if (lost > 0) return strings.endsWithLoss(lost);
+  // A broken claim says more than the harm that Raft allows.
+  if (verdicts.some(({ holds }) => holds === false)) return undefined;
   const { operations } = trace;
-  const leader = workingLeader(clusterOf(world));
-  const harm = (name: string, count: number, value = count): Measure => ({
-    name,
-    text: String(count),
-    cost: { value, kind: 'harm' },
-  });
+  const isUnpromised = verdicts.some(({ claim, holds }) => claim === 'linearizable' && holds === null);
+  const stale = isUnpromised && !readsAskMajority(scenario) && operations.find((one) => missedWrite(one, operations));
+  const reads = String(scenario.options.reads);
+  if (stale && reads === 'lease') return strings.endsStaleByLease(stale.client, stale.key);
+  if (stale) return strings.endsStale(stale.client, stale.key, reads);
   const deposed = deposedLeaders(trace);
-  return [
-    harm(strings.lostCount, lostEntries(world, trace)),
-    ...(operations.length > MAX_OPERATIONS
-      ? []
-      : [harm(strings.staleCount, operations.filter((one) => missedWrite(one, operations)).length)]),
-    { name: lastLeader, text: leader ? strings.inTerm(leader, serverIn(world, leader).term) : nobody },
-    harm(strings.deposedCount, deposed, deposed < MANY_DEPOSED ? 0 : deposed),
-  ];
+  return deposed >= MANY_DEPOSED ? strings.endsUnstable(deposed) : undefined;
+}
+
+export function readsAskMajority({ options: { reads = 'log' } }: Scenario): boolean {
+  return reads === 'log' || reads === 'read-index';
+}
+
+/** How often a leader has stepped down because it heard of a newer term. */
+export function deposedLeaders(trace: Trace): number {
+  const ledTerms = new Map<ProcessId, number>();
+  let count = 0;
+  for (const { process, detail } of stepsIn('role', trace)) {
+    if (detail.term > (ledTerms.get(process) ?? Infinity)) count += 1;
+    ledTerms.set(process, detail.role === 'leader' ? detail.term : Infinity);
+  }
+  return count;
 }
 
 /** Counts the applied entries that the leader of the newest term lacks, or that another replaced in a state machine. */
-function lostEntries(world: World, trace: Trace): number {
+export function lostEntries(world: World, trace: Trace): number {
   const cluster = clusterOf(world);
   const id = workingLeader(cluster);
   const leader = id === undefined ? undefined : serverIn(world, id);
   const isNewest = cluster.servers.every((one) => serverIn(world, one).term <= (leader?.term ?? 0));
   const applied = new Map<number, string>();
   const lost = new Set<number>();
-  for (const step of trace.steps('apply')) {
-    const { index, term, value } = Object(trace.extra(step));
+  for (const { detail } of stepsIn('apply', trace)) {
+    const { index, term, value } = detail;
     const entry = `${term} ${value}`;
     if ((applied.get(index) ?? entry) !== entry || (leader && isNewest && !hasEntry(leader.log, index, term)))
       lost.add(index);

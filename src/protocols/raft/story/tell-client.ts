@@ -1,80 +1,70 @@
 /** The sentences about what clients get. */
 import { joined } from '../../../core/base/words.ts';
-import { type FocusSpec, inReach, type RunSoFar, type Telling, type Trace } from '../../../core/sim/define.ts';
+import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
+import { type AtEvent, type EventId, inReach, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { lackOfMajority } from '../../common/leader.ts';
+import { tellRetry } from '../../common/retries.ts';
+import { lastReceived, payloadAt, stepAt } from '../algorithm/messages.ts';
+import { holdsLease } from '../algorithm/reads.ts';
 import * as strings from '../strings.ts';
-import { missedWrite } from './outcome.ts';
-import type { Told } from './tell-election.ts';
-import { clusterOf } from './work.ts';
+import { clusterOf, serverIn } from './cluster.ts';
+import { missedWrite, readsAskMajority } from './outcome.ts';
 
-/** A client times out on the smaller side of a partition. */
-export function ofMinorityClient({ process, scenario, world }: Told): Telling | undefined {
-  const { processes, flaws, options } = scenario;
-  if (flaws.length > 0 || !['log', 'read-index'].includes(String(options.reads ?? 'log'))) return undefined;
-  const reached = inReach(world(), process, processes);
-  const isMinority =
-    2 * reached.length <= processes.length && reached.every((id) => lackOfMajority(clusterOf(world()), id));
-  return isMinority && reached.length > 0
-    ? {
-        text: strings.isUnavailable(process, reached),
-        title: strings.titleNoMajority,
-        weight: 'key',
-        focus: { chain: 0 },
-      }
-    : undefined;
+/** A retry says more if the client is on the smaller side of a partition. */
+export function ofRetry({ who, event, past, scenario, world }: Occasion): Telling | undefined {
+  const retry = tellRetry(event, world, past);
+  if (retry === undefined || !isUnchanged(scenario) || !readsAskMajority(scenario)) return retry;
+  const reached = inReach(world(), who, scenario.processes);
+  const isFew = reached.length > 0 && 2 * reached.length <= scenario.processes.length;
+  return isFew && reached.every((id) => lackOfMajority(clusterOf(world()), id))
+    ? { text: strings.isUnavailable(who, reached), title: strings.titleNoMajority, weight: 'key', focus: { chain: 0 } }
+    : retry;
 }
 
-export function ofAnswer({ process, past, scenario, event }: Told): Telling | undefined {
-  const index = past.subject(event.id);
-  if (past.asked(index).op !== 'read' || past.answered(index)?.status !== 'ok') return undefined;
-  const { operations } = past;
-  const read = operations[index];
-  if (read === undefined) return undefined;
+export function ofAnswer(at: AtEvent<'respond'>): Telling | undefined {
+  const { who, past, event } = at;
+  const read = past.asked(event.operation).op === 'read' ? past.operations[event.operation] : undefined;
+  if (read?.status !== 'ok') return undefined;
   const seen = `${read.key}=${read.result ?? '∅'}`;
-  const missed = missedWrite(read, operations);
+  const missed = missedWrite(read, past.operations);
   const reply = past.cause(past.cause(event.id));
-  const server = past.lanes[past.lane(reply)] ?? '';
-  const policy = String(scenario.options.reads ?? 'log');
-  const skipsLog = past.word(reply - 1) === 'serve';
-  const hasAsked = !policy.endsWith('-follower') && past.word(past.cause(reply)) !== 'Request';
-  const hasLease = policy === 'lease' && !scenario.flaws.includes('leader-reads-locally');
-  const how = hasAsked ? strings.answersConfirmed : hasLease ? strings.answersByLease : strings.answersAlone;
-  const focus: FocusSpec = {
-    chain: 1,
-    effects: false,
-    sends: skipsLog && (hasAsked || hasLease) ? confirmations(past, reply) : [],
-    also: [{ type: 'Request', from: process, to: server, until: past.at(reply) }],
-    fault: missed && { type: 'Reply', to: process },
-  };
-  const text = missed
-    ? strings.readsStale(process, seen, `${missed.key}=${missed.value}`)
-    : strings.reads(process, seen);
+  const served = howServed(at, reply);
+  const text = missed ? strings.readsStale(who, seen, `${missed.key}=${missed.value}`) : strings.reads(who, seen);
   return {
-    text: joined([text, skipsLog ? how(server) : '']),
-    title: missed ? strings.titleStale : strings.titleReads(process),
-    weight: missed ? 'harm' : skipsLog ? 'key' : 'detail',
+    text: joined([text, served?.text]),
+    title: missed ? strings.titleStale : strings.titleReads(who),
+    weight: missed ? 'harm' : served ? 'key' : 'detail',
     phrases: missed && { fault: seen },
-    focus,
+    focus: {
+      chain: 1,
+      effects: false,
+      sends: served?.sends ?? [],
+      also: [{ type: 'Request', from: who, to: past.lanes[past.lane(reply)], until: past.at(reply) }],
+      fault: missed && { type: 'Reply', to: who },
+    },
   };
 }
 
-/** How many events back a round of heartbeats is looked for. */
-const LOOK_BACK = 200;
-
-/** The answers to the latest round of heartbeats that had reached the leader when it sent `reply`. */
-function confirmations(past: Trace, reply: number): readonly number[] {
-  const latest = new Map<number, number>();
-  for (let id = Math.max(0, reply - LOOK_BACK); id < reply; id += 1)
-    if (past.kind(id) === 'receive' && past.word(id) === 'AppendEntriesReply' && past.lane(id) === past.lane(reply))
-      latest.set(past.from(id), past.cause(id));
-  const { round = 0 } = Object(past.extra(past.cause(past.cause(reply))));
-  return [...latest.values()].filter((send) => Object(past.extra(send)).round >= round);
-}
-
-/** Where reads depend on it, the answer to a heartbeat says what it means for them. */
-export function sceneCaption(send: number, { scenario, trace }: RunSoFar): string | undefined {
-  const { success, match, prevIndex } = Object(trace.extra(send));
-  if (!success || match > prevIndex) return undefined;
-  const { reads } = scenario.options;
-  return reads === 'lease' ? strings.grantsLease : reads === 'read-index' ? strings.stillLeads : undefined;
+/** For a read that skipped the log: what its server relied on, with the followers' answers that it counted. */
+function howServed(
+  { past, world }: Occasion,
+  reply: EventId,
+): { text: string; sends?: readonly EventId[] } | undefined {
+  const serve = stepAt(past, reply - 1);
+  if (serve?.name !== 'serve') return undefined;
+  const server = serve.process;
+  const state = serverIn(world(), server);
+  const answers = state.self.peers.flatMap(
+    (peer) =>
+      lastReceived('AppendEntriesReply', past.prefix(reply), ({ from, to }) => from === peer && to === server) ?? [],
+  );
+  const round = payloadAt('AppendEntriesReply', past, past.cause(reply))?.round;
+  if (round !== undefined && !state.self.options.reads.endsWith('-follower')) {
+    const sends = answers.filter(({ payload }) => (payload.round ?? 0) >= round).map(({ send }) => send);
+    return { text: strings.answersConfirmed(server), sends };
+  }
+  const now = world().processes[past.lane(reply)]?.clock.monotonic ?? 0;
+  if (!holdsLease(state, now)) return { text: strings.answersAlone(server) };
+  const sends = answers.filter(({ at }) => serve.at - at < state.self.options.leaderLease).map(({ send }) => send);
+  return { text: strings.answersByLease(server), sends };
 }

@@ -1,59 +1,27 @@
-/** What a Raft cluster is for, what its processes wait for, and why it survives a fault. */
-
-import { waitsForAnswer } from '#strings/cluster.ts';
-import { present } from '../../../core/base/assert.ts';
-import {
-  type OperationJob,
-  operationJobs,
-  operationText,
-  operationWork,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Wait,
-  type Work,
-  type World,
-} from '../../../core/sim/define.ts';
-import { type Cluster, clusterWait, type Groups, leaderWork, roleIn } from '../../common/leader.ts';
+/** What a Raft cluster is for, how well it did, and what its processes wait for. */
+import { lastLeader, nobody, waitsForAnswer } from '#strings/cluster.ts';
+import type { Measure, OperationJob, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { operationJobs, operationText, operationWork, statesIn } from '../../../core/sim/define.ts';
+import { clusterWait, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
+import type { Instant } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { compactedIndex, lastIndex, termAt } from '../algorithm/log.ts';
 import { raftProcess } from '../algorithm/machine.ts';
-import type { Configuration } from '../algorithm/messages.ts';
 import { configurationAt, configurationOf, isVoter, missingFromQuorum, otherVoters } from '../algorithm/quorum.ts';
 import { isOfOwnTerm } from '../algorithm/replication.ts';
-import type { RaftContext } from '../algorithm/state.ts';
 import { votesOf } from '../figures/describe.ts';
 import * as strings from '../strings.ts';
-
-export function serverIn(world: World, id: ProcessId): RaftContext {
-  return present(stateIn(raftProcess, world, id), 'server');
-}
-
-const groupsIn = ({ voters, old = voters }: Configuration): Groups => [voters, old];
-
-export function clusterOf(world: World): Cluster {
-  const states = statesIn(raftProcess, world).sort((a, b) => b.term - a.term);
-  return {
-    world,
-    servers: states.map(({ self }) => self.id),
-    groupsOf: (id) => groupsIn(configurationOf(serverIn(world, id))),
-  };
-}
+import { clusterOf, groupsIn, serverIn } from './cluster.ts';
+import { deposedLeaders, lostEntries, MANY_DEPOSED, missedWrite } from './outcome.ts';
 
 export function work(world: World, run: RunSoFar): readonly Work[] {
   const hasChanges = statesIn(raftProcess, world).some(({ log }) => log.configured !== null);
-  const leader = leaderWork(
-    clusterOf(world),
-    run,
-    (id, { latest }) => {
-      const state = serverIn(world, id);
-      return groupsIn(
-        configurationAt(state, Math.max(Number(latest(id, 'append').index ?? 0), compactedIndex(state.log))),
-      );
-    },
-    hasChanges ? ['append'] : [],
-  );
+  const groupsAt = (id: ProcessId, { latest }: Instant) => {
+    const state = serverIn(world, id);
+    const index = Math.max(Number(latest(id, 'append').index ?? 0), compactedIndex(state.log));
+    return groupsIn(configurationAt(state, index));
+  };
+  const leader = leaderWork(clusterOf(world), run, groupsAt, hasChanges ? ['append'] : []);
   // A membership change or a transfer that fails is answered with `false`.
   const jobs = operationJobs(run).map(
     (job): OperationJob =>
@@ -62,6 +30,27 @@ export function work(world: World, run: RunSoFar): readonly Work[] {
         : job,
   );
   return [...operationWork(run, jobs), leader];
+}
+
+/** Counting stale reads takes quadratic time. */
+const MAX_OPERATIONS = 2000;
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  const { operations } = trace;
+  const leader = workingLeader(clusterOf(world));
+  const harm = (name: string, count: number, value = count): Measure => ({
+    name,
+    text: String(count),
+    cost: { value, kind: 'harm' },
+  });
+  const stale = operations.length <= MAX_OPERATIONS && operations.filter((one) => missedWrite(one, operations));
+  const deposed = deposedLeaders(trace);
+  return [
+    harm(strings.lostCount, lostEntries(world, trace)),
+    ...(stale ? [harm(strings.staleCount, stale.length)] : []),
+    { name: lastLeader, text: leader ? strings.inTerm(leader, serverIn(world, leader).term) : nobody },
+    harm(strings.deposedCount, deposed, deposed < MANY_DEPOSED ? 0 : deposed),
+  ];
 }
 
 export function waitsFor(process: ProcessId, world: World, { scenario, trace }: RunSoFar): Wait | undefined {

@@ -5,11 +5,11 @@
 import { chartExtension } from '../../../../core/sim/define/chart.ts';
 import type { Effect } from '../../../../core/sim/define.ts';
 import { isFromLeader } from '../election.ts';
+import { stateFrom } from '../key-value.ts';
 import { compact, compactedIndex, hasEntry, logOf } from '../log.ts';
 import { type Of, type RaftEvent, type Snapshot, send, step } from '../messages.ts';
 import { sameRound, serveWhatWaited } from '../reads.ts';
 import { commitTo, followLeader } from '../replication.ts';
-import { stateFrom } from '../snapshot.ts';
 import type { Next, RaftContext } from '../state.ts';
 
 function discardEntries(context: RaftContext, { snapshot }: Of<'snapshotWritten'>): Next {

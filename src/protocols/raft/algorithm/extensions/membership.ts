@@ -10,7 +10,7 @@ import { answered } from '../key-value.ts';
 import { lastIndex, termAt } from '../log.ts';
 import { type Command, type Configuration, type Entry, type Of, type RaftEvent, step } from '../messages.ts';
 import { configurationOf, isConfigurationCommitted, isVoter, mayStand } from '../quorum.ts';
-import { knowsWhatIsCommitted, type Told } from '../reads.ts';
+import { knowsWhatIsCommitted, type Timed } from '../reads.ts';
 import { appendOwn, broadcast, isUnderWay } from '../replication.ts';
 import { type Change, FEWEST_VOTERS, longestTimeout, type Next, type RaftContext } from '../state.ts';
 
@@ -65,13 +65,13 @@ function beginRound(context: RaftContext, before: Change): Next {
   return [{ ...context, change }, [startTimer('catchUp', longestTimeout(context))]];
 }
 
-function endRound(context: RaftContext, told: Told): Next {
+function endRound(context: RaftContext, event: Timed): Next {
   const { change } = context;
   if (change === null || learnersOf(context, change).length === 0) return [context, []];
   const isStuck = !haveCaughtUp(context, change) && progressOf(context, change) === change.progress;
   if (!isStuck && change.round < MAX_ROUNDS) return beginRound(context, change);
   // The refusal goes through the log, so that a late retry cannot start the change again.
-  return replicate({ ...context, change: null }, { command: change.command }, told);
+  return replicate({ ...context, change: null }, { command: change.command }, event);
 }
 
 function haveCaughtUp(context: RaftContext, change: Change): boolean {
@@ -88,7 +88,8 @@ function needsOwnEntry(context: RaftContext): boolean {
   const { log, term, self } = context;
   if (context.change === null && log.configured === null) return false;
   if (termAt(log, lastIndex(log)) === term) return false;
-  if (self.flaws.changeBeforeCommit && isConfigurationCommitted(context) && lastIndex(log) > 0) return false;
+  if (self.flaws.includes('change-before-commit') && isConfigurationCommitted(context) && lastIndex(log) > 0)
+    return false;
   return hasWork(context) || !isVoter(configurationOf(context), self.id);
 }
 
@@ -98,13 +99,13 @@ function needsOwnEntry(context: RaftContext): boolean {
  */
 function mayReconfigure(context: RaftContext): boolean {
   if (!hasWork(context) || !isConfigurationCommitted(context)) return false;
-  if (!knowsWhatIsCommitted(context) && !context.self.flaws.changeBeforeCommit) return false;
+  if (!knowsWhatIsCommitted(context) && !context.self.flaws.includes('change-before-commit')) return false;
   const { change } = context;
   return change === null || configurationOf(context).old !== undefined || haveCaughtUp(context, change);
 }
 
 /** The entry that reaches the target carries the client's command: applying it answers the client. */
-function reconfigure(context: RaftContext, told: Told): Next {
+function reconfigure(context: RaftContext, event: Timed): Next {
   const { change } = context;
   // An earlier leader had appended it already.
   if (change !== null && answered(context.state, change.command) !== undefined)
@@ -116,7 +117,7 @@ function reconfigure(context: RaftContext, told: Told): Next {
   const leaving = context.self.peers.filter((peer) => isVoter(current, peer) && !isVoter(configuration, peer));
   const command = isLast ? (change?.command ?? null) : null;
   const next = { ...context, change: isLast ? null : change, leaving };
-  return replicate(next, { command, configuration }, told, isLast ? [cancelTimer('catchUp')] : []);
+  return replicate(next, { command, configuration }, event, isLast ? [cancelTimer('catchUp')] : []);
 }
 
 function nextConfiguration(context: RaftContext, target: readonly ProcessId[]): Configuration {
@@ -124,7 +125,7 @@ function nextConfiguration(context: RaftContext, target: readonly ProcessId[]): 
   const { voters, old } = configurationOf(context);
   if (old !== undefined) return { voters };
   const changing = differences(voters, target);
-  if (changing.length === 0 || flaws.switchAtOnce) return { voters: target };
+  if (changing.length === 0 || flaws.includes('switch-at-once')) return { voters: target };
   if (options.membership === 'joint') return { voters: target, old: voters };
   // Majorities of configurations that differ by one server overlap (§4.1). Additions go first, the leader last.
   const one = changing.find((process) => process !== context.self.id) ?? context.self.id;
@@ -136,20 +137,20 @@ function differences(voters: readonly ProcessId[], target: readonly ProcessId[])
   return [...target.filter((one) => !voters.includes(one)), ...voters.filter((one) => !target.includes(one))];
 }
 
-function replicate(context: RaftContext, entry: Omit<Entry, 'term'>, told: Told, more: readonly Effect[] = []): Next {
+function replicate(context: RaftContext, entry: Omit<Entry, 'term'>, event: Timed, more: readonly Effect[] = []): Next {
   const [appended, effects] = appendOwn(context, { term: context.term, ...entry });
-  const [next, sent] = broadcast(appended, told);
+  const [next, sent] = broadcast(appended, event);
   return [next, [...more, ...effects, ...sent]];
 }
 
 /** One last heartbeat tells removed servers that their removal is committed. It may be lost. */
-function dismiss(context: RaftContext, told: Told): Next {
-  const [next, sent] = broadcast(context, told);
+function dismiss(context: RaftContext, event: Timed): Next {
+  const [next, sent] = broadcast(context, event);
   return [{ ...next, leaving: [] }, sent];
 }
 
-function retire(context: RaftContext, told: Told): Next {
-  const [informed, sent] = broadcast(context, told);
+function retire(context: RaftContext, event: Timed): Next {
+  const [informed, sent] = broadcast(context, event);
   const [next, effects] = stepDown(informed, 'removed');
   return [next, [...effects, ...sent]];
 }
@@ -178,7 +179,7 @@ export const membership = chartExtension<RaftContext, RaftEvent>('membership')({
     reconfigure,
     dismiss,
     retire,
-    appendNoop: (state, told: Told) => replicate(state, { command: null }, told),
+    appendNoop: (state, event: Timed) => replicate(state, { command: null }, event),
     forgetLeader: (state) => [{ ...state, leader: null }, []],
   },
   states: {

@@ -17,7 +17,7 @@ import {
 } from '../election.ts';
 import { type Of, type RaftEvent, send } from '../messages.ts';
 import { otherVoters } from '../quorum.ts';
-import { isPromised, type Told } from '../reads.ts';
+import { isPromised, type Timed } from '../reads.ts';
 import { appendEntries, redirect, refuseEntries } from '../replication.ts';
 import type { Next, RaftContext } from '../state.ts';
 
@@ -46,7 +46,7 @@ const follow = { guard: 'laterTerm', target: 'follower', actions: 'enterTerm' } 
 
 export const preVote = chartExtension<RaftContext, RaftEvent>('preVote')({
   guards: {
-    preVote: (state, told: Told) => state.self.options.preVote && !isPromised(state, told),
+    preVote: (state, event: Timed) => state.self.options.preVote && !isPromised(state, event),
     wouldWin: (state, event: Of<'PreVoteReply'>) =>
       isNewPreVote(state, event) && wouldElect(state, [...state.votes, event.from]),
     isNewPreVote,

@@ -1,0 +1,113 @@
+/** The sentences about leaders: how one takes office, keeps it and loses it. */
+import { joined } from '../../../core/base/words.ts';
+import { type AtEvent, type Occasion, statesIn, type Telling, withStatus } from '../../../core/sim/define.ts';
+import { isInForce, partitionedLinks } from '../../../draw/scene/partitions.ts';
+import { roleIn } from '../../common/leader.ts';
+import { isForced } from '../../common/past-events.ts';
+import { hasEnoughVotes, isUpToDate } from '../algorithm/election.ts';
+import { hasEntry, lastIndex, termAt } from '../algorithm/log.ts';
+import { raftProcess } from '../algorithm/machine.ts';
+import { type AppendEntries, payloadAt, type RequestVoteReply, stepsIn } from '../algorithm/messages.ts';
+import { configurationOf, isVoter, voterCount } from '../algorithm/quorum.ts';
+import { isLaterTerm } from '../algorithm/state.ts';
+import { votesOf } from '../figures/describe.ts';
+import * as strings from '../strings.ts';
+import { lostEntry, rolesTaken, serverIn } from './cluster.ts';
+import { NO_CHAIN } from './tell-election.ts';
+import { commitNote } from './tell-log.ts';
+
+export function ofLeader({ who, world, past }: Occasion): Telling {
+  const state = serverIn(world(), who);
+  const { term, log } = state;
+  const servers = statesIn(raftProcess, world());
+  const where = (vote: RequestVoteReply) => vote.granted && vote.term === term;
+  const votes = { type: 'RequestVoteReply', to: who, where };
+  const rival = servers.find(({ self, leader, term: its }) => self.id !== who && leader === self.id && its === term);
+  if (rival !== undefined && withStatus(world(), 'crashed', [rival.self.id]).length === 0) {
+    const other = rival.self.id;
+    const [theirs, own] = [voterCount(rival), voterCount(state)];
+    const why = theirs !== own && strings.countsOtherVoters(other, theirs, who, own);
+    const focus = { ...NO_CHAIN, counted: { ...votes, to: [other, who] } };
+    const text = joined([strings.twoLeaders(other, term, who), why]);
+    return { text, title: strings.titleTwoLeaders, rule: hasEnoughVotes, weight: 'harm', focus };
+  }
+  const title = strings.titleLeads(who);
+  const lost = lostEntry(state, servers, past);
+  if (lost !== undefined) {
+    const text = strings.winsWithout(who, votesOf(state).granted.length, voterCount(state), lost.index, lost.term);
+    const focus = { ...NO_CHAIN, counted: votes, notes: commitNote(past, lost.index) };
+    return { text, title, rule: isUpToDate, weight: 'harm', focus };
+  }
+  const others = servers
+    .filter((one) => one.term <= term && !hasEntry(log, lastIndex(one.log), termAt(one.log, lastIndex(one.log))))
+    .map(({ self }) => self.id);
+  if (others.length > 2) return { text: strings.findsOtherLogs(who, others), title, weight: 'key', focus: NO_CHAIN };
+  const voters = state.votes.filter((id) => id !== who);
+  const hasOwn = isVoter(configurationOf(state), who) && voters.length > 0 && voters.length < 5;
+  const former = rolesTaken('leader', past).at(-2)?.process ?? '';
+  const reason = withStatus(world(), 'crashed', [former]).map(strings.leaderIsDown);
+  return {
+    text: joined([...reason, hasOwn ? strings.winsWith(who, voters, term) : strings.wins(who, term)]),
+    title,
+    weight: 'key',
+    rule: hasEnoughVotes,
+    phrases: { settled: strings.phraseLeader(term), ...(hasOwn && { now: strings.phraseVotes(voters) }) },
+    focus: { counted: votes, context: [votes], chain: 2, effects: false },
+  };
+}
+
+/** Only a leader's first heartbeats are told, and only if it has sent no entry before them. */
+export function ofHeartbeat({ who, past, event, scenario }: AtEvent<'timer'>): Telling | undefined {
+  const election = past.cause(event.id);
+  if (event.timer !== 'heartbeat' || election < 0 || past.kind(election) !== 'receive') return undefined;
+  if (past.steps('append', election).length > 0) return undefined;
+  return {
+    text: strings.sendsHeartbeats(who),
+    title: strings.titleHeartbeats,
+    weight: scenario.faults.length === 0 ? 'turn' : 'detail',
+    focus: { also: [{ type: 'AppendEntries', from: who, since: event.at }] },
+  };
+}
+
+/** A follower is news at the start, and if it was the leader. */
+export function ofFollower(at: Occasion): Telling | undefined {
+  const { who, event, past, world } = at;
+  if (event.at === 0) {
+    const { length } = withStatus(world(), 'up', configurationOf(serverIn(world(), who)).voters);
+    return length > 1 ? { text: strings.waitForLeader(length), title: strings.titleNoLeader } : undefined;
+  }
+  const [before, now] = stepsIn('role', past, { process: who, latest: 2 }).map(({ detail }) => detail);
+  if (before?.role !== 'leader' || now === undefined || before.term >= now.term) return undefined;
+  const deposed = ofNewerTerm(at, before.term, now.term);
+  return { ...deposed, title: strings.titleStepsDown(who), rule: isLaterTerm, weight: 'key' };
+}
+
+function ofNewerTerm(at: Occasion, old: number, term: number): Telling {
+  const { who, past, event, world } = at;
+  const send = past.cause(past.cause(event.id));
+  const from = past.lanes[past.lane(send)] ?? '';
+  const request = payloadAt('RequestVote', past, send);
+  if (request === undefined || request.transfer || roleIn(world(), from) !== 'candidate') {
+    const { leader } = serverIn(world(), who);
+    const news = leader ? { counted: { type: ['AppendEntries', 'InstallSnapshot'], from: leader } } : { sends: [send] };
+    return { text: tellMissedElection(at, term) ?? strings.isDeposed(who, old, term), focus: { ...NO_CHAIN, ...news } };
+  }
+  const isFast = world().processes.some(({ id, clock }) => id === from && clock.drift > 0);
+  const where = (one: AppendEntries) => one.term === old;
+  const missing = { type: 'AppendEntries', to: from, until: past.at(send), where };
+  return {
+    text: isForced(past, send) ? strings.deposesEarly(from, term, who) : strings.deposes(from, isFast, term, who),
+    phrases: { now: strings.phraseAsks },
+    focus: { ...NO_CHAIN, sends: [send], key: 'RequestVote', missing },
+  };
+}
+
+function tellMissedElection({ who, past, scenario }: Occasion, term: number): string | undefined {
+  const won = rolesTaken('leader', past).find(({ detail }) => detail.term === term);
+  if (won === undefined) return undefined;
+  const isPaused = scenario.faults.some((one) => one.kind === 'pause' && one.process === who && isInForce(one, won.at));
+  const link = scenario.processes.filter((id) => id === who || id === won.process).join('-');
+  return isPaused || partitionedLinks(scenario, won.at).has(link)
+    ? strings.missedElection(who, isPaused, won.process, term)
+    : undefined;
+}

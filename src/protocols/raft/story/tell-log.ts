@@ -1,0 +1,207 @@
+/** The sentences about entries: appended, committed and replaced. */
+import { noOp } from '#strings/raft-logs.ts';
+import { joined } from '../../../core/base/words.ts';
+import type { AtArrival, AtStep, FocusSpec, Occasion, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
+import { isCut } from '../../../core/sim/define.ts';
+import { isInForce } from '../../../draw/scene/partitions.ts';
+import { wipedAt } from '../../common/past-events.ts';
+import { lastIndex, termAt } from '../algorithm/log.ts';
+import {
+  type AppendEntries,
+  type AppendEntriesReply,
+  type Entered,
+  payloadAt,
+  stepsIn,
+} from '../algorithm/messages.ts';
+import { configurationAt, configurationOf, isQuorum, isVoter, previousConfiguration } from '../algorithm/quorum.ts';
+import { hasEnoughCopies, hasPrevious, isOfOwnTerm, replicatedIndex } from '../algorithm/replication.ts';
+import * as strings from '../strings.ts';
+import { committedIndex, rolesTaken, serverIn } from './cluster.ts';
+import { minorityOf, NO_CHAIN } from './tell-election.ts';
+
+const LAST_MESSAGE = { chain: 1, effects: false };
+
+/** The leader's request that a follower is handling. It tells a follower's step from a leader's without a replay. */
+function requestAt({ past, event }: Occasion): AppendEntries | undefined {
+  return event.cause === undefined ? undefined : payloadAt('AppendEntries', past, event.cause);
+}
+
+/** Marks where an entry was first committed. */
+export function commitNote(past: Trace, index: number): FocusSpec['notes'] {
+  const commit = stepsIn('commit', past).find(({ detail }) => detail.index >= index);
+  return commit && [{ event: commit.id, words: strings.commitsEntry(index), tone: 'settled' }];
+}
+
+export function ofAppend(at: AtStep<Entered>): Telling | undefined {
+  const { who, detail, event, scenario, world } = at;
+  const request = requestAt(at);
+  if (request !== undefined) return ofFollowerAppend(at, request);
+  const value = detail.value ?? noOp;
+  if (value.startsWith('{')) return ofConfiguration(at);
+  const focus = { chain: 1, key: 'AppendEntries' };
+  const minority = minorityOf(at);
+  if (minority === undefined) {
+    const weight = detail.value === null || scenario.faults.some((fault) => fault.at > event.at) ? 'detail' : 'turn';
+    return { text: strings.replicates(who, value, detail.index), title: strings.titleAppends(who), weight, focus };
+  }
+  const isHeard = world().processes.every(
+    ({ id, status, snapshot, client }) =>
+      client || id === who || (status === 'up' && snapshot.value === 'follower' && !isCut(world(), who, id)),
+  );
+  return {
+    text: joined([strings.cannotCommit(who, value), isHeard ? strings.hearsNobody : minority]),
+    title: strings.titleCannotCommit,
+    weight: scenario.faults.some(({ kind }) => kind === 'crash') ? 'turn' : 'key',
+    focus,
+  };
+}
+
+function ofConfiguration({ who, detail: { index }, world }: AtStep<Entered>): Telling {
+  const state = serverIn(world(), who);
+  const { voters, old } = configurationAt(state, index);
+  const focus = { chain: 0 };
+  if (old) return { text: strings.entersJoint(who, old, voters), title: strings.titleJoint, weight: 'key', focus };
+  const weight = previousConfiguration(state).old === undefined ? 'key' : 'turn';
+  return {
+    text: strings.appendsConfiguration(who, index, voters),
+    title: strings.titleVoters(voters.length),
+    weight,
+    focus,
+  };
+}
+
+/** News only if the entry does not fit the log, or the follower is catching up. */
+function ofFollowerAppend(at: AtStep<Entered>, { entries, prevIndex, commit }: AppendEntries): Telling | undefined {
+  const { who, past, event, departed } = at;
+  const { index } = at.detail;
+  const arrival = past.cause(event.id);
+  if (index === prevIndex + 1 && departed(hasPrevious, who)?.event === arrival) {
+    const text = strings.skipsCheck(who, index, prevIndex);
+    return { text, title: strings.titleAppends(who), rule: hasPrevious, weight: 'harm', focus: LAST_MESSAGE };
+  }
+  const first = index + 1 - past.steps('append', arrival).length;
+  const isBehind = index < commit || first < Math.min(index, commit);
+  if (index !== prevIndex + entries.length || !isBehind || past.steps('truncate', arrival).length > 0) return undefined;
+  return {
+    text: index < commit ? strings.getsSome(who, index, commit) : strings.getsMissed(who, first, index),
+    title: strings.titleCatchesUp(who),
+    weight: rolesTaken('leader', past).length === 1 && past.steps('install').length === 0 ? 'key' : 'turn',
+    focus: { ...NO_CHAIN, sends: [past.cause(arrival)] },
+  };
+}
+
+export function ofTruncation(at: AtStep<{ readonly from: number }>): Telling | undefined {
+  const { who, past, event } = at;
+  const { from } = at.detail;
+  const title = strings.titleTruncates(who);
+  if (requestAt(at) === undefined) {
+    const text = joined([
+      strings.leaderTruncates(who, from),
+      committedIndex(past) >= from && strings.wasCommitted(from),
+    ]);
+    return { text, title, weight: 'harm', focus: { ...NO_CHAIN, notes: commitNote(past, from) } };
+  }
+  // That a leader steps down is the greater news.
+  const [before, now] = stepsIn('role', past, { process: who, latest: 2 });
+  if (before?.detail.role === 'leader' && now?.at === event.at) return undefined;
+  return { text: strings.followerTruncates(who, from), title, weight: 'key', focus: LAST_MESSAGE };
+}
+
+/** A commit is news once: when the leader learns of it. */
+export function ofCommit(at: AtStep<{ readonly index: number }>): Telling | undefined {
+  const { who, past, scenario, event, world } = at;
+  const { index } = at.detail;
+  const state = requestAt(at) ? undefined : serverIn(world(), who);
+  if (state?.leader !== who) return undefined;
+  const having = state.self.processes.filter((_, place) => (state.matchIndex[place] ?? 0) >= index);
+  // It went by its latest configuration, unless it has appended that one on committing.
+  const ofEntry = configurationAt(state, index);
+  const inForce = isQuorum(ofEntry, having) ? ofEntry : configurationOf(state);
+  const holders = having.filter((one) => isVoter(inForce, one));
+  const lost = ofLostLog(at, holders);
+  if (lost !== undefined) return lost;
+  const all = inForce.voters.length;
+  if (!isQuorum(inForce, holders))
+    return {
+      text: strings.isCommittedAlone(index, holders, all, who),
+      title: strings.titleNoMajority,
+      rule: hasEnoughCopies,
+      weight: 'harm',
+      focus: { ...LAST_MESSAGE, also: [{ type: 'Reply', from: who, since: event.at }], key: 'Reply' },
+    };
+  const where = (reply: AppendEntriesReply) => reply.success && reply.term === state.term && reply.match >= index;
+  const focus = { counted: { type: 'AppendEntriesReply', from: holders, where }, chain: 2, effects: false };
+  const phrases = { settled: strings.phraseCommitted };
+  if (inForce.old !== undefined) {
+    const text = strings.isCommittedJointly(index, holders, who);
+    return { text, title: strings.titleBothMajorities, weight: 'key', phrases, focus };
+  }
+  // Where a fault does not cost the leader its office, the point of the run is that commits go on.
+  const survivesFault =
+    scenario.faults.some((fault) => fault.kind !== 'trigger' && !('message' in fault) && isInForce(fault, event.at)) &&
+    rolesTaken('leader', past).length === 1;
+  const others = inForce.voters.filter((one) => !holders.includes(one));
+  const without = survivesFault && others.length > 0 && strings.doesWithout(others);
+  const hasOlder = termAt(state.log, index - 1) < state.term && committedIndex(past.prefix(event.id)) < index - 1;
+  return {
+    text: joined([strings.isCommitted(index, holders, all, who), hasOlder ? strings.commitsOlder(index - 1) : without]),
+    title: strings.titleCommitted,
+    rule: hasEnoughCopies,
+    weight: survivesFault ? 'key' : 'turn',
+    phrases,
+    focus: { ...focus, chain: hasOlder ? 0 : 2 },
+  };
+}
+
+/** The leader learns that a majority has an entry of an older term, which is not enough (§5.4.2). */
+export function ofOldEntry({
+  who,
+  payload,
+  past,
+  event,
+  world,
+  decided,
+}: AtArrival<AppendEntriesReply>): Telling | undefined {
+  // The request that this reply answers rules out most replies without a replay.
+  const send = past.cause(past.cause(past.cause(event.id)));
+  const request = payloadAt('AppendEntries', past, send);
+  if (request === undefined || payload.match <= request.commit) return undefined;
+  const { term, entries, prevTerm } = request;
+  if (entries.length === 0 && past.kind(past.cause(send)) === 'timer') return undefined;
+  const decision = (entries.at(-1)?.term ?? prevTerm) === term ? undefined : decided(isOfOwnTerm);
+  if (decision === undefined || decision.result) return undefined;
+  const state = serverIn(world(), who);
+  const index = replicatedIndex(state);
+  if (index === 0) return undefined;
+  // A rival's entry is newer than the leader's whole log, so the rival could be elected.
+  const lastTerm = termAt(state.log, lastIndex(state.log));
+  const rival = state.self.peers.find((id) => termAt(serverIn(world(), id).log, index) > lastTerm);
+  const where = (reply: AppendEntriesReply) => reply.success && reply.term === term;
+  return {
+    text: joined([strings.keepsOldEntry(index, decision.facts.entryTerm, who), rival && strings.mayOverwrite(rival)]),
+    // As in figure 8, the leader has spread the entry itself.
+    weight: entries.length > 0 && payload.match === index ? 'key' : 'turn',
+    title: strings.titleOldEntry,
+    rule: isOfOwnTerm,
+    focus: { ...LAST_MESSAGE, counted: { type: 'AppendEntriesReply', where } },
+  };
+}
+
+/** A leader never lowers what a follower has confirmed, so it does not repair a lost disk. */
+export function ofLostLog(
+  { who, scenario, past, world }: Occasion,
+  followers: readonly ProcessId[],
+): Telling | undefined {
+  for (const id of followers.filter((one) => wipedAt({ scenario, trace: past }, one) >= 0)) {
+    const { leader, matchIndex } = serverIn(world(), who);
+    const index = matchIndex[scenario.processes.indexOf(id)] ?? 0;
+    if (leader === who && lastIndex(serverIn(world(), id).log) < index)
+      return {
+        text: strings.lostConfirmed(id, index, who),
+        title: strings.titleLostLog,
+        weight: 'key',
+        focus: LAST_MESSAGE,
+      };
+  }
+  return undefined;
+}
