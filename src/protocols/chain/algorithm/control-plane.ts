@@ -1,7 +1,7 @@
 /**
  * A process of the control plane: it decides on the chain and answers heartbeats, which are the servers' leases. Alone, what
  * it decides stands as soon as it is written down. In a group, configurations are values in the log of a Raft group
- * (`raft/embedded.ts`): the leader proposes them, and nobody acts on one before it is applied.
+ * (`raft/algorithm/embedded.ts`): the leader proposes them, and nobody acts on one before it is applied.
  */
 import type { Writable } from '../../../core/base/writable.ts';
 import type { Effect, ProcessId, ProcessInput, Reaction, RuleChanges, WithReading } from '../../../core/sim/define.ts';

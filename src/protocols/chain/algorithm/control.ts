@@ -2,10 +2,9 @@
 
 import { type ProcessId, type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
 import { type Configuration, chainOf, type Member, UNCONFIGURED } from './configuration.ts';
-import { SERVERS } from './facts.ts';
 import type { Heartbeat } from './messages.ts';
 import type { ChainOptions } from './options.ts';
-import { leaseOf } from './state.ts';
+import { leaseOf, SERVERS } from './state.ts';
 
 /** What was last heard of a server. */
 export interface Report {

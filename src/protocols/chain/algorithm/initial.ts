@@ -55,15 +55,8 @@ function historiesAtStart({ processes, initial }: Start): ReadonlyMap<ProcessId,
     for (const [name, given] of Object.entries(initial[id] ?? {})) {
       const [key, value] = [name === 'value' ? USUAL_KEY : name, String(given)];
       if (newestOf(objects, key)?.value === value) continue;
-      const request = history.length + 1;
-      const update = orderCommand(history, objects, {
-        op: 'write',
-        key,
-        value,
-        expected: null,
-        client: EARLIER_CLIENT,
-        request,
-      });
+      const write = { op: 'write', key, value, expected: null, client: EARLIER_CLIENT } as const;
+      const update = orderCommand(history, objects, { ...write, request: history.length + 1 });
       history = history.push(update);
       objects = withUpdate(objects, update);
     }

@@ -1,8 +1,9 @@
 /** A server's place: it takes on what the control plane decides, keeps its lease, and comes back as one that has to copy first. */
+import { PersistentVector } from '../../../core/base/persistent-vector.ts';
 import { andThen, type Effect, type WithReading } from '../../../core/sim/define.ts';
 import { chainOf, predecessorOf, tailOf } from './configuration.ts';
-import { type Of, send, step, type Update } from './messages.ts';
-import { type History, NO_HISTORY, objectsOf } from './objects.ts';
+import { type Of, send, step } from './messages.ts';
+import { objectsOf } from './objects.ts';
 import { copyOf, isSynced, lastSeq, leaseOf, type Next, placeOf, type ServerState } from './state.ts';
 import { resend, sync } from './updates.ts';
 
@@ -80,19 +81,8 @@ export function handleFetch(state: ServerState, { from, payload }: Of<'Fetch'>):
 export function handleState(state: ServerState, { payload, reading }: Of<'State'>): Next {
   const { epoch } = state.configuration;
   if (payload.epoch !== epoch || placeOf(state) !== 'outside' || state.ready === epoch) return [state, []];
-  const history = historyOf(payload.updates);
+  const history = PersistentVector.of(payload.updates);
   const last = payload.updates.at(-1)?.seq ?? 0;
-  const copied: ServerState = {
-    ...state,
-    history,
-    acked: last,
-    objects: objectsOf(history),
-    skippedTo: 0,
-    ready: epoch,
-  };
+  const copied = { ...state, history, acked: last, objects: objectsOf(history), skippedTo: 0, ready: epoch };
   return [copied, [step('copy', { epoch, last }), ...heartbeats(copied, reading.monotonic)]];
-}
-
-function historyOf(updates: readonly Update[]): History {
-  return updates.reduce((history, update) => history.push(update), NO_HISTORY);
 }

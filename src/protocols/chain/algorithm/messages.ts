@@ -46,6 +46,11 @@ type OfEpoch = { readonly epoch: number };
 export type Attach = OfEpoch & { readonly last: number };
 export type Query = OfEpoch & { readonly key: string; readonly client: ProcessId; readonly request: number };
 
+/** `done` false: not here, or not now; what the server knows of the chain. */
+export type Reply =
+  | { readonly request: number; readonly done: true; readonly result: string | boolean | null }
+  | { readonly request: number; readonly done: false; readonly configuration: Configuration };
+
 export const messages = {
   Update: message<OfEpoch & { readonly update: Update }>({
     tone: 'seeking',
@@ -106,11 +111,7 @@ export const messages = {
   Request: message<Command>({
     caption: (command) => `${command.op === 'write' ? 'write ' : ''}${describeCommand(command)}`,
   }),
-  /** `done` false: not here, or not now; what the server knows of the chain. */
-  Reply: message<
-    | { readonly request: number; readonly done: true; readonly result: string | boolean | null }
-    | { readonly request: number; readonly done: false; readonly configuration: Configuration }
-  >({
+  Reply: message<Reply>({
     reply: true,
     caption: (reply) => (reply.done ? (reply.result === null ? 'done' : `value is ${reply.result}`) : 'not here'),
   }),
@@ -118,28 +119,23 @@ export const messages = {
 
 type Place = OfEpoch & { readonly last: number };
 type Versioned = { readonly key: string; readonly version: number };
+type Taken = Versioned & { readonly value: string | null; readonly state: 'dirty' | 'clean'; readonly seq: number };
+export type Read = Versioned & { readonly served: 'local' | 'tail' };
+export type Announced = OfEpoch & { readonly chain: readonly ProcessId[] };
 
 export const steps = {
   ...peerSteps,
-  configure: (who: ProcessId, { epoch, chain }: OfEpoch & { readonly chain: readonly ProcessId[] }) =>
-    `${who} takes on epoch ${epoch}: ${chain.join(' → ')}`,
+  configure: (who: ProcessId, { epoch, chain }: Announced) => `${who} takes on epoch ${epoch}: ${chain.join(' → ')}`,
   sync: (who: ProcessId, { epoch, last }: Place) =>
     `${who} is ready for epoch ${epoch}${last > 0 ? `, after update ${last}` : ''}`,
   copy: (who: ProcessId, { last }: Place) => `${who} has copied the tail, up to update ${last}`,
-  update: (
-    who: ProcessId,
-    {
-      key,
-      version,
-      value,
-      state,
-    }: Versioned & { readonly value: string | null; readonly state: 'dirty' | 'clean'; readonly seq: number },
-  ) => `${who} takes version ${version} of ${key}: ${value ?? 'nothing'} (${state})`,
+  update: (who: ProcessId, { key, version, value, state }: Taken) =>
+    `${who} takes version ${version} of ${key}: ${value ?? 'nothing'} (${state})`,
   clean: (who: ProcessId, { key, version }: Versioned & { readonly seq: number }) =>
     `${who} marks version ${version} of ${key} as clean`,
   query: (who: ProcessId, { key }: { readonly key: string }) =>
     `${who} asks the tail which version of ${key} is committed`,
-  read: (who: ProcessId, { key, version, served }: Versioned & { readonly served: 'local' | 'tail' }) =>
+  read: (who: ProcessId, { key, version, served }: Read) =>
     served === 'local'
       ? `${who} answers a read of ${key} by itself: version ${version}`
       : `${who} answers a read of ${key} with version ${version}`,
@@ -147,7 +143,8 @@ export const steps = {
 
 export type ChainEvent = EventsOf<typeof messages> & WithReading;
 export type Of<Type extends ChainEvent['type']> = Extract<ChainEvent, { type: Type }>;
-export const { send, step, detailOf, messageOf, payloadAt, stepOf, stepsIn } = vocabularyOf(messages, steps);
+export const { send, step, detailOf, lastReceived, lastSent, lastStep, messageOf, payloadAt, stepAt, stepsIn } =
+  vocabularyOf(messages, steps);
 
 /** A request as figures show it. */
 export function describeCommand(command: Pick<Command, 'op' | 'key' | 'value' | 'expected'>): string {

@@ -2,10 +2,9 @@
 
 import { type RuleChanges, rulesOver } from '../../../core/sim/define.ts';
 import { tailOf } from './configuration.ts';
-import { POSITION, positionIn, rule, SERVERS } from './facts.ts';
 import { type Command, type Of, send, step } from './messages.ts';
 import { cleanOf, countVersions, versionAt } from './objects.ts';
-import { type Next, placeOf, type ServerState, successorIn } from './state.ts';
+import { type Next, POSITION, placeOf, positionIn, rule, SERVERS, type ServerState, successorIn } from './state.ts';
 import { answer, redirect } from './updates.ts';
 
 /** Clients follow this rule too, to choose a server. */

@@ -2,7 +2,6 @@
 
 import { andThen, type Effect, weigh } from '../../../core/sim/define.ts';
 import { predecessorOf } from './configuration.ts';
-import { rule } from './facts.ts';
 import { type Of, send, step, type Update } from './messages.ts';
 import { EARLIER_CLIENT, orderCommand, withUpdate } from './objects.ts';
 import {
@@ -12,6 +11,7 @@ import {
   lastSeq,
   type Next,
   reached,
+  rule,
   type ServerState,
   successorIn,
   updatesAfter,

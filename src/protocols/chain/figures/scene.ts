@@ -1,43 +1,20 @@
 /** The servers from head to tail, with what is committed and what is still dirty. Below them, who decides on the chain. */
 
-import {
-  type EventId,
-  isCut,
-  operationText,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  type Scenario,
-  stateOf,
-  statesIn,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
-import {
-  type Card,
-  type ClientOperation,
-  cardsOf,
-  clientCard,
-  type Pointer,
-  type Row,
-  type Scene,
-} from '../../../draw/scene/parts.ts';
+import type { EventId, ProcessId, ProcessState, RunSoFar, Scenario, Trace, World } from '../../../core/sim/define.ts';
+import { isCut, operationText, stateOf, statesIn } from '../../../core/sim/define.ts';
+import type { Card, ClientOperation, Pointer, Row, Scene } from '../../../draw/scene/parts.ts';
+import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
 import { chainOf, isController, positionOf, predecessorOf, shortChain } from '../algorithm/configuration.ts';
 import { storesFirst } from '../algorithm/control.ts';
-import { controlPlane } from '../algorithm/control-plane.ts';
-import { pairText, payloadAt, stepsIn, updatesText } from '../algorithm/messages.ts';
+import { controlPlane, leads } from '../algorithm/control-plane.ts';
+import { lastSent, pairText, payloadAt, stepsIn, updatesText } from '../algorithm/messages.ts';
 import { cleanOf } from '../algorithm/objects.ts';
 import { serverIn, serverOf } from '../algorithm/server.ts';
 import { inProcess, isSynced, lastSeq, placeOf, type ServerState, successorIn } from '../algorithm/state.ts';
-import { decidedChain } from '../story/decided-chain.ts';
-import { proposedChain, rivalOf } from '../story/tell-control.ts';
-import { skippedBy } from '../story/tell-harm.ts';
-import { lacksLease } from '../story/work.ts';
+import { decidedChain, lacksLease, proposedChain, rivalOf, skippedBy } from '../story/onlooker.ts';
 
 /** Objects and dirty versions that a card has room for. */
 const SHOWN = 3;
-/** How many events before an answer are searched for its request. */
-const RECALLED = 500;
 
 export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
   const chain = chainOf(decidedChain(world));
@@ -79,11 +56,13 @@ function rowsOf({ processes, clients, faults }: Scenario): readonly (readonly Pr
 
 /** Names the write, because its client may have begun another by now. */
 function doneCaption(send: EventId, request: number, trace: Trace): string | undefined {
-  for (let id = send; id >= Math.max(0, send - RECALLED); id -= 1) {
-    const asked = trace.kind(id) === 'send' && trace.lane(id) === trace.to(send) && payloadAt('Request', trace, id);
-    if (asked && asked.request === request) return asked.op === 'write' ? `${pairText(asked)} done` : undefined;
-  }
-  return undefined;
+  const client = trace.lanes[trace.to(send)];
+  const asked = lastSent(
+    'Request',
+    trace.prefix(send),
+    ({ from, payload }) => from === client && payload.request === request,
+  );
+  return asked?.payload.op === 'write' ? `${pairText(asked.payload)} done` : undefined;
 }
 
 /** A read that is over says so: its value may be older than what the servers hold now. */
@@ -127,17 +106,14 @@ function controlCard({ id, snapshot, status }: ProcessState, trace: Trace): Card
   const { epoch } = configuration;
   const card = {
     role: member === null ? 'watches for crashes' : undefined,
-    idle: member === null,
+    // Followers play no part if their leader does not wait for them.
+    idle: member === null || !(leads(state) || storesFirst(state)),
     rows: [{ label: `epoch ${epoch}`, value: epoch === 0 ? null : `chain ${shortChain(chainOf(configuration))}` }],
   };
   const rival = storesFirst(state) ? undefined : rivalOf(configuration, trace);
-  if (rival !== undefined)
-    return {
-      ...card,
-      role: member === null ? '' : undefined,
-      tone: 'fault',
-      note: rival.process === id ? `before its crash: chain ${shortChain(rival.detail.chain)}` : undefined,
-    };
+  if (rival?.process === id)
+    return { ...card, role: '', tone: 'fault', note: `before its crash: chain ${shortChain(rival.detail.chain)}` };
+  if (rival !== undefined) return { ...card, tone: 'fault', note: 'announced without a majority' };
   const proposed = status === 'up' && epoch > 0 && proposedChain(state);
   return proposed ? { ...card, note: `proposed: ${shortChain(proposed)}` } : card;
 }

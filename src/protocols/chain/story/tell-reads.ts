@@ -1,111 +1,94 @@
 /** The sentences of reads: at the tail, and with CRAQ at any server. */
-
-import type { EventId, ProcessId, StepsOf, Telling, Trace, World } from '../../../core/sim/define.ts';
-import { clientIn } from '../../common/retries.ts';
+import type { AtArrival, AtStep, ProcessId, Telling } from '../../../core/sim/define.ts';
 import { tailOf } from '../algorithm/configuration.ts';
-import { type Command, pairText, type Query, type steps, stepsIn } from '../algorithm/messages.ts';
-import { answerVersion, isClean, servesReads } from '../algorithm/reads.ts';
-import { serverOf } from '../algorithm/server.ts';
+import { type Command, lastStep, pairText, type Read } from '../algorithm/messages.ts';
+import { versionAt } from '../algorithm/objects.ts';
+import { answerVersion, hasLease, isCaughtUp, isClean, servesReads } from '../algorithm/reads.ts';
+import { serverIn, serverOf } from '../algorithm/server.ts';
 import { inProcess, type ServerState } from '../algorithm/state.ts';
-import { decidedChain } from './decided-chain.ts';
+import { tellNoLease, tellUnready } from './obstacles.ts';
+import { decidedChain, openQueries } from './onlooker.ts';
 
-export function ofQuery({ process, detail: { key } }: Extract<StepsOf<typeof steps>, { name: 'query' }>): Telling {
+export function ofQuery({ who, detail }: AtStep<{ readonly key: string }>): Telling {
   const now = 'asks the tail which version is committed';
+  const text = `${detail.key} is dirty at ${who}: its newest write has no ack yet. So it ${now}.`;
   return {
-    text: `${key} is dirty at ${process}: its newest write has no ack yet. So it ${now}.`,
+    text,
     rule: isClean,
-    title: `${process} asks the tail`,
+    title: `${who} asks the tail`,
     weight: 'key',
     phrases: { now },
     focus: { chain: 1, key: 'Query' },
   };
 }
 
-export function ofRead(
-  { id, process, detail }: Extract<StepsOf<typeof steps>, { name: 'read' }>,
-  world: World,
-  past: Trace,
-): Telling | undefined {
-  const { key, version, served } = detail;
-  const servers = world.processes.flatMap(({ snapshot, status }) => (status === 'up' && serverOf(snapshot)) || []);
-  const state = servers.find(({ self }) => self.id === process);
-  if (state === undefined || version === 0) return undefined;
-  const update = state.objects.versions.get(key)?.get(version - 1);
+/** A read that its server may not answer. */
+export function ofWaitingRead({ who, payload, world, decided }: AtArrival<{ client: ProcessId }>): Telling | undefined {
+  const rule = [isCaughtUp, hasLease].find((one) => decided<unknown, boolean>(one)?.result === false);
+  const state = rule && serverIn(world(), who);
+  const reason = state && (rule === hasLease ? tellNoLease : tellUnready)(state, world());
+  if (!reason) return undefined;
+  const text = `A read of ${payload.client} must wait. ${reason}`;
+  return { text, rule, title: 'A read must wait', phrases: { fault: 'must wait' }, focus: { chain: 1 } };
+}
+
+export function ofRead(at: AtStep<Read>): Telling | undefined {
+  const { who, past, world, decided } = at;
+  const { key, version, served } = at.detail;
+  const servers = world().processes.flatMap(({ snapshot, status }) => (status === 'up' && serverOf(snapshot)) || []);
+  const state = servers.find(({ self }) => self.id === who);
+  const update = state && versionAt(state.objects, key, version);
   // A flaw can leave a gap among the versions.
-  if (update?.version !== version) return undefined;
-  const value = `${key}=${update.value ?? 'nothing'}`;
-  const reply = { type: 'Reply', from: process };
+  if (state === undefined || update?.version !== version) return undefined;
+  const reply = { type: 'Reply', from: who };
   const focus = { chain: 1, key: 'Reply', settled: reply };
-  const settled = `answers with ${value}`;
-  if (!state.self.readsAnywhere)
+  const settled = `answers with ${pairText(update)}`;
+  if (!state.self.readsAnywhere) {
+    const isTail = tailOf(decidedChain(world())) === who;
+    const text = isTail ? `Reads go to the tail. ${who} ${settled}.` : `${who} still acts as the tail and ${settled}.`;
+    return { text, rule: servesReads, title: `${who} answers a read`, phrases: { settled }, focus };
+  }
+  if (served === 'tail') {
+    const now = `version ${version} was committed`;
+    const asked = { rule: answerVersion, phrases: { now, settled }, focus: { ...focus, chain: 3 } };
+    const dirty = inProcess(state).findLast((one) => one.key === key && one.version > version);
+    if (dirty !== undefined && servers.every(({ acked }) => acked < dirty.seq)) {
+      const text = `${who} has the dirty ${pairText(dirty)}. It has asked the tail, which said that only ${now}. So it ${settled}.`;
+      return { ...asked, text, title: 'An older version counts' };
+    }
+    const text = `${key} was dirty at ${who}, so it asked the tail. The tail said that ${now}, so ${who} ${settled}.`;
+    return { ...asked, text, title: 'The tail has answered' };
+  }
+  if (decided(isClean)?.departs)
     return {
-      text:
-        tailOf(decidedChain(world)) === process
-          ? `Reads go to the tail. ${process} ${settled}.`
-          : `${process} still acts as the tail and ${settled}.`,
-      rule: servesReads,
-      title: `${process} answers a read`,
-      phrases: { settled },
-      focus,
-    };
-  const dirty = inProcess(state).findLast((one) => one.key === key && one.version > version);
-  if (served === 'tail' && dirty !== undefined && servers.every(({ acked }) => acked < dirty.seq))
-    return {
-      text: `${process} has the dirty ${pairText(dirty)}. It has asked the tail, which said that only version ${version} was committed. So it ${settled}.`,
-      rule: answerVersion,
-      title: 'An older version counts',
-      phrases: { now: `version ${version} was committed`, settled },
-      focus: { ...focus, chain: 3 },
-    };
-  if (served === 'tail')
-    return {
-      text: `${key} was dirty at ${process}, so it asked the tail. The tail said that version ${version} was committed, so ${process} ${settled}.`,
-      rule: answerVersion,
-      title: 'The tail has answered',
-      phrases: { now: `version ${version} was committed`, settled },
-      focus: { ...focus, chain: 3 },
-    };
-  if (update.seq > state.acked)
-    return {
-      text: `${process} ${settled}, although that version is dirty.`,
+      text: `${who} ${settled}, although that version is dirty.`,
       rule: isClean,
       title: 'A dirty answer',
       phrases: { fault: settled },
       focus: { chain: 1, key: 'Reply', fault: reply },
     };
-  // A query that was lost stays in `asking` after its client has gone elsewhere.
-  const isOpen = (query: Query) => {
-    const reader = clientIn(world, query.client);
-    return query.key === key && reader?.current && reader.request === query.request && reader.tries === 1;
-  };
-  const isDirty = (other: ServerState) => inProcess(other).some((one) => one.key === key);
-  const asker = servers.find((other) => other !== state && other.asking.some(isOpen) && isDirty(other));
-  const client = asker?.asking.findLast(isOpen)?.client;
-  if (asker !== undefined && client !== undefined) return ofBoth(id, process, asker, client, key, past);
+  for (const other of servers.filter((one) => one !== state && inProcess(one).some((dirty) => dirty.key === key))) {
+    const query = openQueries(other, world()).findLast((one) => one.key === key);
+    if (query !== undefined) return ofBoth(at, other, query.client);
+  }
   return {
-    text: `${key} is clean at ${process}: it knows of no newer write. So it ${settled} at once.`,
+    text: `${key} is clean at ${who}: it knows of no newer write. So it ${settled} at once.`,
     rule: isClean,
-    title: `${process} answers at once`,
-    weight: stepsIn('query', past, { latest: 1 }).length === 0 ? 'key' : 'turn',
+    title: `${who} answers at once`,
+    weight: lastStep('query', past) ? 'turn' : 'key',
     phrases: { settled },
     focus,
   };
 }
 
 /** One server answers at once, while another still waits for the tail on behalf of `client`. */
-function ofBoth(
-  read: EventId,
-  clean: ProcessId,
-  asker: ServerState,
-  client: ProcessId,
-  key: string,
-  past: Trace,
-): Telling {
+function ofBoth({ who, event, past, detail: { key } }: AtStep<Read>, asker: ServerState, client: ProcessId): Telling {
   const dirty = asker.self.id;
   const tail = tailOf(asker.configuration);
-  const reader = past.lanes[past.from(past.cause(read))];
-  const [now, settled] = [`${dirty} must ask the tail`, `${clean} answers at once`];
-  const since = stepsIn('query', past, { process: dirty, latest: 1 })[0]?.at;
+  const reader = past.lanes[past.from(past.cause(event.id))];
+  const now = `${dirty} must ask the tail`;
+  const settled = `${who} answers at once`;
+  const since = lastStep('query', past, ({ process }) => process === dirty)?.at;
   return {
     text: `${now}: it has a dirty ${key}, which may not be committed yet. ${settled}: its ${key} is clean.`,
     rule: isClean,
@@ -118,20 +101,20 @@ function ofBoth(
         // The two reads are independent, so they share their numbers.
         {
           type: 'Request',
-          where: (_, from, to) => (from === client && to === dirty) || (from === reader && to === clean),
+          where: (_, from, to) => (from === client && to === dirty) || (from === reader && to === who),
         },
         {
           type: ['Query', 'Reply'],
           since,
-          where: (_, from, to) => (from === dirty && to === tail) || (from === clean && to === reader),
+          where: (_, from, to) => (from === dirty && to === tail) || (from === who && to === reader),
         },
       ],
       context: [
         { type: 'Update', from: dirty },
-        { type: 'Ack', to: clean, where: ({ seq }: { seq: number }) => seq > asker.acked },
+        { type: 'Ack', to: who, where: ({ seq }: { seq: number }) => seq > asker.acked },
         { type: 'Request', to: dirty, where: (one: Command) => one.op !== 'read' && one.key === key },
       ],
-      settled: { type: ['Request', 'Reply'], where: (_, from, to) => from === clean || to === clean },
+      settled: { type: ['Request', 'Reply'], where: (_, from, to) => from === who || to === who },
       key: 'Query',
     },
   };

@@ -1,26 +1,53 @@
-/** Why a chain stands still, and why some faults do not stop it. */
-
-import { count, joined, listOf } from '../../../core/base/words.ts';
-import {
-  inReach,
-  isCut,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  tellObstacles,
-  type Wait,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+/** What a chain is for, how well it did, and what its processes wait for. */
+import { joined } from '../../../core/base/words.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { operationWork, tellObstacles } from '../../../core/sim/define.ts';
+import { damageCount } from '../../common/request-words.ts';
 import { clientIn } from '../../common/retries.ts';
 import { type Call, storeClients, tellUnreachable } from '../../common/store-clients.ts';
-import { isUp } from '../../common/store-work.ts';
-import { type Configuration, chainOf, isController, predecessorOf, tailOf } from '../algorithm/configuration.ts';
-import { controlPlane, leads } from '../algorithm/control-plane.ts';
-import { hasLease, takesReads } from '../algorithm/reads.ts';
+import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
+import { type Configuration, chainOf, headOf, isController } from '../algorithm/configuration.ts';
+import { takesReads } from '../algorithm/reads.ts';
 import { serverIn } from '../algorithm/server.ts';
-import { inProcess, isSynced, type ServerState, successorIn } from '../algorithm/state.ts';
-import { decidedChain } from './decided-chain.ts';
+import {
+  controllersIn,
+  tellBlockedWrites,
+  tellControlWait,
+  tellGap,
+  tellNoLease,
+  tellNoRepair,
+  tellQuery,
+  tellUnacked,
+  tellUnready,
+} from './obstacles.ts';
+import { decidedChain, lostWrites } from './onlooker.ts';
+
+export function work(world: World, run: RunSoFar): readonly Work[] {
+  return [...operationWork(run), serviceWork(world, outageOf(world, run))];
+}
+
+function outageOf(world: World, { trace, scenario }: RunSoFar): Outage | undefined {
+  const chain = chainOf(decidedChain(world));
+  const reason = tellBlockedWrites(world);
+  // The full reason rests on the original rules.
+  if (reason !== '')
+    return { text: 'The chain is blocked.', reason: scenario.rules ? tellGap(world, chain) || undefined : reason };
+  const servers = chain.flatMap((id) => serverIn(world, id) ?? []);
+  const reasons = servers.filter(takesReads).map((state) => tellNoLease(state, world));
+  const isBlocked = reasons.every(Boolean) && trace.operations.some(({ op }) => op === 'read');
+  return isBlocked ? { text: 'Reads are blocked.', reason: reasons.at(-1) } : undefined;
+}
+
+export function measures(world: World, { trace }: RunSoFar): readonly Measure[] {
+  return [
+    { name: 'The chain at the end', text: chainOf(decidedChain(world)).join(' → ') || 'not known' },
+    damageCount(
+      'acknowledged writes that the head lacks',
+      lostWrites(serverIn(world, headOf(decidedChain(world))), trace).length,
+    ),
+    damageCount('stale reads', countStaleReads(trace)),
+  ];
+}
 
 export const { tellClient, clientWait } = storeClients({
   isServer: (id) => !isController(id),
@@ -52,127 +79,4 @@ function hindrance(call: Call, world: World): string {
   if (unreachable !== '') return joined([unreachable, !isUp(world, state.self.id) && tellNoRepair(world)]);
   if (operation.op !== 'read') return tellUnready(state, world) || tellBlockedWrites(world);
   return tellNoLease(state, world) || tellUnready(state, world) || tellQuery(state, world);
-}
-
-/** Empty if a write can pass the whole chain. */
-export function tellBlockedWrites(world: World): string {
-  const chain = chainOf(decidedChain(world));
-  if (chain.length === 0) return joined(['There is no chain.', tellObstacles(world, undefined, controllersIn(world))]);
-  const gap = tellGap(world, chain);
-  if (gap !== '') return joined(['A write must pass the whole chain.', gap, tellNoRepair(world)]);
-  return (
-    chain
-      .flatMap((id) => serverIn(world, id) ?? [])
-      .map((state) => tellUnready(state, world))
-      .find(Boolean) ?? ''
-  );
-}
-
-/** The servers that are not running, or else the first link that is cut. */
-export function tellGap(world: World, chain: readonly ProcessId[]): string {
-  const cuts = chain.map((id, index) => tellObstacles(world, id, chain.slice(index + 1, index + 2)));
-  return tellObstacles(world, undefined, chain) || (cuts.find(Boolean) ?? '');
-}
-
-/** Empty if the control plane may be about to repair the chain. */
-function tellNoRepair(world: World): string {
-  const controllers = controllersIn(world);
-  const leader = leaderIn(world);
-  if (leader === undefined)
-    return controllers.length > 1
-      ? 'No controller leads a majority, so none can repair the chain.'
-      : `${controllers[0]} is not running, so it cannot repair the chain.`;
-  const chain = chainOf(decidedChain(world));
-  const audible = withStatus(world, 'up', chain).filter((id) => !isCut(world, id, leader));
-  if (audible.length === 0) return `${leader} hears no server of the chain that could take over.`;
-  return audible.length === chain.length && silentAt(leader, world).length === 0
-    ? `${leader} still hears all its servers, so it repairs nothing.`
-    : '';
-}
-
-/** The servers of its chain from which a controller has missed two heartbeats in a row. */
-function silentAt(controller: ProcessId, world: World): readonly ProcessId[] {
-  const state = stateIn(controlPlane, world, controller);
-  if (state === undefined) return [];
-  const since = readingOf(world, controller) - 3 * state.options.heartbeat;
-  return chainOf(state.configuration).filter((id) => (state.reports[id]?.heardAt ?? since) < since);
-}
-
-function tellControlWait(process: ProcessId, world: World): string {
-  const leader = leaderIn(world);
-  if (leader === undefined)
-    return joined(['No controller leads a majority.', tellObstacles(world, process, controllersIn(world))]);
-  const silent = leader === process ? silentAt(process, world) : [];
-  if (silent.length === 0) return '';
-  return joined([`${process} waits for a heartbeat from ${listOf(silent)}.`, tellObstacles(world, process, silent)]);
-}
-
-/** Empty if the server has its place in the newest chain, and all that its predecessor had. */
-export function tellUnready(state: ServerState, world: World): string {
-  const { configuration, ready, self } = state;
-  const { epoch } = configuration;
-  const say = (text: string, needs: readonly ProcessId[]) =>
-    joined([`${self.id} ${text}.`, tellObstacles(world, self.id, needs)]);
-  if (epoch === 0 || epoch < decidedChain(world).epoch)
-    return say(`does not know the ${epoch === 0 ? '' : 'new '}chain`, self.controllers);
-  if (isSynced(state)) return '';
-  const before = predecessorOf(configuration, self.id);
-  if (before !== undefined) return say(`waits for ${before} to send any updates that it missed`, [before]);
-  if (ready === epoch) return say('waits to be added to the chain', self.controllers);
-  return say('needs a copy of the tail’s data to rejoin', chainOf(configuration).slice(-1));
-}
-
-function tellUnacked(state: ServerState, world: World): string {
-  const dirty = inProcess(state).length;
-  if (dirty === 0) return '';
-  const text = `${state.self.id} waits for ${successorIn(state)} to acknowledge ${count(dirty, 'write')}.`;
-  return joined([text, tellGap(world, restOfChain(state))]);
-}
-
-/** From this server to the tail. */
-export function restOfChain({ configuration, self }: ServerState): readonly ProcessId[] {
-  const chain = chainOf(configuration);
-  return chain.slice(chain.indexOf(self.id));
-}
-
-/** Its lease is over, and that keeps it from answering reads. */
-export function lacksLease(state: ServerState, now: number): boolean {
-  return takesReads(state) && now >= state.leaseUntil && !hasLease(state, { now });
-}
-
-/** Empty if the server has a lease, or needs none. */
-export function tellNoLease(state: ServerState, world: World): string {
-  const { id, controllers } = state.self;
-  if (!lacksLease(state, readingOf(world, id))) return '';
-  return joined([`${id} has no lease, so it answers no reads.`, tellObstacles(world, id, controllers)]);
-}
-
-function tellQuery({ self, asking, configuration }: ServerState, world: World): string {
-  const query = asking.find(({ client, request }) => {
-    const reader = clientIn(world, client);
-    return reader?.current && reader.request === request;
-  });
-  const tail = serverIn(world, tailOf(configuration));
-  if (query === undefined || tail === undefined) return '';
-  return joined([
-    `${self.id} waits for the tail to say which ${query.key} is committed.`,
-    tellObstacles(world, self.id, [tail.self.id]) || tellNoLease(tail, world),
-  ]);
-}
-
-function controllersIn({ processes }: World): readonly ProcessId[] {
-  return processes.map(({ id }) => id).filter(isController);
-}
-
-/** A running controller that leads and reaches a majority of its group. */
-function leaderIn(world: World): ProcessId | undefined {
-  const all = controllersIn(world);
-  return withStatus(world, 'up', all).find((id) => {
-    const state = stateIn(controlPlane, world, id);
-    return state !== undefined && leads(state) && 2 * inReach(world, id, all).length > all.length;
-  });
-}
-
-function readingOf({ processes }: World, process: ProcessId): number {
-  return processes.find(({ id }) => id === process)?.clock.monotonic ?? 0;
 }
