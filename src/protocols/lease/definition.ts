@@ -12,14 +12,14 @@ import {
 } from '../../core/sim/define.ts';
 import { peerRoles, raftOf } from '../raft/algorithm/embedded.ts';
 import { checkCast, namedCast, partOf } from './algorithm/cast.ts';
-import { heldIn, stableGroup } from './algorithm/group.ts';
-import { holderMachine } from './algorithm/holder-machine.ts';
+import { stableGroup } from './algorithm/group.ts';
+import { holderMachine } from './algorithm/holder.ts';
 import { messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';
 import { keepsHighestToken, resourceMachine, stableResource } from './algorithm/resource.ts';
 import { keepsHolder, keepsToken, stableStore } from './algorithm/store.ts';
-import { storeMachine } from './algorithm/store-machine.ts';
-import { leaseSituations } from './claims/situations.ts';
+import { leaseIn, storeMachine } from './algorithm/store-machine.ts';
+import { leaseSituations } from './claims/claims.ts';
 import { scene, sceneCaption } from './figures/scene.ts';
 import { marks, periods } from './figures/timeline.ts';
 import { outcome } from './story/outcome.ts';
@@ -78,7 +78,7 @@ const shared = {
         of: (state) => (state.part === 'group' ? raftOf(state.member).term : state.token || null),
       },
       describe: (state) => {
-        const { holder, token } = state.part === 'group' ? heldIn(state) : state;
+        const { holder, token } = leaseIn(state);
         return {
           badge: holder === null ? 'free' : `${holder} · ${token}`,
           facts: [

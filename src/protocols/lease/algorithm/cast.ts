@@ -14,19 +14,20 @@ export function partOf(process: ProcessId): Part {
   return process.startsWith('R') ? 'resource' : 'holder';
 }
 
+export function playing(part: Part, processes: readonly ProcessId[]): readonly ProcessId[] {
+  return processes.filter((process) => partOf(process) === part);
+}
+
 export function storesOf(processes: readonly ProcessId[]): readonly ProcessId[] {
-  return processes.filter((process) => partOf(process) === 'store');
+  return playing('store', processes);
 }
 
 export function resourceOf(processes: readonly ProcessId[]): ProcessId {
-  return present(
-    processes.find((process) => partOf(process) === 'resource'),
-    'resource',
-  );
+  return present(playing('resource', processes)[0], 'resource');
 }
 
 export function checkCast(processes: readonly ProcessId[]): string | undefined {
-  const count = (part: Part) => processes.filter((process) => partOf(process) === part).length;
+  const count = (part: Part) => playing(part, processes).length;
   if (count('resource') !== 1) return 'a lease protects one resource: one process named with an R, such as R1';
   if (count('holder') < 1) return 'somebody must want the lease: processes such as S1';
   if (count('store') < 1 || count('store') === 2)

@@ -1,5 +1,5 @@
 /**
- * The store as a Raft group (`raft/embedded.ts`). The lease is a value that the group agrees on, changed by compare-and-swap
+ * The store as a Raft group (`raft/algorithm/embedded.ts`). The lease is a value that the group agrees on, changed by compare-and-swap
  * through the log; only the leader answers, and only it counts the time to live.
  */
 import type { Effect, ProcessId, Reaction, WithReading } from '../../../core/sim/define.ts';

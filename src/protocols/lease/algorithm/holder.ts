@@ -1,11 +1,12 @@
-/** One that wants the lease: asks for it, believes in it by its own clock, renews it, loses it. */
+/** One that wants the lease: asks for it, believes in it by its own clock, renews it, works under it, loses it. */
 
 import { present } from '../../../core/base/assert.ts';
 import { rulesOver } from '../../../core/rules/rule.ts';
-import type { ClockReading, Effect, ProcessId, WithReading } from '../../../core/sim/define.ts';
-import { drawWithin, nextServer } from '../../../core/sim/define.ts';
+import type { ClockReading, ProcessId, Reaction, WithReading } from '../../../core/sim/define.ts';
+import { chart, drawWithin, nextServer } from '../../../core/sim/define.ts';
 import { resourceOf, storesOf } from './cast.ts';
-import { type Of, send } from './messages.ts';
+import type { HolderEvent } from './messages.ts';
+import { type Fetch, type Of, send, step, type Write } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 
 /** A request to the store that is under way. */
@@ -37,7 +38,7 @@ export interface HolderContext extends Pick<LeaseInput, 'id' | 'seed' | 'options
   readonly value: number;
 }
 
-export type HolderOutcome = readonly [HolderContext, readonly Effect[]];
+type Next = Reaction<HolderContext>;
 
 const rule = rulesOver(({ rules }: HolderContext) => rules, {
   now: ['time', 'the client’s clock'],
@@ -49,7 +50,7 @@ const rule = rulesOver(({ rules }: HolderContext) => rules, {
   validUntil: ['time', 'the end of the lease, as the client has worked it out'],
 });
 
-export function createHolder({ id, seed, processes, options, rules }: LeaseInput): HolderContext {
+function createHolder({ id, seed, processes, options, rules }: LeaseInput): HolderContext {
   const stores = storesOf(processes);
   return {
     part: 'holder',
@@ -73,12 +74,12 @@ export function createHolder({ id, seed, processes, options, rules }: LeaseInput
 }
 
 /** Local µs until it asks for the lease. */
-export function retryDelay({ seed, id, request, waits, options }: HolderContext): number {
+function retryDelay({ seed, id, request, waits, options }: HolderContext): number {
   return drawWithin(seed, `${id}/retry/${request}.${waits}`, options.retry);
 }
 
 /** The same request goes out again while its answer could still be worth something; after that a new one. */
-export function ask(context: HolderContext, { reading }: WithReading): HolderOutcome {
+function ask(context: HolderContext, { reading }: WithReading): Next {
   const { asked, options } = context;
   const repeated = asked !== null && reading.monotonic - asked.at.monotonic < options.ttl / 2;
   const request = repeated ? asked.request : context.request + 1;
@@ -91,7 +92,7 @@ function nextStore(context: HolderContext): HolderContext {
   return { ...context, store: nextServer(context.stores, context.store) };
 }
 
-export function isAnswer({ asked }: HolderContext, { payload }: Of<'Grant' | 'Renewed' | 'Deny'>): boolean {
+function isAnswer({ asked }: HolderContext, { payload }: Of<'Grant' | 'Renewed' | 'Deny'>): boolean {
   return asked !== null && asked.request === payload.request;
 }
 
@@ -128,7 +129,7 @@ export function timeLeft(context: HolderContext, reading: ClockReading): number 
 }
 
 /** Local µs until it looks whether the lease is over. Under a changed rule it can hold one that has no time left. */
-export function validityDelay(context: HolderContext, { reading }: WithReading): number {
+function validityDelay(context: HolderContext, { reading }: WithReading): number {
   const left = timeLeft(context, reading);
   return left > 0 ? left : context.options.ttl;
 }
@@ -140,72 +141,208 @@ export const stillValid = rule('still-valid', {
   is: 'now < validUntil',
 });
 
-export function isValid(context: HolderContext, { reading }: WithReading): boolean {
+function isValid(context: HolderContext, { reading }: WithReading): boolean {
   return stillValid(context, { now: clockOf(context, reading), validUntil: context.validUntil });
 }
 
-export function isUsable(context: HolderContext, event: Of<'Grant' | 'Renewed'>): boolean {
+function isUsable(context: HolderContext, event: Of<'Grant' | 'Renewed'>): boolean {
   if (!isAnswer(context, event)) return false;
   return stillValid(context, { now: clockOf(context, event.reading), validUntil: trustedUntil(context, event) });
 }
 
-export function takeHold(context: HolderContext, event: Of<'Grant'>): HolderOutcome {
+function takeHold(context: HolderContext, event: Of<'Grant'>): Next {
   const { payload, reading, from } = event;
-  return [
-    {
-      ...context,
-      validUntil: trustedUntil(context, event),
-      store: from,
-      asked: null,
-      token: payload.token,
-      heldSince: reading.monotonic,
-      number: 0,
-    },
-    [],
-  ];
+  const lease = { token: payload.token, validUntil: trustedUntil(context, event), heldSince: reading.monotonic };
+  return [{ ...context, ...lease, store: from, asked: null, number: 0 }, []];
 }
 
 /** As holder: asks for more time; a repetition keeps its number, and the time it is counted from. */
-export function askForMore(context: HolderContext, { reading }: WithReading): HolderOutcome {
+function askForMore(context: HolderContext, { reading }: WithReading): Next {
   const { asked, token } = context;
   const request = asked?.request ?? context.request + 1;
   const next = asked === null ? { ...context, request, asked: { request, at: reading } } : nextStore(context);
   return [next, [send(next.store, 'Renew', { request, token })]];
 }
 
-export function extend(context: HolderContext, event: Of<'Renewed'>): HolderOutcome {
+function extend(context: HolderContext, event: Of<'Renewed'>): Next {
   return [{ ...context, validUntil: trustedUntil(context, event), store: event.from, asked: null }, []];
 }
 
-export function heldLongEnough({ heldSince, options }: HolderContext, { reading }: WithReading): boolean {
+function heldLongEnough({ heldSince, options }: HolderContext, { reading }: WithReading): boolean {
   return options.hold > 0 && reading.monotonic - heldSince >= options.hold;
 }
 
 /** A hint that leads on: another store than the one that was asked. */
-export function isHint({ asked, store, stores }: HolderContext, { payload }: Of<'Redirect'>): boolean {
+function isHint({ asked, store, stores }: HolderContext, { payload }: Of<'Redirect'>): boolean {
   return asked?.request === payload.request && payload.store !== store && stores.includes(payload.store);
 }
 
 /** The same request, to the store that is said to lead. */
-export function turn(context: HolderContext, { payload }: Of<'Redirect'>): HolderOutcome {
+function turn(context: HolderContext, { payload }: Of<'Redirect'>): Next {
   const { request, store } = payload;
   const { token } = context;
   const repeated = token === 0 ? send(store, 'Acquire', { request }) : send(store, 'Renew', { request, token });
   return [{ ...context, store }, [repeated]];
 }
 
-export function giveBack(context: HolderContext): HolderOutcome {
-  const [waiting, effects] = lose(context);
-  return [waiting, [send(context.store, 'Release', { token: context.token }), ...effects]];
+function giveBack(context: HolderContext): Next {
+  const [waiting] = lose(context);
+  return [waiting, [send(context.store, 'Release', { token: context.token })]];
 }
 
 /** It has no lease any more, or none that it trusts. */
-export function lose(context: HolderContext): HolderOutcome {
+function lose(context: HolderContext): Next {
   return [{ ...context, token: 0, asked: null, waits: context.waits + 1 }, []];
 }
 
 /** Somebody else has it: the next try comes later. Where another process grants the lease, that one is asked. */
-export function wait(context: HolderContext, { payload }: Of<'Deny'>): HolderOutcome {
+function wait(context: HolderContext, { payload }: Of<'Deny'>): Next {
   const { store } = payload;
   return lose(store === null || !context.stores.includes(store) ? nextStore(context) : { ...context, store });
 }
+
+/** The lease was looked at and found valid: from here on the clock goes on and nobody looks. */
+function begin(context: HolderContext): Next {
+  const number = context.number + 1;
+  const reads: Fetch = { token: context.token, number };
+  return [{ ...context, number }, [looked(context, true), send(context.resource, 'Fetch', reads)]];
+}
+
+function isForThis({ token, number }: HolderContext, { payload }: Of<'Value' | 'Written'>): boolean {
+  return payload.token === token && payload.number === number;
+}
+
+function take(context: HolderContext, { payload }: Of<'Value'>): Next {
+  return [{ ...context, seen: payload.version, value: payload.value }, []];
+}
+
+/** The work is to add one: a lost update can be counted. */
+function write(context: HolderContext): Next {
+  const { token, number, seen, value, resource, options } = context;
+  const payload: Write = { token, number, seen, value: value + 1 };
+  return [context, [...(options.recheck ? [looked(context, true)] : []), send(resource, 'Write', payload)]];
+}
+
+function findItOver(context: HolderContext): Next {
+  const [lost] = lose(context);
+  return [lost, [looked(context, false)]];
+}
+
+function looked({ token }: HolderContext, valid: boolean) {
+  return step('check', { token, valid });
+}
+
+/** While it holds the lease, it does three things at once. */
+export const holderMachine = chart<HolderContext, HolderEvent>(createHolder)({
+  id: 'holder',
+  delays: {
+    retry: retryDelay,
+    requestTimeout: (state) => state.options.requestTimeout,
+    validity: validityDelay,
+    renewEvery: (state) => state.options.renewEvery,
+    interval: (state) => state.options.interval,
+    work: (state) => state.options.work,
+  },
+  guards: {
+    isUsable,
+    isAnswer,
+    isHint,
+    isForThis,
+    isFenced: (state, event: Of<'Value' | 'Written'>) =>
+      isForThis(state, event) && !event.payload.accepted && state.options.check === 'token',
+    isValid,
+    mayWrite: (state, event: WithReading) => !state.options.recheck || isValid(state, event),
+    heldLongEnough,
+  },
+  actions: { ask, takeHold, wait, turn, extend, askForMore, lose, giveBack, findItOver, begin, take, write },
+  initial: 'waiting',
+  states: {
+    waiting: {
+      after: { retry: { target: 'asking', actions: 'ask' } },
+    },
+    asking: {
+      after: { requestTimeout: { target: 'asking', reenter: true, actions: 'ask' } },
+      on: {
+        Grant: { guard: 'isUsable', target: 'holding', actions: 'takeHold' },
+        Deny: { guard: 'isAnswer', target: 'waiting', actions: 'wait' },
+        Redirect: { guard: 'isHint', actions: 'turn' },
+      },
+    },
+    holding: {
+      type: 'parallel',
+      states: {
+        lease: {
+          initial: 'valid',
+          states: {
+            valid: {
+              after: {
+                validity: [
+                  // The timer cannot know that a time of day was set back meanwhile.
+                  { guard: 'isValid', target: 'valid', reenter: true },
+                  { target: '#holder.waiting', actions: 'lose' },
+                ],
+              },
+              on: {
+                Renewed: { guard: 'isUsable', target: 'valid', reenter: true, actions: 'extend' },
+                Deny: { guard: 'isAnswer', target: '#holder.waiting', actions: 'wait' },
+              },
+            },
+          },
+        },
+        renewal: {
+          initial: 'resting',
+          states: {
+            resting: { after: { renewEvery: { target: 'asking', actions: 'askForMore' } } },
+            asking: {
+              after: { requestTimeout: { target: 'asking', reenter: true, actions: 'askForMore' } },
+              on: {
+                Renewed: { guard: 'isAnswer', target: 'resting' },
+                Redirect: { guard: 'isHint', actions: 'turn' },
+              },
+            },
+          },
+        },
+        work: {
+          initial: 'resting',
+          states: {
+            resting: {
+              after: {
+                interval: [
+                  { guard: 'heldLongEnough', target: '#holder.waiting', actions: 'giveBack' },
+                  { guard: 'isValid', target: 'reading', actions: 'begin' },
+                  { target: '#holder.waiting', actions: 'findItOver' },
+                ],
+              },
+            },
+            reading: {
+              after: { requestTimeout: 'resting' },
+              on: {
+                Value: [
+                  { guard: 'isFenced', target: '#holder.waiting', actions: 'lose' },
+                  { guard: 'isForThis', target: 'working', actions: 'take' },
+                ],
+              },
+            },
+            working: {
+              after: {
+                work: [
+                  { guard: 'mayWrite', target: 'writing', actions: 'write' },
+                  { target: '#holder.waiting', actions: 'findItOver' },
+                ],
+              },
+            },
+            writing: {
+              after: { requestTimeout: 'resting' },
+              on: {
+                Written: [
+                  { guard: 'isFenced', target: '#holder.waiting', actions: 'lose' },
+                  { guard: 'isForThis', target: 'resting' },
+                ],
+              },
+            },
+          },
+        },
+      },
+    },
+  },
+});

@@ -1,4 +1,6 @@
-/** Leases with fencing tokens, as the page lists them. */
+/** Leases with fencing tokens, as the page lists them, and their flaws. */
+
+import type { Flaw } from '../../../core/sim/define.ts';
 import { offer, section } from '../../../core/sim/define.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from './holder.ts';
 import { isCurrentToken, isCurrentVersion, keepsHighestToken, readCounts } from './resource.ts';
@@ -69,3 +71,43 @@ export function listingOf(protocol: 'lease' | 'fencing') {
     ),
   ];
 }
+
+export const trustLocalClock: Flaw = {
+  id: 'trust-local-clock',
+  title: 'Trust the local clock',
+  rule: 'A holder times its lease on a monotonic clock, not by the time of day.',
+  source: 'Kleppmann, chapter 8, “Process pauses”',
+  changes: { 'monotonic-clock': 'false', 'valid-until': 'storeEnd - margin' },
+  breaks: ['one-believer'],
+  exposedBy: 'skewed-clock',
+};
+
+export const noCheckAtStore: Flaw = {
+  id: 'no-check-at-store',
+  title: 'No check at the resource',
+  rule: 'The resource refuses a write whose token is lower than one it has seen.',
+  source: 'Kleppmann, figure 8-5',
+  changes: { 'current-token': 'true', 'current-version': 'true' },
+  breaks: ['one-acts', 'no-lost-update'],
+  exposedBy: 'pause-outlives-lease',
+};
+
+export const forgetGrants: Flaw = {
+  id: 'forget-grants',
+  title: 'Forget the grants in a crash',
+  rule: 'The store writes token and holder to disk before it answers.',
+  source: 'Kleppmann, “Fencing tokens”: uniqueness, monotonic sequence',
+  changes: { 'keeps-token': 'false', 'keeps-holder': 'false' },
+  breaks: ['one-believer'],
+  exposedBy: 'store-forgets',
+};
+
+export const neverExpire: Flaw = {
+  id: 'never-expire',
+  title: 'Leases never expire',
+  rule: 'A lease expires when it is not renewed, so a crashed holder cannot keep it.',
+  source: 'Gray and Cheriton 1989',
+  changes: { expires: 'false' },
+  breaks: ['granted'],
+  exposedBy: 'never-expires',
+};

@@ -1,12 +1,5 @@
 /** What holders say to the store that grants the lease and to the resource that the lease protects. */
-import {
-  type EventsOf,
-  message,
-  type ProcessId,
-  vocabularyOf,
-  type WithReading,
-  type World,
-} from '../../../core/sim/define.ts';
+import { type EventsOf, message, type ProcessId, vocabularyOf, type WithReading } from '../../../core/sim/define.ts';
 import { peerMessages, peerSteps } from '../../raft/algorithm/embedded.ts';
 
 /** Compare-and-swap: “the lease is mine if nobody has it”. Sent again with the same number until it is answered. */
@@ -44,11 +37,7 @@ export const messages = {
   Grant: message<Grant>({ reply: true, tone: 'leading', caption: ({ token }) => `lease, token ${token}` }),
   Deny: message<Deny>({ reply: true, tone: 'following', caption: () => 'lease denied' }),
   Renew: message<Renew>({ tone: 'leading', caption: () => 'renew lease' }),
-  Renewed: message<Grant>({
-    reply: true,
-    tone: 'leading',
-    caption: () => 'lease renewed',
-  }),
+  Renewed: message<Grant>({ reply: true, tone: 'leading', caption: () => 'lease renewed' }),
   Release: message<Release>({ tone: 'following', caption: () => 'release lease' }),
   Redirect: message<Redirect>({ reply: true, caption: ({ store }) => `ask ${store}` }),
   Fetch: message<Fetch>({ title: 'Read', caption: ({ token }) => `read, token ${token}` }),
@@ -62,8 +51,8 @@ export const messages = {
 };
 
 /** `ttl`: µs that the lease lasts from now on. */
-type Lease = { readonly client: ProcessId | null; readonly token: number; readonly ttl: number };
-type Served = {
+export type LeaseStep = { readonly client: ProcessId | null; readonly token: number; readonly ttl: number };
+export type Served = {
   readonly client: ProcessId;
   readonly token: number;
   readonly version: number;
@@ -79,11 +68,11 @@ export const steps = {
     role === 'holder'
       ? `${who} believes that it holds the lease, token ${token}`
       : `${who} is ${role}${term === undefined ? '' : ` in term ${term}`}`,
-  grant: (who: ProcessId, { client, token }: Lease) => `${who} grants the lease to ${client} with token ${token}`,
-  renew: (who: ProcessId, { client, token }: Lease) => `${who} renews the lease of ${client}, token ${token}`,
-  deny: (who: ProcessId, { client }: Lease) => `${who} denies ${client} the lease`,
-  release: (_: ProcessId, { client, token }: Lease) => `${client} has released the lease, token ${token}`,
-  expire: (who: ProcessId, { client, token }: Lease) =>
+  grant: (who: ProcessId, { client, token }: LeaseStep) => `${who} grants the lease to ${client} with token ${token}`,
+  renew: (who: ProcessId, { client, token }: LeaseStep) => `${who} renews the lease of ${client}, token ${token}`,
+  deny: (who: ProcessId, { client }: LeaseStep) => `${who} denies ${client} the lease`,
+  release: (_: ProcessId, { client, token }: LeaseStep) => `${client} has released the lease, token ${token}`,
+  expire: (who: ProcessId, { client, token }: LeaseStep) =>
     `${who} ends the lease of ${client}, token ${token}: it has expired`,
   check: (who: ProcessId, { token, valid }: { readonly token: number; readonly valid: boolean }) =>
     `${who} looks at its clock, and finds its lease, token ${token}, ${valid ? 'valid' : 'over'}`,
@@ -102,10 +91,7 @@ export type Of<Type extends LeaseEvent['type']> = Extract<LeaseEvent, { type: Ty
 export type StoreEvent = Of<'Acquire' | 'Renew' | 'Release'>;
 export type ResourceEvent = Of<'Fetch' | 'Write'>;
 export type HolderEvent = Of<'Grant' | 'Renewed' | 'Deny' | 'Redirect' | 'Value' | 'Written'>;
-export const { send, step, messageOf, payloadAt, detailOf, stepOf, stepsIn } = vocabularyOf(messages, steps);
-
-/** A write of this process that has not reached the resource yet. */
-export function writeUnderWay({ flights }: World, process: ProcessId): Write | undefined {
-  const message = flights.flatMap((one) => (one.from === process && one.type === 'Write' ? [messageOf(one)] : []))[0];
-  return message?.type === 'Write' ? message.payload : undefined;
-}
+export const { send, step, detailOf, lastReceived, lastStep, messageOf, payloadAt, stepAt, stepsIn } = vocabularyOf(
+  messages,
+  steps,
+);

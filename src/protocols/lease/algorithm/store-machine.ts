@@ -3,7 +3,7 @@ import { assert } from '../../../core/base/assert.ts';
 import { chart, type Reaction, type WithReading } from '../../../core/sim/define.ts';
 import { onRaftEvents, type RaftMessage, type RaftTimer } from '../../raft/algorithm/embedded.ts';
 import { storesOf } from './cast.ts';
-import { createGroup, type GroupContext, look, openGroup, passToRaft, serve } from './group.ts';
+import { createGroup, type GroupContext, heldIn, look, openGroup, passToRaft, serve } from './group.ts';
 import type { Of, StoreEvent } from './messages.ts';
 import {
   createStore,
@@ -12,6 +12,7 @@ import {
   expires,
   grant,
   isOver,
+  type Lease,
   mayGrant,
   mayRelease,
   mayRenew,
@@ -43,6 +44,11 @@ function ofGroup<Event>(handle: Handler<GroupContext, Event>): Handler<Context, 
     assert(context.part === 'group', 'a single store is in the state of a member');
     return handle(context, event);
   };
+}
+
+/** The lease as a single store or a member of a group knows it. */
+export function leaseIn(context: Context): Lease {
+  return context.part === 'group' ? heldIn(context) : context;
 }
 
 export const storeMachine = chart<Context, StoreEvent | RaftMessage | RaftTimer>((input) =>

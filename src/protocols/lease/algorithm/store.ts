@@ -96,10 +96,8 @@ export function grant(context: StoreContext, event: Of<'Acquire'>): StoreOutcome
   const { ttl } = context.options;
   const token = tokenFor(context, event);
   const granted = prolonged({ ...context, token, holder: from, request: payload.request }, reading.monotonic);
-  return [
-    granted,
-    [step('grant', { client: from, token, ttl }), send(from, 'Grant', answer(granted, payload.request, reading.wall))],
-  ];
+  const reply = send(from, 'Grant', answer(granted, payload.request, reading.wall));
+  return [granted, [step('grant', { client: from, token, ttl }), reply]];
 }
 
 /** The same request again, its answer was lost: the same answer. One that is older or another's: no. */
@@ -121,13 +119,8 @@ export const mayRenew = rule('may-renew', {
 
 export function renew(context: StoreContext, { from, payload, reading }: Of<'Renew'>): StoreOutcome {
   const { holder, token, options } = context;
-  return [
-    prolonged(context, reading.monotonic),
-    [
-      step('renew', { client: holder, token, ttl: options.ttl }),
-      send(from, 'Renewed', answer(context, payload.request, reading.wall)),
-    ],
-  ];
+  const reply = send(from, 'Renewed', answer(context, payload.request, reading.wall));
+  return [prolonged(context, reading.monotonic), [step('renew', { client: holder, token, ttl: options.ttl }), reply]];
 }
 
 export function denyRenewal(context: StoreContext, { from, payload }: Of<'Renew'>): StoreOutcome {

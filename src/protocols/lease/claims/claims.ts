@@ -1,11 +1,11 @@
-/** What leases promise, and what they cannot. */
+/** What leases promise, what they cannot, and the moments worth a name. */
 
 import { present } from '../../../core/base/assert.ts';
 import { lagsTooFar } from '../../../core/check/clock-premise.ts';
 import type { Claim, EventId, ProcessId, Step, TraceEvent } from '../../../core/sim/define.ts';
-import { broken, undecided } from '../../../core/sim/define.ts';
-import { partOf, storesOf } from '../algorithm/cast.ts';
-import { detailOf, type steps } from '../algorithm/messages.ts';
+import { broken, type Situation, situationAt, undecided } from '../../../core/sim/define.ts';
+import { playing, storesOf } from '../algorithm/cast.ts';
+import { detailOf, steps } from '../algorithm/messages.ts';
 
 interface Granted {
   readonly client: ProcessId;
@@ -63,7 +63,7 @@ function tooFarApart(
   assumed: number,
 ): boolean {
   const rate = (process: ProcessId) => 1_000_000 + (drifts[process] ?? 0);
-  const rates = (part: 'holder' | 'store') => processes.filter((process) => partOf(process) === part).map(rate);
+  const rates = (part: 'holder' | 'store') => playing(part, processes).map(rate);
   return lagsTooFar(rates('holder'), rates('store'), assumed);
 }
 
@@ -132,3 +132,42 @@ function grantOf(event: TraceEvent): Granted | null {
   const grant = detailOf('grant', event);
   return grant?.client == null ? null : { client: grant.client, token: grant.token, event: event.id };
 }
+
+/** By process: the event with which it began to believe in its lease. */
+type Believers = Readonly<Record<ProcessId, EventId>>;
+
+const twoBelieve: Situation<Believers> = {
+  id: 'two-believe',
+  title: 'Two processes believe that they hold the lease',
+  on: ['role', 'crash'],
+  start: {},
+  observe(believers, _, event) {
+    const { process = '' } = event;
+    const { [process]: __, ...others } = believers;
+    if (event.kind !== 'step' || event.detail.role !== 'holder') return [others, undefined];
+    const [other] = Object.values(others);
+    return [{ ...others, [process]: event.id }, other === undefined ? undefined : [other, event.id]];
+  },
+};
+
+const refused = situationAt(steps, 'write', {
+  id: 'write-refused',
+  title: 'The resource refuses a write',
+  when: ({ accepted }) => !accepted,
+});
+
+/** Memory: who was granted the lease last. */
+const takeover: Situation<{ readonly client: string; readonly event: EventId } | null, Step<typeof steps, 'grant'>> = {
+  id: 'takeover',
+  title: 'Another process gets the lease',
+  on: ['grant'],
+  start: null,
+  observe(last, _, step) {
+    const { client } = step.detail;
+    if (client == null) return [last, undefined];
+    const now = { client, event: step.id };
+    return [now, last !== null && last.client !== now.client ? [last.event, now.event] : undefined];
+  },
+};
+
+export const leaseSituations: readonly Situation[] = [twoBelieve, refused, takeover];

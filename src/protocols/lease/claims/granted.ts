@@ -3,7 +3,7 @@ import { timeText } from '../../../core/base/words.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
 import { broken, connectedBothWays, rangeOf, undecided, upheld } from '../../../core/sim/define.ts';
-import { partOf } from '../algorithm/cast.ts';
+import { playing, storesOf } from '../algorithm/cast.ts';
 import { detailOf } from '../algorithm/messages.ts';
 
 /** So many times the longest way to a lease may pass before it counts as “never”. */
@@ -39,7 +39,7 @@ function look(
 function follow(before: Waiting, world: LiveWorld, event: TraceEvent | undefined): Waiting {
   const holder = holderAfter(before.holder, event);
   if (holder !== null && canTalk(world, holder)) return { holder, since: null, progress: 'held' };
-  if (!world.processes.some((process) => partOf(process) === 'holder' && canTalk(world, process)))
+  if (!playing('holder', world.processes).some((process) => canTalk(world, process)))
     return { holder, since: null, progress: 'impossible' };
   const since = before.since ?? { at: world.now, event: event?.id ?? 0 };
   return { holder, since, progress: world.now - since.at > timeoutOf(world) ? 'overdue' : 'awaited' };
@@ -53,7 +53,7 @@ function holderAfter(holder: ProcessId | null, event: TraceEvent | undefined): P
 /** Up, and connected both ways with a majority of the stores: with the only one where there is one. */
 function canTalk(world: LiveWorld, process: ProcessId): boolean {
   if (world.statusOf(process) !== 'up') return false;
-  const stores = world.processes.filter((other) => partOf(other) === 'store');
+  const stores = storesOf(world.processes);
   const reached = stores.filter((store) => world.statusOf(store) === 'up' && connectedBothWays(world, process, store));
   return reached.length * 2 > stores.length;
 }

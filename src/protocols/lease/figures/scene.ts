@@ -1,33 +1,24 @@
 /** The store that grants the lease, the clients and what they believe, and the resource that they write to. */
 
-import {
-  type EventId,
-  type ProcessId,
-  type ProcessState,
-  type RunSoFar,
-  stateOf,
-  type Trace,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { EventId, ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
+import { stateOf } from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/partitions.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
-import { partOf } from '../algorithm/cast.ts';
-import { heldIn } from '../algorithm/group.ts';
-import { type HolderContext, timeLeft } from '../algorithm/holder.ts';
-import { holderMachine } from '../algorithm/holder-machine.ts';
-import { payloadAt, stepsIn, writeUnderWay } from '../algorithm/messages.ts';
+import { playing } from '../algorithm/cast.ts';
+import { type HolderContext, holderMachine, timeLeft } from '../algorithm/holder.ts';
+import { lastStep, payloadAt, stepsIn } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion, type ResourceContext, resourceMachine } from '../algorithm/resource.ts';
-import { storeMachine } from '../algorithm/store-machine.ts';
-import { currentGrant, forgottenBy, leasesExpire } from '../story/owner.ts';
+import { leaseIn, storeMachine } from '../algorithm/store-machine.ts';
+import { currentGrant, forgottenBy, leasesExpire, writeUnderWay } from '../story/owner.ts';
 
-/** Steps that are searched for the last grant, denial and accepted write. */
+/** Steps that are searched for a client's last grant and denial. */
 const LOOKED_AT = 20;
 
 export function scene(world: World, run: RunSoFar): Scene {
   const { scenario, trace } = run;
-  const parts = ['store', 'holder', 'resource'];
+  const parts = ['store', 'holder', 'resource'] as const;
   return {
-    layout: { columns: parts.map((part) => scenario.processes.filter((id) => partOf(id) === part)) },
+    layout: { columns: parts.map((part) => playing(part, scenario.processes)) },
     cards: cardsOf(world, (process) => {
       const [holder, resource] = [stateOf(holderMachine, process.snapshot), stateOf(resourceMachine, process.snapshot)];
       // After the opening, the resource and the clients without a lease recede unless the moment involves them.
@@ -50,7 +41,7 @@ export function sceneCaption(send: EventId, { scenario, trace }: RunSoFar): stri
 function storeCard({ id, snapshot, clock, status }: ProcessState, world: World, run: RunSoFar): Card {
   const state = stateOf(storeMachine, snapshot);
   if (state === undefined) return {};
-  const { holder, token } = state.part === 'group' ? heldIn(state) : state;
+  const { holder, token } = leaseIn(state);
   const granted: Row = { label: 'lease', cells: holder === null ? ['free'] : [{ text: holder, color: 'leading' }] };
   // In a group only the leader counts the time.
   const isCounting =
@@ -58,13 +49,9 @@ function storeCard({ id, snapshot, clock, status }: ProcessState, world: World, 
   const rest = isCounting ? Math.max(0, state.deadline - clock.monotonic) : 0;
   const left: Row = !leasesExpire(world)
     ? { label: 'expires', value: 'never' }
-    : {
-        label: isCounting ? `${(rest / 1e6).toFixed(1)} s left` : 'time left',
-        level: rest,
-        of: state.options.ttl,
-      };
+    : { label: isCounting ? `${(rest / 1e6).toFixed(1)} s left` : 'time left', level: rest, of: state.options.ttl };
   if (state.part === 'group') {
-    const newest = stepsIn('role', run.trace, { latest: LOOKED_AT }).findLast(({ detail }) => detail.role === 'leader');
+    const newest = lastStep('role', run.trace, ({ detail }) => detail.role === 'leader');
     const isDeposed = state.member.raft.value === 'leader' && (newest?.process ?? id) !== id;
     return {
       rows: isCounting ? [granted, left] : [granted],
@@ -99,7 +86,7 @@ function holderCard(state: HolderContext, { id, clock, status }: ProcessState, w
     return isOwner
       ? { role: 'holder', tone: 'leading', rows }
       : { role: 'holder?', tone: 'fault', rows, note: 'has lost the lease, and does not know' };
-  const [expiry] = stepsIn('expire', trace, { latest: 1 });
+  const expiry = lastStep('expire', trace);
   const expired = expiry?.detail.client === id && owner?.client !== id ? 'its lease has expired' : undefined;
   if (status === 'crashed')
     return { rows, tone: 'fault', note: owner?.client === id ? 'still has the lease' : expired };
@@ -121,7 +108,7 @@ function holderCard(state: HolderContext, { id, clock, status }: ProcessState, w
 
 /** Of the last lease that expired. */
 function hasExpiredInPause(id: ProcessId, { scenario, trace }: RunSoFar): boolean {
-  const [expiry] = stepsIn('expire', trace, { latest: 1 });
+  const expiry = lastStep('expire', trace);
   if (expiry?.detail.client !== id) return false;
   return scenario.faults.some((fault) => fault.kind === 'pause' && fault.process === id && isInForce(fault, expiry.at));
 }
@@ -144,23 +131,19 @@ function checkRow(state: ResourceContext): Row {
 
 function resourceCard(state: ResourceContext, trace: Trace): Card {
   const note = noteOf(state, trace);
-  const write = stepsIn('write', trace, { latest: LOOKED_AT }).findLast(({ detail }) => detail.accepted)?.detail;
+  const write = lastStep('write', trace, ({ detail }) => detail.accepted)?.detail;
   const held = { label: 'value', value: state.value };
   // A refusal is the resource doing its job.
   const isDamaged = write !== undefined && write.seen < write.version;
-  return {
-    role: '',
-    tone: note !== undefined && isDamaged ? 'fault' : 'neutral',
-    rows: [held, checkRow(state)],
-    note,
-  };
+  return { role: '', tone: note !== undefined && isDamaged ? 'fault' : 'neutral', rows: [held, checkRow(state)], note };
 }
 
 /** Of the last write, or of a read that was refused since. */
 function noteOf(state: ResourceContext, trace: Trace): string | undefined {
   const { token: highest, check } = state;
   const which = changedCheck(state) === undefined ? 'an old' : 'the';
-  const [[read], [write]] = [stepsIn('read', trace, { latest: 1 }), stepsIn('write', trace, { latest: 1 })];
+  const read = lastStep('read', trace);
+  const write = lastStep('write', trace);
   if (read?.detail.accepted === false && read.id > (write?.id ?? -1))
     return read.detail.token < highest
       ? `refuses the read: token ${read.detail.token} < ${highest}`

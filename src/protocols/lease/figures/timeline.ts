@@ -11,7 +11,7 @@ import type {
   TrueTime,
 } from '../../../core/sim/define.ts';
 import { partOf } from '../algorithm/cast.ts';
-import { stepOf } from '../algorithm/messages.ts';
+import { stepAt } from '../algorithm/messages.ts';
 
 export const marks: NonNullable<ProtocolSpec['marks']> = {
   renew: ({ ttl }: { readonly ttl: number }) => ({ text: `renews for ${lengthText(ttl)}`, tone: 'following' }),
@@ -45,7 +45,7 @@ function read(reading: Reading, trace: Trace, id: EventId): void {
   if (kind !== 'step' && kind !== 'crash') return;
   const at = trace.at(id);
   const process = trace.lanes[trace.lane(id)] ?? '';
-  const step = stepOf(trace.seen(id));
+  const step = stepAt(trace, id);
   if ((kind === 'crash' || step?.name === 'role') && reading.beliefs.delete(process)) change(reading, process, at);
   if (step === undefined) return;
   const { name, detail } = step;

@@ -1,27 +1,23 @@
 /** Who has the lease, and who believes so. */
 
-import {
-  eventsOfKind,
-  type ProcessId,
-  type RunSoFar,
-  stateIn,
-  statesIn,
-  type Trace,
-  type TrueTime,
-  type World,
-} from '../../../core/sim/define.ts';
+import type { ProcessId, RunSoFar, Trace, TrueTime, World } from '../../../core/sim/define.ts';
+import { eventsOfKind, stateIn, statesIn } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import { heldIn } from '../algorithm/group.ts';
-import { holderMachine } from '../algorithm/holder-machine.ts';
-import { stepsIn } from '../algorithm/messages.ts';
+import { holderMachine } from '../algorithm/holder.ts';
+import { lastStep, messageOf, type Write } from '../algorithm/messages.ts';
 import { expires, keepsHolder, keepsToken } from '../algorithm/store.ts';
-import { storeMachine } from '../algorithm/store-machine.ts';
+import { leaseIn, storeMachine } from '../algorithm/store-machine.ts';
 
 /** The latest grant, unless the store has ended it. */
 export function currentGrant(trace: Trace) {
-  const [grant] = stepsIn('grant', trace, { latest: 1 });
+  const grant = lastStep('grant', trace);
   const hasEnded = ['expire', 'release'].some((name) => grant && trace.steps(name, grant.id).length > 0);
   return hasEnded ? undefined : grant;
+}
+
+/** When the store last granted or renewed a lease. */
+export function lastExtension(trace: Trace): TrueTime {
+  return Math.max(lastStep('grant', trace)?.at ?? 0, lastStep('renew', trace)?.at ?? 0);
 }
 
 /** The token under which a client believes that it holds the lease; 0: none. */
@@ -50,5 +46,11 @@ export function forgottenBy(store: ProcessId, since: TrueTime, world: World, run
 }
 
 export function leasesExpire(world: World): boolean {
-  return statesIn(storeMachine, world).every((store) => expires(store.part === 'group' ? heldIn(store) : store));
+  return statesIn(storeMachine, world).every((store) => expires(leaseIn(store)));
+}
+
+/** A write of this process that has not reached the resource yet. */
+export function writeUnderWay({ flights }: World, process: ProcessId): Write | undefined {
+  const message = flights.flatMap((one) => (one.from === process && one.type === 'Write' ? [messageOf(one)] : []))[0];
+  return message?.type === 'Write' ? message.payload : undefined;
 }

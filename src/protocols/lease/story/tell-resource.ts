@@ -1,14 +1,10 @@
 /** The sentences for reads and writes that the resource accepts or refuses. */
-
 import { roundedLength } from '../../../core/base/words.ts';
-import type { MessageQuery, StepsOf, Telling, Trace } from '../../../core/sim/define.ts';
-import type { Decided } from '../../../core/sim/protocol/telling.ts';
+import type { AtStep, MessageQuery, Telling } from '../../../core/sim/define.ts';
 import { beforeStop } from '../../common/past-events.ts';
-import { type steps, stepsIn } from '../algorithm/messages.ts';
+import { lastStep, type Served } from '../algorithm/messages.ts';
 import { isCurrentToken, isCurrentVersion } from '../algorithm/resource.ts';
 import { currentGrant } from './owner.ts';
-
-type Access = Extract<StepsOf<typeof steps>, { name: 'read' | 'write' }>;
 
 /** A gap between writes is told if it is so many times as long as the one before. */
 const LONG_GAP = 1.5;
@@ -17,84 +13,75 @@ function withToken(type: MessageQuery['type'], token: number): MessageQuery {
   return { type, where: (payload: { readonly token: number }) => payload.token === token };
 }
 
-export function ofAccepted({ name, at, process, detail }: Access, past: Trace): Telling | undefined {
-  if (name === 'read') return undefined;
-  const { client, token, seen, version } = detail;
-  const [previous, before] = stepsIn('write', past, { latest: 20 })
-    .slice(0, -1)
-    .filter((one) => one.detail.accepted)
-    .reverse();
-  const last = previous?.detail;
-  if (seen >= version) {
-    const gap = at - (previous?.at ?? at);
-    const isAfterGap =
-      last?.token === token && before?.detail.token === token && gap > LONG_GAP * (at - gap - before.at);
-    const earlier = beforeStop(past, client);
-    const now = `${client} ${earlier ? 'wrote' : 'writes'} with token ${token}${earlier}`;
-    return {
-      text: `${now}, and ${process} accepts the write${isAfterGap ? `, the first for ${roundedLength(gap)}` : ''}.`,
-      title: earlier ? 'A delayed write' : `${client} writes${isAfterGap ? ' again' : ''}`,
-      weight: last?.token === token && !isAfterGap ? 'detail' : 'turn',
-      phrases: { now, settled: 'accepts the write' },
-      focus: { chain: 1, settled: { type: 'Written' } },
-    };
-  }
-  const newer = last === undefined ? [] : [withToken('Grant', last.token), withToken('Write', last.token)];
-  const writer = last?.client ?? client;
-  const isOvertaken = last !== undefined && last.token < token;
-  const fault = `a late write from ${isOvertaken ? writer : client}`;
-  const hasLost = writer !== client && token < (last?.token ?? 0);
+export function ofWrite(at: AtStep<Served & { readonly seen: number }>): Telling {
+  const { who, event, past } = at;
+  const { client, token, seen, version } = at.detail;
+  const acceptedBefore = (end: number) => lastStep('write', past, ({ id, detail }) => id < end && detail.accepted);
+  const last = acceptedBefore(event.id);
+  if (seen < version) return ofLostUpdate(at, last?.detail ?? at.detail);
+  const isSameLease = last?.detail.token === token;
+  const before = isSameLease ? acceptedBefore(last.id) : undefined;
+  const gap = event.at - (last?.at ?? 0);
+  const isAfterGap = last && before?.detail.token === token && gap > LONG_GAP * (last.at - before.at);
+  const earlier = beforeStop(past, client);
+  const now = `${client} ${earlier ? 'wrote' : 'writes'} with token ${token}${earlier}`;
   return {
-    text: isOvertaken
-      ? `${process} accepted ${fault} after ${client} had read. Now ${client} overwrites it unseen, so an update is lost.`
-      : hasLost
-        ? `The lease has gone to ${writer}, but ${process} accepts ${fault}. It overwrites the write of ${writer}, so an update is lost.`
-        : `${process} accepts ${fault}. It overwrites a newer value, so an update is lost.`,
-    title: 'An update is lost',
-    weight: 'harm',
-    phrases: { fault },
-    focus: {
-      chain: 1,
-      effects: false,
-      also: [withToken('Grant', token), ...newer],
-      fault: { type: 'Write', from: isOvertaken ? writer : client },
-    },
+    text: `${now}, and ${who} accepts the write${isAfterGap ? `, the first for ${roundedLength(gap)}` : ''}.`,
+    title: earlier ? 'A delayed write' : `${client} writes${isAfterGap ? ' again' : ''}`,
+    weight: isSameLease && !isAfterGap ? 'detail' : 'turn',
+    phrases: { now, settled: 'accepts the write' },
+    focus: { chain: 1, settled: { type: 'Written' } },
   };
 }
 
-export function ofRefusal({ name, process, detail }: Access, decided: Decided, past: Trace): Telling {
+/** The write replaces `last`, which its writer has not read. */
+function ofLostUpdate({ who, scenario, detail: { client, token } }: AtStep<Served>, last: Served): Telling {
+  const late = last.token < token ? last.client : client;
+  const fault = `a late write from ${late}`;
+  const also = [withToken('Grant', token), withToken('Grant', last.token), withToken('Write', last.token)];
+  const focus = { chain: 1, effects: false, also, fault: { type: 'Write', from: late } };
+  const rule = scenario.options.check === 'version' ? isCurrentVersion : isCurrentToken;
+  const loss = { title: 'An update is lost', weight: 'harm', phrases: { fault }, focus } as const;
+  if (last.token < token)
+    return {
+      ...loss,
+      text: `${who} accepted ${fault} after ${client} had read. Now ${client} overwrites it unseen, so an update is lost.`,
+    };
+  const text =
+    last.client !== client && token < last.token
+      ? `The lease has gone to ${last.client}, but ${who} accepts ${fault}. It overwrites the write of ${last.client}, so an update is lost.`
+      : `${who} accepts ${fault}. It overwrites a newer value, so an update is lost.`;
+  return { ...loss, text, rule };
+}
+
+export function ofRefusal({ who, detail, past, decided }: AtStep<Served>, access: 'read' | 'write'): Telling {
   const { client, token, version } = detail;
-  const byToken = decided(isCurrentToken);
-  const highest = byToken?.facts.highestToken ?? decided(isCurrentVersion)?.facts.highestToken ?? 0;
+  const byVersion = decided(isCurrentVersion)?.facts;
+  const highest = (byVersion ?? decided(isCurrentToken)?.facts)?.highestToken ?? 0;
   const grant = currentGrant(past)?.detail;
   const earlier = beforeStop(past, client);
   const isOld = !earlier && token < highest && grant?.token !== token;
-  const byVersion = name === 'write' && byToken === undefined;
-  const verb = earlier ? `sent a ${name}` : `${name}s`;
-  const now = byVersion
-    ? `${verb} on top of version ${detail.seen}`
-    : `${verb} with ${isOld ? 'its old ' : ''}token ${token}`;
+  const basis = byVersion
+    ? `on top of version ${byVersion.versionRead}`
+    : `with ${isOld ? 'its old ' : ''}token ${token}`;
+  const now = `${earlier ? `sent a ${access}` : `${access}s`} ${basis}`;
   const settled = byVersion
     ? `is at version ${version} by now`
     : `has already seen ${token < highest ? `token ${highest}` : 'a later request'}`;
-  const fault = `refuses the ${name}`;
-  const [write] = stepsIn('write', past, { latest: 20 }).filter((one) => one.detail.token === highest);
-  const where = !byVersion && token < highest && write === undefined ? ' in a read' : '';
-  const newer = [
-    withToken('Grant', token),
-    withToken('Grant', highest),
-    withToken(byVersion ? 'Write' : ['Write', 'Fetch'], highest),
-  ];
+  const fault = `refuses the ${access}`;
+  const isFromRead = !byVersion && token < highest && !lastStep('write', past, (one) => one.detail.token === highest);
+  const newer = withToken(byVersion ? 'Write' : ['Write', 'Fetch'], highest);
+  const also = [withToken('Grant', token), withToken('Grant', highest), newer];
   return {
-    text: `${client} ${isOld && grant?.client !== client ? 'has lost the lease, but ' : ''}${now}${earlier && `${earlier}, and it arrives late`}. ${process} ${settled}${where}, so it ${fault}.`,
-    title: `The ${name} is refused`,
+    text: `${client} ${isOld && grant?.client !== client ? 'has lost the lease, but ' : ''}${now}${earlier && `${earlier}, and it arrives late`}. ${who} ${settled}${isFromRead ? ' in a read' : ''}, so it ${fault}.`,
+    title: `The ${access} is refused`,
     rule: byVersion ? isCurrentVersion : isCurrentToken,
     weight: 'key',
     phrases: { now, settled, fault },
     focus: {
       chain: 1,
       fault: { type: ['Written', 'Value'], to: client },
-      ...(token < highest && { also: newer, settled: withToken(['Grant', 'Write', 'Fetch'], highest) }),
+      ...(token < highest && { also, settled: withToken(['Grant', 'Write', 'Fetch'], highest) }),
     },
   };
 }

@@ -1,21 +1,10 @@
-/** A lease is there so that somebody can write. Says who waits for what, and why a fault did not stop the writes. */
+/** A lease is there so that somebody can write. Says how well that went, and who waits for what. */
 
 import { timeText } from '../../../core/base/words.ts';
-import {
-  inReach,
-  type Measure,
-  type ProcessId,
-  type RunSoFar,
-  recurringJobs,
-  stateIn,
-  type Wait,
-  type Work,
-  type World,
-  withStatus,
-} from '../../../core/sim/define.ts';
+import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
+import { inReach, recurringJobs, stateIn, withStatus } from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
-
-import { partOf, resourceOf, storesOf } from '../algorithm/cast.ts';
+import { playing, resourceOf, storesOf } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { storeMachine } from '../algorithm/store-machine.ts';
 import { acceptedWrites, lostUpdates, skippedWrites } from './outcome.ts';
@@ -24,11 +13,7 @@ import { currentGrant, leasesExpire, tokenOf } from './owner.ts';
 export function work(world: World, { scenario, trace }: RunSoFar): readonly Work[] {
   const times = acceptedWrites(trace).map(({ at }) => at);
   const last = times.at(-1);
-  const clients = withStatus(
-    world,
-    'up',
-    scenario.processes.filter((id) => partOf(id) === 'holder'),
-  );
+  const clients = withStatus(world, 'up', playing('holder', scenario.processes));
   const outage = last === undefined ? 'No write succeeds.' : `No write succeeds after ${timeText(last)}.`;
   return [
     {

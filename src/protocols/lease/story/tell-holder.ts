@@ -1,0 +1,108 @@
+/** The sentences of a client: its timeouts, and its own judgement of its lease. */
+import { joined, lengthText } from '../../../core/base/words.ts';
+import { type AtEvent, type AtStep, type Occasion, type Telling, tellObstacles } from '../../../core/sim/define.ts';
+import { hasJustResumed, isCausedByTimer } from '../../common/past-events.ts';
+import { resourceOf, storesOf } from '../algorithm/cast.ts';
+import { stillValid, usesMonotonicClock } from '../algorithm/holder.ts';
+import { lastStep } from '../algorithm/messages.ts';
+import { forgottenBy, writeUnderWay } from './owner.ts';
+import { NO_MESSAGES } from './tell-store.ts';
+
+export function ofCheck(at: AtStep<{ readonly valid: boolean }>): Telling | undefined {
+  const { who, event, detail, scenario, past, world } = at;
+  const grant = lastStep('grant', past);
+  const owner = grant?.detail.client ?? who;
+  const newer = { type: 'Grant', to: owner };
+  const focus = { ...NO_MESSAGES, also: [{ type: 'Grant', to: who }, newer], settled: newer };
+  if (!detail.valid) {
+    const fault = 'it does not write';
+    const settled = owner === who ? undefined : `The lease has gone to ${owner}`;
+    const missing = {
+      type: 'Write',
+      from: who,
+      to: resourceOf(scenario.processes),
+      since: event.at,
+      words: 'no write',
+    };
+    return afterPause(at, {
+      text: joined([`${who} looks at its clock: its lease is over, so ${fault}.`, settled && `${settled}.`]),
+      title: `${who} does not write`,
+      rule: stillValid,
+      weight: 'key',
+      phrases: settled ? { fault, settled } : { fault },
+      focus: { ...focus, missing },
+    });
+  }
+  if (grant === undefined || owner === who) return undefined;
+  const store = grant.process;
+  const heldSince = lastStep('role', past, ({ process }) => process === who)?.at ?? event.at;
+  const isForgotten = forgottenBy(store, heldSince, world(), { scenario, trace: past });
+  const cause = isForgotten ? `${store} forgot the lease of ${who} in a crash.` : tellClock(at);
+  const fault = `${who} still believes that it holds the lease`;
+  const settled = `has granted it to ${owner}`;
+  const isCutOff = tellObstacles(world(), who, [store]) !== '';
+  const missing = isCutOff ? { type: 'Renew', from: who, to: store, words: 'no renewal' } : undefined;
+  return {
+    text: joined([cause, `${fault}, but ${store} ${settled}.`]),
+    title: 'A false holder',
+    rule: stillValid,
+    weight: 'harm',
+    phrases: { fault, settled },
+    focus: { ...focus, missing, key: 'Fetch', effects: true, fault: { type: ['Fetch', 'Write'], from: who } },
+  };
+}
+
+function tellClock({ who, event: { at }, world, decided }: Occasion): string | undefined {
+  const { drift = 0, reading = at } = world().processes.find(({ id }) => id === who)?.clock ?? {};
+  if (drift < 0) return `The clock of ${who} runs ${-drift / 10_000} % slow.`;
+  const isMisled = reading < at && decided(usesMonotonicClock)?.departs;
+  return isMisled ? `The clock of ${who} is ${lengthText(at - reading)} behind.` : undefined;
+}
+
+export function ofOwnExpiry(at: AtEvent<'timer'>): Telling | undefined {
+  const { who, event, world, decided } = at;
+  if (event.timer !== 'validity' || decided(stillValid)?.result !== false) return undefined;
+  const write = writeUnderWay(world(), who);
+  if (write === undefined) {
+    const text = `${who} sees on its own clock that its lease is over. It stops writing.`;
+    return afterPause(at, { text, title: `${who} stops`, rule: stillValid, focus: NO_MESSAGES });
+  }
+  const now = `its write with token ${write.token} is already under way`;
+  const text = `${who} notices too late that its lease is over: ${now}.`;
+  const focus = { ...NO_MESSAGES, also: [{ type: 'Write', from: who }] };
+  return afterPause(at, { text, title: 'A late write', rule: stillValid, weight: 'key', phrases: { now }, focus });
+}
+
+/** Tells the end of a pause within the sentence of the same instant. */
+function afterPause({ who, past }: Occasion, telling: Telling): Telling {
+  if (!hasJustResumed(past, who)) return telling;
+  const text = `After its pause, ${telling.text}`;
+  return { ...telling, text, covers: (fault) => fault.kind === 'pause' && fault.process === who };
+}
+
+export function ofStoreTimeout({ who, event, past, scenario, world }: AtEvent<'send'>): Telling | undefined {
+  if (!isCausedByTimer(past, event.id, 'requestTimeout')) return undefined;
+  const stores = storesOf(scenario.processes);
+  const isRenewal = event.type === 'Renew';
+  return {
+    text: joined([
+      `The request of ${who} to ${isRenewal ? 'renew' : 'get'} the lease times out, so it asks again.`,
+      stores.length === 1 && tellObstacles(world(), who, stores),
+    ]),
+    title: isRenewal ? 'A renewal times out' : 'A request times out',
+    weight: isRenewal && stores.length === 1 ? 'turn' : 'detail',
+    focus: { chain: 0 },
+  };
+}
+
+/** The timeouts for the store and for the resource have one name. The timer that began the request tells them apart. */
+export function ofResourceTimeout({ who, event, past, scenario, world }: AtEvent<'timer'>): Telling | undefined {
+  if (event.timer !== 'requestTimeout') return undefined;
+  const isRead = isCausedByTimer(past, event.id, 'interval');
+  if (!isRead && !isCausedByTimer(past, event.id, 'work')) return undefined;
+  const text = isRead
+    ? `The read of ${who} times out, so it skips this update.`
+    : `The write of ${who} times out. It does not know whether the write was made.`;
+  const obstacle = tellObstacles(world(), who, [resourceOf(scenario.processes)]);
+  return { text: joined([text, obstacle]), title: `A ${isRead ? 'read' : 'write'} times out`, focus: NO_MESSAGES };
+}

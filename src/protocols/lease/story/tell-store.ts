@@ -1,0 +1,174 @@
+/** The sentences of the store: it grants, renews, denies and ends the lease. */
+import { joined, roundedLength, secondsText } from '../../../core/base/words.ts';
+import { type AtStep, type MessageQuery, type Telling, tellObstacles } from '../../../core/sim/define.ts';
+import { beforeStop, hasJustResumed } from '../../common/past-events.ts';
+import { resourceOf } from '../algorithm/cast.ts';
+import { type LeaseStep, lastReceived, lastStep } from '../algorithm/messages.ts';
+import { mayGrant, mayRenew, nextToken } from '../algorithm/store.ts';
+import { currentGrant, forgottenBy, lastExtension, leasesExpire, tokenOf } from './owner.ts';
+
+export const NO_MESSAGES = { chain: 0, effects: false };
+
+/** A client's request to the store, and the answer of this step. */
+function exchange(request: string, answer: string, { who, event, detail }: AtStep<LeaseStep>): readonly MessageQuery[] {
+  const client = detail.client ?? [];
+  return [
+    { type: request, from: client, to: who },
+    { type: answer, from: who, to: client, since: event.at },
+  ];
+}
+
+function forHowLong({ detail, world }: AtStep<LeaseStep>): string {
+  return leasesExpire(world()) ? ` for ${secondsText(detail.ttl)}` : '';
+}
+
+/** Renewals and denials are the subject of leases, and the background of fencing. */
+function isAboutLeases({ scenario }: AtStep<LeaseStep>): boolean {
+  return scenario.protocol === 'lease' && scenario.faults.length === 0;
+}
+
+export function ofGrant(at: AtStep<LeaseStep>): Telling {
+  const { who, event, scenario, past, world } = at;
+  const { client, token } = at.detail;
+  const settled = `grants the lease to ${client}`;
+  const also = exchange('Acquire', 'Grant', at);
+  const focus = { ...NO_MESSAGES, also, settled: { type: 'Grant' } };
+  const grant: Telling = {
+    text: `${who} ${settled}${forHowLong(at)}, with token ${token}: the number of this grant.`,
+    title: `${client} gets token ${token}`,
+    weight: 'key',
+    phrases: { settled },
+    focus,
+  };
+  const previous = lastStep('grant', past, ({ id }) => id < event.id);
+  const former = previous?.detail.client;
+  if (!former) return grant;
+  if (token <= previous.detail.token && forgottenBy(who, previous.at, world(), { scenario, trace: past })) {
+    const now = `gave token ${previous.detail.token} to ${former}`;
+    const fault = `gives token ${token} to ${client}`;
+    return {
+      ...grant,
+      text: `${who} ${now}, but forgot that in a crash. Now it ${fault}, so ${resourceOf(scenario.processes)} cannot tell which lease is newer.`,
+      rule: nextToken,
+      weight: 'harm',
+      phrases: { now, fault },
+      focus: { ...NO_MESSAGES, also: [{ type: 'Grant', to: former, until: previous.at }, ...also], fault: also[1] },
+    };
+  }
+  if (former === client) return grant;
+  if (past.steps('release', previous.id).length > 0) {
+    const now = `${former} has released the lease`;
+    const text = `${now}, so ${who} need not wait for it to expire. It ${settled}, with token ${token}.`;
+    return {
+      ...grant,
+      text,
+      phrases: { now, settled },
+      focus: { ...focus, also: [{ type: 'Release', from: former }, ...also] },
+    };
+  }
+  if (past.steps('expire', previous.id).length === 0) return grant;
+  const obstacle = tellObstacles(world(), undefined, [former]) || tellObstacles(world(), former, [who]);
+  const isSameStore = previous.process === who;
+  const fault = `the lease of ${former} expired`;
+  const text = `${isSameStore ? 'The store' : 'The new leader'} had to wait until ${fault}. Now it ${settled}, with token ${token}.`;
+  const missing = obstacle && isSameStore ? { type: 'Renew', from: former, words: 'no renewal' } : undefined;
+  return {
+    ...grant,
+    text: joined([obstacle, text]),
+    phrases: { fault, settled },
+    focus: { ...focus, key: 'Grant', missing },
+  };
+}
+
+export function ofRenewal(at: AtStep<LeaseStep>): Telling {
+  const { who, event, past, world } = at;
+  const { client, token } = at.detail;
+  const earlier = beforeStop(past, client ?? '');
+  const now = earlier ? 'asked to renew its lease' : 'renews its lease';
+  const focus = { ...NO_MESSAGES, also: exchange('Renew', 'Renewed', at), key: 'Renew' };
+  const previous = lastStep('renew', past, ({ id }) => id < event.id);
+  if (!earlier && previous?.detail.token === token && previous.process !== who) {
+    const settled = `${who} now leads the store`;
+    const text = joined([
+      tellObstacles(world(), who, [previous.process]),
+      `${settled} and has a copy of the lease. So ${client} ${now} there, and keeps it.`,
+    ]);
+    return { text, title: 'The lease survives', weight: 'key', phrases: { now, settled }, focus };
+  }
+  const text = `${client} ${now}${earlier || ' in time'}, and the store extends it${forHowLong(at)}.`;
+  return { text, title: `${client} renews`, weight: isAboutLeases(at) ? 'turn' : 'detail', phrases: { now }, focus };
+}
+
+export function ofDenial(at: AtStep<LeaseStep>): Telling | undefined {
+  const { who, event, past, world } = at;
+  const { client, token, ttl } = at.detail;
+  const focus = { chain: 1 };
+  if (past.word(past.cause(event.id)) === 'Renew')
+    return {
+      text: `${who} refuses to renew: it no longer has a lease for ${client} with token ${token}.`,
+      title: 'The renewal is denied',
+      rule: mayRenew,
+      weight: tokenOf(world(), client ?? '') === token ? 'key' : 'detail',
+      focus,
+    };
+  const grant = currentGrant(past);
+  const holder = grant?.detail.client;
+  if (!holder || holder === client) return undefined;
+  if (isAboutLeases(at)) return ofUsualDenial(at, holder, grant.at);
+  const status = world().processes.find(({ id }) => id === holder)?.status;
+  const now = `${client} is denied`;
+  const denial = { title: `${client} must wait`, rule: mayGrant, phrases: { now }, focus };
+  if (status === 'up') {
+    const role = lastStep('role', past, ({ process }) => process === holder);
+    const text = `${now}. ${holder} no longer uses the lease, but the store still keeps it for ${holder}.`;
+    return role?.detail.role === 'waiting' && role.id > grant.id ? { ...denial, text } : undefined;
+  }
+  if (status === 'crashed' && event.at - lastExtension(past) > ttl && !leasesExpire(world())) {
+    const fault = `${holder} has crashed with the lease`;
+    return {
+      text: `${fault}, and cannot release it. This lease never expires, so ${now} and nobody may write.`,
+      title: 'The lease is stuck',
+      weight: 'harm',
+      phrases: { fault, now },
+      focus: { ...focus, key: 'Deny', missing: { type: 'Release', from: holder, words: 'no release' } },
+    };
+  }
+  const text = `${now}. ${holder} is ${status === 'crashed' ? 'down' : status}, but the store still keeps the lease for it.`;
+  return { ...denial, text, weight: status === 'crashed' ? 'turn' : 'detail' };
+}
+
+function ofUsualDenial(at: AtStep<LeaseStep>, holder: string, since: number): Telling {
+  const { client, ttl } = at.detail;
+  const hasRenewed = lastExtension(at.past) > since;
+  const settled = `${holder} ${hasRenewed ? 'has renewed in time' : 'holds the lease'}`;
+  const now = `${client} is denied`;
+  const limit = leasesExpire(at.world()) && `A lease expires after ${secondsText(ttl)} unless it is renewed.`;
+  const types = ['Grant', 'Renew', 'Write'];
+  const held: MessageQuery = { type: types, since, where: (_, from, to) => from === holder || to === holder };
+  const also = [...types.map((type) => ({ ...held, type })), ...exchange('Acquire', 'Deny', at)];
+  return {
+    text: joined([limit, `${settled}, so only it may write, and ${now}.`]),
+    title: `${client} ${hasRenewed ? 'still waits' : 'is denied'}`,
+    rule: mayGrant,
+    weight: hasRenewed ? 'key' : 'turn',
+    phrases: { settled, now },
+    focus: { ...NO_MESSAGES, also, settled: held, key: 'Deny' },
+  };
+}
+
+export function ofExpiry({ who, event, past, detail: { client, ttl } }: AtStep<LeaseStep>): Telling {
+  const expiry = { title: 'The lease expires', weight: 'key', focus: NO_MESSAGES } as const;
+  const age = event.at - lastExtension(past);
+  const asked = lastReceived('Renew', past, ({ from, to }) => from === client && to === who);
+  if (age < ttl || (asked && event.at - asked.at < ttl) || hasJustResumed(past, who))
+    return {
+      ...expiry,
+      text: `${who} ends the lease of ${client}, ${roundedLength(age)} after it was last granted or renewed.`,
+    };
+  return {
+    ...expiry,
+    text: `No renewal has come from ${client} for ${secondsText(ttl)}, so ${who} ends its lease.`,
+    phrases: { fault: 'No renewal', now: 'ends its lease' },
+    focus: { ...NO_MESSAGES, missing: { type: 'Renew', from: client ?? [], words: 'no renewal' } },
+  };
+}
