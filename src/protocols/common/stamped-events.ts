@@ -1,33 +1,54 @@
 /** Finds the events in a trace that processes stamped with their own logical clocks. */
-
-import { type ClockValue, isStamp, type StampDetail, stampOf } from '../../core/sim/trace/logical-clock.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId } from '../../core/sim/trace/trace-event.ts';
+import { present } from '../../core/base/assert.ts';
+import type { EventId, MessageQuery, ProcessId, Trace } from '../../core/sim/define.ts';
+import { type ClockValue, clockText, isStamp, type StampDetail, stampOf } from '../../core/sim/trace/logical-clock.ts';
 import type { Selection, Target } from '../../story/view/selection.ts';
 
-export interface StampedEvent<Value extends ClockValue> {
+export interface StampedEvent<Value extends ClockValue> extends StampDetail<Value> {
   /** The `stamp` step event. */
   readonly event: EventId;
   readonly lane: number;
-  readonly stamp: Value;
+  readonly process: ProcessId;
 }
 
-/** The last `most` stamped events among the trace's first `events` events, oldest first. */
-export function stampedEvents<Value extends ClockValue>(
+/** Enough for a sentence, and few enough to be in view together. */
+const MAX_STAMPS = 16;
+
+/** The last stamped events among the trace's first `events` events, the latest first. */
+export function recentStamps<Value extends ClockValue>(
   trace: Trace,
-  events: number,
-  most: number,
+  events = trace.length,
+  most = MAX_STAMPS,
 ): readonly StampedEvent<Value>[] {
   const found: StampedEvent<Value>[] = [];
   for (let event = Math.min(events, trace.length) - 1; event >= 0 && found.length < most; event -= 1) {
     if (isStamp(trace, event)) found.push(stampAt(trace, event));
   }
-  return found.reverse();
+  return found;
 }
 
 export function stampAt<Value extends ClockValue>(trace: Trace, event: EventId): StampedEvent<Value> {
-  const { value } = trace.extra(event) as StampDetail<Value>; // protocols that stamp put it there
-  return { event, lane: trace.lane(event), stamp: value };
+  const detail = trace.extra(event) as StampDetail<Value>; // the detail of a `stamp` step
+  const lane = trace.lane(event);
+  return { ...detail, event, lane, process: present(trace.lanes[lane], 'process of the lane') };
+}
+
+export function lastStampOf<Value extends ClockValue>(trace: Trace, lane: number): StampedEvent<Value> | undefined {
+  for (let counter = trace.tickCount(lane); counter > 0; counter -= 1)
+    if (isStamp(trace, trace.tick(lane, counter))) return stampAt(trace, trace.tick(lane, counter));
+  return undefined;
+}
+
+/** By the kernel's clocks, which no flaw affects. */
+export function leadsTo(trace: Trace, cause: EventId, effect: EventId): boolean {
+  const lane = trace.lane(cause);
+  return trace.vector(cause, lane) <= trace.vector(effect, lane);
+}
+
+/** The message of a receive event. */
+export function messageTo({ from, process, received = 0 }: StampedEvent<ClockValue>): MessageQuery {
+  const where = ({ stamp }: { readonly stamp: ClockValue }) => clockText(stamp) === clockText(received);
+  return { type: 'Message', from, to: process, where };
 }
 
 /** The stamp of the send event whose message `event` received; undefined: it received none. */

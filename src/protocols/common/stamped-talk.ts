@@ -8,9 +8,10 @@ import { fail, ok } from '../../core/base/result.ts';
 import { formatMicros, readDuration } from '../../core/scenario/units.ts';
 import { sendWithDelay } from '../../core/sim/define/effects.ts';
 import type { Kind } from '../../core/sim/define/kind.ts';
-import { senderOf } from '../../core/sim/define/messages.ts';
+import type { Send } from '../../core/sim/define/messages.ts';
 import type {
   EventsOf,
+  Micros,
   OptionsOf,
   ProcessId,
   ProcessInput,
@@ -19,10 +20,6 @@ import type {
   ProtocolSpec,
   Range,
   Reaction,
-  Scenario,
-  Telling,
-  Trace,
-  TraceEvent,
 } from '../../core/sim/define.ts';
 import {
   defineOptions,
@@ -34,14 +31,13 @@ import {
   reducer,
   startTimer,
   step,
+  vocabularyOf,
 } from '../../core/sim/define.ts';
-import type { Micros } from '../../core/sim/scenario.ts';
 import { type ClockKind, type ClockValue, clockText, type StampDetail } from '../../core/sim/trace/logical-clock.ts';
-import type { Stamped } from './recent-stamps.ts';
-import { recentStamps, stampAt } from './recent-stamps.ts';
-import { measures, tellMishap, tellSetBack, work } from './stamped-faults.ts';
+import { recentStamps } from './stamped-events.ts';
+import { measures, work } from './stamped-story.ts';
 
-/** The rules of a logical clock, and how it speaks of itself. */
+/** The rules of a logical clock. */
 export interface ClockRules<Value extends ClockValue> {
   readonly kind: ClockKind;
   /** Before the first event. */
@@ -53,9 +49,6 @@ export interface ClockRules<Value extends ClockValue> {
   readonly onReceive: (state: Talker<Value>, facts: { readonly received: Value }) => Value;
   /** What a crash leaves of the clock. */
   readonly storedClock: (state: Talker<Value>) => Value;
-  /** An event as the sentence of the moment. */
-  readonly tell: (stamp: Stamped<Value>, past: Trace) => Telling;
-  readonly tellFault?: (event: TraceEvent, scenario: Scenario, past: Trace) => Telling | undefined;
   /** What `initial` may say of a process. */
   readonly firstValue: Pick<Kind, 'initial' | 'initialHelp' | 'initialOf'>;
 }
@@ -116,7 +109,7 @@ const NAMES = {
 
 type Words = Pick<
   ProtocolSpec,
-  'id' | 'title' | 'source' | 'summary' | 'figures' | 'listing' | 'flaws' | 'runs' | 'outcome'
+  'id' | 'title' | 'source' | 'summary' | 'figures' | 'listing' | 'flaws' | 'runs' | 'tell' | 'outcome'
 >;
 type Promises = Pick<ProtocolSpec, 'always' | 'sometimes' | 'checkScenario'>;
 
@@ -134,6 +127,7 @@ export function talkingProtocol<Value extends ClockValue>(
       return of === 'send' ? strings.countsSend(who, stamp, to ?? '') : strings.countsReceive(who, stamp, from ?? '');
     },
   };
+  const { send, payloadAt } = vocabularyOf(messages, {});
   return defineProtocol({
     ...spec,
     outcome: (world, run) =>
@@ -144,7 +138,7 @@ export function talkingProtocol<Value extends ClockValue>(
     names: NAMES,
     kinds: {
       process: kind({
-        machine: talker(clock, senderOf(messages)),
+        machine: talker(clock, send),
         timers: ['pace'],
         durable: (state) => ({ counter: clock.storedClock(state) }),
         ...clock.firstValue,
@@ -165,16 +159,10 @@ export function talkingProtocol<Value extends ClockValue>(
     options,
     prompts,
     roles: { process: { title: 'ready', tone: 'following' } },
-    sceneCaption: (send, { trace }) => strings.carries(clockText((trace.extra(send) as { stamp: Value }).stamp)), // the only payload
+    sceneCaption: (sent, { trace }) => strings.carries(clockText(payloadAt('Message', trace, sent)?.stamp ?? 0)),
     logicalClock: clock.kind,
     work,
     measures,
-    tell: (event, world, scenario, past) => {
-      if (event.kind !== 'step' || event.name !== 'stamp')
-        return tellMishap(event, world, past) ?? clock.tellFault?.(event, scenario, past);
-      const stamp = stampAt<Value>(past, event.id);
-      return tellSetBack(stamp, past) ?? clock.tell(stamp, past);
-    },
   });
 }
 
@@ -184,10 +172,7 @@ type TalkerEvent<Value extends ClockValue> =
   | { readonly type: 'tell'; readonly to: ProcessId; readonly delay?: Micros }
   | EventsOf<Messages<Value>>;
 
-function talker<Value extends ClockValue>(
-  clock: ClockRules<Value>,
-  send: ReturnType<typeof senderOf<Messages<Value>>>,
-) {
+function talker<Value extends ClockValue>(clock: ClockRules<Value>, send: Send<Messages<Value>>) {
   type State = Talker<Value>;
   type Next = Reaction<State>;
 

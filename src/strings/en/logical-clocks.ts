@@ -26,14 +26,6 @@ export const wrongOrder = (cause: string, stamp: string, process: string) =>
 export const nobodyCounts = 'At the end, no process counts events.';
 export const finalClock = (process: string) => `The final clock of ${process}`;
 export const misorderedEvents = 'The number of timestamps that fail to exceed a direct cause';
-export const countsNoTime = 'A logical clock counts events and never reads the time.';
-export const driftMovesEvents = (process: string) =>
-  `The drift changes when ${process} acts, but not how events are counted.`;
-export const standsStill = (process: string) =>
-  `${process} counts no events meanwhile, and no other clock waits for it.`;
-export const lateIsHarmless = 'A late message cannot turn a clock back.';
-export const copyIsAnEvent = 'A second copy is only one more receive event.';
-export const lossOrdersNothing = 'A lost message causes nothing, so the timestamps stay right.';
 export const noEvents = 'There are no events yet. Press a lane of the timeline, or drag from one lane to another.';
 export const setBack = (process: string, stamp: string, earlier: string) =>
   `${process} lost its clock in a crash. So its new event gets ${stamp}, although an earlier event already had ${earlier}.`;

@@ -1,5 +1,5 @@
-/** The algorithm as the page lists it, with the usual mistakes in each rule. */
-import { offer, section } from '../../../core/sim/define.ts';
+/** The algorithm as the page lists it, the usual mistakes in each rule, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
 import { onLocal, onReceive, onSend, sentStamp, storedClock } from './clock.ts';
 
 export const listing = [
@@ -26,3 +26,22 @@ export const listing = [
     'The smaller number comes first. The names of the processes break a tie.',
   ),
 ];
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-merge-on-receipt',
+    title: 'Ignore the number in a message',
+    rule: 'A receive event gets a larger number than its message carries.',
+    source: 'Lamport 1978, rule IR2(b)',
+    changes: { 'on-receive': 'clock + 1' },
+    breaks: ['clock-condition'],
+  },
+  {
+    id: 'forget-counter',
+    title: 'Forget the counter in a crash',
+    rule: 'The counter grows with each event of a process. It is kept on disk, so it also grows across a restart.',
+    source: 'Lamport 1978, rule IR1',
+    changes: { 'stored-clock': '0' },
+    breaks: ['clock-condition', 'total-order'],
+  },
+]);

@@ -1,6 +1,5 @@
 /** Under the timeline: all events in the one order that Lamport's numbers make of them. The newest stands out. */
 
-import { present } from '../../../core/base/assert.ts';
 import { centreOf } from '../../../core/base/geometry.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import type { Trace } from '../../../core/sim/define.ts';
@@ -15,11 +14,9 @@ import {
 import { rect, type Shape, text } from '../../../draw/shapes.ts';
 import { FONTS, textWidth } from '../../../draw/text.ts';
 import { nameOf } from '../../../story/names.ts';
-import { afterPress, chosenStamps, type StampedEvent, sentBy, stampedEvents } from '../../common/stamped-events.ts';
+import { afterPress, chosenStamps, recentStamps, type StampedEvent, sentBy } from '../../common/stamped-events.ts';
 import * as strings from '../strings.ts';
 
-/** The latest events that are listed. */
-const MOST = 16;
 const CHIP = { height: 28, padding: 10, gap: 6 };
 
 type Stamped = StampedEvent<number>;
@@ -28,7 +25,7 @@ export const diagrams: Readonly<Record<string, Diagram>> = { order };
 
 function order(view: DiagramView): readonly Block[] {
   const { world, trace, width } = view;
-  const events = stampedEvents<number>(trace, world.events, MOST);
+  const events = recentStamps<number>(trace, world.events).toReversed();
   const blocks = [
     paragraph(strings.totalOrder, width, 'muted'),
     chips(view, events),
@@ -36,7 +33,10 @@ function order(view: DiagramView): readonly Block[] {
   ];
   const [a, b] = unrelatedPair(trace, events) ?? [];
   if (a === undefined || b === undefined) return blocks;
-  const name = strings.didNotCause(`${a.stamp} (${ownerOf(view, a)})`, `${b.stamp} (${ownerOf(view, b)})`);
+  const name = strings.didNotCause(
+    `${a.value} (${nameOf(view, a.process)})`,
+    `${b.value} (${nameOf(view, b.process)})`,
+  );
   const remark = paragraph(name, width, 'accent');
   const box = { x: -4, y: -3, width: remark.width + 8, height: remark.height + 6 };
   return [
@@ -51,7 +51,7 @@ function chips(view: DiagramView, events: readonly Stamped[]): Block {
   const buttons: DiagramButton[] = [];
   let [x, y] = [0, 0];
   for (const one of inOrder(trace, events)) {
-    const name = `${one.stamp} ${ownerOf(view, one)}`;
+    const name = `${one.value} ${nameOf(view, one.process)}`;
     const width = textWidth(name, FONTS.strong) + 2 * CHIP.padding;
     if (x > 0 && x + width > view.width) [x, y] = [0, y + CHIP.height + CHIP.gap];
     const box = { x, y, width, height: CHIP.height };
@@ -74,15 +74,11 @@ function chips(view: DiagramView, events: readonly Stamped[]): Block {
   };
 }
 
-function ownerOf(view: DiagramView, { lane }: Stamped): string {
-  return nameOf(view, present(view.trace.lanes[lane], 'process of the lane'));
-}
-
 /** Ties go to the process with the lower number. */
 function inOrder({ lanes }: Trace, events: readonly Stamped[]): readonly Stamped[] {
   const ranked = byRank(lanes);
-  const rankOf = ({ lane }: Stamped) => ranked.indexOf(present(lanes[lane], 'process of the lane'));
-  return [...events].sort((a, b) => a.stamp - b.stamp || rankOf(a) - rankOf(b) || a.event - b.event);
+  const rankOf = ({ process }: Stamped) => ranked.indexOf(process);
+  return events.toSorted((a, b) => a.value - b.value || rankOf(a) - rankOf(b) || a.event - b.event);
 }
 
 /** Whether a receive event stands before its send event. */
@@ -94,8 +90,8 @@ function pointsBack(trace: Trace, events: readonly Stamped[]): boolean {
 /** The latest event with another that has a smaller number and did not happen before it. */
 function unrelatedPair(trace: Trace, events: readonly Stamped[]): readonly [Stamped, Stamped] | undefined {
   const order = inOrder(trace, events);
-  for (const b of [...events].reverse()) {
-    const a = order.findLast((one) => one.stamp < b.stamp && compare(trace, one.event, b.event) === 'concurrent');
+  for (const b of events.toReversed()) {
+    const a = order.findLast((one) => one.value < b.value && compare(trace, one.event, b.event) === 'concurrent');
     if (a !== undefined) return [a, b];
   }
   return undefined;

@@ -1,13 +1,15 @@
 /** The moments of a Lamport clock: how each number comes about, and what the numbers do not say. */
 
 import { byRank } from '../../../core/base/rank.ts';
-import type { EndedRun, OutcomeTelling, Telling, Trace, World } from '../../../core/sim/define.ts';
-import { leadsTo, messageTo, recentStamps, type Stamped } from '../../common/recent-stamps.ts';
-import { wrongOrder } from '../../common/stamped-faults.ts';
+import type { Occasion, Telling, Trace } from '../../../core/sim/define.ts';
+import { leadsTo, messageTo, recentStamps, type StampedEvent } from '../../common/stamped-events.ts';
+import { clockNarration } from '../../common/stamped-story.ts';
 import { onLocal, onReceive, onSend } from '../algorithm/clock.ts';
 import * as strings from '../strings.ts';
 
-export function tell(stamp: Stamped<number>, past: Trace): Telling {
+export const tell = clockNarration(ofStamp);
+
+function ofStamp(stamp: StampedEvent<number>, { past }: Occasion): Telling {
   const { process, value, of, before, received = 0 } = stamp;
   const title = strings.countsTo(process, value);
   if (of === 'send')
@@ -40,7 +42,7 @@ export function tell(stamp: Stamped<number>, past: Trace): Telling {
 }
 
 /** The first event of a process, beside an earlier event elsewhere whose number is not smaller. */
-function comparison({ process, event, value, before }: Stamped<number>, past: Trace): Telling | undefined {
+function comparison({ process, event, value, before }: StampedEvent<number>, past: Trace): Telling | undefined {
   const [, other] = before === 0 ? recentStamps<number>(past) : [];
   if (other === undefined || leadsTo(past, other.event, event)) return undefined;
   const [first = '', second = ''] = byRank([other.process, process]);
@@ -54,10 +56,4 @@ function comparison({ process, event, value, before }: Stamped<number>, past: Tr
     weight: 'key',
     focus: { notes },
   };
-}
-
-/** A broken claim overrules this. */
-export function outcome(_: World, run: EndedRun): OutcomeTelling | undefined {
-  if (recentStamps(run.trace).length === 0) return undefined;
-  return wrongOrder(run) ?? { result: 'fine', text: strings.causesAreSmaller };
 }

@@ -1,5 +1,5 @@
-/** The algorithm as the page lists it, with the usual mistakes in each rule. */
-import { offer, section } from '../../../core/sim/define.ts';
+/** The algorithm as the page lists it, the usual mistakes in each rule, and its flaws. */
+import { defineFlaws, offer, section } from '../../../core/sim/define.ts';
 import { onLocal, onReceive, onSend, sentStamp, storedClock } from './clock.ts';
 
 export const listing = [
@@ -34,3 +34,22 @@ export const listing = [
     'If neither is earlier, they count as concurrent.',
   ),
 ];
+
+export const flaws = defineFlaws([
+  {
+    id: 'no-increment-on-receipt',
+    title: 'Do not count receive events',
+    rule: 'A receive event counts too: it adds 1 to the receiver’s own counter.',
+    source: 'Mattern 1989, vector time',
+    changes: { 'on-receive': 'max(clock, received)' },
+    breaks: ['before-is-less', 'less-is-before'],
+  },
+  {
+    id: 'forget-vector',
+    title: 'Forget the vector in a crash',
+    rule: 'The vector is kept on disk, so that no counter goes back after a restart.',
+    source: 'Mattern 1989, vector time',
+    changes: { 'stored-clock': '0 * clock' },
+    breaks: ['before-is-less', 'less-is-before'],
+  },
+]);

@@ -7,11 +7,11 @@ import { table } from '../../../draw/diagram/table.ts';
 import { path, rect, text } from '../../../draw/shapes.ts';
 import { FONTS } from '../../../draw/text.ts';
 import { nameOf } from '../../../story/names.ts';
-import { chosenStamps, type StampedEvent, stampAt, stampedEvents } from '../../common/stamped-events.ts';
+import { chosenStamps, recentStamps, type StampedEvent, stampAt } from '../../common/stamped-events.ts';
 import { COUNTER_BYTES, isLess, type Vector } from '../algorithm/clock.ts';
 
 /** The latest events, among which one is found to compare with. */
-const MOST = 40;
+const MAX_EVENTS = 40;
 /** Components shown; of more only the first of each sign that differs. */
 const MAX_COLUMNS = 5;
 const MAX_PROCESSES = 9;
@@ -38,7 +38,7 @@ export const diagrams: Readonly<Record<string, Diagram>> = { vectors, size };
 /** The chosen event, or else the newest, beside a second that is chosen or worth comparing it with. */
 function vectors(view: DiagramView): readonly Block[] {
   const { world, trace, scenario, selection, width, isLive } = view;
-  const events = stampedEvents<Vector>(trace, world.events, MOST);
+  const events = recentStamps<Vector>(trace, world.events, MAX_EVENTS).toReversed();
   const [b = events.at(-1), a = b && counterpart(events, b)] = chosenStamps(trace, selection).map((event) =>
     stampAt<Vector>(trace, event),
   );
@@ -46,19 +46,19 @@ function vectors(view: DiagramView): readonly Block[] {
     return [paragraph('Two events are compared here as soon as two processes have had one.', width, 'muted')];
   const names = scenario.processes.map((id) => nameOf(view, id));
   const columns = names.map((name, lane) => {
-    const [upper, lower] = [a.stamp[lane] ?? 0, b.stamp[lane] ?? 0];
+    const [upper, lower] = [a.value[lane] ?? 0, b.value[lane] ?? 0];
     return { lane, name, sign: upper < lower ? '<' : upper > lower ? '>' : '=' } as const;
   });
   const deciding = [columns.find(({ sign }) => sign === '<'), columns.find(({ sign }) => sign === '>')];
   const shown = columns.length <= MAX_COLUMNS ? columns : deciding.filter((column) => column !== undefined);
-  const order = isLess(a.stamp, b.stamp) ? 'before' : isLess(b.stamp, a.stamp) ? 'after' : 'concurrent';
+  const order = isLess(a.value, b.value) ? 'before' : isLess(b.value, a.value) ? 'after' : 'concurrent';
   const truth = compare(trace, a.event, b.event);
-  const row = ({ lane, stamp }: Stamped) => ({
-    cells: [`Event of ${names[lane]}`, ...shown.map((column) => String(stamp[column.lane]))],
+  const row = ({ lane, value }: Stamped) => ({
+    cells: [`Event of ${names[lane]}`, ...shown.map((column) => String(value[column.lane]))],
   });
   const signs = { cells: ['', ...shown.map(({ sign }) => [[sign, SIGN_COLORS[sign]] as const])] };
   return [
-    paragraph(VERDICTS[order](clockText(a.stamp), clockText(b.stamp)), width, 'ink', FONTS.strong),
+    paragraph(VERDICTS[order](clockText(a.value), clockText(b.value)), width, 'ink', FONTS.strong),
     ...(truth === order ? [] : [paragraph(`The vectors are wrong: ${TRUTHS[truth]}.`, width, 'fault', FONTS.strong)]),
     table(['', ...shown.map(({ name }) => name)], [row(a), signs, row(b)], width),
     ...(isLive ? [paragraph('Press an event in the timeline, and a second one with Shift.', width, 'muted')] : []),
@@ -68,7 +68,7 @@ function vectors(view: DiagramView): readonly Block[] {
 /** What the event is most worth comparing with: the last one that it does not know of, else the last of another process. */
 function counterpart(events: readonly Stamped[], focus: Stamped): Stamped | undefined {
   const others = events.filter(({ lane }) => lane !== focus.lane);
-  return others.findLast((one) => !isLess(one.stamp, focus.stamp) && !isLess(focus.stamp, one.stamp)) ?? others.at(-1);
+  return others.findLast((one) => !isLess(one.value, focus.value) && !isLess(focus.value, one.value)) ?? others.at(-1);
 }
 
 /** What a message carries by the number of processes: a vector against Lamport's one counter. */

@@ -1,8 +1,8 @@
 /** What the vectors at the end of a run say about their events. */
 import { type EndedRun, eventsOfKind, type OutcomeTelling, type Trace, type World } from '../../../core/sim/define.ts';
 import { clockText } from '../../../core/sim/trace/logical-clock.ts';
-import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt } from '../../common/recent-stamps.ts';
-import { clockIn, wrongOrder } from '../../common/stamped-faults.ts';
+import { lastStampOf, leadsTo, messageTo, recentStamps, stampAt } from '../../common/stamped-events.ts';
+import { clockIn, wrongOrder } from '../../common/stamped-story.ts';
 import { areConcurrent, type Stamp } from './tell.ts';
 
 /** With vectors of more characters, a sentence has room for only one comparison. */

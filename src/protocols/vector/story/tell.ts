@@ -1,14 +1,17 @@
 /** The moments of vector clocks: how each vector comes about. */
 
-import type { Scenario, Telling, Trace, TraceEvent } from '../../../core/sim/define.ts';
+import type { AtEvent, Occasion, Telling, Trace } from '../../../core/sim/define.ts';
 import { clockText } from '../../../core/sim/trace/logical-clock.ts';
 import { partitionedLinks } from '../../../draw/scene/partitions.ts';
-import { leadsTo, recentStamps, type Stamped } from '../../common/recent-stamps.ts';
+import { leadsTo, recentStamps, type StampedEvent } from '../../common/stamped-events.ts';
+import { clockNarration } from '../../common/stamped-story.ts';
 import { onLocal, onReceive, onSend } from '../algorithm/clock.ts';
 
-export type Stamp = Stamped<readonly number[]>;
+export type Stamp = StampedEvent<readonly number[]>;
 
-export function tell(stamp: Stamp, past: Trace): Telling {
+export const tell = clockNarration(ofStamp, ofPartitionEnd);
+
+function ofStamp(stamp: Stamp, { past, decided }: Occasion): Telling {
   const { process, event, value, of, before, received = [] } = stamp;
   const had = clockText(before);
   const now = clockText(value);
@@ -30,7 +33,7 @@ export function tell(stamp: Stamp, past: Trace): Telling {
       phrases,
     };
   const isCopy = past.copy(past.cause(event)) > 1;
-  const isCounted = value.some((count, at) => count > Math.max(before[at] ?? 0, received[at] ?? 0));
+  const isCounted = !decided(onReceive)?.departs;
   if (isCounted && received.every((count, at) => count <= (before[at] ?? 0)))
     return {
       text: `${process} had ${had}. The ${isCopy ? 'duplicate' : 'message'} says ${clockText(received)}: nothing new. Only its own counter grows: ${now}.`,
@@ -86,10 +89,9 @@ function leadText({ value }: Stamp, other: Stamp): string {
 }
 
 /** When a partition ends, compares the latest events of two sides. */
-export function tellFault(event: TraceEvent, scenario: Scenario, past: Trace): Telling | undefined {
-  if (event.kind !== 'fault' || event.phase !== 'end' || scenario.faults[event.fault]?.kind !== 'partition')
-    return undefined;
-  if (scenario.flaws.length > 0 || partitionedLinks(scenario, event.at).size > 0) return undefined;
+function ofPartitionEnd({ event, scenario, past }: AtEvent<'fault'>): Telling | undefined {
+  if (event.phase !== 'end' || scenario.faults[event.fault]?.kind !== 'partition') return undefined;
+  if (partitionedLinks(scenario, event.at).size > 0) return undefined;
   const parted = partitionedLinks(scenario, event.at - 1);
   const [last, ...earlier] = recentStamps<readonly number[]>(past);
   if (last === undefined) return undefined;

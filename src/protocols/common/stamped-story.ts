@@ -1,25 +1,14 @@
-/** What faults do to a Lamport clock or to vector clocks. */
+/** The story that a Lamport clock and vector clocks share: mostly what faults do to them. */
 
 import * as strings from '#strings/logical-clocks.ts';
-import {
-  type EndedRun,
-  eventsOfKind,
-  type Measure,
-  type OutcomeTelling,
-  type ProcessId,
-  type Telling,
-  type Trace,
-  type TraceEvent,
-  type Work,
-  type World,
-} from '../../core/sim/define.ts';
+import type { AtEvent, EndedRun, Measure, Occasion, OutcomeTelling, ProcessId } from '../../core/sim/define.ts';
+import { eventsOfKind, narration, type Telling, type Trace, type Work, type World } from '../../core/sim/define.ts';
 import { type ClockValue, clockText } from '../../core/sim/trace/logical-clock.ts';
-import { lastStampOf, type Stamped, stampAt } from './recent-stamps.ts';
-import { sentBy } from './stamped-events.ts';
+import { lastStampOf, type StampedEvent, sentBy, stampAt } from './stamped-events.ts';
 import { harmMeasure, runningWork } from './upkeep.ts';
 
 export function clockIn({ processes }: World, lane: number): ClockValue {
-  return Object(processes[lane]?.snapshot.context).counter;
+  return processes[lane]?.snapshot.context.counter;
 }
 
 function isSmaller(one: ClockValue, other: ClockValue): boolean {
@@ -27,11 +16,21 @@ function isSmaller(one: ClockValue, other: ClockValue): boolean {
   return String(one) !== String(other) && [one].flat().every((counter, place) => counter <= (counters[place] ?? 0));
 }
 
-/** A lost message or a restart, by what it means for a clock. */
-export function tellMishap(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {
-  if (event.kind === 'restart') return ofRestart(past.lane(event.id), world(), past);
+/** The `tell` of a clock: its own sentences for events and for the end of a fault, and those that both clocks share. */
+export function clockNarration<Value extends ClockValue>(
+  ofStamp: (stamp: StampedEvent<Value>, at: Occasion) => Telling,
+  ofFault: (at: AtEvent<'fault'>) => Telling | undefined = () => undefined,
+) {
+  const stamp = (at: Occasion) => {
+    const stamped = stampAt<Value>(at.past, at.event.id);
+    return ofSetBack(stamped, at.past) ?? ofStamp(stamped, at);
+  };
+  return narration({ steps: { stamp }, events: { lost: ofLoss, restart: ofRestart, fault: ofFault } });
+}
+
+function ofLoss({ event, world, past }: AtEvent<'lost'>): Telling | undefined {
   // Reliable links send the message again.
-  if (event.kind !== 'lost' || past.streams) return undefined;
+  if (past.streams) return undefined;
   const send = stampAt(past, past.cause(event.id) - 1);
   const { process, to = '' } = send;
   const stamp = clockText(send.value);
@@ -54,7 +53,7 @@ export function tellMishap(event: TraceEvent, world: () => World, past: Trace): 
 }
 
 /** An event whose timestamp is not above the previous one of its process, because a crash took the clock. */
-export function tellSetBack({ event, process, value, before }: Stamped<ClockValue>, past: Trace): Telling | undefined {
+function ofSetBack({ event, process, value, before }: StampedEvent<ClockValue>, past: Trace): Telling | undefined {
   const last = lastStampOf(past.prefix(event), past.lane(event));
   if (last === undefined || String(last.value) === String(before) || isSmaller(last.value, value)) return undefined;
   return {
@@ -70,18 +69,19 @@ export function tellSetBack({ event, process, value, before }: Stamped<ClockValu
   };
 }
 
-function ofRestart(lane: number, world: World, past: Trace): Telling | undefined {
+function ofRestart({ event, world, past }: Occasion): Telling | undefined {
+  const lane = past.lane(event.id);
   const last = lastStampOf(past, lane);
   // An event of the same instant has moved the clock on.
-  if (last === undefined || world.processes[lane]?.lastEvent !== undefined) return undefined;
-  const now = clockText(clockIn(world, lane));
+  if (last === undefined || world().processes[lane]?.lastEvent !== undefined) return undefined;
+  const now = clockText(clockIn(world(), lane));
   const had = clockText(last.value);
   const text = now === had ? strings.keepsClock(last.process, now) : strings.forgetsClock(last.process, now, had);
   return { text, title: strings.restartTitle(last.process) };
 }
 
 /** The events whose timestamp is not above that of a direct cause. */
-function misordered(trace: Trace): readonly (Stamped<ClockValue> & { readonly cause: ClockValue })[] {
+function misordered(trace: Trace): readonly (StampedEvent<ClockValue> & { readonly cause: ClockValue })[] {
   const latest = new Map<ProcessId, ClockValue>();
   return trace.steps('stamp').flatMap((id) => {
     const stamp = stampAt(trace, id);
@@ -118,9 +118,5 @@ export function measures(world: World, { scenario, trace }: EndedRun): readonly 
     hits: named.includes(id) ? trace.length : lost.filter((one) => trace.to(one) === lane).length,
   }));
   const wrong = misordered(trace).length;
-  return [
-    harmMeasure(strings.misorderedEvents, wrong),
-
-    ...clocks.sort((a, b) => b.hits - a.hits),
-  ];
+  return [harmMeasure(strings.misorderedEvents, wrong), ...clocks.sort((a, b) => b.hits - a.hits)];
 }

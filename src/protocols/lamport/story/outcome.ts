@@ -1,0 +1,11 @@
+/** What the numbers of a whole run say. */
+import type { EndedRun, OutcomeTelling, World } from '../../../core/sim/define.ts';
+import { recentStamps } from '../../common/stamped-events.ts';
+import { wrongOrder } from '../../common/stamped-story.ts';
+import * as strings from '../strings.ts';
+
+/** A broken claim overrules this. */
+export function outcome(_: World, run: EndedRun): OutcomeTelling | undefined {
+  if (recentStamps(run.trace).length === 0) return undefined;
+  return wrongOrder(run) ?? { result: 'fine', text: strings.causesAreSmaller };
+}
