@@ -20,17 +20,7 @@ it.each(protocols)('$id takes no step of the transport for its own', async (prot
   const below = Array.from({ length: trace.length }, (_, id) => id).filter((id) => isTransportStep(trace, id));
   expect(below).not.toEqual([]);
   expect(below.flatMap((id) => protocol.sentence(trace.event(id)) ?? [])).toEqual([]);
-  const told = below.flatMap(
-    (id) =>
-      protocol.tell?.(
-        trace.event(id),
-        () => worldAt(run, trace.at(id)),
-        scenario,
-        trace.prefix(id + 1),
-        undefined,
-        occasionAt(run, id),
-      ) ?? [],
-  );
+  const told = below.flatMap((id) => protocol.tell?.(occasionAt(run, id)) ?? []);
   expect(told).toEqual([]);
   for (const figure of protocol.figures ?? []) {
     if (typeof figure === 'string' || figure.below === 'scene') continue;

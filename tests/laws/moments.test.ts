@@ -49,6 +49,6 @@ describe.each(protocols)('the moments of $id', ({ id, gallery }) => {
 
 it('a protocol without sentences of its own is told too', () => {
   const { scenario, protocol } = galleryRun('mutex/central');
-  const run = runToEnd({ ...scenario }, { ...protocol, tell: undefined, outcome: undefined });
+  const run = runToEnd({ ...scenario }, { ...protocol, tell: undefined, listing: undefined, outcome: undefined });
   expect(expectTold(run).length).toBeGreaterThanOrEqual(4);
 });

@@ -57,17 +57,8 @@ function wordsOf(simulation: Simulation): readonly string[] {
     if (event.kind === 'send') words.push(protocol.caption(event.type, event.payload));
     // `tell` replays the run, so it is asked once for each sort of event on each process.
     const sort = [event.process, event.kind, Object(event).type, Object(event).name].join();
-    const told = seen.has(sort)
-      ? undefined
-      : protocol.tell?.(
-          event,
-          () => worldAt(simulation, event.at),
-          scenario,
-          trace.prefix(id + 1),
-          occasionAt(simulation, id).decided,
-          occasionAt(simulation, id),
-        );
-    words.push(...(typeof told === 'object' ? [told.text, told.title] : [told]));
+    const told = seen.has(sort) ? undefined : protocol.tell?.(occasionAt(simulation, id));
+    words.push(told?.text, told?.title);
     seen.add(sort);
   }
   for (let moment = 1; moment <= MOMENTS; moment++) {

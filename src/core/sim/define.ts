@@ -29,7 +29,6 @@ export type { EndedRun, Fact, LanePeriod, Role, RunSoFar, Tone } from './protoco
 export type { HonestMessage, Prompt } from './protocol/runtime.ts';
 export type { Flaw } from './protocol/syntax.ts';
 export type {
-  Decided,
   Decision,
   FocusSpec,
   MessageQuery,

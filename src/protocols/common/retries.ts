@@ -4,14 +4,13 @@ import { asSentence } from '../../core/base/words.ts';
 import { tellGiveUp } from '../../core/sim/define/tell.ts';
 import {
   type ClientState,
+  type Occasion,
   type OperationInput,
   operationText,
   type ProcessId,
   type Telling,
-  type TraceEvent,
   type World,
 } from '../../core/sim/define.ts';
-import type { Trace } from '../../core/sim/trace/trace.ts';
 
 export function clientIn<Memory>({ processes }: World, process: ProcessId): ClientState<Memory> | undefined {
   // The callers' protocols have no other kind of client.
@@ -23,8 +22,8 @@ export function currentOperation(world: World, process: ProcessId): OperationInp
   return clientIn(world, process)?.current ?? undefined;
 }
 
-export function tellRetry(event: TraceEvent, world: () => World, past: Trace): Telling | undefined {
-  const { process = '', cause } = event;
+export function tellRetry({ event, who: process, world, past }: Occasion): Telling | undefined {
+  const { cause } = event;
   if (event.kind === 'step' && event.name === 'give-up')
     return { text: asSentence(tellGiveUp(process)), title: strings.titleGivesUp(process) };
   if (event.kind !== 'send' || cause === undefined || past.word(cause) !== 'requestTimeout') return undefined;

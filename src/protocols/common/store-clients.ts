@@ -2,12 +2,12 @@
 
 import { joined } from '../../core/base/words.ts';
 import { tellObstacles } from '../../core/sim/define/obstacles.ts';
-import type { Telling } from '../../core/sim/protocol/telling.ts';
+import type { Occasion, Telling } from '../../core/sim/protocol/telling.ts';
 import type { Wait } from '../../core/sim/protocol/work.ts';
 import type { ProcessId } from '../../core/sim/scenario.ts';
 import { operationText } from '../../core/sim/trace/operation-text.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
-import type { EventId, OperationInput, TraceEvent } from '../../core/sim/trace/trace-event.ts';
+import type { EventId, OperationInput } from '../../core/sim/trace/trace-event.ts';
 import type { World } from '../../core/sim/world.ts';
 import { clientIn } from './retries.ts';
 
@@ -34,7 +34,7 @@ interface ClientWords {
 }
 
 interface ClientTeller {
-  tellClient(event: TraceEvent, world: () => World, past: Trace): Telling | undefined;
+  tellClient(at: Occasion): Telling | undefined;
   clientWait(process: ProcessId, world: World, trace: Trace): Wait | undefined;
 }
 
@@ -48,10 +48,10 @@ export function storeClients({
   hindrance = tellUnreachable,
 }: ClientWords = {}): ClientTeller {
   return {
-    tellClient(event, world, past) {
+    tellClient({ event, who, world, past }) {
       const givesUp = event.kind === 'step' && event.name === 'give-up';
       if (!givesUp && !(event.kind === 'timer' && event.timer === 'requestTimeout')) return undefined;
-      const call = lastCall(past, event.process ?? '', isServer);
+      const call = lastCall(past, who, isServer);
       if (call === undefined) return undefined;
       const { client, operation } = call;
       if (givesUp) {

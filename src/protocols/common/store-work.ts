@@ -1,7 +1,7 @@
 /** Work and measures that replicated data stores share. */
 import { countWhile } from '../../core/base/count-while.ts';
 import type { Work } from '../../core/sim/protocol/work.ts';
-import type { ProcessId, Scenario, TrueTime } from '../../core/sim/scenario.ts';
+import type { ProcessId } from '../../core/sim/scenario.ts';
 import type { Trace } from '../../core/sim/trace/trace.ts';
 import type { Operation } from '../../core/sim/trace/trace-event.ts';
 import type { World } from '../../core/sim/world.ts';
@@ -23,11 +23,6 @@ export function serviceWork({ at }: World, outage: Outage | undefined): Work {
     tell: () => outage?.text ?? 'The system is in service at the end.',
     wait: 'The outage',
   };
-}
-
-/** Whether a timer was made to fire at this step's process and time, so that it proves no silence. */
-export function isForced({ faults }: Scenario, step: { readonly process: ProcessId; readonly at: TrueTime }): boolean {
-  return faults.some((one) => one.kind === 'trigger' && one.process === step.process && one.at === step.at);
 }
 
 export function isUp({ processes }: World, process: ProcessId): boolean {

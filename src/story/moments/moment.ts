@@ -7,7 +7,7 @@ import type { Simulation } from '../../core/sim/engine/simulation.ts';
 import { GOAL } from '../../core/sim/goal/goal.ts';
 import { isTransportStep } from '../../core/sim/network/transport/steps.ts';
 import type { Match } from '../../core/sim/protocol/claims.ts';
-import type { Telling, Weight } from '../../core/sim/protocol/telling.ts';
+import type { Weight } from '../../core/sim/protocol/telling.ts';
 import type { Scenario, TrueTime } from '../../core/sim/scenario.ts';
 import type { EventId } from '../../core/sim/trace/trace-event.ts';
 import { handlerOf } from '../find-messages.ts';
@@ -164,12 +164,8 @@ function tell(simulation: Simulation, id: EventId): Moment | undefined {
   if (isTransportStep(trace, id)) return undefined;
   const at = occasionAt(simulation, id);
   const { event } = at;
-  const told =
-    protocol.tell?.(event, at.world, at.scenario, at.past, at.decided, at) ??
-    tellChangedHandler(simulation, event) ??
-    defaultTelling(simulation, event);
-  if (told === undefined) return undefined;
-  const telling: Telling = typeof told === 'string' ? { text: told } : told;
+  const telling = protocol.tell?.(at) ?? tellChangedHandler(simulation, event) ?? defaultTelling(simulation, event);
+  if (telling === undefined) return undefined;
   return {
     ...telling,
     at: event.at,

@@ -39,7 +39,7 @@ describe('a rule line', () => {
     ['raft\nrule up-to-date "length > 1"', /line 2.*lastTerm, lastIndex/],
     [`raft\n${LENGTHS}\n${LENGTHS}`, /line 3.*already set/],
     ['two-phase-commit\nrule in-doubt "comit"', /did you mean "commit"/],
-    ['dns\nrule a "true"', /no rules/],
+    ['links\nrule a "true"', /no rules/],
   ])('in %j is refused with its cause', (text, message) => {
     expect(() => scenarioOf(text)).toThrow(message);
   });

@@ -29,7 +29,7 @@ it('writes all variants of a worksheet before their keys', () => {
 });
 
 it.each([
-  [['dns'], 'These have: raft'],
+  [['links'], 'These have: raft'],
   [['rafd'], 'raft'],
   [[], 'name a protocol'],
   [['raft', '--count', '0'], '--count'],

@@ -20,8 +20,8 @@ it('lists each rule as a line that a scenario takes', async () => {
 });
 
 it('answers for a protocol without rules, and refuses an unknown one', async () => {
-  expect(await rules('dns')).toEqual([]);
-  expect(lightcone(['rules', 'dns'])).toMatchObject({ status: 0, stdout: expect.stringContaining('has no rules') });
+  expect(await rules('links')).toEqual([]);
+  expect(lightcone(['rules', 'links'])).toMatchObject({ status: 0, stdout: expect.stringContaining('has no rules') });
   expect(lightcone(['rules', 'rafd'])).toMatchObject({ status: 2, stderr: expect.stringContaining('raft') });
   for (const name of [undefined, '', 'constructor', 7]) await expect(rules(name)).rejects.toThrow(InputError);
 });

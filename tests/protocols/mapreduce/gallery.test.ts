@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reasonFor } from '../../../src/story/effects/reasons.ts';
+import { explainRun } from '../../../src/node/api/explain.ts';
 import { withNames } from '../../../src/story/names.ts';
 import { outcomeOf } from '../../../src/story/outcome/outcome.ts';
 import { galleryOf, runText } from '../../support/gallery-run.ts';
@@ -93,13 +93,13 @@ it('keeps one of two results only with the rename', () => {
 });
 
 it.each([
-  ['@111ms..144ms pause W2', 'waits for the output of every map'],
-  ['@240ms..400ms cut W3-F1', 'until the file system confirms'],
-  ['@125ms isolate W1', 'marks W1 as failed, and hands out map 1 again'],
-  ['@111ms wipe M1', 'begins the job again'],
-  ['@310ms drop W4-M1.7', 'had already ended'],
+  ['@111ms..144ms pause W2', 'lies unread from 0.140 s until Worker 2 runs again'],
+  ['@240ms..400ms cut W3-F1', 'reaches File system at 0.420 s'],
+  ['@125ms isolate W1', 'Master has handed out map 1 again'],
+  ['@111ms wipe M1', 'hands the tasks to free workers'],
+  ['@310ms drop W4-M1.7', 'No process sends or decides anything differently'],
 ])('explains %s', (fault, reason) => {
-  expect(reasonFor(withLines(fault), 0, 'absorbed')).toContain(reason);
+  expect(explainRun(withLines(fault)).effects[0].text).toContain(reason);
 });
 
 it('leaves the outcome open while a late copy can still append to the file', () => {
@@ -126,6 +126,6 @@ describe('a hang for a lost map', () => {
   });
 
   it('does not deny a restart that follows a pause', () => {
-    expect(reasonFor(hang('@1ms pause W3'), 1, 'absorbed')).toContain('a failed worker gets no tasks');
+    expect(explainRun(hang('@1ms pause W3')).effects[1].text).toContain('The same claim breaks without it');
   });
 });

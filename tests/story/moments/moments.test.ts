@@ -15,7 +15,7 @@ describe('the moments of a run', () => {
   });
 
   it('tell a repetition once, and again after a fault', () => {
-    const tell = ({ kind, process, at }) =>
+    const tell = ({ event: { kind, process, at } }) =>
       kind === 'receive' ? { text: `It arrives at ${at}.`, title: process } : undefined;
     const run = retold(runText('raft processes=3 duration=2s\n@1s skew S1 by=5ms'), { tell });
     expect(moments(run).filter(({ title }) => title === 'S2')).toHaveLength(2);

@@ -37,7 +37,7 @@ export function* tellTape(result: TestResult, onProgress?: (share: number) => vo
     // A 64-bit integer is held as a marked string.
     outcomeOf: ({ result }) => (typeof result === 'string' ? stringifyExact(result) : undefined),
     scene: (world) => sceneOf(run, path, world),
-    tell: ({ id }) => story.told.get(id) ?? tellDetail(run, id),
+    tell: ({ event: { id } }) => story.told.get(id) ?? tellDetail(run, id),
     momentTimes: () => story.times,
     outcome: () => outcomeOf(run, path),
   };

@@ -35,7 +35,7 @@ export interface Narration<Messages extends MessageSpecs, Steps extends StepSpec
 /** The protocol's `tell`. */
 export function narration<Messages extends MessageSpecs, Steps extends StepSpecs>(
   table: Narration<Messages, Steps>,
-): (...all: any[]) => Telling | undefined {
+): Teller<Occasion> {
   const { steps = {}, roles = {}, arrivals = {}, events = {} } = table;
   // An entry is found by the name of its step, message or kind, so it gets the data that it declares.
   const tell = (part: Readonly<Record<string, Teller<never> | undefined>>, name: string, at: Occasion, data = {}) =>
@@ -47,8 +47,5 @@ export function narration<Messages extends MessageSpecs, Steps extends StepSpecs
     const { name, detail } = event;
     return name === 'role' ? tell(roles, String(detail.role), at) : tell(steps, name, at, { detail });
   };
-  return (...all) => {
-    const at: Occasion = all[5];
-    return tellByName(at) ?? tell(events, at.event.kind, at);
-  };
+  return (at) => tellByName(at) ?? tell(events, at.event.kind, at);
 }

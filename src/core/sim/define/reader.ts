@@ -162,7 +162,8 @@ export function readerOf<Messages extends MessageSpecs, Steps extends StepSpecs>
       trace: Trace,
       id: EventId,
     ): PayloadOf<Messages[Type]> | undefined => {
-      const kind = trace.kind(id);
+      // The cause of an event without one is −1.
+      const kind = id < 0 ? undefined : trace.kind(id);
       if ((kind !== 'send' && kind !== 'receive') || trace.word(id) !== type) return undefined;
       return trace.extra(id) as PayloadOf<Messages[Type]>;
     },

@@ -10,7 +10,7 @@ import type { EarlierWrite, EventId, Operation, TraceEvent } from '../trace/trac
 import type { World } from '../world.ts';
 import type { Match, Verdict } from './claims.ts';
 import type { Scene } from './scene.ts';
-import type { Decided, Occasion, OutcomeTelling, Telling } from './telling.ts';
+import type { Occasion, OutcomeTelling, Telling } from './telling.ts';
 import type { Measure, Wait, Work } from './work.ts';
 
 /** Names, drawings and sentences. None of these affects the trace. */
@@ -77,19 +77,8 @@ export interface ProtocolPresentation {
   isRoutine?(type: string, payload: Json): boolean;
   /** The event as a sentence, e.g. `S2 votes for S3 in term 4`. undefined selects the generic sentence. */
   sentence(event: TraceEvent): string | undefined;
-  /**
-   * The caption shown above the figures until the next one: who does what and why, with numbers. Returns undefined for
-   * routine events. `world` replays the run to just after the event, and `past` ends with it. Defaults to the sentences
-   * of the steps.
-   */
-  tell?(
-    event: TraceEvent,
-    world: () => World,
-    scenario: Scenario,
-    past: Trace,
-    decided: Decided,
-    at: Occasion,
-  ): Telling | string | undefined;
+  /** The sentence above the figures until the next one; undefined for a routine event. Defaults to those of the steps. */
+  tell?(at: Occasion): Telling | undefined;
   /** For a recording: the times of its moments, ascending. However long it is, it then has one chapter. */
   momentTimes?(): readonly TrueTime[];
   /** How the run ended, from the world at its end. Defaults to a summary of the claims. */

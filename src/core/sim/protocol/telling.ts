@@ -46,8 +46,6 @@ export interface Decision<Given = Facts, Result = Value> extends RuleUse<Given, 
   readonly departs: boolean;
 }
 
-export type Decided = Occasion['decided'];
-
 /** An event to tell, with the evidence that a sentence may rest on. The functions replay, so call them late. */
 export interface Occasion {
   readonly event: TraceEvent;

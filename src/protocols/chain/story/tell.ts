@@ -35,18 +35,14 @@ export const tell = narration<typeof messages, typeof steps>({
     }),
     query: ofQuery,
     read: ofRead,
-    'give-up': ofClient,
+    'give-up': tellClient,
   },
   arrivals: {
     Request: (at) => (at.payload.op === 'read' ? ofWaitingRead(at) : undefined),
     Query: ofWaitingRead,
   },
-  events: { crash: ofCrash, send: (at) => ofRefusal(at) ?? ofResend(at), respond: ofAnswer, timer: ofClient },
+  events: { crash: ofCrash, send: (at) => ofRefusal(at) ?? ofResend(at), respond: ofAnswer, timer: tellClient },
 });
-
-function ofClient({ event, world, past }: Occasion): Telling | undefined {
-  return tellClient(event, world, past);
-}
 
 const NEEDED_FOR = {
   alone: 'The chain has no other server.',

@@ -39,8 +39,8 @@ export const tell = narration<typeof messages, typeof steps>({
   },
   events: {
     send: ofRequest,
-    step: ({ event, world, past }) => tellClient(event, world, past),
-    timer: ({ event, world, past }) => tellClient(event, world, past),
+    step: tellClient,
+    timer: tellClient,
   },
 });
 

@@ -16,12 +16,10 @@ import { inBallot, ofAccept, ofPromise, ofRefusal, RECENT } from './tell-accepto
 
 type Proposed = Proposal & { readonly adopted: Ballot | null };
 
-const ofRetry = ({ event, world, past }: Occasion) => tellRetry(event, world, past);
-
 export const tell = narration<typeof messages, typeof steps>({
   steps: { promise: ofPromise, refuse: ofRefusal, propose: ofProposal, accept: ofAccept, decide: ofWrongDecision },
   roles: { preparing: ofPrepare },
-  events: { send: ofRetry, step: ofRetry },
+  events: { send: tellRetry, step: tellRetry },
 });
 
 function ofPrepare(at: Occasion): Telling | undefined {

@@ -43,11 +43,12 @@ export const tell = narration<typeof messages, typeof steps>({
     read: (at) => ofAccess(at, 'read'),
     refuse: ofRefusal,
   },
-  events: { step: ({ event, world, past }) => tellClient(event, world, past), timer: ofTimer },
+  events: { step: tellClient, timer: ofTimer },
 });
 
-function ofTimer({ who, event, world, past }: AtEvent<'timer'>): Telling | undefined {
-  if (event.timer !== 'resend') return tellClient(event, world, past);
+function ofTimer(at: AtEvent<'timer'>): Telling | undefined {
+  const { who, event, world } = at;
+  if (event.timer !== 'resend') return tellClient(at);
   const wait = handoverWait(who, world());
   return wait && { text: `${wait.text} The order is sent again.`, title: 'The order is repeated', focus: { chain: 0 } };
 }

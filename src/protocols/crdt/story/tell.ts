@@ -22,8 +22,8 @@ export const tell = narration<typeof messages, typeof steps>({
   },
   arrivals: { Reply: ofReply },
   events: {
-    step: ({ event, world, past }) => tellClient(event, world, past),
-    timer: ({ event, world, past }) => tellClient(event, world, past),
+    step: tellClient,
+    timer: tellClient,
   },
 });
 

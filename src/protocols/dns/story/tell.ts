@@ -48,12 +48,8 @@ export const tell = narration<typeof messages, typeof steps>({
       focus: { also: [{ type: 'Query', from: who, to: server }], fault: { type: 'Result' } },
     }),
   },
-  events: { lost: ofFinalLoss, send: (at) => ofRepeatedQuery(at) ?? ofClient(at), step: ofClient },
+  events: { lost: ofFinalLoss, send: (at) => ofRepeatedQuery(at) ?? tellRetry(at), step: tellRetry },
 });
-
-function ofClient({ event, world, past }: Occasion): Telling | undefined {
-  return tellRetry(event, world, past);
-}
 
 function ofStore({ who, event, past, detail }: AtStep<RecordDetail & { readonly ttl: number }>): Telling {
   const { name, value, ttl } = detail;

@@ -30,8 +30,8 @@ type At = AtStep<StateDetail>;
 export const tell = narration<typeof messages, typeof steps>({
   steps: { state: (at) => ({ get: ofRead, put: ofWrite, merge: ofMerge })[at.detail.because](at) },
   events: {
-    step: ({ event, world, past }) => tellClient(event, world, past),
-    timer: ({ event, world, past }) => tellClient(event, world, past),
+    step: tellClient,
+    timer: tellClient,
   },
 });
 

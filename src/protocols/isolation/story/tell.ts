@@ -29,15 +29,11 @@ export const tell = narration<typeof messages, typeof steps>({
     wait: withStore(ofWait),
     decide: withStore((at, store) => (at.detail.reason ? ofAbort(at, at.detail.reason, store) : ofCommit(at, store))),
   },
-  events: { crash: withStore(ofCrash), send: ofRetry, step: ofRetry },
+  events: { crash: withStore(ofCrash), send: tellRetry, step: tellRetry },
 });
 
 function withStore<When extends Occasion>(teller: (at: When, store: Store) => Telling | undefined) {
   return (at: When) => statesIn(database, at.world()).map((store) => teller(at, store))[0];
-}
-
-function ofRetry({ event, world, past }: Occasion): Telling | undefined {
-  return tellRetry(event, world, past);
 }
 
 function ofCrash({ who, world }: Occasion, store: Store): Telling | undefined {

@@ -39,7 +39,7 @@ export const tell = narration<typeof messages, typeof steps>({
     fence: ofFence,
     elect: ofElection,
   },
-  events: { lost: ofLostMessage, step: ofClient, timer: ofClient },
+  events: { lost: ofLostMessage, step: tellClient, timer: tellClient },
 });
 
 /** An ack names its record, and the controller's news names the leader. */
@@ -72,10 +72,6 @@ function withReplica<At extends Occasion>(teller: (at: At, state: Replica) => Te
 /** In a calm run, the first record shows the way, and the third shows it in a log. Faults matter more than either. */
 function isCalm({ scenario }: Occasion): boolean {
   return scenario.faults.length === 0;
-}
-
-function ofClient({ event, world, past }: Occasion): Telling | undefined {
-  return tellClient(event, world, past);
 }
 
 const ELECTIONS = {

@@ -8,8 +8,8 @@ import { tellClient } from './work.ts';
 export const tell = narration<typeof messages, typeof steps>({
   steps: { accept: ofAccept, discard: ofDiscard },
   events: {
-    step: ({ event, world, past }) => tellClient(event, world, past),
-    timer: ({ event, world, past }) => tellClient(event, world, past),
+    step: tellClient,
+    timer: tellClient,
   },
 });
 

@@ -11,8 +11,6 @@ import { commandText, isSameCommand, lastStep, stepsIn } from '../algorithm/mess
 import { server } from '../algorithm/server.ts';
 import { majorityOf, openSlots } from '../algorithm/state.ts';
 
-const ofRetry = ({ event, world, past }: Occasion) => tellRetry(event, world, past);
-
 export const tell = narration<typeof messages, typeof steps>({
   steps: { lead: ofLead, propose: ofProposal, accept: ofSecondChoice, learn: ofChoice, skip: ofSkip },
   roles: {
@@ -30,7 +28,7 @@ export const tell = narration<typeof messages, typeof steps>({
       weight: 'detail',
     }),
   },
-  events: { respond: ofDoubledRead, send: ofRetry, step: ofRetry },
+  events: { respond: ofDoubledRead, send: tellRetry, step: tellRetry },
 });
 
 function promisesFor(ballot: Ballot): MessageQuery {

@@ -18,8 +18,6 @@ const RECENT = { latest: 60 };
 /** Draws only the messages that the sentence names. */
 const QUIET = { chain: 0, effects: false };
 
-const ofRetry = ({ event, world, past }: Occasion) => tellRetry(event, world, past);
-
 export const tell = narration<typeof messages, typeof steps>({
   steps: {
     accept: (at) => (at.who === primaryOf(at.scenario.processes, at.detail.view) ? ofProposal(at) : ofPrePrepare(at)),
@@ -39,7 +37,7 @@ export const tell = narration<typeof messages, typeof steps>({
       focus: { chain: 0, counted: { type: 'Checkpoint' } },
     }),
   },
-  events: { respond: ofAnswer, send: ofRetry, step: ofRetry },
+  events: { respond: ofAnswer, send: tellRetry, step: tellRetry },
 });
 
 function isLiar(process: ProcessId, { scenario, event }: Occasion): boolean {

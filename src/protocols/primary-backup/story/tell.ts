@@ -68,7 +68,7 @@ export const tell = narration<typeof messages, typeof steps>({
     }),
   },
   roles: { primary: ofTakeover, backup: ofDemotion },
-  events: { send: ofSend, step: ofClient, timer: ofClient },
+  events: { send: ofSend, step: tellClient, timer: tellClient },
 });
 
 export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
@@ -79,10 +79,6 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
   const read = payloadAt('SyncReply', trace, send);
   if (read !== undefined) return `up to index ${read.after}`;
   return trace.word(send) === 'Sync' ? 'how far?' : undefined;
-}
-
-function ofClient({ event, world, past }: Occasion): Telling | undefined {
-  return tellClient(event, world, past);
 }
 
 function ofSend({ who, event: { type, to }, decided }: AtEvent<'send'>): Telling | undefined {

@@ -11,8 +11,9 @@ import { clusterOf, serverIn } from './cluster.ts';
 import { missedWrite, readsAskMajority } from './outcome.ts';
 
 /** A retry says more if the client is on the smaller side of a partition. */
-export function ofRetry({ who, event, past, scenario, world }: Occasion): Telling | undefined {
-  const retry = tellRetry(event, world, past);
+export function ofRetry(at: Occasion): Telling | undefined {
+  const { who, scenario, world } = at;
+  const retry = tellRetry(at);
   if (retry === undefined || !isUnchanged(scenario) || !readsAskMajority(scenario)) return retry;
   const reached = inReach(world(), who, scenario.processes);
   const isFew = reached.length > 0 && 2 * reached.length <= scenario.processes.length;

@@ -21,7 +21,7 @@ export const tell = narration<typeof messages, typeof steps>({
       title: 'Balance is read',
     }),
   },
-  events: { crash: ofCrash, send: ofSend, step: ({ event, world, past }) => tellRetry(event, world, past) },
+  events: { crash: ofCrash, send: ofSend, step: tellRetry },
 });
 
 const COMMITS: Readonly<Record<OrderStatus, (at: AtStep<Commit>) => Telling>> = {
@@ -141,8 +141,9 @@ function ofIgnored({ who, detail: { order }, world, decided }: AtStep<Pick<Commi
   };
 }
 
-function ofSend({ event, who, world, past }: AtEvent<'send'>): Telling | undefined {
-  if (!isCausedByTimer(past, event.id, 'resend')) return tellRetry(event, world, past);
+function ofSend(at: AtEvent<'send'>): Telling | undefined {
+  const { event, who, past } = at;
+  if (!isCausedByTimer(past, event.id, 'resend')) return tellRetry(at);
   const text = `${who} has no ack from ${event.to}, so it sends its message again.`;
   return { text, title: `${who} sends again`, focus: { chain: 0 } };
 }

@@ -1,6 +1,6 @@
 /** Which place a command gets, and what the replicas make of the log. */
 
-import type { AtArrival, AtEvent, AtStep, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
+import type { AtArrival, AtEvent, AtStep, ProcessId, Telling } from '../../../core/sim/define.ts';
 import { narration, stateIn } from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
 import type { Applied, Command, Entries, messages, steps } from '../algorithm/messages.ts';
@@ -17,12 +17,10 @@ const FIRST_ENTRIES = 3;
 const RECENT = { latest: 100 };
 const ARRIVAL = { chain: 1, effects: false };
 
-const ofRetry = ({ event, world, past }: Occasion) => tellRetry(event, world, past);
-
 export const tell = narration<typeof messages, typeof steps>({
   steps: { append: ofAppend, apply: (at) => ofHarm(at) ?? ofApplied(at) },
   arrivals: { Entries: ofGap },
-  events: { lost: ofLoss, send: ofRetry, step: ofRetry },
+  events: { lost: ofLoss, send: tellRetry, step: tellRetry },
 });
 
 function ofAppend({ who, event, detail: { index }, world, past }: AtStep<{ index: number }>): Telling | undefined {

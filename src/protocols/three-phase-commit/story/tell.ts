@@ -47,8 +47,8 @@ export const tell = narration<typeof messages, typeof steps>({
   events: {
     crash: (at) => ofCrash(at, stateIn(coordinator, at.world(), at.who) ?? stateIn(participant, at.world(), at.who)),
     timer: ofBlocked,
-    send: (at) => (at.event.type === 'AskOutcome' ? ofInquiry(at) : tellRetry(at.event, at.world, at.past)),
-    step: ({ event, world, past }) => tellRetry(event, world, past),
+    send: (at) => (at.event.type === 'AskOutcome' ? ofInquiry(at) : tellRetry(at)),
+    step: tellRetry,
   },
 });
 

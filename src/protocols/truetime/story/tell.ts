@@ -10,7 +10,7 @@ import { latestWrites, misordered, type Write, wholeMs } from './writes.ts';
 
 export const tell = narration<typeof messages, typeof steps>({
   steps: { prepare: ofPrepare, commit: ofCommit },
-  events: { timer: ofLongerWait, crash: ofCrash, send: ofRetry, step: ofRetry },
+  events: { timer: ofLongerWait, crash: ofCrash, send: tellRetry, step: tellRetry },
 });
 
 function ofPrepare({ event, who, detail, decided }: AtStep<Stamped>): Telling {
@@ -54,10 +54,6 @@ function ofCrash({ who, world }: Occasion): Telling | undefined {
   if (!pending) return undefined;
   const consequence = `${who} forgets ${pending.key}=${pending.value}, which was still in its commit wait.`;
   return { text: `${who} crashes. ${consequence}`, consequence, title: `${who} crashes` };
-}
-
-function ofRetry({ event, world, past }: Occasion): Telling | undefined {
-  return tellRetry(event, world, past);
 }
 
 export function wrongOrder(early: Write, late: Write): Telling {

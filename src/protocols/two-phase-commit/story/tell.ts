@@ -39,7 +39,7 @@ export const tell = narration<typeof messages, typeof steps>({
   events: {
     crash: (at) => ofCoordinatorCrash(at) ?? ofCrash(at, stateIn(participant, at.world(), at.who)),
     send: ofSend,
-    step: ({ event, world, past }) => tellRetry(event, world, past),
+    step: tellRetry,
   },
 });
 
@@ -117,10 +117,10 @@ function ofCoordinatorCrash(at: Occasion): Telling | undefined {
 }
 
 function ofSend(at: AtEvent<'send'>): Telling | undefined {
-  const { event, who, world, past } = at;
+  const { event, who, world } = at;
   if (event.type === 'AskOutcome' && isCoordinator(event.to)) return ofInquiry(at);
   if (isCoordinator(who)) return ofLateDecision(at);
-  const retry = tellRetry(event, world, past);
+  const retry = tellRetry(at);
   // While a database is in doubt, its sentence stays.
   return retry && statesIn(participant, world()).every(({ prepared }) => prepared === null) ? retry : undefined;
 }
