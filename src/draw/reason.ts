@@ -1,14 +1,11 @@
 /** The comparison that decided a moment, as a label at its process. Scenes and the timeline share it. */
-import * as strings from '#strings/decisions.ts';
 import { type Box, boxAt, centreOf, clamp, distance, type Point, padded, type Size } from '../core/base/geometry.ts';
-import { reasonOf } from '../core/rules/print-rule.ts';
-import { versionOf } from '../core/rules/rule.ts';
-import type { Decision } from '../core/sim/engine/decisions.ts';
 import type { Simulation } from '../core/sim/engine/simulation.ts';
 import type { ProcessId } from '../core/sim/scenario.ts';
 import { keyDecision } from '../story/moments/decision-telling.ts';
 import type { Moment } from '../story/moments/moment.ts';
 import { type NamedRun, withNames } from '../story/names.ts';
+import { plainReason } from '../story/plain-reason.ts';
 import { cheapestPlace } from './label-place.ts';
 import { isFree, type Occupied } from './scene/marks/labels.ts';
 import { circle, line, rect, type Shape, text } from './shapes.ts';
@@ -49,24 +46,10 @@ export function reasonAt(run: Simulation, moment: Moment, named: NamedRun = run)
 
 function findReason(run: Simulation, moment: Moment): Reason | undefined {
   const decision = keyDecision(run, moment);
-  const words = decision && wordsFor(decision);
+  const words = decision && plainReason(decision, run.scenario.rules?.[decision.rule.id] !== undefined);
   if (!words || words.length > LONGEST) return undefined;
   const isFault = decision.result === false || decision.departs;
   return { process: decision.process, words, tone: isFault ? 'fault' : 'calm' };
-}
-
-/** A rule that is left out has no comparison, so the picture shows the one that it would have made. */
-function wordsFor(decision: Decision): string {
-  const made = inPlainWords(decision);
-  if (made !== '' || !decision.departs || decision.rule.gives !== 'condition') return made;
-  const skipped = inPlainWords({ ...decision, expression: versionOf(decision.rule).expression });
-  return skipped && strings.notChecked(skipped);
-}
-
-/** `myLastTerm 2` reads `my last term 2`. Values stay as they are. */
-function inPlainWords(decision: Decision): string {
-  const spaced = (name: string) => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`).trim();
-  return reasonOf(decision, spaced);
 }
 
 /** At the nearest free place around `anchor`, with a stem to it. Empty if there is none. Adds its box to `taken`. */

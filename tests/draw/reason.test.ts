@@ -55,9 +55,9 @@ it.each(SCENES)('in %s as %s it covers no card, text or arrow', (path, figure) =
 
 it('is calm for a yes, and rust for a no or where the original rule differs', () => {
   const toneOf = (run, start) => reasonsIn(run).find(({ words }) => words.startsWith(start))?.tone;
-  expect(toneOf(galleryRun('raft/start-up'), 'votes 3 >')).toBe('calm');
-  expect(toneOf(galleryRun('raft/remove-leader'), 'votes 2 <')).toBe('fault');
-  expect(toneOf(runText('raft duration=1s\nrule enough-votes "votes > 1"'), 'votes 2 > 1')).toBe('fault');
+  expect(toneOf(galleryRun('raft/start-up'), 'votes (3) >')).toBe('calm');
+  expect(toneOf(galleryRun('raft/remove-leader'), 'votes (2) <')).toBe('fault');
+  expect(toneOf(runText('raft duration=1s\nrule enough-votes "votes > 1"'), 'votes (2) > 1')).toBe('fault');
 });
 
 it('names facts in words, and shows the comparison that a left-out rule would have made', () => {
@@ -67,8 +67,15 @@ it('names facts in words, and shows the comparison that a left-out rule would ha
     expect.stringMatching(/^not checked: ballot \S+ < promised \S+$/),
   );
   const words = reasonsIn(galleryRun('raft/figure-8')).map((one) => one.words);
-  expect(words.join()).toMatch(/ term \d/);
+  expect(words.join()).toMatch(/ term \(\d\)/);
   expect(words.join()).not.toMatch(/[a-z][A-Z]/);
+});
+
+it('shows what the original rule finds where a flaw has changed it, with times in whole milliseconds', () => {
+  const wordsAt = (path) => reasonsIn(galleryRun(path)).map(({ words }) => words.replaceAll('\u00a0', ' '));
+  expect(wordsAt('quorum-membership/declare-alone')).toContain('not checked: votes (1) < nodes (3) / 2');
+  expect(wordsAt('monotonic/measure-with-time-of-day')).toContain('wall = 700 ms, should be 200 ms');
+  expect(wordsAt('dns/authority-down')).toContain('age (371 ms) < ttl (2000 ms)');
 });
 
 it('fades once its sentence is outdated', () => {

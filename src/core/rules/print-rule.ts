@@ -36,16 +36,19 @@ export function printRule(expression: RuleExpression, facts?: Facts): string {
     .join('');
 }
 
-/** Why a rule gave its result, as a true statement: `lastTerm 1 < myLastTerm 2`. Empty if no fact had a part in it. */
-export function reasonOf(use: Pick<RuleUse, 'expression' | 'facts'>, nameOf = (fact: string) => fact): string {
-  const facts = Object.fromEntries(Object.entries(use.facts).map(([name, value]) => [nameOf(name), value]));
-  const parts = decidingParts(renamed(use.expression, nameOf), facts);
-  return [...new Set(parts.map((part) => statementOf(part, facts)))].join(', ');
+/** How a reason is written. */
+export interface Wording {
+  print(expression: RuleExpression, facts?: Facts): string;
+  value(value: Value | undefined, type: Type): string;
+  /** A fact that decides by itself. */
+  alone(name: string, value: string): string;
 }
 
-function renamed(part: RuleExpression, nameOf: (fact: string) => string): RuleExpression {
-  if (part.kind === 'term') return { ...part, term: nameOf(part.term) };
-  return part.kind === 'constant' ? part : { ...part, parts: part.parts.map((one) => renamed(one, nameOf)) };
+const AS_TYPED: Wording = { print: printRule, value: printValue, alone: (name, value) => `${name} = ${value}` };
+
+/** Why a rule gave its result, as a true statement: `lastTerm 1 < myLastTerm 2`. Empty if no fact had a part in it. */
+export function reasonOf({ expression, facts }: Pick<RuleUse, 'expression' | 'facts'>, wording = AS_TYPED): string {
+  return [...new Set(decidingParts(expression, facts).map((part) => statementOf(part, facts, wording)))].join(', ');
 }
 
 export function printValue(value: Value | undefined, type?: Type): string {
@@ -100,16 +103,16 @@ function decidingParts(part: RuleExpression, facts: Facts): readonly RuleExpress
   }
 }
 
-function statementOf(part: RuleExpression, facts: Facts): string {
+function statementOf(part: RuleExpression, facts: Facts, { print, value, alone }: Wording): string {
   const resultOf = (one: RuleExpression) => compileOverFacts(one)(facts);
-  if (part.kind === 'term') return `${part.term} = ${tokensOf(part, facts)[0]?.value}`;
+  if (part.kind === 'term') return alone(print(part), abridged(value(facts[part.term], part.type), 40));
   const [left, right] = 'parts' in part && isComparison(part.kind) ? part.parts : [];
-  if (!left || !right) return `${printRule(part, facts)} = ${printValue(resultOf(part), part.type)}`;
+  if (!left || !right) return `${print(part, facts)} = ${value(resultOf(part), part.type)}`;
   const none =
     [left, right].every((one) => resultOf(one) === null) && [left, right].filter(({ kind }) => kind !== 'constant');
-  if (none) return [...none.map((one) => printRule(one)), 'none'].join(' = ');
-  if (resultOf(part) === true) return printRule(part, facts);
+  if (none) return [...none.map((one) => print(one)), 'none'].join(' = ');
+  if (resultOf(part) === true) return print(part, facts);
   const order = orderOf(resultOf(left), resultOf(right));
   const sign = order === 0 ? '=' : order < 0 ? '<' : order > 0 ? '>' : left.type === 'list' ? '∥' : '≠';
-  return `${printRule(left, facts)} ${sign} ${printRule(right, facts)}`;
+  return `${print(left, facts)} ${sign} ${print(right, facts)}`;
 }

@@ -212,7 +212,9 @@ function ofSilence({ now, other, fault, way, until, begin }: Search, process: Pr
   const { trace } = other.run;
   const lane = trace.lanes.indexOf(process);
   const own = now.run.trace;
-  const back = own.landmarks(begin).find((id) => own.lane(id) === lane && ['restart', 'resume'].includes(own.kind(id)));
+  // A pause ends with a crash too.
+  const ends = ['restart', 'resume', ...(fault.kind === 'pause' ? ['crash'] : [])];
+  const back = own.landmarks(begin).find((id) => own.lane(id) === lane && ends.includes(own.kind(id)));
   const end = Math.min(until, back === undefined ? until : own.at(back) - 1);
   const sends = eventsOfKind(trace, 'send').filter(
     (id) =>

@@ -10,7 +10,8 @@ import type { EventId } from '../../core/sim/trace/trace-event.ts';
 const MAX_NAMED = 2;
 
 function changedFacts(run: Simulation, lane: number, from: TrueTime, to: TrueTime): readonly string[] {
-  const [before = [], after = []] = [Math.max(from - 1, 0), to].map((at) => {
+  // A process that is down keeps its last snapshot, which has its steps of the instant of the crash too.
+  const [before = [], after = []] = [from < to ? from : Math.max(from - 1, 0), to].map((at) => {
     const process = passingWorld(run, at).processes[lane];
     return process && run.protocol.describe(process.snapshot).facts;
   });

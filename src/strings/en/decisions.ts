@@ -14,3 +14,4 @@ export const saysNo = (reason: string) => `The changed rule says no, but the ori
 export const gives = (rule: string, now: string, original: string) =>
   `The changed rule ${rule} gives ${now}, but the original gives ${original}.`;
 export const notChecked = (comparison: string) => `not checked: ${comparison}`;
+export const shouldBe = (working: string, value: string) => `${working}, should be ${value}`;

@@ -79,6 +79,19 @@ break forget-values`);
     expect(text).toMatch(/“done” .* is lost. A later message, “done”, reaches/);
   });
 
+  it('does not call a process paused after it has crashed', () => {
+    const lines = '@521ms crash S1\n@221ms pause S1\n@221ms..296ms isolate S1';
+    const { effects } = story(`${textOf('head-of-line-blocking/deliver-out-of-order')}\n${lines}`);
+    expect(effects.map(({ text }) => text).join(' ')).not.toMatch(/At 0.9\d+ s, Server is paused/);
+    expect(effects.at(-2).text).toContain('The page is not loaded');
+  });
+
+  it('does not take a step at the instant of a crash for something that the crash has lost', () => {
+    const [{ text }] = story(`${textOf('vector/both-ways')}\n@500ms..800ms crash S2`).effects.slice(-1);
+    expect(text).toContain('Process B misses no message');
+    expect(text).not.toContain('no longer has');
+  });
+
   it('says that a wiped node learns again, and not that it waits less', () => {
     const [{ kind, text }] = story(`gossip seed=9 duration=1.4s
 network delay=40ms
