@@ -6,23 +6,38 @@ import { type Hue, soft } from '../../colors.ts';
 import { line, rect, type Shape, text } from '../../shapes.ts';
 import type { FocusMark } from '../marks/focus.ts';
 import { isClear, isFree, type Occupied } from '../marks/labels.ts';
+import type { Stop } from './bands.ts';
 import { bold, ems, type Grid, plain } from './layout.ts';
+import type { Place } from './spacing.ts';
 import type { Story } from './story.ts';
 
 export const HUES = { now: 'accent', settled: 'role-leading', fault: 'fault' } as const;
 
+/** The greatest distance of words from their lane, in ems. It clears a badge of two lines. */
+const FARTHEST = 2.3;
+
 export function drawNotes({ notes, say }: Story, grid: Grid, occupied: Occupied): readonly Shape[] {
   return notes.flatMap(({ stop, words, tone }) => {
-    const place = grid.placeOf(stop);
+    const place = grid.placeOf(stop) ?? endOfBand(stop, grid);
     if (place === undefined) return [];
     const hasBadge = stop.badges.length > 0;
     const at = { x: hasBadge ? (place.left + place.right) / 2 : place.x, y: grid.yOf(stop.process) };
-    const label = drawWords(say(words), around(at, say(words), grid), grid, occupied, HUES[tone]);
+    // A stem ties the words to their lane, so they may stand nearer to the next one.
+    const places = around(at, say(words), grid, hasBadge ? undefined : FARTHEST * grid.em);
+    const label = drawWords(say(words), places, grid, occupied, HUES[tone]);
     const box = occupied.labels.at(-1);
     if (label.length === 0 || box === undefined || hasBadge) return label;
     const foot = { x: clamp(at.x, box.x + 4, box.x + box.width - 4), y: centreOf(box).y };
     return [line([at, foot], { stroke: HUES[tone], strokeWidth: 1 }), ...label];
   });
+}
+
+/** The place of a stop that its band has no room for. */
+function endOfBand({ band }: Stop, { columns, em }: Grid): Place | undefined {
+  const { box } = columns.find(({ index }) => index === band) ?? {};
+  if (box === undefined) return undefined;
+  const x = box.x + box.width - 0.5 * em;
+  return { x, left: x, right: x };
 }
 
 /** The badges of the moment's stop, or its point on the lane. */
@@ -46,9 +61,9 @@ export function drawLosses(arrows: readonly FocusMark[], grid: Grid, occupied: O
 }
 
 /** Places for words above and below a point on a lane, the nearest first. */
-export function around({ x, y }: Point, words: string, { em, size, pitch }: Grid): readonly Point[] {
+export function around({ x, y }: Point, words: string, { em, size, pitch }: Grid, reach = pitch / 2): readonly Point[] {
   const half = (ems(words) / 2 + 0.4) * em;
-  return [1.35 * em, 1.7 * em, Math.min(2.3 * em, pitch / 2)].flatMap((dy) =>
+  return [1.35 * em, 1.7 * em, Math.min(FARTHEST * em, reach)].flatMap((dy) =>
     [0, half - em, em - half, half, -half].flatMap((dx) =>
       [-dy, dy].map((by) => ({ x: Math.min(x + dx, size.width - half), y: y + by })),
     ),

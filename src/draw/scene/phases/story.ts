@@ -75,9 +75,11 @@ export function storyOf(still: Still, phases: Phases): Story {
       .flatMap(({ start }) => start.band)
       .reverse();
   const stops = whole.flatMap((band) => band.stops).filter(({ event }) => event < world.events);
-  const notes = (still.hidesNotes ? [] : (moment?.focus?.notes ?? [])).flatMap((note) =>
-    stopsOf(note.event, stops, trace).map((stop) => ({ ...note, stop })),
-  );
+  const notes = (still.hidesNotes ? [] : (moment?.focus?.notes ?? [])).flatMap((note) => {
+    const [drawn] = stopsOf(note.event, stops, trace);
+    const stop = drawn ?? (note.event === moment?.event ? looseStop(note.event, bands, trace) : undefined);
+    return stop && lanes.includes(stop.process) ? { ...note, stop } : [];
+  });
   const acting = moment?.event === undefined ? [] : stopsOf(moment.event, stops, trace);
   const focusBands = [...bandsOf('key'), ...acting.map(({ band }) => band), ...bandsOf('chain')];
   const current = focusBands[0] ?? bands.length - 1;
@@ -127,6 +129,15 @@ function stopsOf(event: EventId, stops: readonly Stop[], trace: Trace): readonly
     own.findLast((one) => one.event <= event && (one.kind === 'send') === (trace.kind(event) === 'send')) ??
     own[0];
   return stop ? [stop] : [];
+}
+
+/** A stop for an event that no band draws, such as a timeout that sends nothing. */
+function looseStop(event: EventId, bands: readonly Band[], trace: Trace): Stop | undefined {
+  const band = bands.findLast(({ first }) => first < event)?.index;
+  const process = trace.lanes[trace.lane(event)] ?? '';
+  return band === undefined
+    ? undefined
+    : { kind: 'step', process, band, event, at: trace.at(event), sources: [], badges: [] };
 }
 
 /** Where a process's tally stands: at the arrival that it acts on, or else at its last one in the band. */

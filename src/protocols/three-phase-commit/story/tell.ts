@@ -100,7 +100,7 @@ function ofBlocked({ event, who, world, decided }: AtEvent<'timer'>): Telling | 
     title: 'Blocked',
     weight: 'harm',
     phrases: { fault },
-    focus: { notes: [faultNote(event.id, 'blocked')] },
+    focus: { notes: [faultNote(event.id, 'times out: blocked')] },
   };
 }
 
