@@ -40,6 +40,7 @@ export const waitsForEver = 'never tries again: waits for ever';
 export const mustWait = (count: number) => `${count} more ${count === 1 ? 'payment' : 'payments'} must wait`;
 export const ledger = 'ledger';
 export const keysSeen = 'keys seen';
+export const crash = 'crash';
 export const works = 'works';
 export const bookedTwice = (account: string, amount: string) => `${account} ${amount} is booked twice`;
 export const knowsKey = (key: string) => `knows key ${key}: does not book it again`;

@@ -15,6 +15,8 @@ export function phasesScene(world: World, run: RunSoFar): Scene {
 
 function bands(scenario: Scenario, trace: Trace): PhaseReader {
   let reports: ReturnType<typeof reportsOf> | undefined;
+  const [, ...lieutenants] = scenario.processes;
+  const example = lieutenants.find((id) => !traitorsIn(scenario, 0).has(id));
   return {
     usual: ROUNDS,
     phaseOf(send) {
@@ -23,12 +25,16 @@ function bands(scenario: Scenario, trace: Trace): PhaseReader {
       reports ??= reportsOf(trace, trace.length);
       const { path, value } = report;
       const round = path.length;
+      const { isLie, outcome } = reports.get(reportKey(path, send.to)) ?? {};
+      // Later rounds have too many reports to draw: one lieutenant's stand for all that go well.
+      const isSample = round > 2 && lieutenants.length > 3 && example !== undefined;
+      if (isSample && send.to !== example && !isLie && (outcome === 'heard' || outcome === 'sent')) return undefined;
       return {
         title: ROUNDS[round - 1] ?? 'more reports',
         says: [value, `I heard ${value}`][round - 1] ?? 'this is what they told me',
         round,
-        part: `Round ${round}`,
-        isBad: reports.get(reportKey(path, send.to))?.isLie,
+        part: isSample ? `Round ${round}: only to ${example}, and lies` : `Round ${round}`,
+        isBad: isLie,
       };
     },
     badgeOf: (event) => badgeOf(event, scenario),

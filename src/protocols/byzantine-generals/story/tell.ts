@@ -150,8 +150,9 @@ function ofDecision(at: AtStep<{ value: Value }>): Telling | undefined {
   const settled = `All loyal generals ${order}`;
   const agreed = { ...telling, title: 'They agree', weight: 'key', phrases: { ...telling.phrases, settled } } as const;
   if (state.round <= 2 || state.signed) return { ...agreed, text: joined([fault, reason, `${settled}.`]) };
-  const cost = `That took ${state.round} rounds and ${count(eventsOfKind(past, 'send').length, 'message')}.`;
-  return { ...agreed, text: joined([fault, `${settled}${fault ? ' all the same' : ''}.`, cost]), focus: { chain: 0 } };
+  const cost = `after ${state.round} rounds and ${count(eventsOfKind(past, 'send').length, 'message')}`;
+  const focus = { ...agreed.focus, counted: undefined };
+  return { ...agreed, text: joined([fault, reason, `${settled}, ${cost}.`]), focus };
 }
 
 function tellLiars(past: Trace): string | undefined {
@@ -170,6 +171,6 @@ function reasonOf({ who, decided, departed }: Occasion, { heard, orders, process
   const { attack, retreat } = votes;
   const gap = own(heard, commander) === undefined && `No order reached ${who} in time, which counts as retreat.`;
   if (attack + retreat === 1) return gap || `${who} obeys ${commander} without asking the others, so it ${value}s.`;
-  const tie = attack === retreat ? ': no majority' : '';
+  const tie = attack === retreat ? `: a tie means ${value}` : '';
   return joined([gap, `${who} counts ${attack} attack, ${retreat} retreat${tie}. So it ${value}s.`]);
 }

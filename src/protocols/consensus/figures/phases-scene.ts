@@ -1,12 +1,20 @@
 /** Each ballot as four bands, with the acceptors between the proposers. Clients and learners are on the cards. */
 
-import { type RunSoFar, type Scenario, stateIn, type TraceEvent, type World } from '../../../core/sim/define.ts';
+import {
+  type RunSoFar,
+  type Scenario,
+  stateIn,
+  type Trace,
+  type TraceEvent,
+  type World,
+} from '../../../core/sim/define.ts';
 import type { Badge, Inbox, Phase, PhaseReader, Scene, Send, Tally } from '../../../draw/scene/parts.ts';
 import { acceptor } from '../algorithm/acceptor.ts';
 import { ballotText, isSame } from '../algorithm/ballot.ts';
 import { those } from '../algorithm/cast.ts';
 import { messageOf, stepOf } from '../algorithm/messages.ts';
 import { proposer } from '../algorithm/proposer.ts';
+import { wasRequested } from '../story/chosen.ts';
 import { scene } from './scene.ts';
 
 export function phasesScene(world: World, run: RunSoFar): Scene {
@@ -24,7 +32,7 @@ export function phasesScene(world: World, run: RunSoFar): Scene {
   return { ...scene(world, run), groups: [], phases: { lanes, roles: Object.fromEntries(roles), bands } };
 }
 
-function bands(scenario: Scenario): PhaseReader {
+function bands(scenario: Scenario, trace: Trace): PhaseReader {
   return {
     usual: ['prepare', 'promise', 'accept', 'accepted'],
     purposes: {
@@ -35,7 +43,7 @@ function bands(scenario: Scenario): PhaseReader {
     },
     key: 'Ballots are numbered attempts: 1.P1 < 1.P2 < 2.P1',
     phaseOf,
-    badgeOf,
+    badgeOf: (event) => badgeOf(event, { scenario, trace }),
     tallyOf: (inbox) => tallyOf(inbox, scenario),
   };
 }
@@ -69,10 +77,12 @@ function phaseOf(send: Send): Phase | undefined {
   }
 }
 
-function badgeOf(event: TraceEvent): Badge | undefined {
+function badgeOf(event: TraceEvent, run: RunSoFar): Badge | undefined {
   const step = stepOf(event);
   if (step?.name === 'accept') return { text: step.detail.value };
   if (step?.name === 'propose' && step.detail.adopted !== null) return { text: `picks ${step.detail.value}` };
+  if (step?.name === 'propose' && !wasRequested(step.detail.value, run))
+    return { text: 'invents a value', tone: 'fault' };
   return step?.name === 'decide' ? { text: `${step.detail.value} won`, title: 'learn' } : undefined;
 }
 

@@ -67,8 +67,12 @@ function ofProposal(at: AtStep<Proposed>): Telling | undefined {
     return { ...proposes, text, rule: hasEnoughPromises };
   }
   const now = 'A majority has promised';
-  if (adopted === null && decided(ownIsRequested)?.departs)
-    return { ...proposes, weight: 'harm', text: `${now}. ${who} proposes ${value}, which no client has requested.` };
+  if (adopted === null && decided(ownIsRequested)?.departs) {
+    const fault = 'no client has requested';
+    const text = `${now}. ${who} proposes ${value}, which ${fault}.`;
+    const invention = { chain: 0, fault: inBallot('Accept', ballot) };
+    return { ...proposes, text, weight: 'harm', phrases: { fault }, rule: ownIsRequested, focus: invention };
+  }
   if (adopted === null)
     return {
       ...proposes,

@@ -76,13 +76,14 @@ function resolverCard({ id, snapshot, status, clock }: ProcessState, world: Worl
     const struck: Row = { label: name, cells: [{ text: entry.value ?? 'no such name', style: 'struck' }] };
     return { ...card, rows: [struck, { label: 'TTL', value: 'expired' }] };
   }
+  const age = world.at - stored.at;
   const rows = [
     addressRow(name, entry.value, world),
+    { label: `true age ${tenths(age)}`, level: Math.min(age, ttl), of: ttl },
     entry.expires
-      ? { label: `TTL ${tenths(usable.ttl)}`, level: usable.ttl, of: ttl }
+      ? { label: `time left ${tenths(usable.ttl)}`, level: usable.ttl, of: ttl }
       : { label: 'expires', value: 'never' },
   ];
-  const age = world.at - stored.at;
   if (age > ttl) return { ...card, rows, tone: 'fault', note: `kept ${tenths(age - ttl)} too long` };
   if (entry.value !== recordOf(world, name)) return { ...card, rows, tone: 'fault', note: 'gives an old answer' };
   return stored.at === world.at && hasLostCache(id, trace)
@@ -90,7 +91,7 @@ function resolverCard({ id, snapshot, status, clock }: ProcessState, world: Worl
     : { ...card, rows };
 }
 
-/** Rounds up, so that a valid entry never shows 0. */
+/** Only 0 shows as 0, so a valid entry has some time left. */
 function tenths(micros: number): string {
-  return `${(Math.ceil(micros / 1e5) / 10).toFixed(1)} s`;
+  return `${(Math.max(Math.sign(micros), Math.round(micros / 1e5)) / 10).toFixed(1)} s`;
 }

@@ -1,7 +1,7 @@
 /** Clients with their payment and its key, the server with its ledger and the keys that it knows, and a broker between. */
 
 import type { EventId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { stateOf, statesIn } from '../../../core/sim/define.ts';
+import { eventsOfKind, stateOf, statesIn } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, colored, type Scene } from '../../../draw/scene/parts.ts';
 import { type Broker, broker, brokerStorage, keepsMessages } from '../algorithm/broker.ts';
 import { isBroker, serverOf } from '../algorithm/cast.ts';
@@ -89,7 +89,7 @@ function latestEntries({ ledger }: Server): readonly Entry[] {
   return ledger.slice(Math.max(0, ledger.length - LATEST));
 }
 
-function serverCard(state: Server, { status }: ProcessState, trace: Trace, hasKeys: boolean): Card {
+function serverCard(state: Server, { status, lane }: ProcessState, trace: Trace, hasKeys: boolean): Card {
   const entries = latestEntries(state);
   const keys = entries.map(({ client: payer, request }) => keyOf(payer, request));
   const known = (status === 'crashed' ? serverStorage(state) : state).keys;
@@ -99,9 +99,12 @@ function serverCard(state: Server, { status }: ProcessState, trace: Trace, hasKe
       ? { text: key, style: 'struck' }
       : { text: key, color: key };
   const cells = entries.map((entry, index) => paymentCell(keys[index] ?? '', entry));
+  const crash = eventsOfKind(trace, 'crash').findLast((id) => trace.lane(id) === lane) ?? -1;
+  const older = entries.length - stepsIn('book', trace, { latest: LATEST }).filter(({ id }) => id > crash).length;
+  const marks = hasKeys && older > 0 ? { [strings.crash]: older } : undefined;
   const rows = [
     { label: strings.ledger, cells, stable: true },
-    { label: strings.keysSeen, cells: hasKeys ? keys.map(keyCell) : [], stable: keepsKeys(state) },
+    { label: strings.keysSeen, cells: hasKeys ? keys.map(keyCell) : [], marks, stable: keepsKeys(state) },
   ];
   const role = state.jobs.size > 0 ? strings.works : '';
   const twice = entries.findLast((_, index) => keys.indexOf(keys[index] ?? '') < index);

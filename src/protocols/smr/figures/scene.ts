@@ -90,7 +90,7 @@ function replicaCard(state: Replica, { id, status }: ProcessState, sequencer: Re
   const isRepeat = applied.some(({ command, index }) => command === last?.command && index < last.index);
   const span =
     spanOf(last, isRepeat, entries.length, isBehind ? missing : 0) ??
-    (last?.effective ? ownTimeSpan(state, entries) : undefined);
+    (last?.effective && mayReadClock(state) ? ownTimeSpan(state, entries) : undefined);
   return {
     role: id === sequencer.id ? strings.sequencer : '',
     tone: note !== undefined || (isRepeat && last?.effective) ? 'fault' : isBehind ? 'seeking' : undefined,
@@ -102,11 +102,11 @@ function replicaCard(state: Replica, { id, status }: ProcessState, sequencer: Re
   };
 }
 
-/** Marks the last entry if its change is stored with another time than the entry has. */
+/** Marks the last entry with its time, and with the time that its change is stored with. */
 function ownTimeSpan({ state }: Replica, entries: readonly Entry[]): Span | undefined {
   const last = entries.at(-1);
   const stored = last?.op === 'read' ? undefined : state.items.get(last?.key ?? '')?.changed;
-  if (last === undefined || stored === undefined || stored === last.time) return undefined;
+  if (last === undefined || stored === undefined) return undefined;
   return {
     from: entries.length - 1,
     to: entries.length,
