@@ -31,7 +31,7 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
 
 export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undefined {
   const configuration = payloadAt('Configure', trace, send);
-  if (configuration !== undefined) return `chain ${shortChain(chainOf(configuration))}`;
+  if (configuration !== undefined) return `epoch ${configuration.epoch}: ${shortChain(chainOf(configuration))}`;
   const reply = payloadAt('Reply', trace, send);
   if (reply?.done) return doneCaption(send, reply.request, trace);
   if (payloadAt('AppendEntriesReply', trace, send)?.success) return 'stored';
@@ -94,8 +94,8 @@ function rivalChains(world: World, trace: Trace): readonly Pointer[] | undefined
     chain.flatMap((from, index) =>
       chain.slice(index + 1, index + 2).map((to): Pointer => ({ from, to, label, tone: 'fault' })),
     );
-  const first = along(rival.detail.chain, 'first chain');
-  const second = along(chainOf(state.configuration), 'second chain');
+  const first = along(rival.detail.chain, `first epoch ${rival.detail.epoch}`);
+  const second = along(chainOf(state.configuration), `second epoch ${rival.detail.epoch}`);
   return [...first, ...second.filter(({ from, to }) => !first.some((one) => one.from === from && one.to === to))];
 }
 
@@ -112,7 +112,7 @@ function controlCard({ id, snapshot, status }: ProcessState, trace: Trace): Card
   };
   const rival = storesFirst(state) ? undefined : rivalOf(configuration, trace);
   if (rival?.process === id)
-    return { ...card, role: '', tone: 'fault', note: `before its crash: chain ${shortChain(rival.detail.chain)}` };
+    return { ...card, role: '', tone: 'fault', note: `forgot ${shortChain(rival.detail.chain)} in a crash` };
   if (rival !== undefined) return { ...card, tone: 'fault', note: 'announced without a majority' };
   const proposed = status === 'up' && epoch > 0 && proposedChain(state);
   return proposed ? { ...card, note: `proposed: ${shortChain(proposed)}` } : card;

@@ -76,7 +76,13 @@ function ofSecondChain(at: AtStep<Announced>, rival: FoundStep<Announced>): Tell
   const harm = { title: 'Two chains in one epoch', weight: 'harm', phrases: { fault } } as const;
   if (rival.process === who) {
     const text = `${who} forgot its epochs in a crash, and uses a number again. So ${fault}: the first was ${first}, the second is ${second}.`;
-    return { ...harm, text, focus: NO_MESSAGES };
+    const also = [rival, { at: at.event.at, detail }].map((one) => ({
+      type: 'Configure',
+      to: one.detail.chain.at(-1),
+      since: one.at,
+      until: one.at,
+    }));
+    return { ...harm, text, focus: { ...NO_MESSAGES, also } };
   }
   const text = `Without waiting for a majority, ${rival.process} has announced ${first}, and ${who} announces ${second}. So ${fault}.`;
   const earlier = { type: 'Configure', from: rival.process, to: rival.detail.chain[0], until: rival.at };

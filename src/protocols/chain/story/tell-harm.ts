@@ -36,7 +36,10 @@ function ofFalseAck({ who, event, past, world, decided }: AtEvent<'respond'>, re
 }
 
 /** Before the read began, some client had got an answer that showed a newer version. */
-function ofStaleRead({ who, event, past, world, decided }: AtEvent<'respond'>, reply: EventId): Telling | undefined {
+function ofStaleRead(
+  { who, event, past, world, decided, departed }: AtEvent<'respond'>,
+  reply: EventId,
+): Telling | undefined {
   const step = stepAt(past, reply - 1);
   const read = past.operations[event.operation];
   if (step?.name !== 'read' || read === undefined) return undefined;
@@ -70,7 +73,9 @@ function ofStaleRead({ who, event, past, world, decided }: AtEvent<'respond'>, r
     };
   const early = isRead ? decided(isClean, earlier.send) : decided(waitsForCommit, earlier.send);
   const cause = early?.departs ? `: ${earlier.from} did not ${isRead ? 'ask' : 'wait for'} the tail` : '';
-  return { ...stale, text: `${seen}${cause}. Then ${fault} at ${server}.` };
+  // The picture shows the rule's last departure, which may be that of a later read.
+  const rule = early?.departs && departed(isClean)?.event === early.event ? isClean : undefined;
+  return { ...stale, rule, text: `${seen}${cause}. Then ${fault} at ${server}.` };
 }
 
 export function ofLossAtHead({ who, past, decided }: Occasion, head: ServerState): Telling | undefined {

@@ -8,6 +8,7 @@ import { payloadAt, requestText } from '../algorithm/messages.ts';
 import { hasApplied, isSame, type Replica, replica, updatesKey } from '../algorithm/replica.ts';
 import { counterValue, mergedCounts } from '../algorithm/types/counter.ts';
 import { combine, covers, LETTERS, type Letter, tagText, unseenIn, type Vector } from '../algorithm/types/ids.ts';
+import type { Member } from '../algorithm/types/or-set.ts';
 import { textValue } from '../algorithm/types/text.ts';
 import { changeOf, changeText } from '../algorithm/words.ts';
 import { haveSameState } from '../claims/claims.ts';
@@ -29,7 +30,7 @@ export function scene(world: World, { scenario, trace }: RunSoFar): Scene {
       const state = stateOf(replica, process.snapshot);
       if (state !== undefined) {
         const merge = lastMerge(process);
-        const merged = merge && isCounter ? [mergeRow(state, merge)] : [];
+        const merged = merge === undefined ? [] : isCounter ? [mergeRow(state, merge)] : formerSetRows(merge);
         return replicaCard(state, workload, recent, merged);
       }
       return clientCard(process, trace, (operation) => [
@@ -111,15 +112,25 @@ function mergeRow({ setup, data }: Replica, merge: Merge): Row {
   return { label: 'merge', cells };
 }
 
+/** The replica's own set before it was merged with a concurrent one. */
+function formerSetRows({ own, arrived }: Merge): readonly Row[] {
+  const isConcurrent = isFilled(unseenIn(own.seen, arrived.seen)) && isFilled(unseenIn(arrived.seen, own.seen));
+  return isConcurrent && isFilled([...own.set, ...arrived.set])
+    ? [{ label: 'before', cells: own.set.map(memberCell) }]
+    : [];
+}
+
+function memberCell(member: Member): Cell {
+  return { text: member.element, subscript: tagText(member), color: colorOf(member.origin) };
+}
+
 /** The tags that recent removes have taken away. A replica stores no such list: it knows them as seen, but absent. */
 function removedRows(state: Replica, recent: readonly Update[]): readonly Row[] {
   const known = recent.filter((update) => hasApplied(state, update));
   const cells = known.flatMap((add): Cell[] => {
     if (add.op !== 'add' || state.data.set.some((member) => isSame(member, add))) return [];
     const isRemoved = known.some((one) => one.op === 'remove' && one.element === add.element && covers(one.needs, add));
-    return isRemoved
-      ? [{ text: add.element, subscript: tagText(add), color: colorOf(add.origin), style: 'struck' }]
-      : [];
+    return isRemoved ? [{ ...memberCell(add), style: 'struck' }] : [];
   });
   return isFilled(cells) ? [{ label: 'removed', cells }] : [];
 }
@@ -145,11 +156,7 @@ function objectRows({ counter, registers, set, text }: Data, workload: Scenario[
       { label: 'increments', cells: entries(counter.increment) },
     );
   if (uses('decrement')) rows.push({ label: 'decrements', cells: entries(counter.decrement) });
-  if (uses('add', 'remove'))
-    rows.push({
-      label: 'set',
-      cells: set.map((member) => ({ text: member.element, subscript: tagText(member), color: colorOf(member.origin) })),
-    });
+  if (uses('add', 'remove')) rows.push({ label: 'set', cells: set.map(memberCell) });
   if (uses('insert', 'delete')) {
     const cells = text.map(
       ({ char, time, origin, deleted }): Cell => ({

@@ -39,7 +39,12 @@ export function ofMerge(at: AtStep<Merged>): Telling {
     return { ...plain, title: `${who} catches up`, focus: { chain: 1 } };
   const both = { ...at, ...merge, data };
   const isNews = (one: Update): boolean => covers(merge.own.seen, one) !== covers(merge.arrived.seen, one);
-  const focus = { chain: 1, also: requestsOf(past, isNews) };
+  // A state that has just gone the other way explains why the sender no longer holds what it sent.
+  const back = { type: 'State', from: who, to: from };
+  const sender = at.world().processes.find(({ id }) => id === from);
+  const theirs = sender && lastMerge(sender);
+  const isMutual = theirs && unseenIn(merge.own.seen, theirs.arrived.seen).length === 0;
+  const focus = { chain: 1, also: [...requestsOf(past, isNews), ...(isMutual ? [back] : [])] };
   const reason =
     ofRegisters(both) ?? ofRemoved(both) ?? ofAddWins(both, recentUpdates(past).filter(isNews)) ?? ofCounts(both);
   return { ...plain, title: `${who} merges`, weight: 'key', focus, ...reason };

@@ -36,7 +36,7 @@ export function waterfallPlot(world: World, { scenario: { clients, processes }, 
         index > 0 ? '' : resource === 0 ? 'page' : `resource ${resource}`,
       ),
       marks,
-      note: page?.until ? `Loaded in ${inMs(page.until - from, 0)}` : `${server} → ${client}`,
+      note: page?.until ? loadTime(from, page.until, pages.length === 1) : `${server} → ${client}`,
     };
   });
   const roleOf = (id: ProcessId) => {
@@ -44,6 +44,12 @@ export function waterfallPlot(world: World, { scenario: { clients, processes }, 
     return state ? VERSIONS[state.version] : '';
   };
   return { cards: tiles([...clients, ...processes], roleOf), plots };
+}
+
+/** Where there is room, it names both ends, because the axis shows the time of the run. */
+function loadTime(from: TrueTime, until: TrueTime, isAlone: boolean): string {
+  const ends = isAlone ? `, from ${inMs(from, 0)} to ${inMs(until, 0)}` : '';
+  return `Loaded in ${inMs(until - from, 0)}${ends}`;
 }
 
 /** `hasKey`: it names the marks that all waterfalls share. `isAlone`: there is room for labels among the rows. */

@@ -69,14 +69,14 @@ export function isCurrentAnswer(state: Replica, { payload }: Of<'FetchResponse'>
 export const cutOffset = rule('cut-offset', {
   says: 'The follower cuts its log at this offset: the logs can agree only while both have that epoch.',
   source: 'KIP-279',
-  facts: ['leaderEnd', 'myEnd'],
+  facts: ['leaderEpochEnd', 'myEpochEnd'],
   gives: 'number',
-  is: 'min(leaderEnd, myEnd)',
+  is: 'min(leaderEpochEnd, myEpochEnd)',
 });
 
 function diverge(state: Replica, { epoch, endOffset }: EpochEnd): Reaction<Replica> {
-  const myEnd = endOfEpoch(state.log, epoch).endOffset;
-  const [next, effects] = truncate(state, cutOffset(state, { leaderEnd: endOffset, myEnd }));
+  const myEpochEnd = endOfEpoch(state.log, epoch).endOffset;
+  const [next, effects] = truncate(state, cutOffset(state, { leaderEpochEnd: endOffset, myEpochEnd }));
   if (checksAgain(state)) return [next, effects];
   return [{ ...next, isMatched: true }, [...effects, step('match', { epoch: state.partition.leaderEpoch })]];
 }

@@ -28,7 +28,9 @@ export const listing = [
     firstCut,
     offer(sendsEpoch, { leftOut: 'false' }),
     'If the logs differ, the leader answers with the offset at which that epoch ends in its log.',
-    offer(cutOffset, { mistakes: { 'Use only the leader’s end': 'leaderEnd', 'Use only its own end': 'myEnd' } }),
+    offer(cutOffset, {
+      mistakes: { 'Use only the leader’s end': 'leaderEpochEnd', 'Use only its own end': 'myEpochEnd' },
+    }),
     offer(checksAgain, { leftOut: 'false' }),
   ),
 ];
@@ -47,7 +49,7 @@ export const flaws = defineFlaws([
     title: 'One round of epochs',
     rule: 'A follower goes back epoch by epoch, until it reaches one that the leader has too.',
     source: 'KIP-279',
-    changes: { 'cut-offset': 'leaderEnd', 'checks-again': 'false' },
+    changes: { 'cut-offset': 'leaderEpochEnd', 'checks-again': 'false' },
     breaks: ['logs-agree'],
   },
   {

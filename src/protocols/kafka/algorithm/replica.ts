@@ -54,8 +54,8 @@ export const rule = rulesOver(({ settings }: Replica) => settings.rules, {
   logEnd: ['number', 'the end of this broker’s log'],
   fetched: ['number', 'the offset that the follower asks for'],
   epochStart: ['number', 'the offset at which the leader’s epoch starts', ({ epochStart }) => epochStart],
-  leaderEnd: ['number', 'the end of the epoch in the leader’s log'],
-  myEnd: ['number', 'the end of the epoch in the follower’s log'],
+  leaderEpochEnd: ['number', 'the end of the epoch in the leader’s log'],
+  myEpochEnd: ['number', 'the end of the epoch in the follower’s log'],
 });
 
 /** The fields that last for one leader epoch. */

@@ -24,6 +24,7 @@ import { type Controller, controller } from '../algorithm/controller.ts';
 import { firstCut } from '../algorithm/follower.ts';
 import { hasEnoughInSync, readLimit } from '../algorithm/leader.ts';
 import { isDuplicate, isSameRecord, type LogRecord, valuesOf, valuesText } from '../algorithm/log.ts';
+import type { Of } from '../algorithm/messages.ts';
 import { brokersOf, isController } from '../algorithm/options.ts';
 import type { Replica } from '../algorithm/replica.ts';
 import { exposedRecords, howLost, latestLeader, namesOf } from '../story/records.ts';
@@ -65,7 +66,7 @@ export function scene(world: World, run: RunSoFar): Scene {
         left: 'committed',
         right: consumers.length > 0 && readLimit(leader, UNCOMMITTED) === 0 ? 'hidden from consumers' : 'not committed',
       },
-      at: { Fetch: 'fetchOffset', FetchResponse: 'fetchOffset' },
+      at: { Fetch: 'fetchOffset', ...(world.processes.some(isToldToCut) ? {} : { FetchResponse: 'fetchOffset' }) },
     },
     cards: cardsOf(world, (process) => {
       if (process.client) return clientCardOf(process, run, leader);
@@ -83,6 +84,13 @@ export function scene(world: World, run: RunSoFar): Scene {
       },
     ],
   };
+}
+
+/** Such an answer is about the end of an epoch, not about the offset that was fetched. */
+function isToldToCut({ lastEvent, status }: ProcessState): boolean {
+  // The type of an event names its payload.
+  const answer = status === 'up' && lastEvent?.type === 'FetchResponse' && (lastEvent as Of<'FetchResponse'>);
+  return answer && answer.payload.divergingEpoch !== null;
 }
 
 /** The empty places in the leader's log of records that were acknowledged. */

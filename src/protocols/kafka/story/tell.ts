@@ -50,8 +50,7 @@ export function sceneCaption(send: EventId, { trace }: RunSoFar): string | undef
   }
   const fetch = payloadAt('Fetch', trace, send);
   if (fetch !== undefined) return `fetch offset ${fetch.fetchOffset}`;
-  const { records = [], divergingEpoch } = payloadAt('FetchResponse', trace, send) ?? {};
-  if (divergingEpoch) return `cut from offset ${divergingEpoch.endOffset}`;
+  const { records = [] } = payloadAt('FetchResponse', trace, send) ?? {};
   if (records.length > 0) return `fetched ${valuesText(valuesOf(records))}`;
   if (trace.word(send) === 'ConsumerFetch') return 'read';
   if (trace.word(send) === 'AlterPartition') return 'change the ISR';

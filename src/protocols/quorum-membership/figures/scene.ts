@@ -1,4 +1,4 @@
-/** Whom each process hears and is heard by, whom it votes dead, and what the votes against it decide. */
+/** Whom each process hears and is answered by, whom it votes dead, and what the votes against it decide. */
 
 import type { EventId, ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
 import { stateOf } from '../../../core/sim/define.ts';
@@ -51,7 +51,7 @@ function cardOf({ id, snapshot, clock, status }: ProcessState, statuses: readonl
     tone: own.isDeclaredDead ? 'fault' : own.belief === 'acts' ? 'following' : 'seeking',
     rows: [
       { label: 'hears', cells: others(heard.map(([peer]) => peer)) },
-      { label: 'is heard by', cells: others(supporters(state, clock.monotonic)) },
+      { label: 'answered by', cells: others(supporters(state, clock.monotonic)) },
       { label: 'votes dead', cells: accused.map(({ process }) => ({ text: process, color: 'fault' })) },
     ].slice(statuses.length > SMALL_GROUP ? -1 : 0),
     note: noteOf(own, statuses, hasJustResumed(trace, id)),
