@@ -208,6 +208,8 @@ function practiceEntries(): readonly Entry[] {
         ...all,
         id: `practice ${id}`,
         title: practiceStrings.practiceOf(of),
+        // A first synonym of one word is the topic's abbreviation, such as “2PC”. Other topics may mention that too.
+        words: `${words}, ${/^\w+(?=,)/.exec(synonymsOf(id))?.[0] ?? ''}`,
         related: `${id}, ${synonymsOf(id)}, ${practice.map((kind) => kind.title).join(', ')}`,
         target: practiceAddress(id),
         topic: id,

@@ -14,7 +14,7 @@ import { firstThatFits } from './fit.ts';
 import type { Moment } from './moment-type.ts';
 import { tellFault } from './tell-fault.ts';
 
-type Told = (event: EventId) => Moment | undefined;
+type MomentOf = (event: EventId) => Moment | undefined;
 
 /** The strip has no room for more letters. */
 const LONGEST_TITLE = 30;
@@ -24,7 +24,7 @@ export function faultMoment(
   run: Simulation,
   marks: readonly FaultMark[],
   other: Moment | undefined,
-  told: Told,
+  told: MomentOf,
 ): Moment | undefined {
   const faults = faultsOf(run, marks);
   const unsaid = marks.filter((mark) => !isToldBy(run, mark, other));
@@ -55,7 +55,7 @@ export function faultMoment(
 }
 
 /** A single fault is told in the protocol's words, if it has any. Several are listed. */
-function momentOfMarks(run: Simulation, marks: readonly FaultMark[], told: Told, hasRoom: boolean): Moment {
+function momentOfMarks(run: Simulation, marks: readonly FaultMark[], told: MomentOf, hasRoom: boolean): Moment {
   const { trace } = run;
   const mark = present(marks.findLast(({ phase }) => phase === 'begin') ?? marks.at(-1), 'fault');
   const { event } = mark;

@@ -5,7 +5,7 @@ import type { AtStep, Occasion, Telling } from '../../../core/sim/define.ts';
 import { narration, statesIn, withStatus } from '../../../core/sim/define.ts';
 import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';
-import { hasStaleReads, isDangerous } from '../algorithm/commit.ts';
+import { hasStaleReads } from '../algorithm/commit.ts';
 import { isWriteConflict } from '../algorithm/execute.ts';
 import { deadlocked, locksOf } from '../algorithm/locks.ts';
 import type { messages, Reason, Reply } from '../algorithm/messages.ts';
@@ -130,7 +130,6 @@ const WHY: Readonly<Record<Reason, string>> = {
 const CHECKS: Partial<Record<Reason, Telling['rule']>> = {
   'write-conflict': isWriteConflict,
   'stale-read': hasStaleReads,
-  'serialization-failure': isDangerous,
 };
 
 function ofAbort(at: At<'decide'>, reason: Reason, store: Store): Telling {

@@ -17,7 +17,7 @@ export const listing = [
   ),
   section(
     'When a replica has a write, from a client or another replica',
-    offer(laterWins, { mistakes: { 'The last arrival wins': 'true', 'Break no ties': 'time > myTime' } }),
+    offer(laterWins, { mistakes: { 'The last arrival wins': 'true', 'Break no ties': 'arriving > stored' } }),
     'The other write is discarded. A client’s write is confirmed at once, and sent to all other replicas.',
   ),
   section('When the gossip interval ends', 'The replica sends all its data to the next replica in turn.'),

@@ -31,8 +31,8 @@ const rule = rulesOver(({ rules }: Replica) => rules, {
   seen: ['number', 'the highest timestamp that this replica has seen', ({ seen }) => seen],
   received: ['number', 'the highest timestamp that the sender has seen'],
   clock: ['number', 'the time of day on this replica’s clock, in µs'],
-  time: ['number', 'the timestamp of the arriving write'],
-  myTime: ['number', 'the timestamp of the stored write'],
+  arriving: ['number', 'the timestamp of the arriving write'],
+  stored: ['number', 'the timestamp of the stored write'],
   replica: ['number', 'the replica that accepted the arriving write'],
   myReplica: ['number', 'the replica that accepted the stored write'],
 });
@@ -111,8 +111,8 @@ function merge(state: Replica, { payload }: Of<'Spread'>): Next {
 export const laterWins = rule('later-wins', {
   says: 'A write replaces the stored one if its timestamp is higher. The higher replica wins a tie.',
   source: 'Kleppmann, chapter 5, Last write wins',
-  facts: ['time', 'myTime', 'replica', 'myReplica'],
-  is: 'time > myTime or time = myTime and replica > myReplica',
+  facts: ['arriving', 'stored', 'replica', 'myReplica'],
+  is: 'arriving > stored or arriving = stored and replica > myReplica',
 });
 
 function keepLater(state: Replica, version: Version): Next {
@@ -121,7 +121,12 @@ function keepLater(state: Replica, version: Version): Next {
   if (old === undefined) return [{ ...state, store: state.store.set(key, version) }, []];
   if (old.write === version.write) return [state, []];
   const rankOf = ({ stamp }: Version) => state.ranked.indexOf(stamp.process) + 1;
-  const facts = { time: version.stamp.time, myTime: old.stamp.time, replica: rankOf(version), myReplica: rankOf(old) };
+  const facts = {
+    arriving: version.stamp.time,
+    stored: old.stamp.time,
+    replica: rankOf(version),
+    myReplica: rankOf(old),
+  };
   const [winner, loser] = laterWins(state, facts) ? [version, old] : [old, version];
   const next = { ...state, store: state.store.set(key, winner) };
   if (state.discarded.get(loser.write) === true) return [next, []];

@@ -44,8 +44,8 @@ function ofDiscard({ who, detail, scenario, past, world, decided, departed }: At
     ? `wins the tie at ${high} by its higher replica number`
     : `has the higher timestamp (${high} > ${low})`;
   // One message can bring several keys, and the picture shows the last comparison.
-  const { time, myTime } = decided(laterWins)?.facts ?? {};
-  const rule = times.every((one) => one === time || one === myTime) ? laterWins : undefined;
+  const { arriving, stored } = decided(laterWins)?.facts ?? {};
+  const rule = times.every((one) => one === arriving || one === stored) ? laterWins : undefined;
   const requests = [winner, loser].map(requestOf);
   const focus = { chain: 1, effects: false, also: requests, settled: requestOf(winner) };
   if (happenedBefore(loser, winner, past)) {
