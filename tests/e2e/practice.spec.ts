@@ -39,6 +39,18 @@ test('a usual mistake is named, and one press shows the run that it breaks', asy
 test('the search finds the practice of a topic', async ({ page }) => {
   await page.goto('./#/topics');
   await page.getByRole('combobox').or(page.getByRole('searchbox')).fill('paxos practice');
-  await page.getByText(/^Practice: .*Paxos/).click();
+  await page.getByText('Practice: Paxos', { exact: true }).click();
   await expect(page.getByText(/You play (?:Acceptor|Proposer)/)).toBeVisible();
+});
+
+test('the overview leads to a question that shows the facts of its rule', async ({ page }) => {
+  await page.goto('./#/practice');
+  const swim = page.getByRole('link', { name: /^SWIM/ });
+  await expect(swim).toBeVisible();
+  await expectClean(page);
+  await swim.click();
+  await expect(page.getByText('the incarnation in the update').first()).toBeVisible();
+  await page.getByRole('button', { name: 'yes', exact: true }).click();
+  await expect(page.getByText(/A removal or a higher incarnation replaces the entry/)).toBeVisible();
+  await expectClean(page);
 });

@@ -40,14 +40,15 @@ test('a link keeps the view, the window, the clocks and the selected event', asy
   await page.getByRole('application').press('w');
   await expect(page.getByRole('button', { name: 'Reset zoom' })).toBeVisible();
   const seen = await page.getByRole('application').getAttribute('aria-label');
-  const stamps = await page.locator('[data-clocks]').textContent();
   await page.getByRole('button', { name: 'Share' }).click();
   const link = await page.getByTestId('link').inputValue();
   expect(link).toMatch(/view=timeline&clocks=vectors&window=[\d.-]+&events=\d+/);
   const other = await context.newPage();
   await other.goto(link);
   await expect(other.getByRole('application')).toHaveAttribute('aria-label', seen);
-  await expect(other.locator('[data-clocks="vector"]')).toHaveText(stamps);
+  // Both pages add stamps in steps.
+  const stamps = (one) => one.locator('[data-clocks="vector"]').textContent();
+  await expect(async () => expect(await stamps(other)).toBe(await stamps(page))).toPass();
   await other.getByRole('button', { name: 'Share' }).click();
   await expect(other.getByTestId('link')).toHaveValue(link);
 });
@@ -69,6 +70,7 @@ test('Both has every lane and four faults in view, and a phone has the choice of
 test('an arrow offers its message and its link, and the run stays paused', async ({ page }) => {
   await page.goto('./#/raft/start-up~moment=6&view=timeline');
   await expect(page.locator('[data-spotlight]')).toContainText('append');
+  await expect.poll(() => time(page)).toBeGreaterThan(0);
   const at = await time(page);
   await page
     .locator('svg:has([data-words]) > g:first-child path[stroke="var(--accent)"]')
