@@ -116,7 +116,8 @@ function Fields({ kind, labels, parts: { given, right }, invalid, describedBy }:
         type="text"
         name="answer"
         className={controls.field}
-        inputMode={kind === 'number' ? 'numeric' : 'decimal'}
+        // A time may be negative, and a phone's keypad has no minus.
+        inputMode={kind === 'time' ? 'text' : kind === 'number' ? 'numeric' : 'decimal'}
         autoComplete="off"
         autoCapitalize="off"
         spellCheck={false}

@@ -90,6 +90,7 @@ function readNumbers(text: string): readonly number[] | undefined {
 function readTime(text: string): string | undefined {
   const compact = text
     .replace(/\s/g, '')
+    .replace(/^[−–]/, '-')
     .replace(/milliseconds?$/, 'ms')
     .replace(/sec(?:onds?)?$/, 's');
   const inSeconds = /\ds$/.test(compact);

@@ -49,6 +49,8 @@ it.each([
     text,
     '1250 ms',
   ]),
+  ...['-78', '−78 ms', '– 78', '-0.078s'].map((text) => ['time', text, '-78 ms']),
+  ['time', '+78', '78 ms'],
   ['time', 'soon', undefined],
 ])('reads the %s "%s" as %s', (kind, text, value) => {
   expect(read(kind, text).value).toBe(value);
