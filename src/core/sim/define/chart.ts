@@ -54,7 +54,7 @@ interface ChartSpec<State, Event extends Typed, Delay extends string, Guards, Ac
   readonly id: string;
   /** In the process's local time. */
   readonly delays?: Readonly<Record<Delay, (state: State, event: CommonEvent<Event>) => Micros>>;
-  readonly guards?: Guards;
+  readonly guards: Guards;
   readonly actions: Actions;
   readonly extensions?: readonly ChartExtension[];
 }
@@ -71,7 +71,7 @@ export function chart<State extends object, Event extends Typed>(create: Create<
     const { delays, guards, actions, ...root } = extensions.reduce<typeof spec>(extend, spec);
     const named = {
       delays: mapRules(delays ?? {}, query),
-      guards: mapRules(guards ?? {}, query),
+      guards: mapRules(guards, query),
       actions: mapRules(actions, action),
     };
     const context = ({ input }: { readonly input: never }) => restore(create, input);

@@ -9,7 +9,7 @@ interface StateParts {
 }
 
 interface ChartParts {
-  readonly guards?: object;
+  readonly guards: object;
   readonly actions: object;
   readonly states?: Readonly<Record<string, StateParts>>;
 }
