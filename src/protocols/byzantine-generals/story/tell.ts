@@ -3,7 +3,7 @@
 import { own } from '../../../core/base/own.ts';
 import { count, joined, listOf } from '../../../core/base/words.ts';
 import type { AtArrival, AtStep, FocusSpec, Occasion, Telling, Trace, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import type { messages, Path, Report, steps, Value } from '../algorithm/messages.ts';
@@ -149,10 +149,8 @@ function ofDecision(at: AtStep<{ value: Value }>): Telling | undefined {
   if (done.length < loyal.length) return { ...telling, text: reason, title: 'Some decide' };
   const settled = `All loyal generals ${order}`;
   const agreed = { ...telling, title: 'They agree', weight: 'key', phrases: { ...telling.phrases, settled } } as const;
-  if (state.round <= 2 || state.signed) return { ...agreed, text: joined([fault, reason, `${settled}.`]) };
-  const cost = `after ${state.round} rounds and ${count(eventsOfKind(past, 'send').length, 'message')}`;
-  const focus = { ...agreed.focus, counted: undefined };
-  return { ...agreed, text: joined([fault, reason, `${settled}, ${cost}.`]), focus };
+  const focus = state.round <= 2 || state.signed ? agreed.focus : { ...agreed.focus, counted: undefined };
+  return { ...agreed, text: joined([fault, reason, `${settled}.`]), focus };
 }
 
 function tellLiars(past: Trace): string | undefined {
