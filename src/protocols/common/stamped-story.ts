@@ -1,8 +1,20 @@
 /** The story that a Lamport clock and vector clocks share: mostly what faults do to them. */
 
 import * as strings from '#strings/logical-clocks.ts';
-import type { AtEvent, EndedRun, Measure, Occasion, OutcomeTelling, ProcessId } from '../../core/sim/define.ts';
-import { eventsOfKind, narration, type Telling, type Trace, type Work, type World } from '../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type EndedRun,
+  eventsOfKind,
+  type Measure,
+  narration,
+  type Occasion,
+  type OutcomeTelling,
+  type ProcessId,
+  type Telling,
+  type Trace,
+  type Work,
+  type World,
+} from '../../core/sim/define.ts';
 import { type ClockValue, clockText } from '../../core/sim/trace/logical-clock.ts';
 import { lastStampOf, type StampedEvent, sentBy, stampAt } from './stamped-events.ts';
 import { harmMeasure, runningWork } from './upkeep.ts';

@@ -9,25 +9,23 @@ import { formatMicros, readDuration } from '../../core/scenario/units.ts';
 import { sendWithDelay } from '../../core/sim/define/effects.ts';
 import type { Kind } from '../../core/sim/define/kind.ts';
 import type { Send } from '../../core/sim/define/messages.ts';
-import type {
-  EventsOf,
-  Micros,
-  OptionsOf,
-  ProcessId,
-  ProcessInput,
-  Prompt,
-  ProtocolDefinition,
-  ProtocolSpec,
-  Range,
-  Reaction,
-} from '../../core/sim/define.ts';
 import {
   defineOptions,
   defineProtocol,
   drawWithin,
+  type EventsOf,
   kind,
+  type Micros,
   MS,
   message,
+  type OptionsOf,
+  type ProcessId,
+  type ProcessInput,
+  type Prompt,
+  type ProtocolDefinition,
+  type ProtocolSpec,
+  type Range,
+  type Reaction,
   reducer,
   startTimer,
   step,

@@ -1,8 +1,16 @@
 /** What the four protocols on this connection have in common: the same ends, watched for different claims. */
 
 import { inMs } from '../../core/base/words.ts';
-import type { HonestMessage, Json, ProtocolDefinition, ProtocolSpec, Tone } from '../../core/sim/define.ts';
-import { defineProtocol, draw, kind } from '../../core/sim/define.ts';
+import {
+  defineProtocol,
+  draw,
+  type HonestMessage,
+  type Json,
+  kind,
+  type ProtocolDefinition,
+  type ProtocolSpec,
+  type Tone,
+} from '../../core/sim/define.ts';
 import { tcpProcess } from './algorithm/machine.ts';
 import { bytes, messageOf, messages, steps } from './algorithm/messages.ts';
 import { options } from './algorithm/options.ts';

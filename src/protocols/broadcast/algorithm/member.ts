@@ -4,8 +4,16 @@
  */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { drawWithin, MS, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import {
+  drawWithin,
+  type Effect,
+  MS,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  rulesOver,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { lineFor, type Wish } from './chat.ts';
 import { idOf, type Line, type Named, type Post, type Received, send, step } from './messages.ts';
 import { type BroadcastInput, KLEPPMANN } from './options.ts';

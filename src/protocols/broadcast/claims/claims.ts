@@ -1,8 +1,7 @@
 /** The safety claims. They read only the steps `broadcast` and `deliver`, never the numbers that messages carry. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { Claim, EventId, Step } from '../../../core/sim/define.ts';
-import { broken, situationAt, stateOf } from '../../../core/sim/define.ts';
+import { broken, type Claim, type EventId, type Step, situationAt, stateOf } from '../../../core/sim/define.ts';
 import { member } from '../algorithm/member.ts';
 import { idOf, lacksQuestion, type Named, steps } from '../algorithm/messages.ts';
 import { KLEPPMANN } from '../algorithm/options.ts';

@@ -1,10 +1,28 @@
 /** The moments of a chat: who says what, what is held back, and what each member reads. */
 import { joined } from '../../../core/base/words.ts';
-import type { AtArrival, AtStep, MessageQuery, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  type MessageQuery,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  statesIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { causalTurn, fifoTurn, ignoresCopy, member, totalTurn } from '../algorithm/member.ts';
-import type { Held, messages, Named, Post, steps } from '../algorithm/messages.ts';
-import { idOf, lacksQuestion, lastStep, payloadAt } from '../algorithm/messages.ts';
+import {
+  type Held,
+  idOf,
+  lacksQuestion,
+  lastStep,
+  type messages,
+  type Named,
+  type Post,
+  payloadAt,
+  type steps,
+} from '../algorithm/messages.ts';
 import type { Order } from '../algorithm/options.ts';
 import { deliveriesOf, orderNotes } from './deliveries.ts';
 

@@ -1,8 +1,18 @@
 /** A broadcast is there to bring each message to every surviving member. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { EndedRun, Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { harmMeasure, runningWork } from '../../common/upkeep.ts';
 import { awaitedBy, member } from '../algorithm/member.ts';
 import { idOf, messageOf, stepsIn } from '../algorithm/messages.ts';

@@ -2,12 +2,30 @@
 
 import { own } from '../../../core/base/own.ts';
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { AtArrival, AtStep, FocusSpec, Occasion, Telling, Trace, World } from '../../../core/sim/define.ts';
-import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  type FocusSpec,
+  narration,
+  type Occasion,
+  stateIn,
+  statesIn,
+  type Telling,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
-import type { messages, Path, Report, steps, Value } from '../algorithm/messages.ts';
-import { DEFAULT_VALUE, keyOf, messageOf } from '../algorithm/messages.ts';
+import {
+  DEFAULT_VALUE,
+  keyOf,
+  messageOf,
+  type messages,
+  type Path,
+  type Report,
+  type steps,
+  type Value,
+} from '../algorithm/messages.ts';
 import { attackWins, commands, type General, isGenuine, isInTime, obeysOrder } from '../algorithm/state.ts';
 import { tellDeed } from './outcome.ts';
 import { hasOnlyLies, reportKey, reportsOf } from './reports.ts';

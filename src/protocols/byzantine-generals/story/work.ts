@@ -1,8 +1,16 @@
 /** What the generals are for, and what each waits for. */
 import { own } from '../../../core/base/own.ts';
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { stateIn } from '../../../core/sim/define.ts';
+import {
+  type Job,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { traitorsIn } from '../algorithm/lies.ts';
 import { general } from '../algorithm/machine.ts';
 import { keyOf, stepsIn } from '../algorithm/messages.ts';

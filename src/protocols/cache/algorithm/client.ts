@@ -4,8 +4,15 @@
  */
 import { present } from '../../../core/base/assert.ts';
 import { Queue } from '../../../core/base/queue.ts';
-import type { OperationInput, Reaction } from '../../../core/sim/define.ts';
-import { chart, invoke, step as kernelStep, respond, rulesOver } from '../../../core/sim/define.ts';
+import {
+  chart,
+  invoke,
+  step as kernelStep,
+  type OperationInput,
+  type Reaction,
+  respond,
+  rulesOver,
+} from '../../../core/sim/define.ts';
 import { CACHE, DATABASE } from './cast.ts';
 import { type CacheEvent, type Of, send, step, type Value } from './messages.ts';
 import { type CacheInput, PAPER, type Settings } from './options.ts';

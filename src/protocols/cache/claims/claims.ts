@@ -1,7 +1,17 @@
 /** What the cache promises. Reads may be stale between a commit and its delete, so linearizability is not claimed. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, Situation, Step } from '../../../core/sim/define.ts';
-import { broken, situationAt, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type LiveWorld,
+  type Situation,
+  type Step,
+  situationAt,
+  stateOf,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { cacheServer } from '../algorithm/cache-server.ts';
 import { CACHE, DATABASE } from '../algorithm/cast.ts';
 import { type Database, database, rowOf } from '../algorithm/database.ts';

@@ -1,7 +1,13 @@
 /** A client of the chain: writes go to the head, reads to the tail (with CRAQ to any server). */
 
-import type { ClientState, Effect, OperationInput, ProcessId, RuleChanges } from '../../../core/sim/define.ts';
-import { retryingClient } from '../../../core/sim/define.ts';
+import {
+  type ClientState,
+  type Effect,
+  type OperationInput,
+  type ProcessId,
+  type RuleChanges,
+  retryingClient,
+} from '../../../core/sim/define.ts';
 import { type Configuration, chainOf, headOf, isController, UNCONFIGURED } from './configuration.ts';
 import { type messages, send } from './messages.ts';
 import { servesReads } from './reads.ts';

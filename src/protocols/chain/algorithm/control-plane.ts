@@ -4,8 +4,17 @@
  * (`raft/algorithm/embedded.ts`): the leader proposes them, and nobody acts on one before it is applied.
  */
 import type { Writable } from '../../../core/base/writable.ts';
-import type { Effect, ProcessId, ProcessInput, Reaction, RuleChanges, WithReading } from '../../../core/sim/define.ts';
-import { cancelTimer, reducer, startTimer } from '../../../core/sim/define.ts';
+import {
+  cancelTimer,
+  type Effect,
+  type ProcessId,
+  type ProcessInput,
+  type Reaction,
+  type RuleChanges,
+  reducer,
+  startTimer,
+  type WithReading,
+} from '../../../core/sim/define.ts';
 import {
   decidedValue,
   isConfirmed,

@@ -1,8 +1,15 @@
 /** What clients, servers and the control plane say to each other, and the steps that they record. */
 
 import { count, listOf } from '../../../core/base/words.ts';
-import type { EventsOf, OperationKind, ProcessId, WithReading } from '../../../core/sim/define.ts';
-import { message, operationText, vocabularyOf } from '../../../core/sim/define.ts';
+import {
+  type EventsOf,
+  message,
+  type OperationKind,
+  operationText,
+  type ProcessId,
+  vocabularyOf,
+  type WithReading,
+} from '../../../core/sim/define.ts';
 import { peerMessages, peerSteps } from '../../raft/algorithm/embedded.ts';
 import type { Configuration } from './configuration.ts';
 

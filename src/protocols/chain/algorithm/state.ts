@@ -1,8 +1,13 @@
 /** What one server of the chain knows, and which of it its rules can read. */
 import { present } from '../../../core/base/assert.ts';
 import type { Writable } from '../../../core/base/writable.ts';
-import type { ProcessId, ProcessInput, Reaction, RuleChanges } from '../../../core/sim/define.ts';
-import { rulesOver } from '../../../core/sim/define.ts';
+import {
+  type ProcessId,
+  type ProcessInput,
+  type Reaction,
+  type RuleChanges,
+  rulesOver,
+} from '../../../core/sim/define.ts';
 import {
   type Configuration,
   isController,

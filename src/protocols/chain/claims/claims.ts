@@ -5,8 +5,16 @@ import { PersistentVector } from '../../../core/base/persistent-vector.ts';
 import { rateOf, whileClocksAgree } from '../../../core/check/clock-premise.ts';
 import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
 import { versionOf } from '../../../core/rules/rule.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step, TraceEvent } from '../../../core/sim/define.ts';
-import { broken } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type Monitor,
+  type ProcessId,
+  type Step,
+  type TraceEvent,
+} from '../../../core/sim/define.ts';
 import { chainOf, headOf, isController, predecessorOf } from '../algorithm/configuration.ts';
 import { isTimedOut } from '../algorithm/control.ts';
 import { earlierWrites } from '../algorithm/initial.ts';

@@ -1,9 +1,27 @@
 /** The servers from head to tail, with what is committed and what is still dirty. Below them, who decides on the chain. */
 
-import type { EventId, ProcessId, ProcessState, RunSoFar, Scenario, Trace, World } from '../../../core/sim/define.ts';
-import { isCut, operationText, stateOf, statesIn } from '../../../core/sim/define.ts';
-import type { Card, ClientOperation, Pointer, Row, Scene } from '../../../draw/scene/parts.ts';
-import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
+import {
+  type EventId,
+  isCut,
+  operationText,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  type Scenario,
+  stateOf,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
+import {
+  type Card,
+  type ClientOperation,
+  cardsOf,
+  clientCard,
+  type Pointer,
+  type Row,
+  type Scene,
+} from '../../../draw/scene/parts.ts';
 import { chainOf, isController, positionOf, predecessorOf, shortChain } from '../algorithm/configuration.ts';
 import { storesFirst } from '../algorithm/control.ts';
 import { controlPlane, leads } from '../algorithm/control-plane.ts';

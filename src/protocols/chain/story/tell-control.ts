@@ -1,7 +1,16 @@
 /** The sentences of the control plane, and of a server that takes its place in a new chain. */
 import { joined, listOf, roundedLength } from '../../../core/base/words.ts';
-import type { AtStep, FocusSpec, FoundStep, Occasion, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
-import { inReach, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtStep,
+  type FocusSpec,
+  type FoundStep,
+  inReach,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  type Telling,
+  type Trace,
+} from '../../../core/sim/define.ts';
 import { raftOf } from '../../raft/algorithm/embedded.ts';
 import { chainOf, isController, predecessorOf } from '../algorithm/configuration.ts';
 import { joinPosition, storesFirst } from '../algorithm/control.ts';

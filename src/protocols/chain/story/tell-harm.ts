@@ -1,7 +1,14 @@
 /** What goes wrong when a rule is left out, with its cause. */
 import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
-import type { AtEvent, EventId, FoundMessage, Occasion, Telling, World } from '../../../core/sim/define.ts';
-import { operationText } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type EventId,
+  type FoundMessage,
+  type Occasion,
+  operationText,
+  type Telling,
+  type World,
+} from '../../../core/sim/define.ts';
 import { chainOf, headOf, predecessorOf } from '../algorithm/configuration.ts';
 import { lastReceived, pairText, type Reply, stepAt, updatesText } from '../algorithm/messages.ts';
 import { hasLease, isClean } from '../algorithm/reads.ts';

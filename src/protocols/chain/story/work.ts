@@ -1,7 +1,15 @@
 /** What a chain is for, how well it did, and what its processes wait for. */
 import { joined } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { operationWork, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  type Measure,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { clientIn } from '../../common/retries.ts';
 import { type Call, storeClients, tellUnreachable } from '../../common/store-clients.ts';

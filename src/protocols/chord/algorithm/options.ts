@@ -1,8 +1,14 @@
 /** What a scenario can choose: what a node knows, and how often it checks that. */
 
 import type { Problem } from '../../../core/base/result.ts';
-import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
+import {
+  CLIENT_OPTIONS,
+  defineOptions,
+  MS,
+  type OptionsOf,
+  type ProcessId,
+  type ProcessInput,
+} from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 import type { Scenario } from '../../../core/sim/scenario.ts';
 import { MAX_BITS, placeOf, sizeOf } from './identifiers.ts';

@@ -3,17 +3,21 @@
  * corrected one under the premises that are named here.
  */
 import { whileTimely } from '../../../core/check/timely.ts';
-import type {
-  Claim,
-  EventId,
-  Finding,
-  LiveWorld,
-  ProcessId,
-  Situation,
-  Step,
-  TraceEvent,
+import {
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type ProcessId,
+  type Situation,
+  type Step,
+  situationAt,
+  type TraceEvent,
+  undecided,
+  upheld,
 } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, situationAt, undecided, upheld } from '../../../core/sim/define.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 import { firstMembers, STOICA, ZAVE } from '../algorithm/options.ts';

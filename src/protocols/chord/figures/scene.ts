@@ -2,8 +2,15 @@
 
 import { type ProcessId, type ProcessState, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
 import { MAX_ROWS, MAX_TABLES } from '../../../draw/scene/limits.ts';
-import type { Card, Pointer, RoutingTable, Row, Scene } from '../../../draw/scene/parts.ts';
-import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
+import {
+  type Card,
+  cardsOf,
+  clientCard,
+  type Pointer,
+  type RoutingTable,
+  type Row,
+  type Scene,
+} from '../../../draw/scene/parts.ts';
 import { clockwiseFrom, fingerStart, ownerOf, placeOf } from '../algorithm/identifiers.ts';
 import { lastStep, messageOf } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';

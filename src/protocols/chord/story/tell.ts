@@ -1,8 +1,15 @@
 /** The sentence of the moment: where a lookup goes and why, and which pointer is repaired. */
 
 import { count } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, FocusSpec, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type FocusSpec,
+  narration,
+  type ProcessId,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { isCausedByTimer } from '../../common/past-events.ts';
 import { ownerOf } from '../algorithm/identifiers.ts';
 import { ownsKey, precedesKey } from '../algorithm/lookup.ts';

@@ -1,16 +1,20 @@
 /** The work of the ring: to answer lookups, to let nodes join, and to stay whole. */
-import type {
-  EndedRun,
-  Job,
-  Measure,
-  ProcessId,
-  RunSoFar,
-  Tally,
-  Wait,
-  Work,
-  World,
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Tally,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
 } from '../../../core/sim/define.ts';
-import { eventsOfKind, operationJobs, stateIn, tellObstacles, withStatus } from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
 import { type Outage, serviceWork } from '../../common/store-work.ts';

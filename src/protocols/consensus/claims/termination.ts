@@ -2,8 +2,20 @@
 import { timeText } from '../../../core/base/words.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
 import { boundedFrom } from '../../../core/scenario/check-model.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type ProcessId,
+  stateOf,
+  type TraceEvent,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { majorityOf, partOf, those } from '../algorithm/cast.ts';
 import { learner } from '../algorithm/learner.ts';
 import { proposer } from '../algorithm/proposer.ts';

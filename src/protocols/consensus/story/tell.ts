@@ -1,8 +1,7 @@
 /** The sentence of the moment: what a proposer may propose and why, and what it decides. */
 
 import { count, joined } from '../../../core/base/words.ts';
-import type { AtStep, Occasion, Telling } from '../../../core/sim/define.ts';
-import { inReach, narration, stateIn } from '../../../core/sim/define.ts';
+import { type AtStep, inReach, narration, type Occasion, stateIn, type Telling } from '../../../core/sim/define.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { type Ballot, ballotText, isSame } from '../algorithm/ballot.ts';

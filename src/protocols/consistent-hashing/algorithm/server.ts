@@ -6,8 +6,16 @@ import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { type Effect, type ProcessId, type Reaction, reducer, rulesOver } from '../../../core/sim/define.ts';
 import { type Entry, type HashingEvent, type Of, send, step } from './messages.ts';
 import { type HashingInput, isController, setupOf } from './options.ts';
-import type { Change, Placement } from './placement.ts';
-import { FIRST_KEYS, FIRST_VALUE, HASHES, hashOf, movesOf, ownerAmong } from './placement.ts';
+import {
+  type Change,
+  FIRST_KEYS,
+  FIRST_VALUE,
+  HASHES,
+  hashOf,
+  movesOf,
+  ownerAmong,
+  type Placement,
+} from './placement.ts';
 
 export interface Server extends Pick<HashingInput, 'id' | 'rules'> {
   readonly controller: ProcessId;

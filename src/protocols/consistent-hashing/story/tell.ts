@@ -1,11 +1,26 @@
 /** The sentence of the moment: which keys move, and why. */
 
 import { listOf } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  narration,
+  type ProcessId,
+  stateIn,
+  statesIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { controller } from '../algorithm/controller.ts';
-import type { Access, Epoch, Keys, messages, Of, steps } from '../algorithm/messages.ts';
-import { changeText, keysText } from '../algorithm/messages.ts';
+import {
+  type Access,
+  changeText,
+  type Epoch,
+  type Keys,
+  keysText,
+  type messages,
+  type Of,
+  type steps,
+} from '../algorithm/messages.ts';
 import { hashOf, movesOf, percentOf } from '../algorithm/placement.ts';
 import { ownerIn, server, serves, stopsServing } from '../algorithm/server.ts';
 import { busiestShare, keysOf } from './keys.ts';

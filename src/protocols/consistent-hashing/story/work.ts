@@ -1,7 +1,21 @@
 /** The work of the store: to answer clients, to carry out changes of servers, and to serve every hash. */
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { Job, Measure, ProcessId, RunSoFar, Tally, Wait, Work, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, isCut, operationWork, stateIn, statesIn, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  isCut,
+  type Job,
+  type Measure,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Tally,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
 import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';

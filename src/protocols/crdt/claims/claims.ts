@@ -2,8 +2,20 @@
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Step, TrueTime } from '../../../core/sim/define.ts';
-import { allConnected, broken, situationAt, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  allConnected,
+  broken,
+  type Claim,
+  type EventId,
+  type LiveWorld,
+  type ProcessId,
+  type Step,
+  situationAt,
+  stateOf,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { isSameState, type Update } from '../algorithm/data.ts';
 import { steps, updateText } from '../algorithm/messages.ts';
 import { SHAPIRO } from '../algorithm/options.ts';

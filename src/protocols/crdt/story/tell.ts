@@ -1,10 +1,23 @@
 /** The sentence of the moment: what a replica does with an update, and what follows. */
 import { listOf } from '../../../core/base/words.ts';
-import type { AtArrival, AtStep, MessageQuery, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  type MessageQuery,
+  narration,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { areConcurrent, type Update } from '../algorithm/data.ts';
-import type { Carried, messages, Of, steps } from '../algorithm/messages.ts';
-import { lastStep, payloadAt, requestText } from '../algorithm/messages.ts';
+import {
+  type Carried,
+  lastStep,
+  type messages,
+  type Of,
+  payloadAt,
+  requestText,
+  type steps,
+} from '../algorithm/messages.ts';
 import { hasApplied, isByState, isSame, mayApply, replica } from '../algorithm/replica.ts';
 import { counterValue } from '../algorithm/types/counter.ts';
 import { covers, type Tag, tagText, unseenIn } from '../algorithm/types/ids.ts';

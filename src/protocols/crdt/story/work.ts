@@ -1,6 +1,16 @@
 /** The work of the replicas: to answer clients, and to spread each update. */
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { operationJobs, operationWork, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type Measure,
+  operationJobs,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { finalValue, type Replication, replicationWork, replicaWait, survivors } from '../../common/replication.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { storeClients } from '../../common/store-clients.ts';

@@ -4,8 +4,19 @@ import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { inMs } from '../../../core/base/words.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TrueTime } from '../../../core/sim/define.ts';
-import { allConnected, broken, connectedBothWays, upheld } from '../../../core/sim/define.ts';
+import {
+  allConnected,
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type LiveWorld,
+  type ProcessId,
+  type Situation,
+  type Step,
+  type TrueTime,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { isResolver } from '../algorithm/cast.ts';
 import { stepOf, type steps } from '../algorithm/messages.ts';
 

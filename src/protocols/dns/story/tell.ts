@@ -1,8 +1,18 @@
 /** The sentence of the moment: who asks whom, what is cached, and which answer is old. */
 
 import { joined, secondsText } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, MessageQuery, Occasion, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
-import { narration, tellObstacles, withStatus } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type MessageQuery,
+  narration,
+  type Occasion,
+  type ProcessId,
+  type Telling,
+  type Trace,
+  tellObstacles,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { endsOf, hasArrived } from '../../../story/find-messages.ts';
 import { isCausedByTimer } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';

@@ -1,8 +1,19 @@
 /** Lookups and changes should be answered. "No such name" is an answer. */
 
 import { timeText } from '../../../core/base/words.ts';
-import type { Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, operationJobs, stateIn } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { isDownAtEnd, receivedSince } from '../../common/past-events.ts';
 import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { AUTHORITY } from '../algorithm/cast.ts';

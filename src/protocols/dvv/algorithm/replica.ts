@@ -1,7 +1,14 @@
 /** A replica: answers reads, carries out writes, and gossips all it holds to one other replica at a time. */
 
-import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { drawWithin, reducer, startTimer, weigh } from '../../../core/sim/define.ts';
+import {
+  drawWithin,
+  type Effect,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  startTimer,
+  weigh,
+} from '../../../core/sim/define.ts';
 import {
   answering,
   type Each,

@@ -2,11 +2,28 @@
 
 import { count } from '../../../core/base/words.ts';
 import { isUnchanged } from '../../../core/sim/changes/rule-changes.ts';
-import type { ClientState, EventId, ProcessId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
-import { stateOf, statesIn } from '../../../core/sim/define.ts';
+import {
+  type ClientState,
+  type EventId,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
-import type { KeyState, Memory, SchemeId, Version } from '../algorithm/messages.ts';
-import { answering, lastStep, payloadAt, stepsIn, valuesText } from '../algorithm/messages.ts';
+import {
+  answering,
+  type KeyState,
+  lastStep,
+  type Memory,
+  payloadAt,
+  type SchemeId,
+  stepsIn,
+  type Version,
+  valuesText,
+} from '../algorithm/messages.ts';
 import { replica, schemesOf } from '../algorithm/replica.ts';
 import { keepsDot, nothing } from '../algorithm/schemes.ts';
 import type { Vector } from '../algorithm/vectors.ts';

@@ -10,8 +10,20 @@ import {
 import { partitionedLinks } from '../../../draw/scene/partitions.ts';
 import { hasWipe } from '../../common/has-wipe.ts';
 import { wipedAt } from '../../common/past-events.ts';
-import type { Basis, Get, messages, Put, StateDetail, steps, Version } from '../algorithm/messages.ts';
-import { lastReceived, lastSent, lastStep, payloadAt, valuesText } from '../algorithm/messages.ts';
+import {
+  type Basis,
+  type Get,
+  lastReceived,
+  lastSent,
+  lastStep,
+  type messages,
+  type Put,
+  payloadAt,
+  type StateDetail,
+  type steps,
+  type Version,
+  valuesText,
+} from '../algorithm/messages.ts';
 import { countsByReplica, keepsDot, replaces, usesContext, vectorPerValue } from '../algorithm/schemes.ts';
 import { tellClient } from './work.ts';
 

@@ -1,9 +1,24 @@
 /** The work of the replicas: to answer clients, and to spread each write. */
 import { abridged } from '../../../core/base/words.ts';
-import type { EndedRun, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { operationWork, stateIn } from '../../../core/sim/define.ts';
-import type { Progress, Replication } from '../../common/replication.ts';
-import { finalValue, replicationWork, replicaWait, survivors } from '../../common/replication.ts';
+import {
+  type EndedRun,
+  type Measure,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
+import {
+  finalValue,
+  type Progress,
+  type Replication,
+  replicationWork,
+  replicaWait,
+  survivors,
+} from '../../common/replication.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { storeClients } from '../../common/store-clients.ts';
 import { payloadAt, stepAt } from '../algorithm/messages.ts';

@@ -2,8 +2,18 @@
 
 import { byRank } from '../../../core/base/rank.ts';
 import { listOf } from '../../../core/base/words.ts';
-import type { Claim, EventId, ProcessId, Situation, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
-import { broken, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type ProcessId,
+  type Situation,
+  stateOf,
+  type TraceEvent,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { node } from '../algorithm/node.ts';
 import { SOURCE } from '../algorithm/options.ts';
 import { electionTime, waitOf } from '../algorithm/state.ts';

@@ -1,6 +1,14 @@
 /** The sentence of the moment: who starts an election, who yields, and who wins. */
-import type { AtArrival, AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  type FocusSpec,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import type { messages, Named, steps } from '../algorithm/messages.ts';
 import { node } from '../algorithm/node.ts';
 import { passesOn, wins } from '../algorithm/ring.ts';

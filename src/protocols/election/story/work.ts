@@ -3,8 +3,19 @@
 import { lastLeader, nobody } from '#strings/cluster.ts';
 import { byRank } from '../../../core/base/rank.ts';
 import { listOf, roundedLength } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, inReach, stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  inReach,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { roleIn } from '../../common/leader.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { node } from '../algorithm/node.ts';

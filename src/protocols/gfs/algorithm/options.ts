@@ -1,6 +1,12 @@
 /** What a scenario can choose: options and operations. */
-import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
+import {
+  CLIENT_OPTIONS,
+  defineOptions,
+  MS,
+  type OptionsOf,
+  type ProcessId,
+  type ProcessInput,
+} from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 
 export const PAPER = 'Ghemawat, Gobioff, Leung 2003';

@@ -1,7 +1,18 @@
 /** The appends and reads, the damage that they leave, and what each process waits for. */
 import { listOf } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, isCut, operationJobs, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  isCut,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { damageCount, shareOf } from '../../common/request-words.ts';
 import { idOf, quoted } from '../algorithm/chunk.ts';
 import { chunkserver } from '../algorithm/chunkserver.ts';

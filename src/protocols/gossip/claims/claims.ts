@@ -1,7 +1,14 @@
 /** Gossip has no deadline: any node can be missed in any round. So a run can confirm the claim, but never refute it. */
 import { count, listOf } from '../../../core/base/words.ts';
-import type { Claim, LiveWorld, ProcessId, Situation } from '../../../core/sim/define.ts';
-import { stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  type Claim,
+  type LiveWorld,
+  type ProcessId,
+  type Situation,
+  stateOf,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { knows, node } from '../algorithm/node.ts';
 
 export const allLearn: Claim<null> = {

@@ -1,7 +1,14 @@
 /** A run told round by round: who learns the rumor, and how many messages are wasted. */
 import { count } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type FocusSpec,
+  narration,
+  type Occasion,
+  type ProcessId,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { roundAt, startOfRound } from '../algorithm/options.ts';
 import { hasLearnedBefore, isLastOfStep, type Round, regularRound } from './round.ts';

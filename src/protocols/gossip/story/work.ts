@@ -1,8 +1,19 @@
 /** The rumor should reach every node that has not crashed. */
 
 import { count, listOf } from '../../../core/base/words.ts';
-import type { EndedRun, Job, Measure, ProcessId, Wait, Work, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, inReach, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  inReach,
+  type Job,
+  type Measure,
+  type ProcessId,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { countMeasure, runningWork } from '../../common/upkeep.ts';
 import { knows, node } from '../algorithm/node.ts';
 import { roundAt } from '../algorithm/options.ts';

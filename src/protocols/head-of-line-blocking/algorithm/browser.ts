@@ -4,8 +4,17 @@
  */
 import { present } from '../../../core/base/assert.ts';
 import { Queue } from '../../../core/base/queue.ts';
-import type { Effect, OperationInput, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, chart, invoke, respond, startTimer } from '../../../core/sim/define.ts';
+import {
+  cancelTimer,
+  chart,
+  type Effect,
+  invoke,
+  type OperationInput,
+  type ProcessId,
+  type Reaction,
+  respond,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { type Data, type Get, type HttpEvent, type Of, send, step, type Version } from './messages.ts';
 import type { HttpInput } from './options.ts';
 import { EMPTY_BUFFER, type ReceiveBuffer, receive } from './receive-buffer.ts';

@@ -2,18 +2,20 @@
 import { own } from '../../../core/base/own.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type {
-  Claim,
-  EventId,
-  Finding,
-  FoundStep,
-  LiveWorld,
-  ProcessId,
-  Situation,
-  Step,
-  TrueTime,
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type Finding,
+  type FoundStep,
+  type LiveWorld,
+  type ProcessId,
+  type Situation,
+  type Step,
+  type TrueTime,
+  undecided,
+  upheld,
 } from '../../../core/sim/define.ts';
-import { broken, undecided, upheld } from '../../../core/sim/define.ts';
 import { PAGE_TIMEOUT } from '../algorithm/browser.ts';
 import { type Data, messageOf, stepOf, type steps } from '../algorithm/messages.ts';
 import { BYTES } from '../algorithm/receive-buffer.ts';

@@ -1,8 +1,14 @@
 /** The sentence of the moment: which packet is missing, and who waits for it. */
 
 import { count, listOf } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, Occasion, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  narration,
+  type Occasion,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { isCausedByTimer } from '../../common/past-events.ts';
 import { browser } from '../algorithm/browser.ts';
 import { messageAt, type messages, type steps, VERSIONS } from '../algorithm/messages.ts';

@@ -1,8 +1,18 @@
 /** What HTTP is for: each page that a browser asks for is loaded. */
 
 import { count, joined, roundedLength } from '../../../core/base/words.ts';
-import type { EndedRun, Job, Measure, ProcessId, Tally, Wait, Work, World } from '../../../core/sim/define.ts';
-import { operationJobs, stateIn } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  stateIn,
+  type Tally,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { shareOf } from '../../common/request-words.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { browser } from '../algorithm/browser.ts';

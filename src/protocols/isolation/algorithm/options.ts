@@ -1,6 +1,5 @@
 /** What a scenario can choose: the isolation level, the statements of transactions, and rules to leave out. */
-import type { OptionsOf, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 import { type Clauses, parseClauses } from './sql.ts';
 

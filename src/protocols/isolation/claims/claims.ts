@@ -3,8 +3,18 @@ import { present } from '../../../core/base/assert.ts';
 import { listOf } from '../../../core/base/words.ts';
 import type { IsolationLevel } from '../../../core/check/transactions/levels.ts';
 import type { Anomaly, AnomalyName } from '../../../core/check/transactions/transaction.ts';
-import type { Claim, Finding, LiveWorld, Situation, Step } from '../../../core/sim/define.ts';
-import { broken, situationAt, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type Finding,
+  type LiveWorld,
+  type Situation,
+  type Step,
+  situationAt,
+  stateOf,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { deadlocked } from '../algorithm/locks.ts';
 import { itemText, steps } from '../algorithm/messages.ts';
 import { ADYA, BERENSON, DEADLOCKS, LEVEL_TITLES, type Level } from '../algorithm/options.ts';

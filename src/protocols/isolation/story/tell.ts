@@ -1,15 +1,22 @@
 /** The sentence of the moment: what a statement sees, whom it waits for, and why a transaction ends as it does. */
 
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { AtStep, Occasion, Telling } from '../../../core/sim/define.ts';
-import { narration, statesIn, withStatus } from '../../../core/sim/define.ts';
+import { type AtStep, narration, type Occasion, statesIn, type Telling, withStatus } from '../../../core/sim/define.ts';
 import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { hasStaleReads } from '../algorithm/commit.ts';
 import { isWriteConflict } from '../algorithm/execute.ts';
 import { deadlocked, locksOf } from '../algorithm/locks.ts';
-import type { messages, Reason, Reply } from '../algorithm/messages.ts';
-import { itemText, lastStep, short, steps, stepsIn } from '../algorithm/messages.ts';
+import {
+  itemText,
+  lastStep,
+  type messages,
+  type Reason,
+  type Reply,
+  short,
+  steps,
+  stepsIn,
+} from '../algorithm/messages.ts';
 import { type Store, versionAt, writeOf } from '../algorithm/state.ts';
 import { database, detectsDeadlocks } from '../algorithm/store.ts';
 import { anomalyAt } from '../claims/anomalies.ts';

@@ -1,8 +1,19 @@
 /** Every statement should be answered. An abort that the isolation level prescribes is such an answer. */
 
 import { abridged } from '../../../core/base/words.ts';
-import type { Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, inReach, operationJobs, statesIn } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  inReach,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { damageCount, diskMeasure, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { statementOf } from '../algorithm/client.ts';
 import { obstaclesOf } from '../algorithm/locks.ts';

@@ -1,6 +1,12 @@
 /** What a scenario can choose. The settings have Kafka's names; the durations are far shorter than Kafka's. */
-import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
+import {
+  CLIENT_OPTIONS,
+  defineOptions,
+  MS,
+  type OptionsOf,
+  type ProcessId,
+  type ProcessInput,
+} from '../../../core/sim/define.ts';
 
 export const options = defineOptions({
   acks: {

@@ -6,8 +6,8 @@ import { wipedAt } from '../../common/past-events.ts';
 import { isSameRecord } from '../algorithm/log.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import type { Replica } from '../algorithm/replica.ts';
-import type { ExposedRecord } from './records.ts';
 import {
+  type ExposedRecord,
   exposedRecords,
   idOf,
   latestLeader,

@@ -1,7 +1,15 @@
 /** What has become of the records: the figure, the sentences and the outcome agree on it. */
 import { listOf } from '../../../core/base/words.ts';
-import type { EventId, ProcessId, Trace, TrueTime, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, statesIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type ProcessId,
+  statesIn,
+  type Trace,
+  type TrueTime,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { isUp } from '../../common/store-work.ts';
 import { broker } from '../algorithm/broker.ts';
 import type { LogRecord } from '../algorithm/log.ts';

@@ -1,16 +1,36 @@
 /** The sentence of the moment: what happens to the records, and to the in-sync replicas. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { AtStep, EventId, Occasion, ProcessId, RunSoFar, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtStep,
+  type EventId,
+  narration,
+  type Occasion,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { isForced } from '../../common/past-events.ts';
 import { broker } from '../algorithm/broker.ts';
 import { controller } from '../algorithm/controller.ts';
 import { cutOffset, firstCut } from '../algorithm/follower.ts';
 import { hasEnoughInSync, mayRejoin, newWatermark, readLimit } from '../algorithm/leader.ts';
 import { isDuplicate, valuesOf, valuesText } from '../algorithm/log.ts';
-import type { Answered, Elected, Epoch, Fetch, Isr, messages, Of, Records, steps } from '../algorithm/messages.ts';
-import { lastStep, payloadAt, stepAt } from '../algorithm/messages.ts';
+import {
+  type Answered,
+  type Elected,
+  type Epoch,
+  type Fetch,
+  type Isr,
+  lastStep,
+  type messages,
+  type Of,
+  payloadAt,
+  type Records,
+  stepAt,
+  type steps,
+} from '../algorithm/messages.ts';
 import type { Replica } from '../algorithm/replica.ts';
 import { listed } from './records.ts';
 import { ofDivergence, ofLossAtTakeover, ofLostMessage } from './tell-harm.ts';

@@ -1,8 +1,19 @@
 /** The work of a partition, and what a record waits for. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, operationWork, stateIn, statesIn, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Measure,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { storeClients, tellUnreachable } from '../../common/store-clients.ts';
 import { isUp, type Outage, serviceWork } from '../../common/store-work.ts';

@@ -2,11 +2,17 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { rulesOver } from '../../../core/rules/rule.ts';
-import type { ClockReading, ProcessId, Reaction, WithReading } from '../../../core/sim/define.ts';
-import { chart, drawWithin, nextServer } from '../../../core/sim/define.ts';
+import {
+  type ClockReading,
+  chart,
+  drawWithin,
+  nextServer,
+  type ProcessId,
+  type Reaction,
+  type WithReading,
+} from '../../../core/sim/define.ts';
 import { resourceOf, storesOf } from './cast.ts';
-import type { HolderEvent } from './messages.ts';
-import { type Fetch, type Of, send, step, type Write } from './messages.ts';
+import { type Fetch, type HolderEvent, type Of, send, step, type Write } from './messages.ts';
 import type { LeaseInput } from './options.ts';
 
 /** A request to the store that is under way. */

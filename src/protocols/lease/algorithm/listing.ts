@@ -1,7 +1,6 @@
 /** Leases with fencing tokens, as the page lists them, and their flaws. */
 
-import type { Flaw } from '../../../core/sim/define.ts';
-import { offer, section } from '../../../core/sim/define.ts';
+import { type Flaw, offer, section } from '../../../core/sim/define.ts';
 import { leaseEnd, stillValid, usesMonotonicClock } from './holder.ts';
 import { isCurrentToken, isCurrentVersion, keepsHighestToken, readCounts } from './resource.ts';
 import { expires, keepsHolder, keepsToken, mayGrant, mayRelease, mayRenew, nextToken } from './store.ts';

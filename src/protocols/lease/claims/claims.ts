@@ -2,8 +2,17 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { lagsTooFar } from '../../../core/check/clock-premise.ts';
-import type { Claim, EventId, ProcessId, Step, TraceEvent } from '../../../core/sim/define.ts';
-import { broken, type Situation, situationAt, undecided } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type ProcessId,
+  type Situation,
+  type Step,
+  situationAt,
+  type TraceEvent,
+  undecided,
+} from '../../../core/sim/define.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
 

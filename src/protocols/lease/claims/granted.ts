@@ -1,8 +1,20 @@
 /** The claim that somebody gets the lease at all: what a time to live is for. */
 import { timeText } from '../../../core/base/words.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, rangeOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type ProcessId,
+  rangeOf,
+  type TraceEvent,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { playing, storesOf } from '../algorithm/cast.ts';
 import { detailOf } from '../algorithm/messages.ts';
 

@@ -1,7 +1,14 @@
 /** The store that grants the lease, the clients and what they believe, and the resource that they write to. */
 
-import type { EventId, ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { stateOf } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/partitions.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { playing } from '../algorithm/cast.ts';

@@ -1,8 +1,15 @@
 /** How a run ended for the data that the lease protects. */
 
 import { count, listOf } from '../../../core/base/words.ts';
-import type { OutcomeTelling, ProcessId, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, statesIn } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { resourceOf } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';

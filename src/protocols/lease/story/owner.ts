@@ -1,7 +1,15 @@
 /** Who has the lease, and who believes so. */
 
-import type { ProcessId, RunSoFar, Trace, TrueTime, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Trace,
+  type TrueTime,
+  type World,
+} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { holderMachine } from '../algorithm/holder.ts';
 import { lastStep, messageOf, type Write } from '../algorithm/messages.ts';

@@ -1,8 +1,18 @@
 /** A lease is there so that somebody can write. Says how well that went, and who waits for what. */
 
 import { timeText } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, recurringJobs, stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  recurringJobs,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { playing, resourceOf, storesOf } from '../algorithm/cast.ts';
 import { stepsIn } from '../algorithm/messages.ts';

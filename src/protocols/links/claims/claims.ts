@@ -2,8 +2,17 @@
 
 import { bilingual } from '#language';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, TraceEvent } from '../../../core/sim/define.ts';
-import { broken, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type LiveWorld,
+  type ProcessId,
+  type Situation,
+  type TraceEvent,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { stepOf } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';
 

@@ -1,7 +1,14 @@
 /** The moments of a stream: what the link has done to an item. */
 import { joined } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, FocusSpec, Telling, Trace } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type FocusSpec,
+  narration,
+  stateIn,
+  type Telling,
+  type Trace,
+} from '../../../core/sim/define.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
 import { type Accepted, isForged, type messages, type steps, stepsIn } from '../algorithm/messages.ts';
 import { linkProcess } from '../algorithm/process.ts';

@@ -1,19 +1,20 @@
 /** What a link is for: the items of the sender keep reaching the receiver. */
 
 import { timeText } from '../../../core/base/words.ts';
-import type {
-  EventId,
-  Flight,
-  Measure,
-  ProcessId,
-  RunSoFar,
-  Tally,
-  Trace,
-  Wait,
-  Work,
-  World,
+import {
+  type EventId,
+  eventsOfKind,
+  type Flight,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  recurringJobs,
+  type Tally,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
 } from '../../../core/sim/define.ts';
-import { eventsOfKind, recurringJobs } from '../../../core/sim/define.ts';
 import { type Delivery, deliveries, type Fate } from '../../common/deliveries.ts';
 import { isForged, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

@@ -1,8 +1,16 @@
 /** The balancer forwards each request to one server, and reports the result to that server's breaker. */
 import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { ProcessId, Reaction, World } from '../../../core/sim/define.ts';
-import { andThen, cancelTimer, reducer, startTimer, stateIn } from '../../../core/sim/define.ts';
+import {
+  andThen,
+  cancelTimer,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  startTimer,
+  stateIn,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type BreakerEvent, breakerAfter, createBreaker, permits, rule, windowWith } from './breaker.ts';
 import { BALANCER, CLIENT, serversOf } from './cast.ts';
 import { type Of, type Result, send, step } from './messages.ts';

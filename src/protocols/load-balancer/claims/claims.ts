@@ -1,8 +1,18 @@
 /** What breakers promise. A cascade breaks none of it. A crash of the balancer resets its breakers, and these memories. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { count, lengthText, roundedLength } from '../../../core/base/words.ts';
-import type { Claim, EventId, LiveWorld, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
-import { broken, HELD, situationAt, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  HELD,
+  type LiveWorld,
+  situationAt,
+  type TraceEvent,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { BALANCER, serversOf } from '../algorithm/cast.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 

@@ -1,14 +1,32 @@
 /** The sentences of a run. */
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, Occasion, ProcessId, Telling, World } from '../../../core/sim/define.ts';
-import { narration, stateIn, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  type Telling,
+  tellObstacles,
+  type World,
+} from '../../../core/sim/define.ts';
 import { hasDrifted, tellOddTimeout } from '../../common/odd-timeout.ts';
 import { isForced } from '../../common/past-events.ts';
 import { backendOf, balancerIn, isFailure } from '../algorithm/balancer.ts';
 import { hasEnoughResults, mayProbe, opens } from '../algorithm/breaker.ts';
 import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';
-import type { Finish, Forward, messages, Phase, PhaseChange, Request, steps } from '../algorithm/messages.ts';
-import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import {
+  type Finish,
+  type Forward,
+  lastStep,
+  type messages,
+  type Phase,
+  type PhaseChange,
+  type Request,
+  type steps,
+  stepsIn,
+} from '../algorithm/messages.ts';
 import { isPanic } from '../algorithm/policy.ts';
 import { server as serverChart } from '../algorithm/server.ts';
 import { capacityOf, isSteady, loadAt } from './load.ts';

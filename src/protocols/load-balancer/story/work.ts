@@ -1,7 +1,17 @@
 /** What the balancer is for: the client's requests succeed. */
 import { count, listOf } from '../../../core/base/words.ts';
-import type { EndedRun, Job, Measure, ProcessId, Tally, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  inReach,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type Tally,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { countMeasure, runningWork } from '../../common/upkeep.ts';
 import { balancerIn } from '../algorithm/balancer.ts';
 import { BALANCER, CLIENT, serversOf } from '../algorithm/cast.ts';

@@ -1,8 +1,15 @@
 /** One replica: it accepts writes, gives them timestamps, and keeps of every key the version with the latest one. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { compareNames } from '../../../core/base/rank.ts';
-import type { Effect, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { reducer, rulesOver, startTimer, weigh } from '../../../core/sim/define.ts';
+import {
+  type Effect,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  rulesOver,
+  startTimer,
+  weigh,
+} from '../../../core/sim/define.ts';
 import { type Of, type ReplicaEvent, send, step, type Version } from './messages.ts';
 import type { LwwInput } from './options.ts';
 

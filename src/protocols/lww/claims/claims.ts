@@ -1,7 +1,17 @@
 /** What last write wins may lose, and what it must not. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, Step, TraceEvent } from '../../../core/sim/define.ts';
-import { broken, stateOf, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type LiveWorld,
+  type ProcessId,
+  type Situation,
+  type Step,
+  stateOf,
+  type TraceEvent,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { type Discard, isLater, type Stamp, type steps, type Version } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
 

@@ -1,8 +1,17 @@
 /** How the job ends: with the right counts, with wrong ones, or not at all. */
 import { present } from '../../../core/base/assert.ts';
 import { count, joined, listOf, roundedLength } from '../../../core/base/words.ts';
-import type { OutcomeTelling, ProcessId, RunSoFar, Telling, Trace, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Telling,
+  type Trace,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { fileSystem, outputOf } from '../algorithm/file-system.ts';
 import { dueTasks, master } from '../algorithm/master.ts';
 import { type Execution, isMap, isSame, lastReceived, lastSent, type Region, stepsIn } from '../algorithm/messages.ts';

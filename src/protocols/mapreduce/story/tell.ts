@@ -1,12 +1,33 @@
 /** The sentence of the moment. */
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { inReach, narration, stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type AtStep,
+  type FocusSpec,
+  inReach,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  type Telling,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { usesTemporary } from '../algorithm/file-system.ts';
 import { hasFailed, master, repeatsMaps } from '../algorithm/master.ts';
-import type { Assignment, Completion, Execution, Failure, Locations, Output, Region } from '../algorithm/messages.ts';
-import { fileOf, isMap, lastStep, type messages, type steps } from '../algorithm/messages.ts';
+import {
+  type Assignment,
+  type Completion,
+  type Execution,
+  type Failure,
+  fileOf,
+  isMap,
+  type Locations,
+  lastStep,
+  type messages,
+  type Output,
+  type Region,
+  type steps,
+} from '../algorithm/messages.ts';
 import { FILE_SYSTEM, MASTER, MISSED_PINGS } from '../algorithm/options.ts';
 import { byCount, map, pairsText, reduce } from '../algorithm/word-count.ts';
 import { hasAllInput, worker } from '../algorithm/worker.ts';

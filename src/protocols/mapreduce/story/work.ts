@@ -1,7 +1,16 @@
 /** What the job is for, and what each process waits for. */
 import { listOf, roundedLength } from '../../../core/base/words.ts';
-import type { Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, stateIn } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { countMeasure } from '../../common/upkeep.ts';
 import { dueTasks, master, runnersOf } from '../algorithm/master.ts';

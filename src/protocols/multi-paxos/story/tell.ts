@@ -1,13 +1,30 @@
 /** The two phases, and what a new leader does with each open slot. */
 
-import type { AtEvent, AtStep, MessageQuery, Occasion, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type MessageQuery,
+  narration,
+  type Occasion,
+  stateIn,
+  statesIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { type Ballot, isSame } from '../../consensus/algorithm/ballot.ts';
 import { fillsHoles, hasEnoughAccepts, hasEnoughPromises, keepsReport, votesFor } from '../algorithm/leader.ts';
 import { isNew } from '../algorithm/learner.ts';
-import type { Entry, messages, Proposal, Reason, steps } from '../algorithm/messages.ts';
-import { commandText, isSameCommand, lastStep, stepsIn } from '../algorithm/messages.ts';
+import {
+  commandText,
+  type Entry,
+  isSameCommand,
+  lastStep,
+  type messages,
+  type Proposal,
+  type Reason,
+  type steps,
+  stepsIn,
+} from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { majorityOf, openSlots } from '../algorithm/state.ts';
 

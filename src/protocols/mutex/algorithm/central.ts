@@ -2,8 +2,17 @@
 import type { Effect, ProcessId } from '../../../core/sim/define.ts';
 import { send } from './messages.ts';
 import { SOURCE } from './options.ts';
-import type { Algorithm, Next, Node, Request } from './state.ts';
-import { countReply, isSame, requestIn, rule, without } from './state.ts';
+import {
+  type Algorithm,
+  countReply,
+  isSame,
+  type Next,
+  type Node,
+  type Request,
+  requestIn,
+  rule,
+  without,
+} from './state.ts';
 
 export const central: Algorithm = {
   title: 'Central',

@@ -1,8 +1,21 @@
 /** A reply is a permission, and is deferred while one's own request goes first: 2(n−1) messages an entry. */
 import { andThen } from '../../../core/sim/define.ts';
 import { send, step } from './messages.ts';
-import type { Algorithm, Next, Node, Request } from './state.ts';
-import { countReply, isPermitted, noteTie, othersOf, ownRequest, precedes, requestIn, rule, without } from './state.ts';
+import {
+  type Algorithm,
+  countReply,
+  isPermitted,
+  type Next,
+  type Node,
+  noteTie,
+  othersOf,
+  ownRequest,
+  precedes,
+  type Request,
+  requestIn,
+  rule,
+  without,
+} from './state.ts';
 
 export const newClock = rule('new-clock', {
   says: 'The node keeps the highest timestamp, so that its next request is later than this one.',

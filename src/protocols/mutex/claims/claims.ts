@@ -1,7 +1,15 @@
 /** What mutual exclusion promises: one inside at a time, and everybody's turn comes. */
 import { listOf } from '../../../core/base/words.ts';
-import type { Claim, EventId, ProcessId, TraceEvent } from '../../../core/sim/define.ts';
-import { broken, situationAt, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type ProcessId,
+  situationAt,
+  type TraceEvent,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { stepOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';
 

@@ -1,7 +1,14 @@
 /** Who is inside, what each of the others waits for, and what the entries have cost. */
 
-import type { ProcessId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
-import { stateOf, statesIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  statesIn,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { coordinatorOf } from '../algorithm/central.ts';
 import { aheadOf } from '../algorithm/lamport.ts';

@@ -1,6 +1,13 @@
 /** The messages over time, and when each node is in the critical section. */
-import type { ProcessId, RunSoFar, Scenario, Trace, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, statesIn } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type ProcessId,
+  type RunSoFar,
+  type Scenario,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import type { PlotMark } from '../../../core/sim/protocol/scene-plot.ts';
 import { cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { journeyMarks, journeysSince, recentTimes } from '../../common/message-marks.ts';

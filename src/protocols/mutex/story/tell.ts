@@ -1,7 +1,16 @@
 /** The sentence of the moment: who asks, who goes first, and why. */
 import { own } from '../../../core/base/own.ts';
-import type { AtArrival, AtStep, FocusSpec, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  type FocusSpec,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  type Telling,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { coordinatorOf, grants } from '../algorithm/central.ts';
 import type { messages, Stamped, steps } from '../algorithm/messages.ts';
 import { algorithmOf, node } from '../algorithm/node.ts';

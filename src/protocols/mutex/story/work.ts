@@ -1,8 +1,22 @@
 /** Every node that asks should get into the critical section. */
 
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type { Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, stateIn, stateOf, statesIn, tellObstacles, withStatus } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  stateOf,
+  statesIn,
+  type Trace,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { endsOf } from '../../../story/find-messages.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { coordinatorOf } from '../algorithm/central.ts';

@@ -1,21 +1,30 @@
 /** The sentences above the figure. */
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type {
-  AtEvent,
-  AtStep,
-  Occasion,
-  ProcessId,
-  Scenario,
-  StepsOf,
-  Telling,
-  Trace,
-  TrueTime,
+import {
+  type AtEvent,
+  type AtStep,
+  narration,
+  type Occasion,
+  type ProcessId,
+  type Scenario,
+  type StepsOf,
+  stateIn,
+  type Telling,
+  type Trace,
+  type TrueTime,
 } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/partitions.ts';
 import { isMiner, SHOP } from '../algorithm/cast.ts';
-import type { Blocks, Mined, messages, Stored, steps, Undone } from '../algorithm/messages.ts';
-import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import {
+  type Blocks,
+  lastStep,
+  type Mined,
+  type messages,
+  type Stored,
+  type steps,
+  stepsIn,
+  type Undone,
+} from '../algorithm/messages.ts';
 import { givesUp, miner, publishes } from '../algorithm/miner.ts';
 import { isUnspent, switches } from '../algorithm/node.ts';
 import { delivers, shop } from '../algorithm/shop.ts';

@@ -1,7 +1,18 @@
 /** What the system is for: one growing chain, and payments that the shop can rely on. */
 import { count } from '../../../core/base/words.ts';
-import type { Job, Measure, ProcessId, RunSoFar, TrueTime, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type TrueTime,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { harmMeasure } from '../../common/upkeep.ts';
 import { SHOP } from '../algorithm/cast.ts';

@@ -1,7 +1,16 @@
 /** What one process knows: a server its requests, a client the replies and how it corrects its clock. */
 import { Queue } from '../../../core/base/queue.ts';
-import type { ProcessId, ProcessInput, Reaction, WithReading } from '../../../core/sim/define.ts';
-import { cancelTimer, rulesOver, slewClock, startTimer, stepClock } from '../../../core/sim/define.ts';
+import {
+  cancelTimer,
+  type ProcessId,
+  type ProcessInput,
+  type Reaction,
+  rulesOver,
+  slewClock,
+  startTimer,
+  stepClock,
+  type WithReading,
+} from '../../../core/sim/define.ts';
 import { type Agreement, agreementOf } from './agreement.ts';
 import { type Correction, type Exchange, type Of, ROUNDS_A_LIFE, send, step } from './messages.ts';
 import type { NtpOptions } from './options.ts';

@@ -1,7 +1,13 @@
 /** Each replica's order of requests and its votes for the next one; the client's replies. Only we see who lies. */
 
-import type { ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { stateOf, statesIn } from '../../../core/sim/define.ts';
+import {
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { type Client, repliesOf } from '../algorithm/client.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';

@@ -1,13 +1,33 @@
 /** The sentence of the moment: the three phases, and each stage of a view change. */
 
 import { count, joined } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, FoundStep, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type FoundStep,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  statesIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
 import { hasEnoughReplies } from '../algorithm/client.ts';
 import { FAKE, liarsAt } from '../algorithm/lies.ts';
-import type { Entry, messages, Proposal, Reply, steps } from '../algorithm/messages.ts';
-import { commandText, isSameCommand, isSameProposal, lastReceived, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import {
+  commandText,
+  type Entry,
+  isSameCommand,
+  isSameProposal,
+  lastReceived,
+  type messages,
+  type Proposal,
+  payloadAt,
+  type Reply,
+  type steps,
+  stepsIn,
+} from '../algorithm/messages.ts';
 import { isCommitted, isPrepared, votesAgain } from '../algorithm/phases.ts';
 import { primaryOf, quorumSize } from '../algorithm/quorums.ts';
 import { replica } from '../algorithm/replica.ts';

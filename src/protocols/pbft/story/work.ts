@@ -1,8 +1,18 @@
 /** What the replicas are for, and what they and their clients wait for. */
 
 import { count } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, operationWork, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Measure,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { outageJobs } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';

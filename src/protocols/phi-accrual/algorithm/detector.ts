@@ -3,8 +3,15 @@
  * between heartbeats, for each peer by itself (Hayashibara et al. 2004, §4).
  */
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { drawWithin, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import {
+  drawWithin,
+  type Micros,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  rulesOver,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { type Distribution, distributionOf, firstGuess, phi } from './formula.ts';
 import { type AccrualEvent, type Heartbeat, isNewer, send, step } from './messages.ts';
 import type { AccrualInput } from './options.ts';

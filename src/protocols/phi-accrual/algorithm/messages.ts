@@ -1,7 +1,13 @@
 /** Heartbeats, and what a detector makes of them. */
 import { inMs } from '../../../core/base/words.ts';
-import type { EventsOf, Micros, ProcessId, WithReading } from '../../../core/sim/define.ts';
-import { message, vocabularyOf } from '../../../core/sim/define.ts';
+import {
+  type EventsOf,
+  type Micros,
+  message,
+  type ProcessId,
+  vocabularyOf,
+  type WithReading,
+} from '../../../core/sim/define.ts';
 
 /** `life`: how often the sender had started before; with `number` it tells new heartbeats from old ones and copies. */
 export type Heartbeat = { readonly life: number; readonly number: number };

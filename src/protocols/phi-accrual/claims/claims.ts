@@ -3,8 +3,16 @@ import { present } from '../../../core/base/assert.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
 import { completeness } from '../../../core/check/detection/completeness.ts';
 import { trustedAgain } from '../../../core/check/detection/trusted-again.ts';
-import type { Claim, Finding, LiveWorld, Micros, ProcessId, TraceEvent } from '../../../core/sim/define.ts';
-import { broken, stateOf } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type Finding,
+  type LiveWorld,
+  type Micros,
+  type ProcessId,
+  stateOf,
+  type TraceEvent,
+} from '../../../core/sim/define.ts';
 import { detector } from '../algorithm/detector.ts';
 import { distributionOf, firstGuess, phi } from '../algorithm/formula.ts';
 import { type Heartbeat, isNewer, messageOf } from '../algorithm/messages.ts';

@@ -2,8 +2,19 @@
 import { present } from '../../../core/base/assert.ts';
 import { inMs } from '../../../core/base/words.ts';
 import { type Micros, type ProcessId, type RunSoFar, stateIn, type World } from '../../../core/sim/define.ts';
-import type { Pair, Plot, PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
-import { heightAt, isDown, pageAt, scanSince, seriesColor, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import {
+  heightAt,
+  isDown,
+  type Pair,
+  type Plot,
+  type PlotMark,
+  pageAt,
+  type Scene,
+  scanSince,
+  seriesColor,
+  tiles,
+  timeAxis,
+} from '../../../draw/scene/plot/parts.ts';
 import { type Accrual, detector, learntOf, windowSize } from '../algorithm/detector.ts';
 import { chanceOf, phi } from '../algorithm/formula.ts';
 import { stepsIn } from '../algorithm/messages.ts';

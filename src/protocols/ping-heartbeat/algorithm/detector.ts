@@ -2,8 +2,17 @@
  * A failure detector: silence for one timeout is taken for a crash, and taken back when the silence ends
  * (Chandra & Toueg 1996, §1 and figure 10). Heartbeats are pushed, pings pull an answer.
  */
-import type { Effect, Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, drawWithin, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import {
+  cancelTimer,
+  drawWithin,
+  type Effect,
+  type Micros,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  rulesOver,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { type DetectorEvent, type Of, send, step } from './messages.ts';
 import type { DetectorInput } from './options.ts';
 

@@ -1,7 +1,14 @@
 /** Everybody watches everybody: how long each peer has been silent, and who is suspected for it. */
 import { lengthText } from '../../../core/base/words.ts';
-import type { ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, stateOf } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Card, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';
 import { type Detector, detector, suspectsOf, timesUnheard, trustsAgain } from '../algorithm/detector.ts';
 import { lastReceived, lastSent } from '../algorithm/messages.ts';

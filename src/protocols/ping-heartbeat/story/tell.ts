@@ -1,7 +1,16 @@
 /** The sentence of the moment: who suspects whom after how much silence, and whether that is right. */
 import { msText } from '../../../core/base/words.ts';
-import type { AtArrival, AtStep, Occasion, ProcessId, Scenario, Telling, World } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  narration,
+  type Occasion,
+  type ProcessId,
+  type Scenario,
+  stateIn,
+  type Telling,
+  type World,
+} from '../../../core/sim/define.ts';
 import { partitionedLinks } from '../../../draw/scene/partitions.ts';
 import { fateOf, findMessages } from '../../../story/find-messages.ts';
 import { tellOddTimeout } from '../../common/odd-timeout.ts';

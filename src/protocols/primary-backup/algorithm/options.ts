@@ -1,6 +1,12 @@
 /** What a scenario can choose: options, and which process is the monitor. */
-import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
+import {
+  CLIENT_OPTIONS,
+  defineOptions,
+  MS,
+  type OptionsOf,
+  type ProcessId,
+  type ProcessInput,
+} from '../../../core/sim/define.ts';
 
 export const options = defineOptions({
   ack: {

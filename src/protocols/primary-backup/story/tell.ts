@@ -17,8 +17,21 @@ import { acceptsLog } from '../algorithm/backup.ts';
 import { hasEnoughLogs, isNewerLog, keepsEpoch } from '../algorithm/failover.ts';
 import { entryAt } from '../algorithm/log.ts';
 import { mayCommit, quorumOf } from '../algorithm/members.ts';
-import type { Answer, Indexed, messages, Of, Pair, Position, Succession, steps, Tail } from '../algorithm/messages.ts';
-import { lastSent, lastStep, pairText, payloadAt } from '../algorithm/messages.ts';
+import {
+  type Answer,
+  type Indexed,
+  lastSent,
+  lastStep,
+  type messages,
+  type Of,
+  type Pair,
+  type Position,
+  pairText,
+  payloadAt,
+  type Succession,
+  type steps,
+  type Tail,
+} from '../algorithm/messages.ts';
 import { takesWrites } from '../algorithm/primary.ts';
 import { mayAnswer } from '../algorithm/reads.ts';
 import { server } from '../algorithm/server.ts';

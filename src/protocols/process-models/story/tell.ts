@@ -1,6 +1,13 @@
 /** The moments of the counter: what the server has in memory and on disk, and what the client was told. */
-import type { AtArrival, AtEvent, AtStep, Fault, Occasion, Telling } from '../../../core/sim/define.ts';
-import { narration } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtEvent,
+  type AtStep,
+  type Fault,
+  narration,
+  type Occasion,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { type Counted, type Loaded, lastSent, type messages, payloadAt, type steps } from '../algorithm/messages.ts';
 import { isNew } from '../algorithm/process.ts';
 import * as strings from '../strings.ts';

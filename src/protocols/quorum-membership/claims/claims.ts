@@ -4,8 +4,20 @@ import { own } from '../../../core/base/own.ts';
 import { timeText } from '../../../core/base/words.ts';
 import { lagsTooFar } from '../../../core/check/clock-premise.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, Situation, TrueTime } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, situationAt, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type ProcessId,
+  type Situation,
+  situationAt,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { detailOf, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/options.ts';
 

@@ -1,7 +1,14 @@
 /** Whom each process hears and is answered by, whom it votes dead, and what the votes against it decide. */
 
-import type { EventId, ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { stateOf } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, firstInMiddle, type Scene } from '../../../draw/scene/parts.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
 import { member } from '../algorithm/machine.ts';

@@ -1,11 +1,29 @@
 /** The sentence of the moment: who is silent, who votes, and what the accused may still do. */
 import { inMs } from '../../../core/base/words.ts';
-import type { AtStep, FocusSpec, MessageQuery, Occasion, ProcessId, Telling, World } from '../../../core/sim/define.ts';
-import { narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type AtStep,
+  type FocusSpec,
+  type MessageQuery,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  statesIn,
+  type Telling,
+  type World,
+} from '../../../core/sim/define.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
 import { member } from '../algorithm/machine.ts';
-import type { Accused, Declaration, Member, messages, steps } from '../algorithm/messages.ts';
-import { includes, lastReceived, lastStep } from '../algorithm/messages.ts';
+import {
+  type Accused,
+  type Declaration,
+  includes,
+  lastReceived,
+  lastStep,
+  type Member,
+  type messages,
+  type steps,
+} from '../algorithm/messages.ts';
 import { accusersOf, declaresDead, mustObey, supportNeeded, votesDead } from '../algorithm/state.ts';
 import { statusesOf } from './opinions.ts';
 

@@ -1,8 +1,17 @@
 /** The group should keep working. It is made to go on without a minority. */
 
 import { listOf, timeText } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { recurringJobs, stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  recurringJobs,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { member } from '../algorithm/machine.ts';
 import { includes, stepsIn } from '../algorithm/messages.ts';

@@ -7,8 +7,16 @@ import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { Queue } from '../../../core/base/queue.ts';
 import { rulesOver } from '../../../core/rules/rule.ts';
-import type { Effect, OperationInput, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { step as anyStep, chart, invoke, respond } from '../../../core/sim/define.ts';
+import {
+  step as anyStep,
+  chart,
+  type Effect,
+  invoke,
+  type OperationInput,
+  type ProcessId,
+  type Reaction,
+  respond,
+} from '../../../core/sim/define.ts';
 import { type Entry, hasSameTag, isNewer, newestOf, tagOf } from './entry.ts';
 import { type Answer, type Of, type QuorumEvent, type Request, send, step } from './messages.ts';
 import { isStandIn, type QuorumInput, replicasOf, type Settings } from './options.ts';

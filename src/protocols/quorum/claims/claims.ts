@@ -2,8 +2,19 @@
 
 import { linearizabilityMonitor } from '../../../core/check/monitor.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Situation, TrueTime } from '../../../core/sim/define.ts';
-import { allConnected, broken, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  allConnected,
+  broken,
+  type Claim,
+  type EventId,
+  type LiveWorld,
+  type ProcessId,
+  type Situation,
+  stateOf,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { entryText } from '../algorithm/entry.ts';
 import { earlierWrites } from '../algorithm/initial.ts';
 import { replicasOf } from '../algorithm/options.ts';

@@ -1,9 +1,23 @@
 /** The replicas between their clients, with a frame around each quorum: where the frames overlap, a read meets a write. */
 
-import type { EventId, ProcessId, ProcessState, RunSoFar, World } from '../../../core/sim/define.ts';
-import { stateOf, statesIn } from '../../../core/sim/define.ts';
-import type { Card, Cell, Group, Row, Scene } from '../../../draw/scene/parts.ts';
-import { cardsOf, clientCard } from '../../../draw/scene/parts.ts';
+import {
+  type EventId,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  statesIn,
+  type World,
+} from '../../../core/sim/define.ts';
+import {
+  type Card,
+  type Cell,
+  cardsOf,
+  clientCard,
+  type Group,
+  type Row,
+  type Scene,
+} from '../../../draw/scene/parts.ts';
 import { type Client, client, type Round } from '../algorithm/client.ts';
 import { type Entry, isNewer } from '../algorithm/entry.ts';
 import { copiesAtStart } from '../algorithm/initial.ts';

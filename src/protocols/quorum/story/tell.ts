@@ -1,7 +1,17 @@
 /** The sentence of the moment: who has answered, which value wins, and who is repaired. */
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { AtArrival, AtEvent, AtStep, MessageQuery, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
-import { narration, stateIn, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtEvent,
+  type AtStep,
+  type MessageQuery,
+  narration,
+  type ProcessId,
+  stateIn,
+  type Telling,
+  type Trace,
+  tellObstacles,
+} from '../../../core/sim/define.ts';
 import { client, nextVersion, prefersAnswer, writesBack } from '../algorithm/client.ts';
 import { type Entry, entryText, isNewer } from '../algorithm/entry.ts';
 import { isLeaf, ROOT } from '../algorithm/merkle.ts';

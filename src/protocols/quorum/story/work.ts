@@ -1,7 +1,18 @@
 /** The work of the store, and the answers that a client still needs. */
 import { count, listOf } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, operationWork, stateIn, statesIn, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Measure,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { damageCount } from '../../common/request-words.ts';
 import { countStaleReads, isUp, type Outage, serviceWork } from '../../common/store-work.ts';
 import { client } from '../algorithm/client.ts';

@@ -4,8 +4,15 @@ import { startTimer, weigh } from '../../../core/sim/define/effects.ts';
 import { MS } from '../../../core/sim/define/options.ts';
 import type { Effect, ProcessId } from '../../../core/sim/define.ts';
 import { configuredAt, type Log, termAt } from './log.ts';
-import type { Command, Result, Session } from './messages.ts';
-import { type InstallSnapshot, type Snapshot, send, step } from './messages.ts';
+import {
+  type Command,
+  type InstallSnapshot,
+  type Result,
+  type Session,
+  type Snapshot,
+  send,
+  step,
+} from './messages.ts';
 
 export interface KeyValue {
   readonly values: PersistentMap<string>;

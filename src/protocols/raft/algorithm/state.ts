@@ -3,8 +3,7 @@
 import type { Writable } from '../../../core/base/writable.ts';
 import { type RuleChanges, rulesOver } from '../../../core/rules/rule.ts';
 import type { Micros, OptionsOf, ProcessId, ProcessInput, Reaction } from '../../../core/sim/define.ts';
-import type { KeyValue } from './key-value.ts';
-import { stateFrom } from './key-value.ts';
+import { type KeyValue, stateFrom } from './key-value.ts';
 import { compactedIndex, EMPTY_LOG, type Log, lastIndex, termAt } from './log.ts';
 import type { Command, Configuration } from './messages.ts';
 import type { serverOptions } from './options.ts';

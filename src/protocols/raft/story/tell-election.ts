@@ -1,7 +1,16 @@
 /** The sentences about candidates and votes. */
 import { joined } from '../../../core/base/words.ts';
-import type { AtArrival, AtEvent, AtStep, Occasion, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
-import { tellObstacles, withStatus } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtEvent,
+  type AtStep,
+  type Occasion,
+  type ProcessId,
+  type Telling,
+  type Trace,
+  tellObstacles,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { lackOfMajority, roleIn } from '../../common/leader.ts';
 import { isForced } from '../../common/past-events.ts';
 import { hasEnoughVotes, isCurrentCandidate, isFreeToVote, isUpToDate, voteCounts } from '../algorithm/election.ts';

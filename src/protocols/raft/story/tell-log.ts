@@ -1,8 +1,16 @@
 /** The sentences about entries: appended, committed and replaced. */
 import { noOp } from '#strings/raft-logs.ts';
 import { joined } from '../../../core/base/words.ts';
-import type { AtArrival, AtStep, FocusSpec, Occasion, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
-import { isCut } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  type FocusSpec,
+  isCut,
+  type Occasion,
+  type ProcessId,
+  type Telling,
+  type Trace,
+} from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/partitions.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { lastIndex, termAt } from '../algorithm/log.ts';

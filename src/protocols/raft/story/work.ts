@@ -1,7 +1,18 @@
 /** What a Raft cluster is for, how well it did, and what its processes wait for. */
 import { lastLeader, nobody, waitsForAnswer } from '#strings/cluster.ts';
-import type { Measure, OperationJob, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { operationJobs, operationText, operationWork, statesIn } from '../../../core/sim/define.ts';
+import {
+  type Measure,
+  type OperationJob,
+  operationJobs,
+  operationText,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { clusterWait, leaderWork, roleIn, workingLeader } from '../../common/leader.ts';
 import type { Instant } from '../../common/outages.ts';
 import { currentOperation } from '../../common/retries.ts';

@@ -3,10 +3,14 @@
  * answered in time. Without back-off the retries come just when they do most harm; with it they make room.
  */
 
-import type { ClockReading, Effect, Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
 import {
+  type ClockReading,
   cancelTimer,
   drawWithin,
+  type Effect,
+  type Micros,
+  type ProcessId,
+  type Reaction,
   reducer,
   rulesOver,
   startTimer,

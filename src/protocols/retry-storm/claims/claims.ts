@@ -1,15 +1,19 @@
 /** What a port and its senders promise: nothing is lost track of, the queue is bounded, and an overload passes. */
-import type {
-  Claim,
-  Finding,
-  LiveWorld,
-  ProcessId,
-  Situation,
-  Step,
-  TraceEvent,
-  TrueTime,
+import {
+  broken,
+  type Claim,
+  type Finding,
+  type LiveWorld,
+  type ProcessId,
+  rangeOf,
+  type Situation,
+  type Step,
+  stateOf,
+  type TraceEvent,
+  type TrueTime,
+  undecided,
+  upheld,
 } from '../../../core/sim/define.ts';
-import { broken, rangeOf, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
 import type { steps } from '../algorithm/messages.ts';
 import { isPort } from '../algorithm/options.ts';
 import { port } from '../algorithm/port.ts';

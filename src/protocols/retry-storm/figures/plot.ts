@@ -1,8 +1,15 @@
 /** Load against useful replies, and below it the cause: a wait in the queue that is longer than the timeout. */
 import { lengthText } from '../../../core/base/words.ts';
 import { type RunSoFar, statesIn, type World } from '../../../core/sim/define.ts';
-import type { Pair, PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
-import { pageAt, scanSince, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import {
+  type Pair,
+  type PlotMark,
+  pageAt,
+  type Scene,
+  scanSince,
+  tiles,
+  timeAxis,
+} from '../../../draw/scene/plot/parts.ts';
 import { isPort } from '../algorithm/options.ts';
 import { port } from '../algorithm/port.ts';
 import { sender, surgeOf } from '../algorithm/sender.ts';

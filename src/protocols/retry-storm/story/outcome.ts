@@ -1,7 +1,13 @@
 /** Whether the overload has passed, judged by the last second of the run. */
 import { count, lengthText } from '../../../core/base/words.ts';
-import type { EndedRun, OutcomeTelling, Telling, World } from '../../../core/sim/define.ts';
-import { statesIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type OutcomeTelling,
+  statesIn,
+  type Telling,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { outagesOf } from '../../../draw/scene/plot/parts.ts';
 import { lastStep, stepsIn } from '../algorithm/messages.ts';
 import { port } from '../algorithm/port.ts';

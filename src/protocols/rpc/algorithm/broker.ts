@@ -5,8 +5,16 @@
  */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { PersistentVector } from '../../../core/base/persistent-vector.ts';
-import type { Effect, Micros, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import {
+  cancelTimer,
+  type Effect,
+  type Micros,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  rulesOver,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';

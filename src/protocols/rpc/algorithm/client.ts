@@ -4,8 +4,18 @@
  */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { Queue } from '../../../core/base/queue.ts';
-import type { Effect, Micros, OperationInput, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, invoke, reducer, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import {
+  cancelTimer,
+  type Effect,
+  invoke,
+  type Micros,
+  type OperationInput,
+  type ProcessId,
+  type Reaction,
+  reducer,
+  rulesOver,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { brokerOf, serverOf } from './cast.ts';
 import { type Of, type Payment, send, step } from './messages.ts';
 import type { RpcInput } from './options.ts';

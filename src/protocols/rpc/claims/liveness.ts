@@ -4,8 +4,19 @@ import { bilingual } from '#language';
 import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TraceEvent, TrueTime } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, rangeOf, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type ProcessId,
+  rangeOf,
+  type TraceEvent,
+  type TrueTime,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import { messageOf } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

@@ -1,7 +1,15 @@
 /** Clients with their payment and its key, the server with its ledger and the keys that it knows, and a broker between. */
 
-import type { EventId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, stateOf, statesIn } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  statesIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, colored, type Scene } from '../../../draw/scene/parts.ts';
 import { type Broker, broker, brokerStorage, keepsMessages } from '../algorithm/broker.ts';
 import { isBroker, serverOf } from '../algorithm/cast.ts';

@@ -1,20 +1,31 @@
 /** The moments of a payment: its tries, its booking, its reply, and what a crash forgets. */
-import type {
-  AtEvent,
-  AtStep,
-  FocusSpec,
-  MessageQuery,
-  Occasion,
-  ProcessId,
-  Telling,
+import {
+  type AtEvent,
+  type AtStep,
+  type FocusSpec,
+  type MessageQuery,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  type Telling,
+  withStatus,
 } from '../../../core/sim/define.ts';
-import { narration, stateIn, withStatus } from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { broker, heldBy, keepsMessages } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';
 import { client, isWaiting, retries } from '../algorithm/client.ts';
-import type { Answer, Booked, messages, Of, Paid, Payment, steps } from '../algorithm/messages.ts';
-import { lastStep, stepsIn } from '../algorithm/messages.ts';
+import {
+  type Answer,
+  type Booked,
+  lastStep,
+  type messages,
+  type Of,
+  type Paid,
+  type Payment,
+  type steps,
+  stepsIn,
+} from '../algorithm/messages.ts';
 import { isCopy, keepsKeys } from '../algorithm/server.ts';
 import { totalOf } from '../figures/calls-plot.ts';
 import * as strings from '../strings.ts';

@@ -1,7 +1,17 @@
 /** Every payment should be answered, and be in the ledger exactly once. */
 
-import type { Job, Measure, ProcessId, RunSoFar, TrueTime, Wait, Work, World } from '../../../core/sim/define.ts';
-import { operationJobs, stateIn } from '../../../core/sim/define.ts';
+import {
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type TrueTime,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { wipedAt } from '../../common/past-events.ts';
 import { broker, brokerStorage, heldBy } from '../algorithm/broker.ts';
 import { brokerOf, serverOf } from '../algorithm/cast.ts';

@@ -1,6 +1,5 @@
 /** The shop: its three services, what it sells, what clients ask, and rules to leave out. */
-import type { OptionsOf, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
+import { CLIENT_OPTIONS, defineOptions, MS, type OptionsOf, type ProcessInput } from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 
 export const SAGAS = 'Garcia-Molina, Salem 1987';

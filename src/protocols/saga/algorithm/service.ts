@@ -4,7 +4,6 @@ import { Queue } from '../../../core/base/queue.ts';
 import { chart, type Reaction } from '../../../core/sim/define.ts';
 import { type EventType, type Of, type SagaEvent, send, step } from './messages.ts';
 import { PATTERNS, type SagaInput } from './options.ts';
-import type { Service } from './transactions.ts';
 import {
   charge,
   endOrder,
@@ -16,6 +15,7 @@ import {
   refund,
   reserve,
   rule,
+  type Service,
 } from './transactions.ts';
 
 function create({ id, options, rules }: SagaInput): Service {

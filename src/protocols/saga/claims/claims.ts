@@ -1,7 +1,16 @@
 /** What a saga promises, and the isolation that it does not promise. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Claim, EventId, Situation, Step } from '../../../core/sim/define.ts';
-import { broken, situationAt, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type Situation,
+  type Step,
+  situationAt,
+  stateOf,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { type OrderStatus, steps } from '../algorithm/messages.ts';
 import { ORDERS, PATTERNS, SAGAS } from '../algorithm/options.ts';
 import { service } from '../algorithm/service.ts';

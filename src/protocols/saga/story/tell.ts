@@ -1,8 +1,17 @@
 /** The sentence of the moment: which step commits, fails or is undone, and what a crash does to the outbox. */
 
 import { abridged } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, EventId, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type EventId,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  type Telling,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { isCausedByTimer, triggerOf } from '../../common/past-events.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';

@@ -1,6 +1,16 @@
 /** Every order should end, and every request get an answer. A cancelled order is a saga doing its job. */
-import type { Job, Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { operationJobs, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { damageCount, diskMeasure, shareOf, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { type OrderStatus, stepsIn } from '../algorithm/messages.ts';
 import { ORDERS, PAYMENTS } from '../algorithm/options.ts';

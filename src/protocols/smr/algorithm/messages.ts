@@ -1,7 +1,13 @@
 /** What clients, replicas and the sequencer say to each other. */
 
-import type { EventsOf, OperationKind, ProcessId } from '../../../core/sim/define.ts';
-import { message, operationText, vocabularyOf } from '../../../core/sim/define.ts';
+import {
+  type EventsOf,
+  message,
+  type OperationKind,
+  operationText,
+  type ProcessId,
+  vocabularyOf,
+} from '../../../core/sim/define.ts';
 import * as strings from '../strings.ts';
 
 /** What a client wants done; client and request name it for good. */

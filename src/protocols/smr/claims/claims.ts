@@ -2,8 +2,17 @@
 
 import { bilingual } from '#language';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, ProcessId, Step } from '../../../core/sim/define.ts';
-import { broken, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  type EventId,
+  type LiveWorld,
+  type ProcessId,
+  type Step,
+  stateOf,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { stepOf, type steps } from '../algorithm/messages.ts';
 import { replica } from '../algorithm/replica.ts';
 import { digestOf, EMPTY } from '../algorithm/state-machine.ts';

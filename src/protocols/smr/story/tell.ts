@@ -1,10 +1,27 @@
 /** Which place a command gets, and what the replicas make of the log. */
 
-import type { AtArrival, AtEvent, AtStep, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtEvent,
+  type AtStep,
+  narration,
+  type ProcessId,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { tellRetry } from '../../common/retries.ts';
-import type { Applied, Command, Entries, messages, steps } from '../algorithm/messages.ts';
-import { commandText, lastStep, nameOf, payloadAt, stepsIn } from '../algorithm/messages.ts';
+import {
+  type Applied,
+  type Command,
+  commandText,
+  type Entries,
+  lastStep,
+  type messages,
+  nameOf,
+  payloadAt,
+  type steps,
+  stepsIn,
+} from '../algorithm/messages.ts';
 import { isNew, leavesNoGap, type Replica, replica, timeOfChange } from '../algorithm/replica.ts';
 import { digestOf } from '../algorithm/state-machine.ts';
 import { BEHIND, shownState } from '../figures/scene.ts';

@@ -1,6 +1,12 @@
 /** The cut of a snapshot in the trace: where the accounts recorded, and which payments cross it. */
-import type { EventId, FocusSpec, FoundStep, ProcessId, Trace } from '../../../core/sim/define.ts';
-import { eventsOfKind } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  eventsOfKind,
+  type FocusSpec,
+  type FoundStep,
+  type ProcessId,
+  type Trace,
+} from '../../../core/sim/define.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
 import { dollars, lastStep, type Payment, payloadAt, type Recorded, stepsIn } from '../algorithm/messages.ts';
 import type { Totals } from './totals.ts';

@@ -1,11 +1,28 @@
 /** The sentence of the moment: who pays, who records what, and what the snapshot adds up to. */
 import { listOf } from '../../../core/base/words.ts';
-import type { AtArrival, AtEvent, AtStep, Telling, Trace } from '../../../core/sim/define.ts';
-import { eventsOfKind, narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtEvent,
+  type AtStep,
+  eventsOfKind,
+  narration,
+  stateIn,
+  type Telling,
+  type Trace,
+} from '../../../core/sim/define.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
 import { account, finishes, markerDelay } from '../algorithm/account.ts';
-import type { messages, OfSnapshot, Payment, Recorded } from '../algorithm/messages.ts';
-import { dollars, lastReceived, lastStep, payloadAt, steps } from '../algorithm/messages.ts';
+import {
+  dollars,
+  lastReceived,
+  lastStep,
+  type messages,
+  type OfSnapshot,
+  type Payment,
+  payloadAt,
+  type Recorded,
+  steps,
+} from '../algorithm/messages.ts';
 import { crossing, cutOf, markerSender } from './cut.ts';
 import { damageIn } from './damage.ts';
 import { sumText, type Totals, totalsIn } from './totals.ts';

@@ -1,8 +1,17 @@
 /** Each snapshot that is asked for should be finished by every account. */
 
 import { listOf } from '../../../core/base/words.ts';
-import type { EndedRun, Job, Measure, ProcessId, Wait, Work, World } from '../../../core/sim/define.ts';
-import { stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type Job,
+  type Measure,
+  type ProcessId,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { harmMeasure, runningWork } from '../../common/upkeep.ts';
 import { account } from '../algorithm/account.ts';
 import { dollars, stepsIn } from '../algorithm/messages.ts';

@@ -1,6 +1,12 @@
 /** What a scenario can choose: options, operations, and rules to leave out. */
-import type { Micros, OptionsOf, ProcessInput, Scenario } from '../../../core/sim/define.ts';
-import { defineOptions, MS } from '../../../core/sim/define.ts';
+import {
+  defineOptions,
+  type Micros,
+  MS,
+  type OptionsOf,
+  type ProcessInput,
+  type Scenario,
+} from '../../../core/sim/define.ts';
 import type { OwnOperation } from '../../../core/sim/protocol/syntax.ts';
 import { options as trueTime } from '../../truetime/shared.ts';
 import { type Account, accountNamed } from './accounts.ts';

@@ -1,8 +1,20 @@
 /** The liveness claim: unlike plain two-phase commit, no crash of one server or client blocks the others. */
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type { EventId, LiveWorld, Micros, ProcessId, TrueTime } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, MS, rangeOf, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  connectedBothWays,
+  type EventId,
+  type LiveWorld,
+  type Micros,
+  MS,
+  type ProcessId,
+  rangeOf,
+  stateOf,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { ACCOUNTS, accountOf, GROUPS } from '../algorithm/accounts.ts';
 import { options, PAPER } from '../algorithm/options.ts';
 import { server } from '../algorithm/server.ts';

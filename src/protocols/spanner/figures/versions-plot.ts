@@ -1,7 +1,14 @@
 /** Each account as a row of versions along the time axis, with the audit's timestamp as a line through both. */
 import { roundedLength } from '../../../core/base/words.ts';
-import type { ProcessId, RunSoFar, Scenario, Trace, World } from '../../../core/sim/define.ts';
-import { MS, stateIn } from '../../../core/sim/define.ts';
+import {
+  MS,
+  type ProcessId,
+  type RunSoFar,
+  type Scenario,
+  stateIn,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Pair, type PlotMark, type Scene, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
 import { ACCOUNTS, type Account, dollars, otherThan } from '../algorithm/accounts.ts';
 import { stepsIn, type Version } from '../algorithm/messages.ts';

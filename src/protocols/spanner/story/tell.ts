@@ -1,6 +1,13 @@
 /** The sentences about transfers and leaders. */
-import type { MessageQuery, Occasion, ProcessId, Telling } from '../../../core/sim/define.ts';
-import { MS, narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type MessageQuery,
+  MS,
+  narration,
+  type Occasion,
+  type ProcessId,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { isDownAtEnd } from '../../common/past-events.ts';
 import { isInCharge } from '../../raft/algorithm/embedded.ts';
 import { ACCOUNTS, accountOf, dollars, GROUPS, otherThan } from '../algorithm/accounts.ts';

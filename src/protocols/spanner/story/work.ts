@@ -1,6 +1,17 @@
 /** What the bank is for, and what each process waits for. */
-import type { Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, operationJobs, stateIn } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { tellAnswers } from '../../common/request-words.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { isInCharge } from '../../raft/algorithm/embedded.ts';

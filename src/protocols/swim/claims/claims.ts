@@ -1,8 +1,18 @@
 /** What SWIM promises. Its accuracy is only probable, so no claim says that a running node is never removed. */
 import { present } from '../../../core/base/assert.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Claim, EventId, LiveWorld, ProcessId } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, situationAt, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type LiveWorld,
+  type ProcessId,
+  situationAt,
+  stateOf,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { entryOf, hasLeft, type Member, othersWith } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';
 import { type Change, stepOf, steps } from '../algorithm/messages.ts';

@@ -1,8 +1,14 @@
 /** Whether the lists are right at the end of a run. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { OutcomeTelling, ProcessId, RunSoFar, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, withStatus } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { entryOf, othersWith } from '../algorithm/list.ts';
 import { stepsIn } from '../algorithm/messages.ts';
 import { presentMembers } from '../figures/scene.ts';

@@ -1,7 +1,15 @@
 /** The sentence of the moment: who suspects whom, why, and what becomes of it. */
 import { listOf } from '../../../core/base/words.ts';
-import type { AtStep, FocusSpec, MessageQuery, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
-import { narration, withStatus } from '../../../core/sim/define.ts';
+import {
+  type AtStep,
+  type FocusSpec,
+  type MessageQuery,
+  narration,
+  type ProcessId,
+  type Telling,
+  type Trace,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { isInForce } from '../../../draw/scene/partitions.ts';
 import { newIncarnation, updateWins } from '../algorithm/list.ts';
 import { helperCount, suspicionExpires } from '../algorithm/member.ts';

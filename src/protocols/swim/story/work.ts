@@ -1,8 +1,19 @@
 /** SWIM is there to take each crashed node off every list, and no other node. */
 
 import { joined, listOf } from '../../../core/base/words.ts';
-import type { EndedRun, Job, Measure, ProcessId, Wait, Work, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, stateIn, tellObstacles, withStatus } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  eventsOfKind,
+  type Job,
+  type Measure,
+  type ProcessId,
+  stateIn,
+  tellObstacles,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { countMeasure, harmMeasure, runningWork } from '../../common/upkeep.ts';
 import { entryOf, hasLeft, othersWith } from '../algorithm/list.ts';
 import { member } from '../algorithm/member.ts';

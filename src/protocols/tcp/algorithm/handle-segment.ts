@@ -10,8 +10,15 @@ import { finIsDue, isAcceptable, offsetOf, serveReader, takeData } from './recei
 import { checksumOf, has, lengthOf, type Segment } from './segment.ts';
 import { acknowledge, refuse, transmit } from './sending.ts';
 import { toOffset } from './sequence.ts';
-import type { Next, TcpContext } from './state.ts';
-import { begin, inTurn, isFinAcknowledged, isFinReceived, isSynAcknowledged } from './state.ts';
+import {
+  begin,
+  inTurn,
+  isFinAcknowledged,
+  isFinReceived,
+  isSynAcknowledged,
+  type Next,
+  type TcpContext,
+} from './state.ts';
 
 export const checksumMatches = rule('checksum-matches', {
   says: 'Its checksum is right.',

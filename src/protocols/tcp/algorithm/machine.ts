@@ -32,8 +32,17 @@ import {
 import { type SegmentEvent, type SegmentKind, step, type TcpEvent } from './messages.ts';
 import { read } from './receiving.ts';
 import { probe } from './sending.ts';
-import type { Next, StateName, TcpContext } from './state.ts';
-import { createContext, inTurn, isFinAcknowledged, isFinReceived, isSynAcknowledged, STATES } from './state.ts';
+import {
+  createContext,
+  inTurn,
+  isFinAcknowledged,
+  isFinReceived,
+  isSynAcknowledged,
+  type Next,
+  STATES,
+  type StateName,
+  type TcpContext,
+} from './state.ts';
 
 /** An hour, in µs. Only a changed rule asks for a longer wait. */
 const MAX_WAIT = 3_600_000_000;

@@ -1,7 +1,18 @@
 /** What the stream promises: nothing wrong is delivered, nothing of an older connection, and in the end all of it. */
 
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, stateOf, undecided, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type ProcessId,
+  stateOf,
+  type TrueTime,
+  undecided,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { stepOf } from '../algorithm/messages.ts';
 import type { TcpContext } from '../algorithm/state.ts';

@@ -1,8 +1,15 @@
 /** The saw-tooth: the congestion window grows until a segment is lost, and is halved. */
 import { lengthText } from '../../../core/base/words.ts';
 import { type RunSoFar, statesIn, type Trace, type World } from '../../../core/sim/define.ts';
-import type { Pair, PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
-import { heightAt, seriesColor, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import {
+  heightAt,
+  type Pair,
+  type PlotMark,
+  type Scene,
+  seriesColor,
+  tiles,
+  timeAxis,
+} from '../../../draw/scene/plot/parts.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import type { TcpContext } from '../algorithm/state.ts';
 import { windowHistory } from './window-history.ts';

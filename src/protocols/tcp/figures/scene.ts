@@ -1,8 +1,14 @@
 /** The stream as segments at both ends, under each other, with a frame for the window that slides along them. */
 import { clamp } from '../../../core/base/geometry.ts';
 import { count } from '../../../core/base/words.ts';
-import type { ProtocolSpec, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { stateIn, stateOf } from '../../../core/sim/define.ts';
+import {
+  type ProtocolSpec,
+  type RunSoFar,
+  stateIn,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import type { Span } from '../../../core/sim/protocol/scene.ts';
 import { MAX_CELLS } from '../../../draw/scene/limits.ts';
 import { type Card, type Cell, cardsOf, type Row, type Scene } from '../../../draw/scene/parts.ts';

@@ -1,16 +1,17 @@
 /** How a run ends, for the streams, for the connections, and for the congestion window. */
 
 import { count, inMs, joined, listOf } from '../../../core/base/words.ts';
-import type {
-  EndedRun,
-  OutcomeTelling,
-  ProcessId,
-  RunSoFar,
-  Trace,
-  TrueTime,
-  World,
+import {
+  type EndedRun,
+  eventsOfKind,
+  type OutcomeTelling,
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type TrueTime,
+  type World,
 } from '../../../core/sim/define.ts';
-import { eventsOfKind, statesIn } from '../../../core/sim/define.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
 import { bytes, stepsIn } from '../algorithm/messages.ts';
 import { coursesOf } from '../figures/congestion-plot.ts';

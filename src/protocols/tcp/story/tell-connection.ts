@@ -1,8 +1,18 @@
 /** The sentences of opening and closing a connection. */
 
 import { inMs, joined } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, EventId, Occasion, ProcessId, Telling, Trace } from '../../../core/sim/define.ts';
-import { eventsOfKind, narration, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type EventId,
+  eventsOfKind,
+  narration,
+  type Occasion,
+  type ProcessId,
+  type Telling,
+  type Trace,
+  tellObstacles,
+} from '../../../core/sim/define.ts';
 import { triggerOf } from '../../../story/find-messages.ts';
 import { isCausedByTimer } from '../../common/past-events.ts';
 import { acknowledgesSyn } from '../algorithm/handle-segment.ts';

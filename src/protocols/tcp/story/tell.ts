@@ -1,13 +1,27 @@
 /** The moments of reliability and flow control: what an end has just learnt, and what it does about it. */
 
-import type { AtArrival, AtStep, Occasion, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn } from '../../../core/sim/define.ts';
+import {
+  type AtArrival,
+  type AtStep,
+  narration,
+  type Occasion,
+  stateIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
 import { seemsLost } from '../algorithm/acknowledging.ts';
 import { checksumMatches } from '../algorithm/handle-segment.ts';
 import { tcpProcess } from '../algorithm/machine.ts';
-import type { Accepted, Delivered, messages, Resized, Sent, steps } from '../algorithm/messages.ts';
-import { bytes, stepsIn } from '../algorithm/messages.ts';
+import {
+  type Accepted,
+  bytes,
+  type Delivered,
+  type messages,
+  type Resized,
+  type Sent,
+  type steps,
+  stepsIn,
+} from '../algorithm/messages.ts';
 import { isEarly } from '../algorithm/receiving.ts';
 import { isIntact, type Segment } from '../algorithm/segment.ts';
 import { obeysWindow, reportsRoom, usableWindow } from '../algorithm/sending.ts';

@@ -1,19 +1,21 @@
 /** What a connection is for: every stream is read to its end, and both ends close. */
 
 import { joined, listOf, roundedLength } from '../../../core/base/words.ts';
-import type {
-  Job,
-  Measure,
-  ProcessId,
-  RunSoFar,
-  Tally,
-  Trace,
-  TrueTime,
-  Wait,
-  Work,
-  World,
+import {
+  eventsOfKind,
+  type Job,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Tally,
+  type Trace,
+  type TrueTime,
+  type Wait,
+  type Work,
+  type World,
 } from '../../../core/sim/define.ts';
-import { eventsOfKind, stateIn, statesIn } from '../../../core/sim/define.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';
 import { opensAgain } from '../algorithm/lifecycle.ts';
 import { tcpProcess } from '../algorithm/machine.ts';

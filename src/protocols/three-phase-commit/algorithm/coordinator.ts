@@ -3,8 +3,16 @@
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { chart, type ProcessId, type Reaction, rulesOver } from '../../../core/sim/define.ts';
 import { NO_REQUESTS } from '../../common/request-queue.ts';
-import type { Resolution, Voting } from '../../two-phase-commit/shared.ts';
-import { allYes, countVote, enqueue, isCounted, isNo, prepare } from '../../two-phase-commit/shared.ts';
+import {
+  allYes,
+  countVote,
+  enqueue,
+  isCounted,
+  isNo,
+  prepare,
+  type Resolution,
+  type Voting,
+} from '../../two-phase-commit/shared.ts';
 import { type CommitEvent, type Of, send, step } from './messages.ts';
 import { BOOK, type CommitInput, type Settings } from './options.ts';
 import { allRestarted, askAll, noteRecovering, type Recovery, sayRecovering } from './recovery.ts';

@@ -2,8 +2,13 @@
 
 import { type ProcessState, type RunSoFar, stateOf, type World } from '../../../core/sim/define.ts';
 import { type Card, type Cell, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
-import type { Resolution, Transaction } from '../../two-phase-commit/shared.ts';
-import { isCoordinator, latestTransaction, outcomeCells } from '../../two-phase-commit/shared.ts';
+import {
+  isCoordinator,
+  latestTransaction,
+  outcomeCells,
+  type Resolution,
+  type Transaction,
+} from '../../two-phase-commit/shared.ts';
 import { type Coordinator, coordinator } from '../algorithm/coordinator.ts';
 import { type Participant, participant } from '../algorithm/participant.ts';
 

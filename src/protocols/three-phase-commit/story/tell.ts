@@ -1,7 +1,18 @@
 /** The sentence of the moment: which phase begins, who takes over, and why it decides as it does. */
 
-import type { AtEvent, AtStep, FoundStep, Occasion, Telling } from '../../../core/sim/define.ts';
-import { eventsOfKind, inReach, narration, stateIn, statesIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  eventsOfKind,
+  type FoundStep,
+  inReach,
+  narration,
+  type Occasion,
+  stateIn,
+  statesIn,
+  type Telling,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { tellRetry } from '../../common/retries.ts';
 import {

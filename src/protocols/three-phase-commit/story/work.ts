@@ -1,6 +1,13 @@
 /** What three-phase commit is for, and what each process waits for. */
-import type { ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { databasesText, isCoordinator, waitForVotes, waitOfClient, workWith } from '../../two-phase-commit/shared.ts';
 import { coordinator } from '../algorithm/coordinator.ts';
 import { participant } from '../algorithm/participant.ts';

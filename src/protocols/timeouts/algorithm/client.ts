@@ -4,8 +4,18 @@
  */
 import { present } from '../../../core/base/assert.ts';
 import { Queue } from '../../../core/base/queue.ts';
-import type { Micros, OperationInput, ProcessId, Reaction } from '../../../core/sim/define.ts';
-import { cancelTimer, chart, invoke, respond, rulesOver, startTimer } from '../../../core/sim/define.ts';
+import {
+  cancelTimer,
+  chart,
+  invoke,
+  type Micros,
+  type OperationInput,
+  type ProcessId,
+  type Reaction,
+  respond,
+  rulesOver,
+  startTimer,
+} from '../../../core/sim/define.ts';
 import { type Of, send, step } from './messages.ts';
 import type { TimeoutInput } from './options.ts';
 

@@ -2,8 +2,19 @@
 import { bilingual } from '#language';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
 import { inMs } from '../../../core/base/words.ts';
-import type { EventId, Finding, LiveWorld, Monitor, ProcessId, Step, TrueTime } from '../../../core/sim/define.ts';
-import { broken, situationAt, stateOf, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type Monitor,
+  type ProcessId,
+  type Step,
+  situationAt,
+  stateOf,
+  type TrueTime,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { client as machine } from '../algorithm/client.ts';
 import { steps } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

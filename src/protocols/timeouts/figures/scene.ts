@@ -1,7 +1,14 @@
 /** Each client above its server: all that the client knows, and what really happened to its request. */
 import { msText } from '../../../core/base/words.ts';
-import type { EventId, ProcessId, ProcessState, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import { stateOf } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  type ProcessId,
+  type ProcessState,
+  type RunSoFar,
+  stateOf,
+  type Trace,
+  type World,
+} from '../../../core/sim/define.ts';
 import { type Card, cardsOf, clientCard, type Scene } from '../../../draw/scene/parts.ts';
 import { fateOf } from '../../../story/find-messages.ts';
 import { type Client, client, givesUp } from '../algorithm/client.ts';

@@ -1,7 +1,19 @@
 /** The requests of a run: which were answered, which timed out, and which of those were executed. */
 import { joined } from '../../../core/base/words.ts';
-import type { Job, Measure, ProcessId, RunSoFar, Tally, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
-import { eventsOfKind, operationJobs, stateIn } from '../../../core/sim/define.ts';
+import {
+  eventsOfKind,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Tally,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { client } from '../algorithm/client.ts';
 import { payloadAt, stepsIn } from '../algorithm/messages.ts';
 import * as strings from '../strings.ts';

@@ -1,7 +1,15 @@
 /** S1 asks, S2 answers. S1 gives up after 2d + r: the way there, the work, the way back. */
 import { msText } from '../../../core/base/words.ts';
-import type { OptionsOf, ProcessId, ProcessInput, Reaction, RuleChanges } from '../../../core/sim/define.ts';
-import { chart, kind, rulesOver } from '../../../core/sim/define.ts';
+import {
+  chart,
+  kind,
+  type OptionsOf,
+  type ProcessId,
+  type ProcessInput,
+  type Reaction,
+  type RuleChanges,
+  rulesOver,
+} from '../../../core/sim/define.ts';
 import { send, step, type TimingEvent } from './messages.ts';
 import type { options } from './options.ts';
 

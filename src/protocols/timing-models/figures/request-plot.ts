@@ -1,8 +1,15 @@
 /** One request and its reply, against the timeout. */
 import { inMs } from '../../../core/base/words.ts';
 import type { ProcessId, RunSoFar, Trace, World } from '../../../core/sim/define.ts';
-import type { PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
-import { messageMarks, outagesOf, scanSince, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import {
+  messageMarks,
+  outagesOf,
+  type PlotMark,
+  type Scene,
+  scanSince,
+  tiles,
+  timeAxis,
+} from '../../../draw/scene/plot/parts.ts';
 import { lastSent, payloadAt } from '../algorithm/messages.ts';
 import { boundsNote, SPAN } from './plot.ts';
 import { limitsIn, type RoundTrip, scanRoundTrips } from './round-trips.ts';

@@ -1,8 +1,17 @@
 /** A server is ready, or it waits for a timestamp to pass. */
 import { chart, startTimer, type WithReading } from '../../../core/sim/define.ts';
 import type { ServerEvent } from './messages.ts';
-import type { ServerState } from './state.ts';
-import { commit, createState, enqueue, handleSafeTime, mayCommit, sendSafeTime, serve, waitAgain } from './state.ts';
+import {
+  commit,
+  createState,
+  enqueue,
+  handleSafeTime,
+  mayCommit,
+  type ServerState,
+  sendSafeTime,
+  serve,
+  waitAgain,
+} from './state.ts';
 
 type Event = ServerEvent | ({ readonly type: 'safeInterval' } & WithReading);
 

@@ -2,8 +2,15 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { inMs } from '../../../core/base/words.ts';
-import type { EventsOf, OperationKind, ProcessId, WithReading } from '../../../core/sim/define.ts';
-import { message, operationText, vocabularyOf } from '../../../core/sim/define.ts';
+import {
+  type EventsOf,
+  message,
+  type OperationKind,
+  operationText,
+  type ProcessId,
+  vocabularyOf,
+  type WithReading,
+} from '../../../core/sim/define.ts';
 
 export type Request = {
   readonly request: number;

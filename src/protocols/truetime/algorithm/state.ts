@@ -2,8 +2,15 @@
 
 import { clamp } from '../../../core/base/geometry.ts';
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { ProcessId, ProcessInput, Reaction, RuleChanges, WithReading } from '../../../core/sim/define.ts';
-import { rulesOver, startTimer } from '../../../core/sim/define.ts';
+import {
+  type ProcessId,
+  type ProcessInput,
+  type Reaction,
+  type RuleChanges,
+  rulesOver,
+  startTimer,
+  type WithReading,
+} from '../../../core/sim/define.ts';
 import { NO_REQUESTS, type RequestQueue, withoutFirstRequest, withRequest } from '../../common/request-queue.ts';
 import { intervalAt, type Of, type Request, type Stamped, send, step } from './messages.ts';
 import type { TruetimeOptions } from './options.ts';

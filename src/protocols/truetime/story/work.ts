@@ -1,8 +1,15 @@
 /** What a fault changes for the clients’ writes, and what they wait for. */
 
 import { roundedLength } from '../../../core/base/words.ts';
-import type { Measure, ProcessId, RunSoFar, Wait, World } from '../../../core/sim/define.ts';
-import { inReach, stateIn } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Measure,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type World,
+} from '../../../core/sim/define.ts';
 import { diskMeasure } from '../../common/request-words.ts';
 import { currentOperation } from '../../common/retries.ts';
 import { countMeasure, harmMeasure } from '../../common/upkeep.ts';

@@ -1,6 +1,12 @@
 /** What a scenario can choose: options, rules to leave out, and who coordinates. */
-import type { OptionsOf, ProcessId, ProcessInput } from '../../../core/sim/define.ts';
-import { CLIENT_OPTIONS, defineOptions, MS } from '../../../core/sim/define.ts';
+import {
+  CLIENT_OPTIONS,
+  defineOptions,
+  MS,
+  type OptionsOf,
+  type ProcessId,
+  type ProcessInput,
+} from '../../../core/sim/define.ts';
 
 export const BOOK = 'Bernstein, Hadzilacos, Goodman 1987, §7.4';
 export const PRESUMED_ABORT = 'Mohan, Lindsay, Obermarck 1986, §3';

@@ -1,8 +1,17 @@
 /** What atomic commitment promises (Bernstein, Hadzilacos, Goodman 1987, §7.3: AC1 to AC5), and moments worth a name. */
 
 import { PersistentMap } from '../../../core/base/persistent-map.ts';
-import type { Claim, EventId, Finding, Situation, Step } from '../../../core/sim/define.ts';
-import { allConnected, broken, stateOf, upheld } from '../../../core/sim/define.ts';
+import {
+  allConnected,
+  broken,
+  type Claim,
+  type EventId,
+  type Finding,
+  type Situation,
+  type Step,
+  stateOf,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { EARLIER_WRITE, earlyCommitAtStart, progressAtStart, splitAtStart } from '../algorithm/initial.ts';
 import type { Resolution, steps } from '../algorithm/messages.ts';
 import { isCoordinator } from '../algorithm/options.ts';

@@ -1,16 +1,16 @@
 /** The sentences that two- and three-phase commit share. */
 
 import { count, joined, listOf } from '../../../core/base/words.ts';
-import type {
-  AtStep,
-  EventId,
-  FoundStep,
-  MessageQuery,
-  Occasion,
-  ProcessId,
-  Telling,
+import {
+  type AtStep,
+  type EventId,
+  type FoundStep,
+  type MessageQuery,
+  type Occasion,
+  type ProcessId,
+  type Telling,
+  withStatus,
 } from '../../../core/sim/define.ts';
-import { withStatus } from '../../../core/sim/define.ts';
 import type { EventNote } from '../../../core/sim/protocol/telling.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import type { Database } from '../algorithm/database.ts';

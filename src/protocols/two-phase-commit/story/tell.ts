@@ -1,8 +1,17 @@
 /** The sentence of the moment: who votes and decides what, and who cannot go on. */
 
 import { listOf } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, FoundStep, Occasion, Telling } from '../../../core/sim/define.ts';
-import { inReach, narration, stateIn, statesIn } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  type FoundStep,
+  inReach,
+  narration,
+  type Occasion,
+  stateIn,
+  statesIn,
+  type Telling,
+} from '../../../core/sim/define.ts';
 import { triggerOf } from '../../common/past-events.ts';
 import { restartAfter } from '../../common/restarts.ts';
 import { tellRetry } from '../../common/retries.ts';
@@ -13,9 +22,9 @@ import { isCoordinator } from '../algorithm/options.ts';
 import { keepsVote, participant, whenInDoubt } from '../algorithm/participant.ts';
 import { hasEnoughVotes, voteAborts } from '../algorithm/voting.ts';
 import { databasesOf, stepsOf } from './history.ts';
-import type { Cause } from './tell-shared.ts';
 import {
   about,
+  type Cause,
   databasesText,
   faultNote,
   ofAbort,

@@ -1,7 +1,20 @@
 /** What atomic commitment is for, and what each process waits for. Three-phase commit shares most of it. */
 import { count } from '../../../core/base/words.ts';
-import type { EventId, Job, Measure, ProcessId, RunSoFar, Trace, Wait, Work, World } from '../../../core/sim/define.ts';
-import { operationJobs, stateIn, statesIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type EventId,
+  type Job,
+  type Measure,
+  operationJobs,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  statesIn,
+  type Trace,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { isDownAtEnd, triggerOf } from '../../common/past-events.ts';
 import { damageCount, tellAnswers, waitingClient } from '../../common/request-words.ts';
 import { countMeasure } from '../../common/upkeep.ts';

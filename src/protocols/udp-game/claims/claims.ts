@@ -3,8 +3,18 @@ import { present } from '../../../core/base/assert.ts';
 import { own } from '../../../core/base/own.ts';
 import { inMs } from '../../../core/base/words.ts';
 import { whileTimely } from '../../../core/check/timely.ts';
-import type { Claim, EventId, Finding, LiveWorld, ProcessId, TrueTime } from '../../../core/sim/define.ts';
-import { broken, connectedBothWays, situationAt, upheld } from '../../../core/sim/define.ts';
+import {
+  broken,
+  type Claim,
+  connectedBothWays,
+  type EventId,
+  type Finding,
+  type LiveWorld,
+  type ProcessId,
+  situationAt,
+  type TrueTime,
+  upheld,
+} from '../../../core/sim/define.ts';
 import { detailOf, isPlayer, steps } from '../algorithm/messages.ts';
 import { SOURCE } from '../algorithm/server.ts';
 

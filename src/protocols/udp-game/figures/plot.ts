@@ -2,10 +2,24 @@
 
 import { present } from '../../../core/base/assert.ts';
 import { inMs } from '../../../core/base/words.ts';
-import type { ProcessId, RunSoFar, Trace, TrueTime, World } from '../../../core/sim/define.ts';
-import { statesIn, withStatus } from '../../../core/sim/define.ts';
-import type { Pair, Plot, PlotMark, Scene } from '../../../draw/scene/plot/parts.ts';
-import { messageMarks, tiles, timeAxis } from '../../../draw/scene/plot/parts.ts';
+import {
+  type ProcessId,
+  type RunSoFar,
+  statesIn,
+  type Trace,
+  type TrueTime,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
+import {
+  messageMarks,
+  type Pair,
+  type Plot,
+  type PlotMark,
+  type Scene,
+  tiles,
+  timeAxis,
+} from '../../../draw/scene/plot/parts.ts';
 import { isPlayer, messageAt, stepsIn } from '../algorithm/messages.ts';
 import { server } from '../algorithm/server.ts';
 import { ageLine, followed, OLD, type Picture, picturesOf, stallTime } from '../story/pictures.ts';

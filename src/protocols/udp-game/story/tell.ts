@@ -1,8 +1,15 @@
 /** Tells which snapshot was lost or late, and how old the picture is because of it. */
 
 import { count, inMs, joined } from '../../../core/base/words.ts';
-import type { AtEvent, AtStep, Telling } from '../../../core/sim/define.ts';
-import { narration, stateIn, statesIn, tellObstacles } from '../../../core/sim/define.ts';
+import {
+  type AtEvent,
+  type AtStep,
+  narration,
+  stateIn,
+  statesIn,
+  type Telling,
+  tellObstacles,
+} from '../../../core/sim/define.ts';
 import { hasJustResumed } from '../../common/past-events.ts';
 import { type messages, payloadAt, type steps, stepsIn } from '../algorithm/messages.ts';
 import { isNewer, player } from '../algorithm/player.ts';

@@ -1,8 +1,17 @@
 /** What the game is for: each player keeps seeing a fresh picture. */
 
 import { count, roundedLength } from '../../../core/base/words.ts';
-import type { EndedRun, Measure, ProcessId, Tally, Wait, Work, World } from '../../../core/sim/define.ts';
-import { stateIn, withStatus } from '../../../core/sim/define.ts';
+import {
+  type EndedRun,
+  type Measure,
+  type ProcessId,
+  stateIn,
+  type Tally,
+  type Wait,
+  type Work,
+  type World,
+  withStatus,
+} from '../../../core/sim/define.ts';
 import { servedJobs } from '../../common/served-jobs.ts';
 import { isPlayer, stepsIn } from '../algorithm/messages.ts';
 import { player } from '../algorithm/player.ts';

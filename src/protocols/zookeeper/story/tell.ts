@@ -2,16 +2,20 @@
 import { abridged, count } from '../../../core/base/words.ts';
 import { type AtEvent, type AtStep, narration, type Occasion, type Telling } from '../../../core/sim/define.ts';
 import { isForced } from '../../common/past-events.ts';
-import type {
-  Access,
-  Committed,
-  Disconnection,
-  messages,
-  Reconnection,
-  Request,
-  steps,
+import {
+  type Access,
+  type Committed,
+  type Disconnection,
+  entryText,
+  LONGEST_ENTRY,
+  lastStep,
+  type messages,
+  payloadAt,
+  type Reconnection,
+  type Request,
+  stepAt,
+  type steps,
 } from '../algorithm/messages.ts';
-import { entryText, LONGEST_ENTRY, lastStep, payloadAt, stepAt } from '../algorithm/messages.ts';
 import { isUpToDate } from '../algorithm/server.ts';
 import { dataOf, hasNode } from '../algorithm/tree.ts';
 import { clientIn, isOrphan, newestTree } from './overview.ts';

@@ -1,6 +1,16 @@
 /** What the service is for, and what each process waits for. */
-import type { Measure, ProcessId, RunSoFar, Wait, Work, World } from '../../../core/sim/define.ts';
-import { inReach, operationJobs, operationWork, stateIn } from '../../../core/sim/define.ts';
+import {
+  inReach,
+  type Measure,
+  operationJobs,
+  operationWork,
+  type ProcessId,
+  type RunSoFar,
+  stateIn,
+  type Wait,
+  type Work,
+  type World,
+} from '../../../core/sim/define.ts';
 import { lackOfMajority } from '../../common/leader.ts';
 import { damageCount, tellAnswers } from '../../common/request-words.ts';
 import { countMeasure } from '../../common/upkeep.ts';
